@@ -10,6 +10,8 @@ SHARED_PHONE = {"phone": "shared"}
 
 # In the scope of a grid worker who looks after several: the codes of the others, separated by blanks.
 FURTHER_GRIDS = "further_grids"
+# In the scope of a community's staff: the units that have ended and whose heir it is, likewise.
+INHERITED = "inherited"
 
 
 class Principal(msgspec.Struct, frozen=True, kw_only=True):
@@ -31,6 +33,11 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True):
     def grids(self) -> tuple[str, ...]:
         """The grids that a grid worker looks after, their own first."""
         return tuple(f"{self.scope.get('grid', '')} {self.scope.get(FURTHER_GRIDS, '')}".split())
+
+    @property
+    def communities(self) -> tuple[str, ...]:
+        """The community of somebody, and then those whose archives it keeps."""
+        return tuple(f"{self.scope.get('community', '')} {self.scope.get(INHERITED, '')}".split())
 
     @property
     def is_proven(self) -> bool:

@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from datetime import datetime, timedelta, timezone
 
+from contracts.plan_faults import PLAN_FAULTS
 from contracts.row_faults import row_faults
 from contracts.terms import TERMS
 from contracts.text import Text
@@ -48,6 +49,7 @@ FROM_FIELDS: tuple[tuple[str, Text], ...] = (
     ("payload_too_large", Text("at most {megabytes} MB", "最大{megabytes} MB")),
     ("payload_too_large", Text("at most {megapixels} million pixels", "照片最多{megapixels}00万像素")),
     ("unfit_reference", Text("check {item}", "请核对{item}")),
+    ("unfit_plan", Text("{item}: {why}", "请检查{item}：{why}")),
     ("illegal_transition", Text("possible now: {possible}", "现在可以办理：{possible}")),
     ("slips_not_taken", Text("possible now: {possible}", "现在可以办理：{possible}")),
     ("too_early", Text("possible from {not_before}", "{not_before}起可以办理")),
@@ -58,6 +60,7 @@ FROM_FIELDS: tuple[tuple[str, Text], ...] = (
 
 # Values of fields that a sentence names.
 VALUES = {
+    **PLAN_FAULTS,
     "photo": Text("photo", "照片"),
     "video": Text("video", "视频"),
     "document": Text("document", "文件"),
@@ -80,6 +83,7 @@ VALUES = {
 NAMES = {
     "address": Text("address", "地址"),
     "afar_reason": Text("reason", "原因"),
+    "amount_fen": Text("amount", "金额"),
     "answer": Text("answer", "答复"),
     "at": Text("time", "时间"),
     "birthday": Text("date of birth", "出生日期"),
@@ -89,17 +93,23 @@ NAMES = {
     "code": Text("code", "号码"),
     "community": Text("community", "社区"),
     "contact": Text("contact record", "联系记录"),
+    "day": Text("date", "日期"),
     "days": Text("days", "天数"),
     "department": Text("department", "部门"),
     "due_on": Text("due date", "期限"),
+    "effective_on": Text("effective date", "生效日期"),
+    "elected_on": Text("date of the election", "选举日期"),
+    "ends_on": Text("last day", "到期日期"),
     "evidence": Text("attachments", "附件"),
     "file": Text("file", "文件"),
+    "funding_on": Text("date for the money", "拨款期限"),
     "grid": Text("grid", "网格"),
     "household": Text("household", "住户"),
     "id_number": Text("identity number", "身份证号"),
     "lead": Text("lead department", "主办部门"),
     "legal_basis": Text("legal basis", "职责依据"),
     "login": Text("login", "账号"),
+    "members": Text("members", "成员"),
     "name": Text("name", "名称"),
     "note": Text("note", "备注"),
     "occurred_at": Text("time of the event", "发生时间"),
@@ -107,6 +117,8 @@ NAMES = {
     "password": Text("password", "密码"),
     "phone": Text("phone number", "手机号"),
     "place": Text("place", "地点"),
+    "places": Text("grids or buildings", "网格或楼栋"),
+    "pledges": Text("promises", "共建事项"),
     "point": Text("position", "位置"),
     "q": Text("search", "搜索内容"),
     "reason": Text("reason", "理由"),
@@ -185,6 +197,13 @@ SENTENCES = {
     ),
     "say in the draft what the question is about": "请在草案中选明议题类别",
     "say on the agenda what the question is about": "请在会议议程中选明议题类别",
+    "comments end by the effective day": "征求意见须在生效日期前结束",
+    "each promise is due within the term": "每个事项的期限须在协议期内",
+    "give a plan, or a reorganisation in force to undo": "请填写方案，或选择一项已生效的调整来撤销",
+    "more than is still to come for this task": "超过了这个事项尚未到账的金额",
+    "a reorganisation has ended it; only another one can undo that": (
+        "它已因区划调整撤销，只能通过新的区划调整恢复"
+    ),
     "a new one needs this": "新增时必须填写这一项",
     "an upload needs a Content-Length": "上传须带 Content-Length",
     "another request continues this upload": "这个文件正在别处上传",

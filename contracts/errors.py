@@ -540,4 +540,25 @@ CODES: dict[str, Problem] = {
         "This is not on the list of what may be asked of a residents' committee",
         "不在社区工作准入清单内，不能要求社区承担",
     ),
+    "no_representatives": Problem(
+        409,
+        "This community is new; its residents elect their representatives before these can meet",
+        "本社区刚成立，须先选出居民代表，才能召开居民代表会议",
+    ),
+    # Reorganisations and money.
+    "unfit_plan": Problem(422, "The plan does not fit the district; correct it", "方案与现状不符，请修改"),
+    "another_reorganisation": Problem(
+        409,
+        "Another reorganisation has been approved; wait until it is in force",
+        "已有一项批准的调整，请等它生效后再批准",
+    ),
+    "handover_open": Problem(409, "Not everything has been handed over yet", "还有事项没有交接"),
+    "not_enough_money": Problem(
+        409,
+        "This fund does not hold so much; check the amount and the fund",
+        "这项经费余额不足，请核对金额和经费类别",
+    ),
+    "money_not_late": Problem(
+        409, "A task can only be paused while its money is late", "只有经费逾期未到，才能暂停事项"
+    ),
 }

@@ -93,6 +93,7 @@ RETENTION = (
         why="a household may ask why nobody comes any more",
         period=730 * _DAY,
         since="ended_at",
+        only="kind <> 'pledge'",
     ),
     Kept(
         database="registry",
@@ -119,6 +120,28 @@ RETENTION = (
         why="they may need a certificate",
         period=1825 * _DAY,
         since="day",
+    ),
+    Kept(
+        database="registry",
+        table="agreement",
+        holds="an agreement whose term is over, with its promises and its contact, encrypted",
+        why="the next agreement is made in view of the last one",
+        period=1096 * _DAY,
+        since="ends_on",
+    ),
+    Kept(
+        database="registry",
+        table="party_offer",
+        holds="a Party member's offer that has ended, with their service, encrypted",
+        why="the member may have to show it to their organisation",
+        period=365 * _DAY,
+        since="ended_at",
+    ),
+    Kept(
+        database="registry",
+        table="reorganisation",
+        holds="which staff went where, and who handed over what",
+        why="somebody has to answer for seals, books and debts",
     ),
     Kept(
         database="registry",
@@ -152,6 +175,12 @@ RETENTION = (
         table="roll_entry",
         holds="which accounts are on the roll of a vote",
         why="anybody on it can have the result checked",
+    ),
+    Kept(
+        database="governance",
+        table="ledger",
+        holds="whom a community has paid, and for what",
+        why="vouchers are kept for 30 years, and every balance follows from all entries",
     ),
     Kept(
         database="governance",

@@ -20,7 +20,8 @@ class LifeCycleTerms(msgspec.Struct, frozen=True, kw_only=True):
 class Terms(msgspec.Struct, frozen=True, kw_only=True):
     """The names of states, steps and roles.
 
-    `life_cycles` has `case`, `order`, `topic`, `hearing`, `assembly`, `agenda_item`, `vote` and `commitment`.
+    `life_cycles` has `case`, `order`, `topic`, `hearing`, `assembly`, `agenda_item`, `vote`, `commitment`,
+    `reorganisation` and `agreement`.
     """
 
     roles: Mapping[str, Name]
@@ -100,6 +101,7 @@ _LIFE_CYCLES: Mapping[str, tuple[_Words, _Words]] = {
             "resolution.declined": ("联席会议不再办理", "Ended by the joint conference"),
             "reopen": ("重新办理", "Reopen"),
             "archive": ("归档", "Archive"),
+            "move": ("随区划调整", "Moved by a reorganisation"),
             "remind": ("催办", "Reminder"),
         },
     ),
@@ -310,6 +312,7 @@ _LIFE_CYCLES: Mapping[str, tuple[_Words, _Words]] = {
         {
             "plan": ("约定走访", "Plan visits"),
             "promise": ("答应", "Promise"),
+            "pledge": ("共建承诺", "Promise in an agreement"),
             "visit": ("走访", "Visit"),
             "keep": ("办到", "Keep the promise"),
             "take": ("接受委托", "Take an errand"),
@@ -328,6 +331,43 @@ _LIFE_CYCLES: Mapping[str, tuple[_Words, _Words]] = {
             "join": ("报名", "Sign up"),
             "record": ("记录时长", "Record the hours"),
             "end": ("结束", "End"),
+        },
+    ),
+    "reorganisation": (
+        {
+            "draft": ("草案", "Draft"),
+            "consulted": ("征求意见", "Open for comments"),
+            "approved": ("已批准", "Approved"),
+            "elected": ("已选举", "Elected"),
+            "in_force": ("已生效", "In force"),
+            "settled": ("交接完毕", "Settled"),
+            "withdrawn": ("已撤回", "Withdrawn"),
+        },
+        {
+            "draft": ("起草", "Draft"),
+            "edit": ("修改方案", "Edit the plan"),
+            "consult": ("征求意见", "Publish for comments"),
+            "approve": ("批准", "Approve"),
+            "record_election": ("登记选举", "Record an election"),
+            "enter_into_force": ("生效", "Come into force"),
+            "sign_handover": ("登记交接", "Record a handover"),
+            "settle": ("办结", "Settle"),
+            "withdraw": ("撤回", "Withdraw"),
+        },
+    ),
+    "agreement": (
+        {
+            "draft": ("草案", "Draft"),
+            "running": ("履行中", "Running"),
+            "renewed": ("已续签", "Renewed"),
+            "ended": ("已终止", "Ended"),
+        },
+        {
+            "draft": ("起草", "Draft"),
+            "sign": ("双方签署", "Both have signed"),
+            "renew": ("续签", "Renew"),
+            "settle_pledge": ("登记事项", "Settle a promise"),
+            "end": ("终止", "End"),
         },
     ),
 }

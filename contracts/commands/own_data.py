@@ -6,6 +6,7 @@ from uuid import UUID
 import msgspec
 
 from contracts.commands.data_requests import DataRequestView
+from contracts.commands.party import OfferView
 from contracts.commands.people import CorrectionView, Relation, RevealView, UnitUse
 from contracts.commands.volunteers import ServiceLine
 from contracts.vocabulary import Name, Point
@@ -64,6 +65,8 @@ class PersonRecord(msgspec.Struct, frozen=True, kw_only=True):
     requests: tuple[DataRequestView, ...] = ()
     notes: tuple[HomeNote, ...] = ()
     volunteered: tuple[ServiceLine, ...] = ()
+    # Never in a copy that a clerk hands out.
+    offers: tuple[OfferView, ...] = ()
 
 
 class OwnReport(msgspec.Struct, frozen=True, kw_only=True):

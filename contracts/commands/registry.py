@@ -77,7 +77,11 @@ class EarlierName(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PlaceView(msgspec.Struct, frozen=True, kw_only=True):
-    """A unit of the tree of places. Buildings and the middles of grids have a position (WGS-84)."""
+    """A unit of the tree of places. Buildings and the middles of grids have a position (WGS-84).
+
+    A `street_office` has the tier of a community, and no grids. `successors` have taken the grids or the
+    buildings of a place that has ended, its heir first.
+    """
 
     code: str
     tier: str
@@ -90,6 +94,8 @@ class PlaceView(msgspec.Struct, frozen=True, kw_only=True):
     longitude_deg: float | None = None
     latitude_deg: float | None = None
     earlier_names: tuple[EarlierName, ...] = ()
+    street_office: bool = False
+    successors: tuple[str, ...] = ()
 
 
 class GridFound(msgspec.Struct, frozen=True, kw_only=True):

@@ -24,6 +24,7 @@ class CommitmentKind(StrEnum):
     ERRAND = "errand"  # 民事代办
     WATCH = "watch"  # 邻里守望
     HELP = "help"  # 志愿服务
+    PLEDGE = "pledge"  # 共建事项
 
 
 class CommitmentState(StrEnum):

@@ -5,13 +5,16 @@ from typing import Annotated, ClassVar
 from uuid import UUID
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
 from contracts.commands.governance import GovernanceCommand
 from contracts.limits import Code, described, limited, words
 
+_FundingOn = Annotated[date, described("By when the money arrives; by default within 30 days.")]
+
 
 class TaskReceipt(msgspec.Struct, frozen=True, kw_only=True):
-    """The id of a new task."""
+    """The id of a task."""
 
     task_id: UUID
 
@@ -30,6 +33,7 @@ class ProposeTask(GovernanceCommand[TaskReceipt]):
     text: Annotated[str, words(2, 2_000)]
     due_on: date
     funding_fen: Annotated[int, limited(minimum=0, maximum=10**12)] = 0
+    funding_on: _FundingOn | UnsetType | None = UNSET
 
 
 COMMANDS = (ProposeTask,)
@@ -52,7 +56,7 @@ class EntryList(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TaskView(msgspec.Struct, frozen=True, kw_only=True):
-    """A task that a department has given to a residents' committee."""
+    """A task that a department has given to a residents' committee; `paused` while its money is late."""
 
     task_id: UUID
     department: str
@@ -62,6 +66,7 @@ class TaskView(msgspec.Struct, frozen=True, kw_only=True):
     due_on: date
     funding_fen: int
     proposed_at: datetime
+    paused: bool = False
 
 
 class TaskPage(msgspec.Struct, frozen=True, kw_only=True):

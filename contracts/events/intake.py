@@ -152,6 +152,14 @@ class CasePlaceCorrected(OpenCaseEvent, frozen=True, kw_only=True):
     from_grid: str | None = None
 
 
+class CaseMoved(OpenCaseEvent, frozen=True, kw_only=True):
+    """A reorganisation has given an open case to another community or grid; its state does not change."""
+
+    type: ClassVar[str] = "intake.case.moved.v1"
+    from_community: str
+    from_grid: str
+
+
 class CaseSupported(OpenCaseEvent, frozen=True, kw_only=True):
     """附议: somebody else has joined the case."""
 
@@ -285,6 +293,7 @@ ALL = (
     CaseRefused,
     CaseReminded,
     CasePlaceCorrected,
+    CaseMoved,
     CaseSupported,
     CaseHandedOver,
     CaseSettled,

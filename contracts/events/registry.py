@@ -1,8 +1,8 @@
 """The reference data that the other services mirror, accounts, and rolls.
 
 Subject and ordering key are a code with a prefix (`place:c01`, `calendar:2026`, `deletion:` and the id of the
-person), or the id of the account or of the roll. The names are those of places and departments; there is no
-personal data.
+person), the id of the account or of the roll, or `reorganisations` for all of these. The names are those of
+places and departments; there is no personal data.
 """
 
 from datetime import date, datetime
@@ -200,6 +200,59 @@ class WatchEscalated(WatchEvent, frozen=True, kw_only=True):
     case_id: UUID
 
 
+class GridChange(msgspec.Struct, frozen=True, kw_only=True):
+    """A grid that begins, ends or moves. Its cases belong to `successor`, which is itself unless it ends.
+
+    `community_before` of a new grid is that from which most of its buildings come.
+    """
+
+    grid: str
+    successor: str
+    community_before: str
+    community_after: str
+
+
+class Succession(msgspec.Struct, frozen=True, kw_only=True):
+    """A community or a street office that ends, and the one that finishes its business."""
+
+    community: str
+    heir: str
+
+
+class FundShare(msgspec.Struct, frozen=True, kw_only=True):
+    """Of the work budget of `giver`, `taker` gets so many parts; a giver that goes on is among its takers."""
+
+    giver: str
+    taker: str
+    parts: int
+
+
+class ReorganisationInForce(msgspec.Struct, frozen=True, kw_only=True):
+    """Communities and grids have changed from the day `on`; each has a `PlaceDefined` too.
+
+    `founded` are the new communities and street offices. Those `without_representatives` hold no assembly of
+    representatives until these are elected.
+    """
+
+    type: ClassVar[str] = "registry.reorganisation.in_force.v1"
+    reorganisation_id: UUID
+    on: date
+    founded: tuple[str, ...]
+    ended: tuple[Succession, ...]
+    grids: tuple[GridChange, ...]
+    shares: tuple[FundShare, ...]
+    without_representatives: tuple[str, ...]
+    undoes: UUID | None = None
+
+
+class RepresentativesElected(msgspec.Struct, frozen=True, kw_only=True):
+    """A new community has elected its residents' representatives."""
+
+    type: ClassVar[str] = "registry.reorganisation.representatives_elected.v1"
+    reorganisation_id: UUID
+    community: str
+
+
 ALL = (
     PlaceDefined,
     DepartmentDefined,
@@ -214,4 +267,6 @@ ALL = (
     WatchMissed,
     WatchWorkerCalled,
     WatchEscalated,
+    ReorganisationInForce,
+    RepresentativesElected,
 )

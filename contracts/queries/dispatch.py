@@ -111,3 +111,15 @@ class CountReferences(DispatchQuery[ReferenceCounts]):
     """How many categories, departments and years of the calendar are mirrored."""
 
     method: ClassVar[str] = "reference_counts"
+
+
+class OpenOrders(msgspec.Struct, frozen=True, kw_only=True):
+    """The number of open orders of each grid that has some."""
+
+    grids: dict[str, int]
+
+
+class CountOpenOrders(DispatchQuery[OpenOrders]):
+    """How many open orders a reorganisation would touch."""
+
+    method: ClassVar[str] = "open_orders"

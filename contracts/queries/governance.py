@@ -153,6 +153,7 @@ class ListTasks(CommunityList[TaskPage]):
     """The tasks that departments have given to residents' committees."""
 
     method: ClassVar[str] = "tasks"
+    department: Code | None = None
 
 
 class ListDecidedWork(CommunityList[WorkPage]):

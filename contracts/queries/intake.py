@@ -32,6 +32,10 @@ from contracts.vocabulary import Evidence
 
 _FirstDay = Annotated[date, described("The first day; by default half a year before the last.")]
 _DayAfter = Annotated[date, described("The day after the last one; tomorrow by default.")]
+_EverIn = Annotated[
+    Code, described("A community or a grid where the case is, or was before a reorganisation.")
+]
+_CutOn = Annotated[date, described("Count each grid for the community that it belonged to on this day.")]
 
 
 class IntakeQuery(Query[A]):
@@ -66,6 +70,7 @@ class ListCases(IntakeQuery[CasePage]):
     order: PageOrder | None = None
     cursor: Cursor | None = None
     limit: PageSize = 20
+    ever_in: _EverIn | None = None
 
 
 class ListOwnReports(IntakeQuery[OwnReports]):
@@ -222,6 +227,7 @@ class GetFigures(IntakeQuery[Figures]):
     scope: Annotated[str, one_of("district", "community", "department", "category")] = "district"
     since: _FirstDay | None = None
     until: _DayAfter | None = None
+    cut_on: _CutOn | None = None
 
 
 class RankCommunities(IntakeQuery[Ranking]):
@@ -319,6 +325,6 @@ class OpenCases(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CountOpenCases(IntakeQuery[OpenCases]):
-    """How many open cases a change of reference data would touch."""
+    """How many open cases a change of reference data or a reorganisation would touch."""
 
     method: ClassVar[str] = "open_cases"

@@ -6,12 +6,14 @@ import pytest
 from contracts import department, envelope
 from contracts.commands import (
     accounts,
+    agreements,
     assemblies,
     callers,
     data_requests,
     dispatch,
     elections,
     exports,
+    funds,
     governance,
     hearings,
     imports,
@@ -19,9 +21,11 @@ from contracts.commands import (
     notes,
     notify,
     paper,
+    party,
     people,
     reference,
     registry,
+    reorganisations,
     tasks,
     topics,
     votes,
@@ -89,6 +93,10 @@ def test_every_command_is_among_the_goldens() -> None:
         paper,
         elections,
         notify,
+        reorganisations,
+        funds,
+        agreements,
+        party,
     )
     declared = {command for service in services for command in service.COMMANDS}
     assert declared <= {type(golden.body) for golden in goldens.commands()}

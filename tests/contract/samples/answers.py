@@ -28,6 +28,7 @@ from tests.contract.samples import (
     civic,
     community,
     elections,
+    organisation,
     own_data,
     paper,
     people,
@@ -307,6 +308,7 @@ ANSWERS = {
         own_data.RECEIPT,
         *rounds.ANSWERS,
         *community.ANSWERS,
+        *organisation.REGISTRY_ANSWERS,
         *announcements.ANSWERS,
         *reference.ANSWERS,
         registry.AccountView(
@@ -508,6 +510,7 @@ ANSWERS = {
         orders.Responsibilities(items=(_RESPONSIBILITY,)),
     ),
     "governance": (
+        *organisation.GOVERNANCE_ANSWERS,
         governance.AttendanceReceipt(meeting_id=MEETING, quorum=True),
         governance.MeetingReceipt(meeting_id=MEETING, items=(ITEM,)),
         governance.CertifiedReceipt(resolution_id=RESOLUTION, case_id=CASE),

@@ -11,6 +11,7 @@ from tests.contract.samples import (
     civic,
     community,
     elections,
+    organisation,
     own_data,
     paper,
     people,
@@ -70,6 +71,7 @@ COMMANDS = {
         *own_data.COMMANDS,
         *rounds.COMMANDS,
         *community.COMMANDS,
+        *organisation.REGISTRY_COMMANDS,
         *announcements.COMMANDS,
         *reference.COMMANDS,
     ),
@@ -184,6 +186,7 @@ COMMANDS = {
         dispatch.MakeSandboxOrder(**_ORDER, category="0202"),
     ),
     "governance": (
+        *organisation.GOVERNANCE_COMMANDS,
         governance.ConveneMeeting(command_id=COMMAND, meeting_id=MEETING, held_on=DAY, title="七月联席会议"),
         governance.TakeAttendance(
             command_id=COMMAND, meeting_id=MEETING, members=15, present=12, departments=("CGJ", "ZJJ")

@@ -16,7 +16,7 @@ from contracts.vocabulary import (
     SuspensionReason,
     Urgency,
 )
-from tests.contract.samples import community
+from tests.contract.samples import community, organisation
 from tests.contract.samples.common import (
     AT,
     CASE,
@@ -121,6 +121,7 @@ INTAKE: tuple[Payload, ...] = (
     intake.CaseSplit(**_CASE, other_id=MASTER),
     intake.CaseRefused(**_CASE, reason=RefusalReason.IN_COURT, channel=LawfulChannel.COURT),
     intake.CaseReminded(**_CASE, state="answered", waits_for="grid_worker", card=Card.YELLOW, due_at=LATER),
+    intake.CaseMoved(**_CASE, from_community="o01", from_grid="c01-g03"),
     intake.CasePlaceCorrected(**_CASE, from_grid="c01-g02"),
     intake.CaseSupported(**_CASE, supporter_id=RESIDENT),
     intake.CaseHandedOver(**_CASE, to=WORKER),
@@ -223,4 +224,4 @@ NOTIFY: tuple[Payload, ...] = (
 
 _WEEK = figures.WeekSummed(monday=AT.date(), reported=44, closed=41, open=35, late=2, at=LATER)
 
-EVENTS = (*REGISTRY, *community.EVENTS, *INTAKE, _WEEK, *DISPATCH, *GOVERNANCE, *NOTIFY)
+EVENTS = (*REGISTRY, *community.EVENTS, *organisation.EVENTS, *INTAKE, _WEEK, *DISPATCH, *GOVERNANCE, *NOTIFY)

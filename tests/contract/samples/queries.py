@@ -20,7 +20,7 @@ from contracts.queries import (
 from contracts.queries.published import ListPublishedCases
 from contracts.traces import ListReceived, ListSent
 from contracts.vocabulary import DeliveryChannel
-from tests.contract.samples import accounts, announcements, community, reference, rounds
+from tests.contract.samples import accounts, announcements, community, organisation, reference, rounds
 from tests.contract.samples.common import AT, CASE, DAY, EXPORT, ORDER, PHOTO, POINT, TOPIC, VOTE, WORKER
 
 _PAGE = {"cursor": "WzFd", "limit": 50}
@@ -30,6 +30,7 @@ _PERIOD = {"since": DAY, "until": DAY}
 QUERIES = (
     intake.GetCase(case_id=CASE, min_version=7),
     intake.ListCases(
+        ever_in="o01",
         state="answered",
         grid="c01-g03",
         category="0202",
@@ -62,7 +63,7 @@ QUERIES = (
     intake.ListEvidence(case_id=CASE),
     intake.GetExport(export_id=EXPORT),
     intake.GetExportChunk(export_id=EXPORT, number=1),
-    intake.GetFigures(scope="community", **_PERIOD),
+    intake.GetFigures(scope="community", cut_on=DAY, **_PERIOD),
     intake.RankCommunities(figure="reporting", minimum_volume=5, **_PERIOD),
     intake.ListFigureCases(figure="completion", scope="community", group="c01", **_PERIOD, **_PAGE),
     intake.GetWorkload(**_PERIOD),
@@ -122,7 +123,7 @@ QUERIES = (
     governance.ListAssemblies(**_OF_COMMUNITY),
     governance.GetAssembly(assembly_id=TOPIC),
     governance.GetEntryList(),
-    governance.ListTasks(**_OF_COMMUNITY),
+    governance.ListTasks(department="SFJ", **_OF_COMMUNITY),
     governance.ListDecidedWork(**_OF_COMMUNITY),
     governance.ListDecisionRules(on=DAY),
     governance.JudgeCounts(code="CN-2026.residents", counts=Counts(n=560, p=374, y=188)),
@@ -170,6 +171,7 @@ QUERIES = (
     own_data.ListDataRequests(),
     *rounds.QUERIES,
     *community.QUERIES,
+    *organisation.QUERIES,
     *announcements.QUERIES,
     intake.ListOwnReports(cursor="WzFd"),
     governance.ListOwnVotes(),

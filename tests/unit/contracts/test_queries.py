@@ -14,8 +14,18 @@ from tests.contract import goldens
 
 SERVICES = ("registry", "intake", "dispatch", "governance", "notify")
 FURTHER = {
-    "registry": ("accounts", "announcements", "contacts", "homes", "imports", "own_data", "rounds"),
+    "registry": (
+        "accounts",
+        "announcements",
+        "contacts",
+        "homes",
+        "imports",
+        "organisation",
+        "own_data",
+        "rounds",
+    ),
     "intake": ("published",),
+    "governance": ("funds",),
 }
 OF_EVERY_SERVICE = {ListParked, ListReceived, ListSent}
 

@@ -2,7 +2,18 @@ from contracts.terms import TERMS
 from contracts.vocabulary import Role
 from ops.lifecycle import MACHINES, chinese_words
 
-NAMES = ("case", "order", "topic", "hearing", "assembly", "agenda_item", "vote", "commitment")
+NAMES = (
+    "case",
+    "order",
+    "topic",
+    "hearing",
+    "assembly",
+    "agenda_item",
+    "vote",
+    "commitment",
+    "reorganisation",
+    "agreement",
+)
 
 
 def test_every_state_and_step_of_a_life_cycle_has_its_words() -> None:
