@@ -1,6 +1,7 @@
 """The departments of a cell: those of the reference data with the changes of the operator."""
 
 import msgspec
+from msgspec.structs import replace
 
 from ops.cell import Cell
 from ops.definitions import department_codes
@@ -41,9 +42,9 @@ class DepartmentList:
             others = [each for each in amended.added if each.code != code]
             before = next((each for each in amended.added if each.code == code), None)
             added = (*others, _named(code, zh, en, before))
-            self._write(Amendments(added=added, removed=removed))
+            self._write(replace(amended, added=added, removed=removed))
         elif zh is None and en is None:
-            self._write(Amendments(added=amended.added, removed=removed))
+            self._write(replace(amended, removed=removed))
         else:
             raise OperatorError(
                 f"The names of {code} come from services/registry/data/departments.csv and cannot be "
@@ -55,7 +56,12 @@ class DepartmentList:
         self.check(code)
         amended = self.amendments()
         removed = (*(each for each in amended.removed if each != code), code)
-        self._write(Amendments(added=amended.added, removed=removed))
+        self._write(replace(amended, removed=removed))
+
+    def begin_before_reform(self) -> None:
+        """Let a demo start with a street office and seven communities."""
+        self.path.parent.mkdir(parents=True, exist_ok=True)
+        self._write(replace(self.amendments(), before_reform=True))
 
     def _write(self, amended: Amendments) -> None:
         replace_private(self.path, msgspec.json.format(msgspec.json.encode(amended)).decode())
@@ -68,7 +74,7 @@ def _named(code: str, zh: str | None, en: str | None, before: Department | None)
         )
     department = before or Department(code=code, name_zh="", name_en="")
     given = {"name_zh": zh, "name_en": en}
-    department = msgspec.structs.replace(department, **{k: v for k, v in given.items() if v is not None})
+    department = replace(department, **{k: v for k, v in given.items() if v is not None})
     try:
         check_departments([department])
     except UnfitDepartmentError as error:

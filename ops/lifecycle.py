@@ -18,6 +18,8 @@ from services.governance.meeting import lifecycle as agenda
 from services.governance.topic import lifecycle as topic
 from services.governance.vote import lifecycle as vote
 from services.intake.case import lifecycle as case
+from services.registry.agreements import lifecycle as agreement
+from services.registry.reorganisation import lifecycle as reorganisation
 from services.registry.rounds import lifecycle as commitment
 
 PATH = REPOSITORY / "docs" / "lifecycle.md"
@@ -67,6 +69,12 @@ MACHINES = (
         "Commitment 约定",
         "Owned by registry: what a grid worker owes to a household, and by when.",
         commitment,
+    ),
+    Machine(
+        "Reorganisation 区划调整", "Owned by registry: communities and grids change on a day.", reorganisation
+    ),
+    Machine(
+        "Agreement 共驻共建协议", "Owned by registry: what a local unit promises to a community.", agreement
     ),
 )
 

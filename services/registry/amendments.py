@@ -1,4 +1,4 @@
-"""The changes that one cell makes to the reviewed list of departments."""
+"""The changes that one cell makes to the reviewed reference data."""
 
 from collections.abc import Iterable, Iterator
 from pathlib import Path
@@ -10,14 +10,16 @@ from services.registry.organisation.department import Department, check_departme
 from services.registry.reference_data import ReferenceData
 
 
-class Amendments(msgspec.Struct, frozen=True):
+class Amendments(msgspec.Struct, frozen=True, omit_defaults=True):
     """`added` are departments that exist only in this cell; `removed` are codes of any departments.
 
-    A removed department stays defined, because cases refer to it, but its users can no longer sign in.
+    A removed department stays defined, because cases refer to it, but its users can no longer sign in. A demo
+    may begin `before_reform`.
     """
 
     added: tuple[Department, ...] = ()
     removed: tuple[str, ...] = ()
+    before_reform: bool = False
 
     def applied_to(self, data: ReferenceData) -> ReferenceData:
         """Return the reference data including the cell's own departments. Raises: UnfitDepartmentError."""

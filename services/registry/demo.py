@@ -44,12 +44,12 @@ def demo_accounts(places: Iterable[Place], departments: Iterable[Department]) ->
         if place.tier is Tier.COMMUNITY:
             for login, number in (("clerk", ""), ("clerk2", "二"), ("clerk3", "三")):
                 name = f"{place.name_zh}服务中心{number}"
-                yield _demo(f"{login}-{place.code}", name, Role.CLERK, community=place.code)
-            yield _demo(
+                yield demo_account(f"{login}-{place.code}", name, Role.CLERK, community=place.code)
+            yield demo_account(
                 f"committee-{place.code}", f"{place.name_zh}居委会", Role.COMMITTEE, community=place.code
             )
         elif place.tier is Tier.GRID:
-            yield _demo(
+            yield demo_account(
                 f"worker-{place.code}",
                 f"{place.name_zh}网格员",
                 Role.GRID_WORKER,
@@ -57,7 +57,7 @@ def demo_accounts(places: Iterable[Place], departments: Iterable[Department]) ->
                 grid=place.code,
             )
     for department in departments:
-        yield _demo(
+        yield demo_account(
             f"officer-{department.code.lower()}",
             f"{department.name_zh}经办人",
             Role.DEPARTMENT,
@@ -66,27 +66,27 @@ def demo_accounts(places: Iterable[Place], departments: Iterable[Department]) ->
 
 
 def _of_district() -> Iterator[DemoAccount]:
-    yield _demo(RESIDENT, "居民", Role.RESIDENT, community=SETTLED)
-    yield _demo("hotline", "热线", Role.HOTLINE)
-    yield _demo("dispatcher", "区指导中心调度员", Role.DISPATCHER)
-    yield _demo("archivist", "档案员", Role.ARCHIVIST)
-    yield _demo("inspector", "督查员", Role.INSPECTOR)
-    yield _demo(OPERATOR, "运维", Role.OPERATOR)
+    yield demo_account(RESIDENT, "居民", Role.RESIDENT, community=SETTLED)
+    yield demo_account("hotline", "热线", Role.HOTLINE)
+    yield demo_account("dispatcher", "区指导中心调度员", Role.DISPATCHER)
+    yield demo_account("archivist", "档案员", Role.ARCHIVIST)
+    yield demo_account("inspector", "督查员", Role.INSPECTOR)
+    yield demo_account(OPERATOR, "运维", Role.OPERATOR)
 
 
-def _demo(
+def demo_account(
     login: str,
     name: str,
-    role: Role,
-    *,
+    *roles: Role,
     community: str | None = None,
     grid: str | None = None,
     department: str | None = None,
 ) -> DemoAccount:
+    """Return an account whose id follows from its login."""
     account = Account(
         account_id=account_id_of(login),
         display_name=name,
-        roles=(role,),
+        roles=roles,
         community=community,
         grid=grid,
         department=department,

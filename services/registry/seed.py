@@ -21,7 +21,7 @@ from chassis.principal import the_system
 from contracts.commands.people import Relation
 from contracts.envelope import uuid7
 from contracts.events.registry import Tier
-from services.registry import amendments, demo, demo_people, reference_data
+from services.registry import amendments, before_reform, demo, demo_people, reference_data
 from services.registry.accounts.account import Account, check
 from services.registry.accounts.handlers import define_account, posting_of
 from services.registry.accounts.passwords import passwords
@@ -93,6 +93,9 @@ def seed(database: Database, *, mode: str, district: str, amended: Amendments = 
     if data.district != district:
         raise WrongCellError(f"the data files are of the district {data.district}")
     accounts = list(demo.demo_accounts(data.places, data.departments))
+    if amended.before_reform and mode in demo.MODES:
+        accounts = list(before_reform.accounts(accounts, data.places))
+        data = data._replace(places=before_reform.places(data.places))
     context = Context(principal=the_system(), correlation_id=str(uuid7()))
     with database.writing(context) as uow:
         define_alone(uow.connection)
@@ -177,9 +180,12 @@ def _define_accounts(accounts: Sequence[DemoAccount], uow: UnitOfWork) -> int:
 
 
 def _is_administered(account: Account, uow: UnitOfWork) -> bool:
-    """Return whether an operator of this cell has changed or closed a demo account."""
+    """Return whether an operator or a reorganisation has changed or closed a demo account."""
     known = uow.store(AccountStore).get(account.account_id)
-    return known is not None and (bool(known.value.appointments) or known.value.closed_at is not None)
+    if known is None:
+        return False
+    has_moved = known.value.community not in (None, account.community)
+    return has_moved or bool(known.value.appointments) or known.value.closed_at is not None
 
 
 def _settle(data: ReferenceData, uow: UnitOfWork, *, few: bool) -> int:

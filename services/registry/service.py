@@ -27,6 +27,8 @@ from services.registry.accounts import (
 )
 from services.registry.accounts import handlers as accounts
 from services.registry.accounts import queries as accounts_queries
+from services.registry.agreements import handlers as agreements
+from services.registry.agreements import queries as agreement_queries
 from services.registry.announcements import handlers as announcements
 from services.registry.announcements import queries as announcement_queries
 from services.registry.calendar import queries as calendar
@@ -44,9 +46,11 @@ from services.registry.importing import handlers as importing
 from services.registry.importing import sample as import_samples
 from services.registry.notices import handlers as notices
 from services.registry.notices import linking
-from services.registry.organisation import locating
+from services.registry.organisation import chart, locating
 from services.registry.organisation import queries as organisation
 from services.registry.outlines import queries as outlines
+from services.registry.party import handlers as party
+from services.registry.party import queries as party_queries
 from services.registry.people import corrections, deletion, finding, homes, own_data
 from services.registry.people import handlers as people
 from services.registry.people import queries as people_queries
@@ -54,6 +58,9 @@ from services.registry.people.dependency import PersonSettingsDependency
 from services.registry.property import queries as property_queries
 from services.registry.reference import handlers as reference
 from services.registry.reference import queries as reference_queries
+from services.registry.reorganisation import entering
+from services.registry.reorganisation import handlers as reorganisations
+from services.registry.reorganisation import queries as reorganisation_queries
 from services.registry.roll import handlers as roll
 from services.registry.roll import queries as roll_queries
 from services.registry.rounds import cards
@@ -82,6 +89,9 @@ COMMANDS = CommandProcessor(
         *watches.COMMANDS,
         *volunteers.COMMANDS,
         *community.COMMANDS,
+        *reorganisations.COMMANDS,
+        *agreements.COMMANDS,
+        *party.COMMANDS,
         *parked.COMMANDS,
     ),
 )
@@ -120,6 +130,10 @@ QUERIES = QueryProcessor(
         *watch_queries.QUERIES,
         *volunteer_queries.QUERIES,
         *community_queries.QUERIES,
+        *reorganisation_queries.QUERIES,
+        *chart.QUERIES,
+        *agreement_queries.QUERIES,
+        *party_queries.QUERIES,
         *parked.QUERIES,
         *traces.QUERIES,
     ),
@@ -205,6 +219,16 @@ class RegistryService:
     def apply_reference_changes(self) -> None:
         """Publish the reference data that has come into force."""
         reference.apply_due(self.database)
+
+    @when_due
+    def reorganise(self) -> None:
+        """Let the reorganisation come into force whose day has come."""
+        entering.enter_due(self.database)
+
+    @every(seconds=3600.0)
+    def end_left_offers(self) -> None:
+        """End the offers of Party members who have died or moved away."""
+        party.end_left_offers(self.database)
 
     @every(seconds=1.0, first_only=True)
     def send_text_messages(self) -> None:

@@ -17,7 +17,8 @@ from contracts.commands.community import (
 )
 from services.registry.community.authority import own_community
 from services.registry.community.counts import Count, Counts
-from services.registry.community.repository import Listed, Listings
+from services.registry.community.listing import Listed
+from services.registry.community.repository import Listings
 from services.registry.rounds.commitment import (
     LONGEST_ABOUT,
     SHORTEST_ABOUT,

@@ -10,7 +10,7 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden, NotFound
-from contracts.commands.community import CommunityFigure, CommunityLife, Directory, Listing, PremisesUse
+from contracts.commands.community import CommunityFigure, CommunityLife, Directory, PremisesUse
 from contracts.events.registry import Tier
 from contracts.queries.rounds import GetCommunityLife, GetDirectory
 from contracts.vocabulary import Role
@@ -18,6 +18,7 @@ from services.registry.accounts import staff_reads
 from services.registry.accounts.grids import in_charge
 from services.registry.community import repository
 from services.registry.community.coverage import coverage
+from services.registry.community.listing import is_in_use
 from services.registry.organisation.repository import places_on
 
 _HALF_A_YEAR, _DAYS_AHEAD = timedelta(days=183), 14
@@ -28,7 +29,7 @@ def directory(database: Database, _query: GetDirectory) -> Directory:
     with database.reading() as connection:
         today = local_day(cell_now(connection))
         return Directory(
-            items=tuple(each for each in repository.listed(connection) if _is_in_use(each, today))
+            items=tuple(each for each in repository.listed(connection) if is_in_use(each, today))
         )
 
 
@@ -46,7 +47,7 @@ def community(database: Database, principal: Principal, query: GetCommunityLife)
     covered = tuple(coverage(buildings, [each.facility for each in listed if each.facility]))
     lacking = {code for each in covered for code in each.too_far}
     households = sum(each.households for each in buildings)
-    rooms = [each.premises for each in own if each.premises and _is_in_use(each, today)]
+    rooms = [each.premises for each in own if each.premises and is_in_use(each, today)]
     by_households = {
         "all_in_reach": sum(each.households for each in buildings if each.code not in lacking),
         # Hundredths of a square metre for each household are square metres for a hundred.
@@ -56,10 +57,6 @@ def community(database: Database, principal: Principal, query: GetCommunityLife)
         CommunityFigure(name=name, numerator=n, denominator=households) for name, n in by_households.items()
     ]
     return CommunityLife(households=households, listings=own, coverage=covered, figures=(*figures, rota))
-
-
-def _is_in_use(entry: Listing, today: date) -> bool:
-    return entry.premises is None or (not entry.premises.planned and today <= (entry.premises.until or today))
 
 
 def _rota(connection: Connection, code: str, today: date) -> CommunityFigure:

@@ -13,6 +13,7 @@ from chassis.data.table_store import TableStore
 from contracts.commands.community import CommunityFigure, Listing
 from contracts.vocabulary import Point
 from services.registry.community.coverage import Building
+from services.registry.community.listing import Listed
 
 metadata = sa.MetaData()
 
@@ -54,12 +55,6 @@ UNION ALL SELECT 'papers_returned', count(ended_on), count(*) FROM owed WHERE ki
 UNION ALL SELECT 'requests_met', count(*) FILTER (WHERE state = 'kept'), count(*)
 FROM owed WHERE kind = 'help' AND household IS NOT NULL
 """
-
-
-class Listed(Listing, frozen=True, kw_only=True):
-    """An entry, which stays on record when it is taken out."""
-
-    removed_because: str | None = None
 
 
 class Listings(TableStore[UUID, Listed], table=listings, lock="UPDATE", upsert=True):

@@ -42,7 +42,7 @@ class Group(msgspec.Struct, frozen=True, kw_only=True):
 def bodies_of(places: Iterable[Place]) -> Iterator[Body]:
     """Yield one body of each kind for every community."""
     for place in places:
-        if place.tier is Tier.COMMUNITY:
+        if place.tier is Tier.COMMUNITY and not place.street_office:
             for kind, (zh, en) in NAMES.items():
                 yield Body(
                     code=f"{place.code}-{kind.replace('_', '-')}",

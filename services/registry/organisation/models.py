@@ -1,6 +1,7 @@
 """The tables of the organisation; `emitted` counts the events published about a row."""
 
 import sqlalchemy as sa
+from sqlalchemy.dialects.postgresql import JSONB
 
 metadata = sa.MetaData()
 
@@ -18,6 +19,9 @@ places = sa.Table(
     sa.Column("successor", sa.Text),
     sa.Column("longitude_deg", sa.Double),
     sa.Column("latitude_deg", sa.Double),
+    sa.Column("parent_since", sa.Date),
+    sa.Column("successors", JSONB, nullable=False),
+    sa.Column("street_office", sa.Boolean, nullable=False),
     sa.Column("emitted", sa.Integer, nullable=False),
 )
 

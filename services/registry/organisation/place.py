@@ -7,6 +7,7 @@ from datetime import date
 import msgspec
 
 from contracts.events.registry import PlaceDefined, Tier
+from contracts.vocabulary import Name
 from services.registry.organisation.errors import MisplacedError
 
 _CODE = re.compile(r"[A-Za-z0-9]+(-[A-Za-z0-9]+)*")
@@ -30,6 +31,9 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
 
     Places are never deleted: they end, and `successor` refers to the place that replaces them. The position
     (WGS-84) is that of a building, or of the middle of a grid.
+
+    A reorganisation sets the rest: `parent_since`, and all `successors` that have taken a part, `successor`
+    first. A `street_office` 街道办事处 stands beside the communities and has no grids.
     """
 
     code: str
@@ -43,6 +47,14 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
     successor: str | None = None
     longitude_deg: float | None = None
     latitude_deg: float | None = None
+    parent_since: date | None = None
+    successors: tuple[str, ...] = ()
+    street_office: bool = False
+
+    @property
+    def name(self) -> Name:
+        """Its names."""
+        return Name(zh=self.name_zh, en=self.name_en)
 
     def exists_on(self, day: date) -> bool:
         """Return whether this place exists on `day`."""
@@ -96,11 +108,13 @@ def _check_parent(place: Place, by_code: Mapping[str, Place]) -> None:
             raise MisplacedError(place.code, "is a district and has nothing above it")
         return
     parent = by_code.get(place.parent or "")
-    if parent is None or parent.tier is not above:
+    if parent is None or parent.tier is not above or parent.street_office:
         raise MisplacedError(place.code, f"needs a {above} above it")
     ends_later = parent.valid_to is not None and (place.valid_to is None or place.valid_to > parent.valid_to)
     # A building is older than its grid once the grid was divided or replaced.
-    begins_earlier = place.tier is not Tier.BUILDING and place.valid_from < parent.valid_from
+    begins_earlier = (
+        place.tier is not Tier.BUILDING and (place.parent_since or place.valid_from) < parent.valid_from
+    )
     if begins_earlier or ends_later:
         raise MisplacedError(place.code, "exists when what is above it does not")
 

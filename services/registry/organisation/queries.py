@@ -1,6 +1,8 @@
 """What can be asked about the organisation: public names and codes, so anybody may."""
 
 from collections.abc import Iterable, Mapping
+from datetime import date
+from functools import cache
 from typing import TypeVar
 
 import msgspec
@@ -8,13 +10,16 @@ import msgspec
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
 from chassis.refusal import Invalid, NotFound
+from contracts.commands.organisation_views import PlaceHistory
 from contracts.commands.people import CommunityView
 from contracts.commands.reference import ReferenceKind
 from contracts.commands.registry import CategoryView, DepartmentView, EarlierName, PlaceView
+from contracts.queries.organisation import GetPlaceHistory
 from contracts.queries.registry import GetCommunity, ListCategories, ListDepartments, ListPlaces
 from services.registry.organisation import repository
 from services.registry.organisation.category import Category
 from services.registry.organisation.department import Department
+from services.registry.organisation.history import History
 from services.registry.organisation.place import Place, is_code
 from services.registry.reference.repository import all_versions
 from services.registry.reference.version import earlier_names
@@ -30,8 +35,41 @@ def places(database: Database, query: ListPlaces) -> tuple[PlaceView, ...]:
         found = repository.places_on(
             connection, query.on, parent=query.parent, tier=query.tier, ended=query.ended
         )
-        names = earlier_names(all_versions(connection))
-    return _views(found, PlaceView, names, ReferenceKind.PLACE)
+        versions = all_versions(connection)
+    if query.on is not None:
+        found = _as_they_were(found, History(versions, lambda _: None), query, query.on)
+    return _views(found, PlaceView, earlier_names(versions), ReferenceKind.PLACE)
+
+
+def _as_they_were(found: list[Place], history: History, query: ListPlaces, day: date) -> list[Place]:
+    """Return the places with those that have changed as they were on a day; names stay those of today."""
+    changed = history.changed
+    then = [
+        msgspec.structs.replace(each, name_zh=last.name_zh, name_en=last.name_en)
+        for code in changed
+        if (each := history.place(code, day)) and (last := history.place(code, date.max))
+        if (query.ended or each.exists_on(day)) and query.parent in (None, each.parent)
+        if query.tier in (None, each.tier)
+    ]
+    return sorted([*(each for each in found if each.code not in changed), *then], key=lambda each: each.code)
+
+
+def place_history(database: Database, query: GetPlaceHistory) -> PlaceHistory:
+    """Return who was responsible for a place. Raises: NotFound."""
+    with database.snapshot() as connection:
+
+        @cache
+        def present(code: str) -> Place | None:
+            known = repository.PlaceStore.find(connection, [code]).get(code)
+            return known and known.value
+
+        periods, day = History(all_versions(connection), present).periods(query.code), query.on
+    if not periods:
+        raise NotFound
+    return PlaceHistory(
+        code=query.code,
+        items=tuple(each for each in periods if day is None or each.since <= day < (each.until or date.max)),
+    )
 
 
 def categories(database: Database, _query: ListCategories) -> tuple[CategoryView, ...]:
@@ -78,6 +116,7 @@ def _views(
 
 QUERIES = (
     answer_anyone(ListPlaces, places),
+    answer_anyone(GetPlaceHistory, place_history),
     answer_anyone(ListCategories, categories),
     answer_anyone(ListDepartments, departments),
     answer_anyone(GetCommunity, community),

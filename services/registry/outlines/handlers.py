@@ -51,7 +51,8 @@ def outline_demo(uow: UnitOfWork) -> None:
     store = uow.store(OutlineStore)
     store.prefetch(each.code for each in found)
     for each in found:
-        if store.get(each.code) is None:
+        # A demo that begins before the reform has other communities.
+        if store.get(each.code) is None and uow.store(PlaceStore).get(each.code) is not None:
             store.put(each.code, msgspec.structs.replace(each, fictional=True))
 
 

@@ -38,6 +38,7 @@ _STATEMENTS = (
     # The watch over somebody else who lives there must not end unnoticed.
     _AT_HOME.format(table="commitment", at="made_at") + "AND written.person_id IS NULL",
     "DELETE FROM commitment WHERE person_id = :person_id",
+    "DELETE FROM party_offer WHERE person_id = :person_id",
     "DELETE FROM team_member WHERE person_id = :person_id",
     "DELETE FROM volunteer_service WHERE person_id = :person_id",
     "DELETE FROM noted_caller WHERE caller_id = ANY(:callers)",

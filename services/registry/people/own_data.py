@@ -19,6 +19,8 @@ from contracts.vocabulary import Name
 from services.registry import metrics
 from services.registry.codes.errors import ProofNeeded
 from services.registry.data_requests.queries import requests_of
+from services.registry.party import queries as party_queries
+from services.registry.party import repository as party
 from services.registry.people import reads, repository
 from services.registry.people.authority import kept_community
 from services.registry.people.errors import UnknownPerson
@@ -50,7 +52,8 @@ def own_record(database: Database, principal: Principal, _query: GetOwnRecord) -
     if not principal.is_proven:
         raise ProofNeeded
     with database.reading() as connection:
-        return _record(connection, principal.account)
+        offers = party_queries.views(connection, party.offers_of(connection, principal.account))
+        return msgspec.structs.replace(_record(connection, principal.account), offers=offers)
 
 
 def hand_out_record(database: Database, context: Context, query: HandOutRecord) -> PersonRecord:

@@ -25,6 +25,8 @@ _TABLES = (
     _Sealed("noted_caller", "caller_id", ("phone", "name")),
     _Sealed("commitment", "commitment_id", ("about", "reason", "errand", "watch")),
     _Sealed("diary_entry", "entry_id", ("heard", "promise")),
+    _Sealed("agreement", "agreement_id", ("contact",)),
+    _Sealed("party_offer", "offer_id", ("terms", "services")),
     _Sealed("data_request", "request_id", ("text", "answer")),
     _Sealed("delivery", "delivery_id", ("sealed",)),
     _Sealed("contact", "contact_id", ("sealed",)),

@@ -58,7 +58,14 @@ def following(new: D, old: D | None, *, on: date) -> D:
     """
     if isinstance(new, Place) and isinstance(old, Place):
         _check_moved(new, old)
-        return msgspec.structs.replace(new, valid_from=old.valid_from)
+        # A file has no columns for what a reorganisation has set.
+        return msgspec.structs.replace(
+            new,
+            valid_from=old.valid_from,
+            parent_since=old.parent_since,
+            successors=old.successors,
+            street_office=old.street_office,
+        )
     if isinstance(new, Category) and isinstance(old, Category):
         changed = any(getattr(new, field) != getattr(old, field) for field in _TASK)
         return msgspec.structs.replace(new, valid_from=on if changed else old.valid_from)
@@ -91,6 +98,8 @@ def moved(places: Iterable[Place], closed: Place) -> Iterator[Place]:
 
 
 def _check_moved(new: Place, old: Place) -> None:
+    if old.successors and (new.valid_to, new.successor) != (old.valid_to, old.successor):
+        raise Invalid("a reorganisation has ended it; only another one can undo that", field="closed")
     for field in ("tier", "parent"):
         may_change = field == "parent" and old.tier is Tier.BUILDING
         if getattr(new, field) != getattr(old, field) and not may_change:

@@ -52,7 +52,13 @@ class Draft:
 
         Raises: Invalid, UnfitReference.
         """
-        new = list(self._changed(given))
+        return self._store(list(self._changed(given)))
+
+    def save_reorganised(self, places: Iterable[Place]) -> None:
+        """Store the places that a reorganisation has changed; only it moves grids. Raises: UnfitReference."""
+        self._store([self._version(each, self._on) for each in places])
+
+    def _store(self, new: list[Version]) -> list[ReferenceChange]:
         befores = {each.key: self._before(each) for each in new}
         first = [each for version in new for each in self._first_version(version)]
         later = [each for version in new for each in self._planned_later(version)]

@@ -28,6 +28,7 @@ TYPES: Mapping[ReferenceKind, type[Definition]] = {
 }
 KINDS = {type_: kind for kind, type_ in TYPES.items()}
 _TOLD_ANYWAY = ("code", "parent", "valid_from")
+_OF_REORGANISATIONS = ("parent_since", "successors", "street_office")
 
 
 class Version(msgspec.Struct, frozen=True, kw_only=True):
@@ -137,7 +138,7 @@ def _names(value: Definition) -> tuple[str, str]:
 def _differences(before: Definition | None, after: Definition) -> Iterator[ChangedField]:
     for field in after.__struct_fields__:
         old, new = _text(getattr(before, field, None)), _text(getattr(after, field))
-        if old != new and field not in _TOLD_ANYWAY:
+        if old != new and field not in (*_TOLD_ANYWAY, *_OF_REORGANISATIONS):
             yield ChangedField(field=field, before=old, after=new)
 
 

@@ -26,7 +26,7 @@ def roll_changes(database: Database, principal: Principal, query: ListRollChange
     """Return who joined and who left since the last roll, and why. Raises: Forbidden, NotFound."""
     with database.reading() as connection:
         pair = repository.compared(connection, query.roll_id)
-        if pair is None or not sees(principal, reads.community_of_place(connection, pair.place)):
+        if pair is None or not _sees(principal, reads.community_of_place(connection, pair.place)):
             raise NotFound
         if pair.before is None or pair.as_of is None or pair.made_on is None:
             return RollChanges(before=None, joined=0, left=0, items=())
@@ -74,7 +74,12 @@ def roll_entries(database: Database, principal: Principal, query: ListRollEntrie
 
 
 def _keeps(principal: Principal, community: str | None) -> bool:
-    return principal.has(*_STAFF) and sees(principal, community)
+    return principal.has(*_STAFF) and _sees(principal, community)
+
+
+def _sees(principal: Principal, community: str | None) -> bool:
+    """Return whether somebody sees the rolls of a community, as its heir does too. Raises: Forbidden."""
+    return sees(principal, community) or community in principal.communities
 
 
 def _after(cursor: str) -> tuple[str, UUID]:

@@ -25,7 +25,7 @@ _FARTHEST = timedelta(days=366)
 
 
 class Home(msgspec.Struct, frozen=True, kw_only=True):
-    """Where something is owed: a household, or nobody's in particular in a grid."""
+    """Where something is owed: a household, or nobody's in particular in a grid. An agreement has no grid."""
 
     community: str
     grid: str
@@ -75,6 +75,7 @@ class Commitment(msgspec.Struct, frozen=True, kw_only=True):
     team_id: UUID | None = None
     task: str | None = None
     organiser: UUID | None = None
+    agreement_id: UUID | None = None
 
 
 def plan_visits(

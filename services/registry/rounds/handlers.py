@@ -197,7 +197,7 @@ def commitment_in_care(commitment_id: UUID, uow: UnitOfWork) -> tuple[Commitment
     some_carer(uow.principal)
     found = uow.store(Commitments).get(commitment_id)
     by = None if found is None else carer(uow.principal, community=found.community, grid=found.grid)
-    if found is None or by is None:
+    if found is None or by is None or found.agreement_id is not None:
         raise UnknownCommitment
     return found, by
 

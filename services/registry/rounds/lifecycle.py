@@ -19,6 +19,7 @@ class Step(StrEnum):
 
     PLAN = "plan"  # 约定走访
     PROMISE = "promise"  # 答应
+    PLEDGE = "pledge"  # 共建承诺
     VISIT = "visit"  # 走访
     KEEP = "keep"  # 办到
     TAKE = "take"  # 接受委托
@@ -67,6 +68,11 @@ def is_promise(facts: Facts) -> bool:
     return facts.kind is Kind.PROMISE
 
 
+def is_pledge(facts: Facts) -> bool:
+    """A local unit has promised something in an agreement."""
+    return facts.kind is Kind.PLEDGE
+
+
 def is_errand(facts: Facts) -> bool:
     """Somebody is represented at an office."""
     return facts.kind is Kind.ERRAND
@@ -99,7 +105,7 @@ command = partial(Row, Trigger.COMMAND)
 timer = partial(Row, Trigger.TIMER)
 
 _CARERS = frozenset({By.GRID_WORKER, By.CLERK})
-_RESIDENT, _SYSTEM = frozenset({By.RESIDENT}), frozenset({By.SYSTEM})
+_CLERK, _RESIDENT, _SYSTEM = frozenset({By.CLERK}), frozenset({By.RESIDENT}), frozenset({By.SYSTEM})
 _ALL = _CARERS | _RESIDENT
 _WATCHING = (State.OPEN, State.MISSED, State.WORKER_CALLED, State.ESCALATED)
 
@@ -109,6 +115,8 @@ TABLE: tuple[Row, ...] = (
     # The next visit is due by what came of this one.
     command(State.OPEN, Step.VISIT, State.OPEN, _CARERS, when=is_visit),
     command(State.OPEN, Step.KEEP, State.KEPT, _CARERS, when=is_promise),
+    command(None, Step.PLEDGE, State.OPEN, _CLERK, when=is_pledge),
+    command(State.OPEN, Step.KEEP, State.KEPT, _CLERK, when=is_pledge),
     command(None, Step.TAKE, State.OPEN, _CARERS, when=is_errand, evidence=(is_signed,)),
     command(State.OPEN, Step.HAND_IN, State.HANDED_IN, _CARERS, when=is_errand),
     command(State.OPEN, Step.FINISH, State.KEPT, _CARERS, when=is_errand, evidence=(is_signed,)),

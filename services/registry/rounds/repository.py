@@ -46,6 +46,7 @@ commitments = sa.Table(
     sa.Column("team_id", sa.UUID),
     sa.Column("task", sa.Text),
     sa.Column("organiser", sa.UUID),
+    sa.Column("agreement_id", sa.UUID),
 )
 
 entries = sa.Table(

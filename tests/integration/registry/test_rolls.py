@@ -9,7 +9,7 @@ import sqlalchemy as sa
 
 from chassis.data.engine import Database
 from chassis.merkle import Frontier, leaf_hash
-from chassis.principal import Principal
+from chassis.principal import INHERITED, Principal
 from chassis.refusal import MalformedCursor, NotFound
 from contracts import roll
 from contracts.commands.people import RollChanges
@@ -189,6 +189,8 @@ def test_staff_read_a_whole_roll_and_electors_what_is_theirs(estate: Database) -
     for stranger in ({Role.RESIDENT}, {Role.COMMITTEE}):
         elsewhere = Principal(subject=str(uuid4()), roles=frozenset(stranger), scope={"community": "c01"})
         assert roll_entries(estate, elsewhere, ListRollEntries(roll_id=roll_id)).items == ()
+    heir = Principal(subject=str(uuid4()), roles=CLERK.roles, scope={"community": "c01", INHERITED: "c02"})
+    assert len(roll_entries(estate, heir, ListRollEntries(roll_id=roll_id)).items) == 2
     for cursor in ("x", f"{HOME}~x", f"\0~{uuid4()}"):
         with pytest.raises(MalformedCursor):
             roll_entries(estate, CLERK, ListRollEntries(roll_id=roll_id, cursor=cursor))

@@ -1,0 +1,1 @@
+"""Co-building agreements with local units; their promises are commitments."""

@@ -1,0 +1,1 @@
+"""Party secretaries, branches and groups, and the offers of members."""

@@ -1,0 +1,1 @@
+"""Reorganisations: dated decisions by which communities and grids begin, end and change."""

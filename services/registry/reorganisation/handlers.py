@@ -1,0 +1,161 @@
+"""The commands about reorganisations: load, decide, save."""
+
+from typing import Protocol
+from uuid import UUID
+
+from msgspec.structs import replace
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
+from chassis.processing.commands import CommandRoute, command
+from chassis.refusal import Invalid, NotFound, StaleVersion
+from contracts.commands import reorganisations as asks
+from contracts.commands.reorganisations import ReorganisationPlan, ReorganisationReceipt
+from contracts.envelope import Payload
+from contracts.events.registry import RepresentativesElected
+from services.registry.organisation.repository import define_alone
+from services.registry.reorganisation import reorganisation as decisions
+from services.registry.reorganisation import repository
+from services.registry.reorganisation.lifecycle import WAITING, Facts, Step
+from services.registry.reorganisation.outcome import Outcome
+from services.registry.reorganisation.reorganisation import Reorganisation, acting
+from services.registry.reorganisation.repository import Reorganisations
+from services.registry.reorganisation.staff import is_concerned, unit_of
+
+# All have one subject, so that the other services follow them in their order.
+_SUBJECT = "reorganisations"
+
+
+class _AboutOne(Protocol):
+    @property
+    def reorganisation_id(self) -> UUID: ...
+
+
+def draft(asked: asks.DraftReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
+    """起草. Raises: Forbidden, Invalid, UnfitPlan, a text's length."""
+    facts = acting(None, Step.DRAFT, uow.principal, today=local_day(uow.now))
+    define_alone(uow.connection)
+    drafted = decisions.draft(asked, _plan_of(asked, uow), facts)
+    _outcome(drafted, uow).check_names()
+    return save(drafted, uow)
+
+
+def _plan_of(asked: asks.DraftReorganisation, uow: UnitOfWork) -> ReorganisationPlan:
+    if asked.undoes is None and asked.plan is not None:
+        return asked.plan
+    earlier = None if asked.undoes is None or asked.plan else uow.store(Reorganisations).get(asked.undoes)
+    if earlier is None or earlier.done is None:
+        raise Invalid("give a plan, or a reorganisation in force to undo", field="undoes")
+    back, district = earlier.done.way_back, repository.district(uow.connection)
+    # Some have left or become grid workers since, and some rooms were given up.
+    day = asked.effective_on
+    staying = {key for key, each in district.staff.items() if unit_of(each, day) and not each.on(day).grid}
+    return replace(
+        back,
+        staff=tuple(each for each in back.staff if each.account_id in staying),
+        premises=tuple(each for each in back.premises if each.listing_id in district.listings),
+    )
+
+
+def edit(asked: asks.EditReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
+    """修改方案. Raises: Forbidden, NotFound, IllegalTransition, Invalid, UnfitPlan, a text's length."""
+    found, facts = _wanted(asked, Step.EDIT, uow)
+    edited = decisions.edit(found, asked, facts)
+    _outcome(edited, uow).check_names()
+    return save(edited, uow)
+
+
+def consult(asked: asks.ConsultOnReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
+    """征求意见. Raises: Forbidden, NotFound, IllegalTransition, Invalid, UnfitPlan."""
+    found, facts = _wanted(asked, Step.CONSULT, uow)
+    published = decisions.consult(found, asked.until, facts)
+    _outcome(published, uow)
+    return save(published, uow)
+
+
+def approve(asked: asks.ApproveReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
+    """批准. Raises: Forbidden, NotFound, IllegalTransition, TooEarly, AnotherReorganisation, UnfitPlan."""
+    found, facts = _wanted(asked, Step.APPROVE, uow)
+    facts = replace(
+        facts, another_waits=any(each.state in WAITING for each in uow.store(Reorganisations).all())
+    )
+    # Refuse a wrong state before the plan, which fits no more once it is in force.
+    decisions.approve(found, asked, facts, new=())
+    return save(decisions.approve(found, asked, facts, new=_outcome(found, uow).new_communities()), uow)
+
+
+def record_election(asked: asks.RecordElection, uow: UnitOfWork) -> ReorganisationReceipt:
+    """登记选举. Raises: Forbidden, NotFound, IllegalTransition, Conflict, Invalid, UnfitPlan."""
+    found, facts = _wanted(asked, Step.RECORD_ELECTION, uow)
+    recorded = decisions.record_election(found, asked, facts)
+    if recorded.done is not None:
+        event = RepresentativesElected(reorganisation_id=found.reorganisation_id, community=asked.community)
+        return save(recorded, uow, event)
+    outcome = _outcome(recorded, uow)
+    on, units = outcome.tree.on, outcome.tree.units()
+    for each in asked.members:
+        before, after = outcome.district.staff.get(each), outcome.staff.get(each)
+        if not (
+            before and after and is_concerned(before, units, on) and unit_of(after, on) == asked.community
+        ):
+            raise Invalid(field="members")
+    return save(recorded, uow)
+
+
+def sign_handover(asked: asks.SignHandover, uow: UnitOfWork) -> ReorganisationReceipt:
+    """登记交接. Raises: Forbidden, NotFound, IllegalTransition, Invalid, a text's length."""
+    found, facts = _wanted(asked, Step.SIGN_HANDOVER, uow)
+    return save(decisions.sign_handover(found, asked, facts, communities=uow.principal.communities), uow)
+
+
+def settle(asked: asks.SettleReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
+    """办结. Raises: Forbidden, NotFound, IllegalTransition, HandoverOpen."""
+    return save(decisions.settle(*_wanted(asked, Step.SETTLE, uow)), uow)
+
+
+def withdraw(asked: asks.WithdrawReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
+    """撤回. Raises: Forbidden, NotFound, IllegalTransition, a text's length."""
+    found, facts = _wanted(asked, Step.WITHDRAW, uow)
+    return save(decisions.withdraw(found, asked.reason, facts), uow)
+
+
+def _outcome(found: Reorganisation, uow: UnitOfWork) -> Outcome:
+    return repository.outcome_of(uow.connection, found, today=local_day(uow.now))
+
+
+def save(changed: Reorganisation, uow: UnitOfWork, event: Payload | None = None) -> ReorganisationReceipt:
+    """Store a reorganisation, with its event if it has one."""
+    store = uow.store(Reorganisations)
+    if event is not None:
+        sequence = 1 + sum(each.emitted for each in store.all())
+        uow.outbox.event(event, subject=_SUBJECT, sequence=sequence, ordering_key=_SUBJECT)
+    kept = replace(changed, version=changed.version + 1, emitted=changed.emitted + (event is not None))
+    store.put(kept.reorganisation_id, kept)
+    return ReorganisationReceipt(
+        reorganisation_id=kept.reorganisation_id, state=kept.state, version=kept.version
+    )
+
+
+def _wanted(asked: _AboutOne, step: Step, uow: UnitOfWork) -> tuple[Reorganisation, Facts]:
+    """Return a reorganisation, and who takes a step of it. Raises: Forbidden, NotFound, StaleVersion."""
+    define_alone(uow.connection)
+    found = uow.store(Reorganisations).get(asked.reorganisation_id)
+    facts = acting(found, step, uow.principal, today=local_day(uow.now))
+    if found is None:
+        raise NotFound
+    expected = getattr(asked, "expected_version", None)
+    if expected not in (None, found.version):
+        raise StaleVersion(expected=expected, actual=found.version)
+    return found, facts
+
+
+COMMANDS: tuple[CommandRoute, ...] = (
+    command(asks.DraftReorganisation, draft),
+    command(asks.EditReorganisation, edit),
+    command(asks.ConsultOnReorganisation, consult),
+    command(asks.ApproveReorganisation, approve),
+    command(asks.RecordElection, record_election),
+    command(asks.SignHandover, sign_handover),
+    command(asks.SettleReorganisation, settle),
+    command(asks.WithdrawReorganisation, withdraw),
+)

@@ -1,0 +1,118 @@
+"""The life cycle of a reorganisation 区划调整 (居委会组织法, articles 3, 14 and 25). Pure."""
+
+from datetime import date
+from enum import StrEnum
+from functools import partial
+
+import msgspec
+
+from chassis import lifecycle
+from chassis.lifecycle import LifeCycle, Trigger
+from chassis.local_time import first_moment
+from contracts.commands.reorganisations import ReorganisationState as State
+from contracts.events.registry import ReorganisationInForce, RepresentativesElected
+from services.registry.reorganisation.errors import AnotherReorganisation, HandoverOpen, TooEarly
+
+
+class Step(StrEnum):
+    """What is done about a reorganisation."""
+
+    DRAFT = "draft"  # 起草
+    EDIT = "edit"  # 修改方案
+    CONSULT = "consult"  # 征求意见
+    APPROVE = "approve"  # 批准
+    RECORD_ELECTION = "record_election"  # 登记选举
+    ENTER_INTO_FORCE = "enter_into_force"  # 生效
+    SIGN_HANDOVER = "sign_handover"  # 登记交接
+    SETTLE = "settle"  # 办结
+    WITHDRAW = "withdraw"  # 撤回
+
+
+class By(StrEnum):
+    """Who takes a step."""
+
+    DISPATCHER = "dispatcher"  # 区指导中心调度员
+    CLERK = "clerk"  # 服务中心工作人员
+    COMMITTEE = "committee"  # 居委会
+    SYSTEM = "system"  # 系统
+
+
+class Facts(msgspec.Struct, frozen=True, kw_only=True):
+    """What the conditions look at; `not_before` is the first day on which the step can be taken."""
+
+    by: By
+    today: date
+    not_before: date = date.min
+    committees_missing: int = 0
+    handover_open: int = 0
+    another_waits: bool = False
+
+
+def all_elected(facts: Facts) -> bool:
+    """Every new community has elected its committee."""
+    return not facts.committees_missing
+
+
+def not_all_elected(facts: Facts) -> bool:
+    """A new community has no committee yet, so the old ones go on."""
+    return bool(facts.committees_missing)
+
+
+def its_day_has_come(facts: Facts) -> bool:
+    """It is the effective day or later, and no other has come into force today."""
+    return facts.today >= facts.not_before
+
+
+def comments_are_over(facts: Facts) -> None:
+    """The time for comments is over. Raises: TooEarly."""
+    if facts.today < facts.not_before:
+        raise TooEarly(not_before=first_moment(facts.not_before).isoformat())
+
+
+def no_other_waits(facts: Facts) -> None:
+    """No other reorganisation is approved and not in force yet. Raises: AnotherReorganisation."""
+    if facts.another_waits:
+        raise AnotherReorganisation
+
+
+def all_handed_over(facts: Facts) -> None:
+    """Everything has been handed over. Raises: HandoverOpen."""
+    if facts.handover_open:
+        raise HandoverOpen(open=facts.handover_open)
+
+
+Row = lifecycle.Row[State, Step, By, Facts]
+command = partial(Row, Trigger.COMMAND)
+timer = partial(Row, Trigger.TIMER)
+
+_DISTRICT = frozenset({By.DISPATCHER})
+_HEIRS = frozenset({By.DISPATCHER, By.CLERK, By.COMMITTEE})
+_APPROVAL = (comments_are_over, no_other_waits)
+WAITING = (State.APPROVED, State.ELECTED)
+IN_FORCE = (State.IN_FORCE, State.SETTLED)
+
+# fmt: off
+TABLE: tuple[Row, ...] = (
+    command(None, Step.DRAFT, State.DRAFT, _DISTRICT),
+    command(State.DRAFT, Step.EDIT, State.DRAFT, _DISTRICT),
+    command(State.DRAFT, Step.CONSULT, State.CONSULTED, _DISTRICT),
+    command(State.CONSULTED, Step.APPROVE, State.APPROVED, _DISTRICT, when=not_all_elected, guard=_APPROVAL),
+    command(State.CONSULTED, Step.APPROVE, State.ELECTED, _DISTRICT, when=all_elected, guard=_APPROVAL),
+    command(State.CONSULTED, Step.EDIT, State.DRAFT, _DISTRICT),
+    command(State.APPROVED, Step.RECORD_ELECTION, State.APPROVED, _DISTRICT, when=not_all_elected),
+    command(State.APPROVED, Step.RECORD_ELECTION, State.ELECTED, _DISTRICT, when=all_elected),
+    command(State.ELECTED, Step.RECORD_ELECTION, State.ELECTED, _DISTRICT),
+    timer(State.ELECTED, Step.ENTER_INTO_FORCE, State.IN_FORCE, frozenset({By.SYSTEM}),
+          when=its_day_has_come, emits=ReorganisationInForce),
+    # Representatives may be elected later than the committee.
+    *list[Row](command(each, Step.RECORD_ELECTION, each, _DISTRICT, emits=RepresentativesElected)
+               for each in IN_FORCE),
+    command(State.IN_FORCE, Step.SIGN_HANDOVER, State.IN_FORCE, _HEIRS, limit="10d"),
+    command(State.IN_FORCE, Step.SETTLE, State.SETTLED, _HEIRS, guard=(all_handed_over,)),
+    *list[Row](command(each, Step.WITHDRAW, State.WITHDRAWN, _DISTRICT)
+               for each in (State.DRAFT, State.CONSULTED, *WAITING)),
+)
+# fmt: on
+
+REORGANISATION = LifeCycle(TABLE, name="reorganisation")
+transition, roles_of = REORGANISATION.transition, REORGANISATION.roles_of

@@ -1,0 +1,232 @@
+"""All that a plan changes in registry, and what it tells the other services. Pure."""
+
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID
+
+from msgspec.structs import replace
+
+from contracts.commands.community import PremisesUse
+from contracts.commands.organisation_views import (
+    Effects,
+    PlaceMove,
+    PremisesChange,
+    StaffChange,
+    UnitChange,
+    UnitSize,
+)
+from contracts.commands.reorganisations import ReorganisationPlan
+from contracts.events.registry import FundShare, GridChange, ReorganisationInForce, Succession, Tier
+from services.registry.accounts.account import Account
+from services.registry.community.listing import Listed, is_in_use
+from services.registry.organisation.place import Place
+from services.registry.reorganisation.errors import UnfitPlan
+from services.registry.reorganisation.staff import check_moves, reposted, unit_of
+from services.registry.reorganisation.tree import Reshaped, community_in, grids_in
+
+
+class District(NamedTuple):
+    """What a plan is applied to: the places down to buildings, and the `households` of each building.
+
+    `planned` are the changes of places that an operator has stored for later days.
+    """
+
+    places: Mapping[str, Place]
+    households: Mapping[str, int]
+    staff: Mapping[UUID, Account]
+    listings: Mapping[UUID, Listed]
+    departments: frozenset[str]
+    planned: tuple[Place, ...] = ()
+
+
+class Outcome:
+    """A district after a plan; `elected` has the community of each new member of a committee.
+
+    Staff who have left and rooms that were given up since the plan was made are passed over.
+    Raises: UnfitPlan.
+    """
+
+    def __init__(
+        self, district: District, plan: ReorganisationPlan, on: date, elected: Mapping[UUID, str]
+    ) -> None:
+        self.district, self.plan = district, plan
+        self.tree = tree = Reshaped(district.places, plan, on)
+        tree.check_planned(district.planned)
+        moves = {each.account_id: each for each in plan.staff}
+        self.staff = {
+            key: reposted(each, tree, move=moves.get(key), elected_in=elected.get(key))
+            for key, each in district.staff.items()
+        }
+        self.listings = {key: self._listing(each) for key, each in district.listings.items()}
+        takers = [each.community for each in plan.staff] + [each.community for each in plan.premises]
+        for code in (*takers, *elected.values()):
+            if code is not None and not (code in tree.after and tree.is_unit(code)):
+                raise UnfitPlan(code, "no_such_place")
+
+    def check_names(self) -> None:
+        """Check the staff and the rooms that a new plan names. Raises: UnfitPlan."""
+        check_moves(self.plan.staff, self.district.staff, self.tree, self.district.departments)
+        units, times = set(self.tree.units()), Counter(each.listing_id for each in self.plan.premises)
+        for move in self.plan.premises:
+            rooms = self.district.listings.get(move.listing_id)
+            if rooms is None or rooms.premises is None or not units & {rooms.community, move.community}:
+                raise UnfitPlan(move.listing_id, "not_concerned")
+            if times[move.listing_id] > 1:
+                raise UnfitPlan(rooms.name, "named_twice")
+
+    def new_communities(self) -> list[str]:
+        """Return the communities whose residents have to elect."""
+        founded = self.tree.founded()
+        return [each.code for each in founded if each.tier is Tier.COMMUNITY and not each.street_office]
+
+    def secretaries(self) -> dict[str, UUID]:
+        """Return the new Party secretary of each community that gets one."""
+        named = (each for each in self.plan.staff if each.secretary and each.account_id in self.staff)
+        return {
+            each.community: each.account_id
+            for each in named
+            if each.community and unit_of(self.staff[each.account_id], self.tree.on) == each.community
+        }
+
+    def staff_changes(self) -> tuple[StaffChange, ...]:
+        """Return who goes where."""
+        on, secretaries = self.tree.on, self.secretaries().values()
+        changes = (
+            StaffChange(
+                account_id=key,
+                name=each.display_name,
+                grid=each.on(on).grid,
+                before=unit_of(self.district.staff[key], on) or "",
+                after=unit_of(each, on) or "",
+                secretary=key in secretaries,
+            )
+            for key, each in self.staff.items()
+        )
+        moving = (each for each in changes if each.before != each.after or each.secretary)
+        return tuple(
+            sorted(moving, key=lambda each: (each.after, not each.secretary, each.grid or "", each.name))
+        )
+
+    def effects(self) -> Effects:
+        """Return what everybody may know of it."""
+        staff, premises = self.staff_changes(), tuple(self._premises())
+        named = {code for each in staff for code in (each.before, each.after)}
+        named |= {code for each in premises for code in (each.before, each.after)}
+        units = sorted({*self.tree.units(), *filter(self.tree.is_unit, named)})
+        departments = self.district.departments
+        return Effects(
+            units=tuple(self._unit(code) for code in units),
+            places=tuple(self._places()),
+            premises=premises,
+            staff_to_district=sum(
+                (each.after in departments) - (each.before in departments) for each in staff
+            ),
+        )
+
+    def event(
+        self, reorganisation_id: UUID, *, undoes: UUID | None, unrepresented: list[str]
+    ) -> ReorganisationInForce:
+        """Return what the other services are told."""
+        tree = self.tree
+        return ReorganisationInForce(
+            reorganisation_id=reorganisation_id,
+            on=tree.on,
+            founded=tuple(each.code for each in tree.founded() if each.tier is Tier.COMMUNITY),
+            ended=tuple(
+                Succession(community=code, heir=heir)
+                for code, heir in tree.heirs.items()
+                if tree.is_unit(code)
+            ),
+            grids=tuple(self._grids()),
+            shares=tuple(self._shares()),
+            without_representatives=tuple(unrepresented),
+            undoes=undoes,
+        )
+
+    def _listing(self, listed: Listed) -> Listed:
+        move = next((each for each in self.plan.premises if each.listing_id == listed.listing_id), None)
+        if move is None or listed.premises is None:
+            return replace(listed, community=self.tree.heir_of(listed.community))
+        rooms = replace(listed.premises, use=move.use or listed.premises.use)
+        return replace(listed, community=move.community, premises=rooms)
+
+    def _premises(self) -> Iterator[PremisesChange]:
+        for key, after in self.listings.items():
+            before = self.district.listings[key]
+            if before != after and before.premises is not None and after.premises is not None:
+                yield PremisesChange(
+                    listing_id=key,
+                    name=after.name,
+                    area_hundredths_m2=after.premises.area_hundredths_m2,
+                    before=before.community,
+                    after=after.community,
+                    use_before=before.premises.use,
+                    use_after=after.premises.use,
+                )
+
+    def _places(self) -> Iterator[PlaceMove]:
+        for code, each in sorted(self.tree.changed.items()):
+            before, after = (tree[code].parent if code in tree else None for tree in self.tree.both)
+            if each.tier is not Tier.COMMUNITY:
+                yield PlaceMove(code=code, name=each.name, before=before, after=after)
+
+    def _unit(self, code: str) -> UnitChange:
+        tree, district = self.tree, self.district
+        place = tree.changed.get(code) or tree.after[code]
+        return UnitChange(
+            code=code,
+            name=place.name,
+            street_office=place.street_office,
+            before=self._size(code, tree.before, district.staff, district.listings),
+            after=self._size(code, tree.after, self.staff, self.listings),
+            successors=place.successors,
+        )
+
+    def _size(
+        self,
+        code: str,
+        tree: Mapping[str, Place],
+        staff: Mapping[UUID, Account],
+        listings: Mapping[UUID, Listed],
+    ) -> UnitSize | None:
+        if code not in tree:
+            return None
+        on, homes = self.tree.on, self.district.households
+        own = (each for each in listings.values() if each.community == code and is_in_use(each, on))
+        rooms = [each.premises for each in own if each.premises is not None]
+        return UnitSize(
+            grids=len(grids_in(tree)[code]),
+            households=sum(
+                many for each, many in homes.items() if each in tree and community_in(tree, each) == code
+            ),
+            staff=sum(unit_of(each, on) == code for each in staff.values()),
+            area_hundredths_m2=sum(each.area_hundredths_m2 for each in rooms),
+            activity_hundredths_m2=sum(
+                each.area_hundredths_m2 for each in rooms if each.use is PremisesUse.ACTIVITY
+            ),
+        )
+
+    def _grids(self) -> Iterator[GridChange]:
+        tree = self.tree
+        for code, each in sorted(tree.changed.items()):
+            if each.tier is Tier.GRID:
+                successor, was = tree.heir_of(code), code if code in tree.before else tree.predecessor(code)
+                after = community_in(tree.after, successor)
+                before = after if was is None else community_in(tree.before, was)
+                if before != after or successor != code or was != code:
+                    yield GridChange(
+                        grid=code, successor=successor, community_before=before, community_after=after
+                    )
+
+    def _shares(self) -> Iterator[FundShare]:
+        """Yield the shares of each unit that loses grids or ends, or in a pool of all that give or take."""
+        tree, had, has = self.tree, grids_in(self.tree.before), grids_in(self.tree.after)
+        concerned = [code for code in tree.units() if had[code] != has[code] or code in tree.heirs]
+        pool = Counter({code: len(has[code]) for code in concerned if has[code]})
+        for giver in (code for code in concerned if code in tree.before):
+            by_grids = Counter(community_in(tree.after, tree.heir_of(grid)) for grid in had[giver])
+            parts = (self.plan.pooled and pool) or by_grids or {tree.heir_of(giver): 1}
+            if set(parts) != {giver}:
+                yield from (FundShare(giver=giver, taker=each, parts=parts[each]) for each in sorted(parts))

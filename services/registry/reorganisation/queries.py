@@ -1,0 +1,189 @@
+"""What everybody, and what the staff may know of reorganisations."""
+
+from collections import defaultdict
+from datetime import date
+from uuid import UUID
+
+import msgspec
+from sqlalchemy import Connection
+
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.local_time import local_day
+from chassis.principal import Principal
+from chassis.processing.queries import answer, answer_anyone
+from chassis.refusal import Forbidden, NotFound
+from contracts.commands import organisation_views as views
+from contracts.commands.reorganisations import ElectedBody
+from contracts.commands.reorganisations import ReorganisationState as State
+from contracts.plan_faults import PLAN_FAULTS
+from contracts.queries import organisation as asks
+from contracts.vocabulary import Name, Role
+from services.registry.organisation.repository import PlaceStore
+from services.registry.reorganisation import repository
+from services.registry.reorganisation.errors import UnfitPlan
+from services.registry.reorganisation.lifecycle import REORGANISATION, Step
+from services.registry.reorganisation.outcome import Outcome
+from services.registry.reorganisation.reorganisation import HANDOVER, Reorganisation, role_in
+from services.registry.reorganisation.repository import Reorganisations
+
+_DISTRICT = (Role.DISPATCHER, Role.INSPECTOR)
+_COMMUNITIES = (Role.CLERK, Role.COMMITTEE)
+
+
+def published(database: Database, _query: asks.ListReorganisations) -> views.Reorganisations:
+    """Return those that have been published for comments."""
+    return _listed(database, with_drafts=False)
+
+
+def files(
+    database: Database, principal: Principal, _query: asks.ListReorganisationFiles
+) -> views.Reorganisations:
+    """Return those that somebody of the staff may see. Raises: Forbidden."""
+    return _listed(database, with_drafts=_is_of_district(principal))
+
+
+def reorganisation(database: Database, query: asks.GetReorganisation) -> views.ReorganisationView:
+    """Return a published one. Raises: NotFound."""
+    with database.reading() as connection:
+        found, today = _one(connection, query.reorganisation_id, with_drafts=False)
+        return _view(found, _outcome(connection, found, today), today)
+
+
+def file(
+    database: Database, principal: Principal, query: asks.GetReorganisationFile
+) -> views.ReorganisationFile:
+    """Return one with who moves where, and its handover. Raises: Forbidden, NotFound."""
+    sees_all = _is_of_district(principal)
+    with database.reading() as connection:
+        found, today = _one(connection, query.reorganisation_id, with_drafts=sees_all)
+        outcome = _outcome(connection, found, today)
+    staff = (
+        found.done.staff if found.done else outcome.staff_changes() if isinstance(outcome, Outcome) else ()
+    )
+    own = set(principal.communities)
+    return views.ReorganisationFile(
+        version=found.version,
+        public=_view(found, outcome, today),
+        plan=found.plan if sees_all else None,
+        obstacle=_obstacle(outcome) if isinstance(outcome, UnfitPlan) else None,
+        staff=tuple(each for each in staff if sees_all or own & {each.before, each.after}),
+        handover=tuple(each for each in found.handover if sees_all or each.heir in own),
+        handover_due_on=found.in_force_on and found.in_force_on + HANDOVER,
+        steps=tuple(each for each in REORGANISATION.commands_in(found.state) if _may(found, each, principal)),
+    )
+
+
+def planned_event(
+    database: Database, principal: Principal, query: asks.GetPlannedEvent
+) -> views.PlannedEvent:
+    """Return its event, as it was or as it would be. Raises: Forbidden, NotFound, UnfitPlan."""
+    if not _is_of_district(principal):
+        raise Forbidden
+    with database.reading() as connection:
+        found, today = _one(connection, query.reorganisation_id, with_drafts=True)
+        if found.done is not None:
+            return views.PlannedEvent(event=found.done.event)
+        outcome = repository.outcome_of(connection, found, today=today)
+    return views.PlannedEvent(
+        event=outcome.event(found.reorganisation_id, undoes=found.undoes, unrepresented=[])
+    )
+
+
+def reorganised(database: Database, _query: asks.GetReorganised) -> views.Reorganised:
+    """Return how many are in force, and whose archives each community keeps."""
+    with database.reading() as connection:
+        count = repository.count_in_force(connection)
+        clause = "WHERE tier = 'community' AND successors <> '[]' ORDER BY code"
+        ended = PlaceStore.read(connection, clause, {}) if count else []
+    heirs = {each.value.code: each.value.successors[0] for each in ended}
+    inherited = defaultdict[str, tuple[str, ...]](tuple)
+    for code in heirs:
+        heir = code
+        while heir in heirs:
+            heir = heirs[heir]
+        inherited[heir] += (code,)
+    return views.Reorganised(count=count, inherited=dict(inherited))
+
+
+def _is_of_district(principal: Principal) -> bool:
+    """Return whether the caller works for the district rather than a community. Raises: Forbidden."""
+    if not principal.has(*_DISTRICT, *_COMMUNITIES):
+        raise Forbidden
+    return principal.has(*_DISTRICT)
+
+
+def _may(found: Reorganisation, step: Step, principal: Principal) -> bool:
+    is_left = {
+        Step.RECORD_ELECTION: any(found.without(each) for each in ElectedBody)
+        or (found.elections and not found.done),
+        Step.SETTLE: not found.handover_open,
+    }
+    return bool(is_left.get(step, True)) and role_in(found, step, principal) is not None
+
+
+def _listed(database: Database, *, with_drafts: bool) -> views.Reorganisations:
+    with database.reading() as connection:
+        found, today = repository.all_of(connection), local_day(cell_now(connection))
+    shown = (each for each in found if with_drafts or each.consulted_until)
+    return views.Reorganisations(items=tuple(_summary(each, today) for each in shown))
+
+
+def _one(connection: Connection, key: UUID, *, with_drafts: bool) -> tuple[Reorganisation, date]:
+    found = Reorganisations.find(connection, [key]).get(key)
+    if found is None or not (with_drafts or found.consulted_until):
+        raise NotFound
+    return found, local_day(cell_now(connection))
+
+
+def _outcome(connection: Connection, found: Reorganisation, today: date) -> Outcome | UnfitPlan | None:
+    """Return what a plan that waits would do, or why it cannot."""
+    if found.done is not None or found.state is State.WITHDRAWN:
+        return None
+    try:
+        return repository.outcome_of(connection, found, today=today)
+    except UnfitPlan as refusal:
+        return refusal
+
+
+def _obstacle(refusal: UnfitPlan) -> views.Obstacle:
+    why = PLAN_FAULTS[refusal.why]
+    return views.Obstacle(item=refusal.item, why=Name(zh=why.zh, en=why.en))
+
+
+def _summary(found: Reorganisation, today: date) -> views.ReorganisationSummary:
+    return views.ReorganisationSummary(
+        reorganisation_id=found.reorganisation_id,
+        title=found.title,
+        state=found.state,
+        effective_on=found.effective_on,
+        in_force_on=found.in_force_on,
+        handover_open=found.handover_open,
+        handover_overdue=found.handover_open if found.is_overdue(today) else 0,
+    )
+
+
+def _view(
+    found: Reorganisation, outcome: Outcome | UnfitPlan | None, today: date
+) -> views.ReorganisationView:
+    recorded = found.done.effects if found.done else None
+    return views.ReorganisationView(
+        **msgspec.structs.asdict(_summary(found, today)),
+        undoes=found.undoes,
+        consulted_until=found.consulted_until,
+        document=found.document,
+        opinions=found.opinions,
+        reason=found.reason,
+        effects=outcome.effects() if isinstance(outcome, Outcome) else recorded,
+        elections=found.elections,
+    )
+
+
+QUERIES = (
+    answer_anyone(asks.ListReorganisations, published),
+    answer_anyone(asks.GetReorganisation, reorganisation),
+    answer_anyone(asks.GetReorganised, reorganised),
+    answer(asks.ListReorganisationFiles, files),
+    answer(asks.GetReorganisationFile, file),
+    answer(asks.GetPlannedEvent, planned_event),
+)

@@ -1,0 +1,96 @@
+"""Reorganisations in PostgreSQL, and the district that their plans are applied to."""
+
+from datetime import date
+from uuid import UUID
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import JSONB
+
+from chassis.data import direct
+from chassis.data.table_store import TableStore
+from services.registry.accounts import staff_reads
+from services.registry.community.repository import Listings
+from services.registry.organisation.place import Place
+from services.registry.organisation.repository import PlaceStore, all_departments
+from services.registry.reference.repository import Versions
+from services.registry.reorganisation.outcome import District, Outcome
+from services.registry.reorganisation.reorganisation import Reorganisation
+
+metadata = sa.MetaData()
+
+reorganisations = sa.Table(
+    "reorganisation",
+    metadata,
+    sa.Column("reorganisation_id", sa.UUID, primary_key=True),
+    sa.Column("state", sa.Text, nullable=False),
+    sa.Column("title", sa.Text, nullable=False),
+    sa.Column("effective_on", sa.Date, nullable=False),
+    sa.Column("plan", JSONB, nullable=False),
+    sa.Column("undoes", sa.UUID),
+    sa.Column("consulted_until", sa.Date),
+    sa.Column("document", sa.Text),
+    sa.Column("opinions", sa.Text),
+    sa.Column("reason", sa.Text),
+    sa.Column("elections", JSONB, nullable=False),
+    sa.Column("members", JSONB, nullable=False),
+    sa.Column("in_force_on", sa.Date),
+    sa.Column("done", JSONB),
+    sa.Column("handover", JSONB, nullable=False),
+    sa.Column("version", sa.Integer, nullable=False),
+    sa.Column("emitted", sa.Integer, nullable=False),
+)
+
+_IS_DUE = """
+SELECT EXISTS (SELECT FROM reorganisation
+               WHERE state = 'elected' AND effective_on <= (cell_now() AT TIME ZONE 'Asia/Shanghai')::date)
+"""
+_HOUSEHOLDS = """
+SELECT doorway.parent, count(*) FROM place home JOIN place doorway ON doorway.code = home.parent
+WHERE home.tier = 'household' AND home.valid_to IS NULL GROUP BY 1
+"""
+
+
+class Reorganisations(TableStore[UUID, Reorganisation], table=reorganisations, upsert=True):
+    """Reorganisations by id, protected by the lock on all definitions. A district has few."""
+
+    def all(self) -> list[Reorganisation]:
+        """Return every one, with the changes of the commands before this one."""
+        stored = {each.reorganisation_id: each for each in all_of(self.connection)}
+        return list((stored | self._kept | self._staged).values())
+
+
+def all_of(connection: Connection) -> list[Reorganisation]:
+    """Return every reorganisation, the latest first."""
+    order = "ORDER BY coalesce(in_force_on, effective_on) DESC, reorganisation_id"
+    return Reorganisations.read(connection, order, {})
+
+
+def is_due(connection: Connection) -> bool:
+    """Return whether the day of a reorganisation has come."""
+    return bool(direct.rows(connection, _IS_DUE, {})[0][0])
+
+
+def count_in_force(connection: Connection) -> int:
+    """Return how many reorganisations have come into force."""
+    return int(direct.rows(connection, "SELECT count(in_force_on) FROM reorganisation", {})[0][0])
+
+
+def district(connection: Connection) -> District:
+    """Return the district as it stands."""
+    places = PlaceStore.read(connection, "WHERE tier NOT IN ('doorway', 'household')", {})
+    listed = Listings.read(connection, "WHERE removed_because IS NULL ORDER BY name, listing_id", {})
+    planned = (each.definition for each in Versions.read(connection, "WHERE number IS NULL", {}))
+    return District(
+        places={each.value.code: each.value for each in places},
+        households=dict(direct.rows(connection, _HOUSEHOLDS, {})),
+        staff={each.account_id: each for each in staff_reads.open_accounts(connection)},
+        listings={each.listing_id: each for each in listed},
+        departments=frozenset(each.code for each in all_departments(connection)),
+        planned=tuple(each for each in planned if isinstance(each, Place)),
+    )
+
+
+def outcome_of(connection: Connection, found: Reorganisation, *, today: date) -> Outcome:
+    """Return what a plan would do to the district as it stands. Raises: UnfitPlan."""
+    return Outcome(district(connection), found.plan, found.day(today), found.members)

@@ -1,0 +1,109 @@
+"""Where the staff go: 人随格走，格随居动. Nobody loses their post. Pure."""
+
+from collections.abc import Container, Iterator, Mapping, Sequence
+from datetime import date, timedelta
+from uuid import UUID
+
+from msgspec.structs import replace
+
+from contracts.appointments import Appointment
+from contracts.commands.reorganisations import StaffMove
+from contracts.vocabulary import Role
+from services.registry.accounts.account import Account
+from services.registry.accounts.staff import terms_of
+from services.registry.reorganisation.errors import UnfitPlan
+from services.registry.reorganisation.tree import Reshaped
+
+_OF_A_COMMUNITY = frozenset({Role.GRID_WORKER, Role.CLERK, Role.COMMITTEE})
+
+
+def unit_of(account: Account, day: date) -> str | None:
+    """Return the community or the department that somebody works for on a day."""
+    standing = account.on(day)
+    if _OF_A_COMMUNITY.intersection(standing.roles):
+        return standing.community
+    return standing.department
+
+
+def check_moves(
+    moves: Sequence[StaffMove], staff: Mapping[UUID, Account], tree: Reshaped, departments: Container[str]
+) -> None:
+    """Check that the plan moves only those whom it concerns, to where they can go. Raises: UnfitPlan."""
+    units = set(tree.units())
+    for at, move in enumerate(moves):
+        account = staff.get(move.account_id)
+        if account is None or not is_concerned(account, units, tree.on):
+            raise UnfitPlan(move.account_id, "not_concerned")
+        if account.on(tree.on).grid is not None:
+            raise UnfitPlan(account.display_name, "goes_with_grid")
+        if any(each.account_id == move.account_id for each in moves[:at]):
+            raise UnfitPlan(account.display_name, "named_twice")
+        if move.secretary and any(each.secretary and each.community == move.community for each in moves[:at]):
+            raise UnfitPlan(move.community, "one_secretary")
+        _check_destination(move, account, tree, departments)
+
+
+def is_concerned(account: Account, units: Container[str | None], day: date) -> bool:
+    """Return whether somebody works for one of these units, or did before going elsewhere."""
+    return unit_of(account, day) is not None and any(each.community in units for each in terms_of(account))
+
+
+def _check_destination(
+    move: StaffMove, account: Account, tree: Reshaped, departments: Container[str]
+) -> None:
+    if (move.community is None) == (move.department is None) or (move.secretary and move.department):
+        raise UnfitPlan(account.display_name, "wrong_tier")
+    if move.department is not None and move.department not in departments:
+        raise UnfitPlan(move.department, "no_such_place")
+    if move.community is not None and not (move.community in tree.after and tree.is_unit(move.community)):
+        raise UnfitPlan(move.community, "no_such_place")
+
+
+def reposted(account: Account, tree: Reshaped, *, move: StaffMove | None, elected_in: str | None) -> Account:
+    """Return somebody's account from the day of the reorganisation on; earlier days keep their appointments.
+
+    A seat in a residents' committee ends with the community, and only an election gives a new one.
+    """
+    if all(set(each.roles) == {Role.RESIDENT} for each in terms_of(account)):
+        # Residents follow their homes.
+        return account
+    own = unit_of(account, tree.on)
+    terms = tuple(
+        new
+        for each in terms_of(account)
+        for is_own in [own is not None and own in (each.community, each.department)]
+        for new in _terms(each, tree, move if is_own else None, elected_in if is_own else None)
+    )
+    return account if terms == terms_of(account) else replace(account, appointments=terms).on(tree.on)
+
+
+def _terms(
+    term: Appointment, tree: Reshaped, move: StaffMove | None, elected_in: str | None
+) -> Iterator[Appointment]:
+    """Yield what becomes of an appointment: itself, or its part before the day and its part from it on."""
+    new = term if term.is_over(tree.on) else _moved(term, tree, move, elected_in)
+    if new != term and (term.first_day is None or term.first_day < tree.on):
+        yield replace(term, last_day=tree.on - timedelta(days=1))
+        new = replace(new, first_day=tree.on)
+    yield new
+
+
+def _moved(term: Appointment, tree: Reshaped, move: StaffMove | None, elected_in: str | None) -> Appointment:
+    others = tuple(each for each in term.roles if each not in {*_OF_A_COMMUNITY, Role.DEPARTMENT})
+    grid = term.grid and tree.heir_of(term.grid)
+    if grid is not None:
+        community = tree.after[grid].parent if grid in tree.after else term.community
+    elif elected_in is None and move is not None and move.department is not None:
+        return replace(term, roles=(Role.DEPARTMENT, *others), community=None, department=move.department)
+    else:
+        community = (
+            elected_in or (move and move.community) or (term.community and tree.heir_of(term.community))
+        )
+    if community == term.community and elected_in is None:
+        return replace(term, grid=grid)
+    kept: list[Role] = [each for each in term.roles if each in {Role.GRID_WORKER, Role.CLERK}]
+    if elected_in is not None and community == elected_in:
+        kept.append(Role.COMMITTEE)
+    elif not kept and len(others) < len(term.roles):
+        kept.append(Role.CLERK)
+    return replace(term, roles=(*kept, *others), community=community, grid=grid, department=None)
