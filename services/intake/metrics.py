@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from prometheus_client import Counter, Gauge, Histogram
 
-from contracts.events.intake import CaseEvent, CaseReminded
+from contracts.events.intake import CaseEvent, CaseMoved, CaseReminded
 
 _MINUTE, _HOUR, _DAY = 60, 3600, 86400
 _UP_TO_DAYS = (
@@ -46,8 +46,8 @@ def count_steps(events: Sequence[CaseEvent], waited_s: float) -> None:
     for event in events:
         step = step_of(event)
         STEPS.labels(step, event.community).inc()
-        # A reminder leaves no state.
-        if not isinstance(event, CaseReminded):
+        # These leave no state.
+        if not isinstance(event, CaseReminded | CaseMoved):
             STEP_SECONDS.labels(step).observe(waited_s)
             waited_s = 0.0
 

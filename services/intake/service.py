@@ -22,6 +22,7 @@ from services.intake.archive.keeping import append_all_seals
 from services.intake.case import (
     desk_counts,
     handlers,
+    moving,
     own_reports,
     queries,
     timers,
@@ -115,6 +116,11 @@ class IntakeService:
     def watch_limits(self) -> None:
         """Send reminders of time limits, and cancel cases whose reporter has not answered in time."""
         timers.watch_all_limits(self.database)
+
+    @when_due
+    def move_cases(self) -> None:
+        """Let open cases follow the reorganisations."""
+        moving.move_all(self.database)
 
     @every(seconds=5.0)
     def append_seals(self) -> None:

@@ -1,4 +1,4 @@
-"""How many work orders wait at the caller's desks."""
+"""How many work orders wait at the caller's desks, and in each grid."""
 
 from typing import Any
 
@@ -6,8 +6,9 @@ from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
+from chassis.refusal import Forbidden
 from contracts.commands.desks import Desk, DeskCount, DeskCounts
-from contracts.queries.dispatch import CountDesks
+from contracts.queries.dispatch import CountDesks, CountOpenOrders, OpenOrders
 from contracts.vocabulary import Role
 from services.dispatch.work_order.party import Waiting
 
@@ -21,6 +22,9 @@ _ORDERS = """
 SELECT count(*), min(offered_at), count(*) FILTER (WHERE runs_to < (SELECT cell_now()))
 FROM work_order_part WHERE department = %(department)s AND open
 """
+_OF_GRIDS = (
+    "SELECT grid, count(*) FROM work_order WHERE state IN ('offered', 'signed', 'suspended') GROUP BY grid"
+)
 _DECIDED_BY_THE_CENTRE = [Waiting.APPROVAL, Waiting.REDIRECT]
 
 
@@ -41,4 +45,12 @@ def desk_counts(database: Database, principal: Principal, _query: CountDesks) ->
     )
 
 
-QUERIES = (answer(CountDesks, desk_counts),)
+def open_orders(database: Database, principal: Principal, _query: CountOpenOrders) -> OpenOrders:
+    """Return how many orders are open in each grid. Raises: Forbidden."""
+    if not principal.has(Role.DISPATCHER, Role.INSPECTOR):
+        raise Forbidden
+    with database.reading() as connection:
+        return OpenOrders(grids=dict(direct.rows(connection, _OF_GRIDS, {})))
+
+
+QUERIES = (answer(CountDesks, desk_counts), answer(CountOpenOrders, open_orders))

@@ -12,6 +12,7 @@ from contracts.events.intake import (
     AcceptedCaseEvent,
     CaseClassified,
     CaseMerged,
+    CaseMoved,
     CasePlaceCorrected,
     CaseReopened,
     CaseReworked,
@@ -74,8 +75,8 @@ def case_merged(event: CaseMerged, uow: UnitOfWork) -> None:
         settle(decided, uow, move)
 
 
-def case_moved(event: CasePlaceCorrected, uow: UnitOfWork) -> None:
-    """更正地点: whoever works at the right place sees the order from now on."""
+def case_moved(event: CasePlaceCorrected | CaseMoved, uow: UnitOfWork) -> None:
+    """更正地点, or a reorganisation: whoever works at the new place sees the order from now on."""
     memory = uow.store(Cases).get(event.case_id)
     if memory is None or event.from_grid is None:
         return
@@ -150,5 +151,6 @@ EVENTS: tuple[EventRoute, ...] = (
     on(CaseReworked, case_reworked, loads=_LOADS),
     on(CaseReopened, case_reopened, loads=_LOADS),
     on(CaseMerged, case_merged, loads=((Cases, lambda event: event.case_id),)),
+    on(CaseMoved, case_moved, loads=((Cases, lambda event: event.case_id),)),
     on(CasePlaceCorrected, case_moved, loads=((Cases, lambda event: event.case_id),)),
 )

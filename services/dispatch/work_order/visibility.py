@@ -17,12 +17,12 @@ _SEES_COMMUNITY = (Role.CLERK, Role.COMMITTEE)
 
 def may_see(principal: Principal, found: Found) -> bool:
     """Return whether somebody may see an order: its departments, its place's staff, its reporter."""
-    order, scope = found.order, principal.scope
+    order = found.order
     if order.sandbox:
         return principal.has(Role.DISPATCHER) or department_in(principal, order) == SANDBOX
     return (
         principal.has(*SEES_DISTRICT)
-        or (principal.has(*_SEES_COMMUNITY) and scope.get("community") == order.community)
+        or (principal.has(*_SEES_COMMUNITY) and order.community in principal.communities)
         or (principal.has(Role.GRID_WORKER) and order.grid in principal.grids)
         or department_in(principal, order) is not None
         or (found.reporter_id is not None and principal.account == found.reporter_id)

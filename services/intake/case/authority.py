@@ -68,7 +68,8 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
     """Whose cases somebody sees: the whole district's, or those that any of the rest names.
 
     The cases that `department` leads are listed for it; it reads them without their reporter. Those
-    that `reporter_id` supports are listed too: its own were merged into them.
+    that `reporter_id` supports are listed too: its own were merged into them. `inherited` are the
+    communities that have ended and whose closed cases `community` keeps.
     """
 
     district: bool
@@ -76,12 +77,14 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
     grids: tuple[str, ...]
     reporter_id: UUID | None
     department: str | None
+    inherited: tuple[str, ...] = ()
 
     def sees(self, at: AccessScope) -> bool:
         """Return whether a case is among them."""
         return (
             self.district
             or (self.community is not None and self.community == at.community)
+            or at.community in self.inherited
             or at.grid in self.grids
             or (self.reporter_id is not None and self.reporter_id == at.reporter_id)
         )
@@ -95,6 +98,7 @@ def visibility_of(principal: Principal) -> Visibility:
         grids=principal.grids if principal.has(Role.GRID_WORKER) else (),
         reporter_id=principal.account,
         department=department_of(principal),
+        inherited=principal.communities[1:] if principal.has(*_SEES_COMMUNITY) else (),
     )
 
 
@@ -105,7 +109,9 @@ def works_at(principal: Principal, at: AccessScope) -> bool:
 
 def own_part(visibility: Visibility) -> Visibility:
     """Return which cases somebody sees as their reporter or supporter only."""
-    return msgspec.structs.replace(visibility, district=False, community=None, grids=(), department=None)
+    return msgspec.structs.replace(
+        visibility, district=False, community=None, grids=(), department=None, inherited=()
+    )
 
 
 def department_of(principal: Principal) -> str | None:
@@ -121,6 +127,7 @@ def places_known_to(principal: Principal) -> Visibility:
         grids=principal.grids if principal.has(Role.GRID_WORKER) else (),
         reporter_id=principal.account,
         department=None,
+        inherited=principal.communities[1:] if principal.has(Role.CLERK) else (),
     )
 
 

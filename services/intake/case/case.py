@@ -48,7 +48,8 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     change of state, `closed_at` that of closing, `aside_at` that of merging, refusing or cancelling.
     `lead`, `order_id`, `handler_id`, `attempts` and `due_at` are the current cycle's, and `due_at` is
     the department's; `conferences` counts how often it came before the joint conference. `split_with`
-    are the other cases out of the same report.
+    are the other cases out of the same report, `former_places` its communities and grids before
+    reorganisations.
     """
 
     case_id: CaseId
@@ -97,6 +98,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     emitted: int = 0
     danger: bool = False
     split_with: tuple[UUID, ...] = ()
+    former_places: tuple[str, ...] = ()
 
     @property
     def longitude_deg(self) -> float | None:

@@ -22,7 +22,7 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
 
     It was reported from the day `since` up to, not including, `until`. If `unfinished`, it is neither closed
     nor set aside; if `archivable`, the archivist can archive it now. `handed_to` is the colleague to whom it
-    was handed over last.
+    was handed over last. `ever_in` is a community or a grid where it is, or was before a reorganisation.
     """
 
     state: State | None = None
@@ -37,6 +37,7 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     unfinished: bool = False
     archivable: bool = False
     handed_to: UUID | None = None
+    ever_in: str | None = None
 
 
 def asked_for(principal: Principal, asked: ListCases | ExportFilters, *, mine: bool = False) -> Filters:
@@ -62,6 +63,7 @@ def asked_for(principal: Principal, asked: ListCases | ExportFilters, *, mine: b
         until=None if until is None else first_moment(until),
         archivable=isinstance(asked, ListCases) and asked.archivable,
         handed_to=own_account(principal) if is_handed else None,
+        ever_in=_code(asked.ever_in, "ever_in") if isinstance(asked, ListCases) else None,
     )
 
 

@@ -66,6 +66,7 @@ class Step(StrEnum):
     RESOLUTION_DECLINED = "resolution.declined"  # 联席会议不再办理
     REOPEN = "reopen"  # 重新办理
     ARCHIVE = "archive"  # 归档
+    MOVE = "move"  # 随区划调整: by a reorganisation; changes no state and has no row
     REMIND = "remind"  # 催办: a limit runs out; changes no state and has no row
 
 

@@ -35,6 +35,7 @@ _HANDED = """c.case_id = ANY(ARRAY(
         WHERE later.case_id = n.case_id AND later."to" IS NOT NULL AND later.at > n.at
     )
 )) AND c.archived_at IS NULL AND c.aside_at IS NULL"""
+_EVER_IN = "(%(ever_in)s IN (c.community, c.grid) OR c.former_places ? %(ever_in)s)"
 _FILTERED = ("state", "community", "grid", "category", "lead")
 _PERIOD = {"since": ">=", "until": "<"}
 _TAGGED = ("community", "grid", "category", "lead")
@@ -106,6 +107,8 @@ def passing(listing: Listing, behind: Cursor | None) -> str:
         terms += ["c.state = 'closed'", _index_of(State.CLOSED), _ARCHIVABLE]
     if listing.filters.handed_to is not None:
         terms.append(_HANDED)
+    if listing.filters.ever_in is not None:
+        terms.append(_EVER_IN)
     if behind is not None:
         terms.append(beyond("c", listing))
     return " AND ".join(terms) or "true"
@@ -184,6 +187,8 @@ def given(listing: Listing) -> dict[str, Any]:
         parameters |= {"settled": sorted(guards.NOTHING_TO_ADD), "resting": guards.REOPENING_PERIOD}
     if filters.handed_to is not None:
         parameters |= {"handed_to": filters.handed_to}
+    if filters.ever_in is not None:
+        parameters |= {"ever_in": filters.ever_in}
     if (sought := filters.sought) is not None:
         parameters |= {f"word_{number}": word for number, word in enumerate(sought.words)}
         parameters |= {f"key_{number}": [key, place_key(key)] for number, key in enumerate(sought.keys)}
@@ -211,7 +216,8 @@ def _named(visibility: Visibility) -> list[_Named]:
     """Return whose cases are seen; each grid is a relation of its own, with its own stretch of the index."""
     named = [_Named(name, column, getattr(visibility, name)) for name, column in _WHOSE.items()]
     grids = [_Named(f"grid_{number}", "grid", code) for number, code in enumerate(visibility.grids)]
-    return [each for each in (*named, *grids) if each.value is not None]
+    ended = [_Named(f"ended_{number}", "community", code) for number, code in enumerate(visibility.inherited)]
+    return [each for each in (*named, *grids, *ended) if each.value is not None]
 
 
 def _tags(visibility: Visibility) -> list[str]:

@@ -69,6 +69,7 @@ cases = sa.Table(
     sa.Column("emitted", sa.Integer, nullable=False),
     sa.Column("danger", sa.Boolean, nullable=False),
     sa.Column("split_with", JSONB, nullable=False),
+    sa.Column("former_places", JSONB, nullable=False),
 )
 
 # Search keys, stored apart from the case so that steps neither copy them nor update their index.

@@ -23,6 +23,11 @@ _ARCHIVABLE = (
     "ORDER BY closed_at LIMIT %(limit)s FOR UPDATE SKIP LOCKED"
 )
 _NOT_LOCKED = "WHERE case_id = ANY(%(ids)s) ORDER BY case_id FOR UPDATE SKIP LOCKED"
+_OPEN_AT = """
+WHERE closed_at IS NULL AND aside_at IS NULL AND community = ANY(%(communities)s)
+AND (community, grid) IN (SELECT * FROM unnest(%(communities)s::text[], %(grids)s::text[]))
+LIMIT %(limit)s FOR UPDATE SKIP LOCKED
+"""
 _TIMELINES = "WHERE case_id = ANY(%(ids)s) ORDER BY case_id, position"
 # Locks the day's row and reads it, whether it stood there or not.
 _COUNT_ON = (
@@ -70,6 +75,11 @@ class CaseStore(TableStore[UUID, Case], table=cases, lock="UPDATE"):
     def lock_archivable(self, *, closed_before: datetime, limit: int) -> list[Case]:
         """Lock and read cases closed before a time and not archived; skip those locked elsewhere."""
         return self.lock_where(_ARCHIVABLE, {"before": closed_before, "limit": limit})
+
+    def lock_open_at(self, places: list[tuple[str, str]], *, limit: int) -> list[Case]:
+        """Lock and read open cases by community and grid; skip those locked elsewhere."""
+        given = {"communities": [each for each, _ in places], "grids": [each for _, each in places]}
+        return self.lock_where(_OPEN_AT, {**given, "limit": limit})
 
     def lock_unlocked(self, ids: list[UUID]) -> list[Case]:
         """Lock and read those of the cases that are not locked elsewhere."""

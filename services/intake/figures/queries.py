@@ -1,5 +1,6 @@
 """What can be asked about the figures."""
 
+from collections import Counter, defaultdict
 from collections.abc import Iterable
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
@@ -66,20 +67,28 @@ def figures(database: Database, context: Context, query: GetFigures) -> views.Fi
 def _figures(database: Database, scope: Scope, query: GetFigures | RankCommunities) -> views.Figures:
     with database.reading() as connection:
         now = cell_now(connection)
-        return figures_in(connection, scope, _period(query, today=local_day(now)), now=now)
+        cut_on = query.cut_on if isinstance(query, GetFigures) and scope is Scope.COMMUNITY else None
+        return figures_in(connection, scope, _period(query, today=local_day(now)), now=now, cut_on=cut_on)
 
 
-def figures_in(connection: Connection, scope: Scope, period: Period, *, now: datetime) -> views.Figures:
-    """Return every figure of each group of a scope, as this connection sees it at `now`."""
+def figures_in(
+    connection: Connection, scope: Scope, period: Period, *, now: datetime, cut_on: date | None = None
+) -> views.Figures:
+    """Return every figure of each group of a scope, as this connection sees it at `now`.
+
+    With `cut_on` the groups are the communities of that day, each with the cases of the grids that it had.
+    """
     calendar = calendar_of(connection)
-    last = period.until - timedelta(days=1)
-    working_days = working_days_between(period.since, last, calendar)
-    communities = reads.grids(connection, period)
-    counted = reads.sums(connection, scope, period)
-    for group, number in reads.overdue(connection, scope, period, now).items():
+    working_days = working_days_between(period.since, period.last, calendar)
+    communities = reads.grids(connection, period, on=cut_on or period.last)
+    summed = scope if cut_on is None else Scope.GRID
+    counted = reads.sums(connection, summed, period)
+    for group, number in reads.overdue(connection, summed, period, now).items():
         counted.setdefault(group, {})[OVERDUE] = number
-    for group, grids in _grids_of(scope, counted, communities).items():
+    for group, grids in _grids_of(summed, counted, communities).items():
         counted.setdefault(group, {})[CAPACITY] = grids * working_days
+    if cut_on is not None:
+        counted = _added_up(counted, reads.grids(connection, Period(date.min, date.max), on=cut_on))
     groups = tuple(
         views.GroupFigures(group=group, figures=tuple(_shown(each, ratio(each, counts)) for each in Figure))
         for group, counts in sorted(counted.items())
@@ -90,9 +99,17 @@ def figures_in(connection: Connection, scope: Scope, period: Period, *, now: dat
         until=period.until,
         at=now,
         working_days=working_days,
-        provisional=calendar.provisional(period.since, last),
+        provisional=calendar.provisional(period.since, period.last),
         groups=groups,
     )
+
+
+def _added_up(by_grid: dict[str, dict[str, int]], communities: dict[str, str]) -> dict[str, dict[str, int]]:
+    """Add up the counters of grids by their communities."""
+    found = defaultdict[str, Counter[str]](Counter)
+    for grid, counts in by_grid.items():
+        found[communities[grid]].update(counts)
+    return {community: dict(counts) for community, counts in found.items()}
 
 
 def ranking(database: Database, query: RankCommunities) -> views.Ranking:

@@ -9,6 +9,8 @@ from sqlalchemy import Connection
 
 from services.intake.figures.formulas import OVERDUE, Formula
 from services.intake.figures.tally import COUNTERS, WHOLE_DISTRICT, Scope
+from services.intake.reference.changes import community_on
+from services.intake.reference.repository import grid_changes
 
 _NAMES = ", ".join(COUNTERS)
 _LESS = ", ".join(f"-{name}" for name in COUNTERS)
@@ -22,10 +24,14 @@ _SUMS = sa.text(
     f"UNION ALL SELECT grp, {_LESS} FROM figure_sum WHERE scope = :scope AND day >= :until AND day < :last"
     ") AS summed GROUP BY grp"
 )
-_GRIDS = sa.text(
-    "SELECT code, parent FROM places WHERE tier = 'grid' AND valid_from < :until "
-    "AND (valid_to IS NULL OR valid_to > :since) ORDER BY code"
-)
+# A grid that was founded later counts if it has taken over cases of the period.
+_GRIDS = sa.text("""
+SELECT code, parent FROM places WHERE tier = 'grid' AND (
+    valid_from < :until AND (valid_to IS NULL OR valid_to > :since)
+    OR code IN (SELECT successor FROM grid_change)
+    AND EXISTS (SELECT FROM figure_sum WHERE scope = 'grid' AND grp = code AND day >= :since AND day < :until)
+) ORDER BY code
+""")
 _SHORTEST_MONTH, _INTO_THE_NEXT = timedelta(days=28), timedelta(days=31)
 _COLUMN = {
     Scope.DISTRICT: f"'{WHOLE_DISTRICT}'",
@@ -41,6 +47,11 @@ class Period(NamedTuple):
 
     since: date
     until: date
+
+    @property
+    def last(self) -> date:
+        """The last of the days."""
+        return self.until - timedelta(days=1)
 
     @property
     def months(self) -> tuple[date, date]:
@@ -94,9 +105,14 @@ def overdue(connection: Connection, scope: Scope, period: Period, now: datetime)
     return {row[0]: int(row[1]) for row in found if row[0] is not None}
 
 
-def grids(connection: Connection, period: Period) -> dict[str, str]:
-    """Return the community of every grid that existed in the period."""
-    return {row[0]: row[1] for row in connection.execute(_GRIDS, period._asdict())}
+def grids(connection: Connection, period: Period, *, on: date) -> dict[str, str]:
+    """Return every grid that existed in the period, with the community that it had on a day."""
+    found = {row[0]: row[1] for row in connection.execute(_GRIDS, period._asdict())}
+    if not (changes := grid_changes(connection)):
+        return found
+    today = {row[0]: row[1] for row in connection.execute(_GRIDS, Period(date.min, date.max)._asdict())}
+    then = {grid: community_on(grid, on, changes) for grid in found}
+    return {grid: community or today.get(code, found[grid]) for grid, (code, community) in then.items()}
 
 
 def behind(

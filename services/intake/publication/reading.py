@@ -1,6 +1,6 @@
 """What a publication reads, all of it in one snapshot: the only SQL of this room."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from datetime import datetime
 
 import msgspec
@@ -45,10 +45,12 @@ def not_counted(connection: Connection, period: Period) -> int:
     return int(connection.scalar(_BEHIND, _ends(period)) or 0)
 
 
-def events(connection: Connection, period: Period) -> Iterator[Line]:
-    """Give every entry of the period's cases, by number and position."""
+def events(connection: Connection, period: Period, communities: Mapping[str, str]) -> Iterator[Line]:
+    """Give every entry of the period's cases, by number and position; `communities` is that of each grid."""
     for number, community, grid, anonymous, *entry in connection.execute(_LIVES, _ends(period)):
-        origin = Origin(number=number, community=community, grid=grid, anonymous=anonymous)
+        origin = Origin(
+            number=number, community=communities.get(grid, community), grid=grid, anonymous=anonymous
+        )
         given = dict(zip(Entry.__struct_fields__, entry, strict=True))
         yield entry_line(msgspec.convert(given, Entry), origin)
 

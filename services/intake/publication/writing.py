@@ -66,20 +66,25 @@ def _write(
     if head is None or behind:
         raise NotReadyError(f"{behind} cases are not counted yet" if head else "nothing was archived yet")
     now = cell_now(connection)
-    found = {scope: queries.figures_in(connection, scope, period, now=now) for scope in Scope}
+    # The format gives each grid one community: that of the last day.
+    cut = {Scope.COMMUNITY: period.last}
+    found = {
+        each: queries.figures_in(connection, each, period, now=now, cut_on=cut.get(each)) for each in Scope
+    }
     ranks = [
         queries.ranking_of(found[Scope.COMMUNITY], figure, minimum_volume=minimum_volume)
         for figure in sorted(RANKED)
     ]
     figure_lines = [line for scope in sorted(Scope) for line in lines.figure_lines(found[scope])]
     figure_lines.sort(key=lambda line: (str(line["scope"]), str(line["group"]), str(line["figure"])))
-    places = sorted(reads.grids(connection, period).items())
+    places = reads.grids(connection, period, on=period.last)
     written = {
         "places.jsonl": _lines(
-            folder / "places.jsonl", ({"grid": grid, "community": above} for grid, above in places)
+            folder / "places.jsonl",
+            ({"grid": grid, "community": above} for grid, above in sorted(places.items())),
         ),
         "categories.jsonl": _lines(folder / "categories.jsonl", reading.categories(connection)),
-        "events.jsonl": _lines(folder / "events.jsonl", reading.events(connection, period)),
+        "events.jsonl": _lines(folder / "events.jsonl", reading.events(connection, period, places)),
         "figures.jsonl": _lines(folder / "figures.jsonl", figure_lines),
         "rankings.jsonl": _lines(
             folder / "rankings.jsonl", (line for each in ranks for line in lines.rank_lines(each))

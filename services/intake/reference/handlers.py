@@ -11,9 +11,11 @@ from contracts.events.registry import (
     CategoryDefined,
     DepartmentDefined,
     PlaceDefined,
+    ReorganisationInForce,
     WorkingHoursDefined,
 )
-from services.intake.reference.repository import CategoryStore, DepartmentStore, PlaceStore
+from services.intake.reference.changes import GridChange
+from services.intake.reference.repository import CategoryStore, DepartmentStore, GridChanges, PlaceStore
 from services.intake.reference.values import Category, Department, Place
 
 
@@ -27,6 +29,13 @@ def mirror_place(event: PlaceDefined, uow: UnitOfWork) -> None:
         valid_to=event.valid_to,
     )
     uow.store(PlaceStore).put(place.code, place)
+
+
+def note_reorganisation(event: ReorganisationInForce, uow: UnitOfWork) -> None:
+    """Keep what has become of each grid; its open cases are moved by that."""
+    for each in event.grids:
+        change = GridChange(day=event.on, **msgspec.structs.asdict(each))
+        uow.store(GridChanges).put((change.day, change.grid), change)
 
 
 def mirror_category(event: CategoryDefined, uow: UnitOfWork) -> None:
@@ -62,6 +71,7 @@ def mirror_hours(event: WorkingHoursDefined, uow: UnitOfWork) -> None:
 
 EVENTS = (
     on(PlaceDefined, mirror_place),
+    on(ReorganisationInForce, note_reorganisation),
     on(CategoryDefined, mirror_category),
     on(DepartmentDefined, mirror_department),
     on(CalendarPublished, mirror_year),

@@ -18,7 +18,7 @@ def reference_counts(database: Database, _query: CountReferences) -> ReferenceCo
 
 def open_cases(database: Database, principal: Principal, _query: CountOpenCases) -> OpenCases:
     """Return the number of open cases by category, grid and lead department. Raises: Forbidden."""
-    if not principal.has(Role.OPERATOR):
+    if not principal.has(Role.OPERATOR, Role.DISPATCHER, Role.INSPECTOR):
         raise Forbidden
     with database.reading() as connection:
         total, by_code = open_cases_by_code(connection)

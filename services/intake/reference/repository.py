@@ -1,6 +1,7 @@
 """Copies of registry's places, categories and departments in PostgreSQL."""
 
 from collections.abc import Iterable
+from datetime import date
 
 import msgspec
 import sqlalchemy as sa
@@ -10,6 +11,7 @@ from chassis.data import direct
 from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
+from services.intake.reference.changes import GridChange
 from services.intake.reference.values import Category, Department, Grid, Place, is_code
 
 metadata = sa.MetaData()
@@ -39,6 +41,16 @@ categories = sa.Table(
 )
 
 departments = sa.Table("departments", metadata, sa.Column("code", sa.Text, primary_key=True))
+
+grid_change = sa.Table(
+    "grid_change",
+    metadata,
+    sa.Column("day", sa.Date, primary_key=True),
+    sa.Column("grid", sa.Text, primary_key=True),
+    sa.Column("successor", sa.Text, nullable=False),
+    sa.Column("community_before", sa.Text, nullable=False),
+    sa.Column("community_after", sa.Text, nullable=False),
+)
 
 # In the order of a place's fields.
 _PLACES = (
@@ -74,6 +86,15 @@ class CategoryStore(TableStore[str, Category], table=categories, upsert=True):
 
 class DepartmentStore(TableStore[str, Department], table=departments, upsert=True):
     """Departments by code."""
+
+
+class GridChanges(TableStore[tuple[date, str], GridChange], table=grid_change, upsert=True):
+    """What reorganisations have done, by day and grid."""
+
+
+def grid_changes(connection: Connection) -> list[GridChange]:
+    """Return what reorganisations have done to grids, the earliest first."""
+    return GridChanges.read(connection, "ORDER BY day, grid", {})
 
 
 def counts(connection: Connection) -> tuple[int, int, int, int]:

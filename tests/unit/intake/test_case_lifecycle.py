@@ -55,8 +55,8 @@ def test_the_rows_built_are_the_rows_prescribed() -> None:
     assert sorted(map(built, TABLE)) == sorted(prescribed())
 
 
-def test_every_step_has_a_row_but_the_reminder_that_moves_nothing() -> None:
-    assert set(Step) - {row.step for row in TABLE} == {Step.REMIND}
+def test_every_step_has_a_row_but_those_that_change_no_state() -> None:
+    assert set(Step) - {row.step for row in TABLE} == {Step.REMIND, Step.MOVE}
 
 
 def test_rows_of_one_source_and_step_never_apply_together_and_one_always_does() -> None:

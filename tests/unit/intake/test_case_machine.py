@@ -85,7 +85,7 @@ class Life(RuleBasedStateMachine):
             if step is not None:
                 self.move(MOVES[step])
 
-    @rule(step=st.sampled_from(sorted(step for step in Step if step is not Step.REMIND)))
+    @rule(step=st.sampled_from(sorted(step for step in Step if step not in {Step.REMIND, Step.MOVE})))
     def any_step(self, step: Step) -> None:
         if step in MOVES:
             self.move(MOVES[step])

@@ -1,0 +1,56 @@
+"""Open cases follow a reorganisation, each in one step; closed ones stay as they are.
+
+A case is moved whenever it is found open at a place that has changed, so a report that crossed the event, or
+a case that is reopened later, follows too.
+"""
+
+from datetime import datetime
+
+from msgspec.structs import replace
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.local_time import local_day
+from chassis.principal import the_system
+from contracts.envelope import uuid7
+from contracts.events.intake import CaseMoved
+from services.intake.case.case import Case, Decided, Mover, tell
+from services.intake.case.lifecycle import By, Step
+from services.intake.case.persistence import save
+from services.intake.case.repository import CaseStore
+from services.intake.reference.changes import destinations
+from services.intake.reference.repository import PlaceStore, grid_changes
+from services.intake.reference.values import Grid
+
+_BATCH = 100
+
+
+def move(case: Case, to: Grid, *, now: datetime) -> Decided:
+    """随区划调整. Pure."""
+    left = (code for code in (case.community, case.grid) if code not in (to.community, to.code))
+    former = tuple(dict.fromkeys((*case.former_places, *left)))
+    came_from = {"from_community": case.community, "from_grid": case.grid}
+    return tell(
+        replace(case, community=to.community, grid=to.code, former_places=former),
+        Mover(By.SYSTEM, now),
+        step=Step.MOVE,
+        emits=CaseMoved,
+        detail={**came_from, "community": to.community, "grid": to.code},
+        event_fields=came_from,
+    )
+
+
+def move_all(database: Database) -> None:
+    """Move the open cases of the places that have changed, batch by batch."""
+    with database.reading() as connection:
+        changes = grid_changes(connection)
+    moved = _BATCH if changes else 0
+    while moved == _BATCH:
+        with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+            places = uow.store(PlaceStore)
+            places.prefetch(code for each in changes for code in (each.grid, each.successor))
+            goes_to = destinations(changes, places.get, local_day(uow.now))
+            found = uow.store(CaseStore).lock_open_at(list(goes_to), limit=_BATCH)
+            for case in found:
+                save(move(case, goes_to[case.community, case.grid], now=uow.now), uow)
+        moved = len(found)
