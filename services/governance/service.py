@@ -23,6 +23,8 @@ from services.governance.decided_work import handlers as work
 from services.governance.decided_work import queries as works
 from services.governance.election import handlers as election
 from services.governance.election import queries as elections
+from services.governance.funds import handlers as funds
+from services.governance.funds import queries as fund_queries
 from services.governance.hearing import handlers as hearing
 from services.governance.hearing import people_handlers as hearing_people
 from services.governance.hearing import queries as hearings
@@ -30,6 +32,7 @@ from services.governance.meeting import handlers as meeting
 from services.governance.meeting import queries
 from services.governance.reference import handlers as reference
 from services.governance.reference import queries as references
+from services.governance.reorganisation import handlers as reorganisation
 from services.governance.rule import queries as rules
 from services.governance.task import handlers as task
 from services.governance.task import queries as tasks
@@ -64,10 +67,13 @@ COMMANDS = CommandProcessor(
         *paper_handlers.COMMANDS,
         *result_handlers.COMMANDS,
         *election.COMMANDS,
+        *funds.COMMANDS,
         *parked.COMMANDS,
     ),
 )
-EVENTS = EventProcessor(NAME, (*meeting.EVENTS, *reference.EVENTS, *work.EVENTS, *vote.EVENTS))
+EVENTS = EventProcessor(
+    NAME, (*meeting.EVENTS, *reference.EVENTS, *work.EVENTS, *vote.EVENTS, *reorganisation.EVENTS)
+)
 QUERIES = QueryProcessor(
     NAME,
     (
@@ -85,6 +91,8 @@ QUERIES = QueryProcessor(
         *paper_queries.QUERIES,
         *elections.QUERIES,
         *references.QUERIES,
+        *fund_queries.QUERIES,
+        *reorganisation.QUERIES,
         *parked.QUERIES,
         *traces.QUERIES,
     ),

@@ -40,9 +40,10 @@ def community_of(principal: Principal, *roles: str) -> str:
 def acting_in(principal: Principal, community: str, *roles: R) -> R:
     """Return the role in which somebody acts in a community: their own, or for the guidance centre any.
 
+    The staff of an heir act in the communities that have ended, too.
     Raises: Forbidden.
     """
-    at_home = principal.scope.get("community") == community
+    at_home = community in principal.communities
     for role in sorted(roles):
         if principal.has(role) and (at_home or role == Role.DISPATCHER):
             return role
@@ -57,5 +58,5 @@ def actor(principal: Principal, *roles: Role, community: str | None = None) -> A
 
 def sees(principal: Principal, community: str) -> bool:
     """Return whether somebody may see what is not public yet in a community."""
-    at_home = principal.has(*_PLACED) and principal.scope.get("community") == community
+    at_home = principal.has(*_PLACED) and community in principal.communities
     return at_home or principal.has(*_DISTRICT)

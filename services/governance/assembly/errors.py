@@ -49,3 +49,9 @@ class NotPassed(Refusal):
     """A point that has not passed leads to no work."""
 
     code = "not_passed"
+
+
+class NoRepresentatives(Refusal):
+    """Representatives end with their committee, and no new ones are elected (居委会组织法, article 13)."""
+
+    code = "no_representatives"

@@ -7,25 +7,31 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
 from contracts.commands import assemblies as asks
 from contracts.commands.assemblies import AssemblyReceipt, PlainAssemblyStep
+from contracts.commands.rules import Electorate
 from services.governance import metrics
 from services.governance.assembly import correcting, deciding
 from services.governance.assembly.assembly import Assembly
-from services.governance.assembly.errors import AssemblyExists, UnknownAssembly
+from services.governance.assembly.errors import AssemblyExists, NoRepresentatives, UnknownAssembly
 from services.governance.assembly.lifecycle import Step, roles_of
 from services.governance.assembly.repository import Assemblies
 from services.governance.decided_work.handlers import commission_all
 from services.governance.decided_work.work import Origin, Source
 from services.governance.record import Line, Record
+from services.governance.reorganisation.repository import has_representatives, refuse_if_ended
+from services.governance.rule.rules import rule_of
 from services.governance.standing import Actor, acting_in, actor
 from services.governance.telling import tell_pages
 from services.governance.topic import lifecycle as topics
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import decidable, decide, may_be_decided
 
+_MEETING = (Step.CONVENE, Step.RECONVENE, Step.OPEN)
+
 
 def convene_assembly(message: asks.ConveneAssembly, uow: UnitOfWork) -> AssemblyReceipt:
     """召集. Raises: Forbidden, AssemblyExists, UnknownTopic, HearingRequired, and as `deciding.convene`."""
     by = actor(uow.principal, *roles_of(Step.CONVENE, None))
+    refuse_if_ended(by.community, uow)
     if uow.store(Assemblies).get(message.assembly_id) is not None:
         raise AssemblyExists
     assembly = deciding.convene(message, by=by, now=uow.now)
@@ -103,7 +109,12 @@ def dispatch_point(message: asks.DispatchPoint, uow: UnitOfWork) -> AssemblyRece
 
 
 def save(assembly: Assembly, uow: UnitOfWork, *, step: Step, by: Actor) -> AssemblyReceipt:
-    """Store an assembly with a line of its record."""
+    """Store an assembly with a line of its record. Raises: NoRepresentatives."""
+    is_of_representatives = (
+        step in _MEETING and Electorate.REPRESENTATIVES in rule_of(assembly.rule).electorates
+    )
+    if is_of_representatives and not has_representatives(uow.connection, assembly.community):
+        raise NoRepresentatives
     uow.store(Assemblies).put(assembly.id, assembly)
     line = Line(
         about=assembly.id, at=uow.now, step=step, state=assembly.state, role=by.role, by=by.account_id

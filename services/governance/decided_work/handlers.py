@@ -4,11 +4,13 @@ from collections.abc import Sequence
 from operator import attrgetter
 from uuid import UUID
 
+from msgspec.structs import replace
+
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import EventRoute, on
 from contracts.commands.assemblies import Action
 from contracts.commands.governance import CertifyResolution
-from contracts.events.intake import CaseEscalated, CaseEvent, CaseReported, CaseSettled
+from contracts.events.intake import CaseEscalated, CaseEvent, CaseMoved, CaseReported, CaseSettled
 from services.governance.decided_work.repository import ReportedCase, ReportedCases, WorkItems
 from services.governance.decided_work.work import STATE_AFTER, Source, WorkItem, commission, followed
 from services.governance.reference.repository import Categories, Grid, Grids
@@ -22,6 +24,9 @@ def commission_all(
 
     Raises: UnknownGrid where one is not in its community, UnknownCategory, a text's length.
     """
+    if source.community in uow.principal.communities:
+        # What a community has decided before its end is done in its heir.
+        source = source._replace(community=uow.principal.communities[0])
     items = []
     for number, action in enumerate(actions, start=1):
         known_place(action, uow, community=source.community)
@@ -60,11 +65,22 @@ def case_reported(event: CaseReported | CaseSettled, uow: UnitOfWork) -> None:
         follow(event, uow)
 
 
+def case_moved(event: CaseMoved, uow: UnitOfWork) -> None:
+    """Let a case, and the decided work that it is, belong to its new community."""
+    uow.store(ReportedCases).put(
+        event.case_id, ReportedCase(event.case_id, event.community, event.reporter_id)
+    )
+    item = uow.store(WorkItems).get(event.case_id)
+    if item is not None:
+        uow.store(WorkItems).put(event.case_id, replace(item, community=event.community, grid=event.grid))
+
+
 _OF_CASE = (WorkItems, attrgetter("case_id"))
 _HANDLED_ELSEWHERE = (CaseReported, CaseEscalated)
 
 EVENTS: tuple[EventRoute, ...] = (
     on(CaseReported, case_reported, loads=(_OF_CASE,)),
     on(CaseSettled, case_reported),
+    on(CaseMoved, case_moved, loads=(_OF_CASE,)),
     *(on(event, follow, loads=(_OF_CASE,)) for event in STATE_AFTER if event not in _HANDLED_ELSEWHERE),
 )

@@ -6,6 +6,8 @@ from contracts.events.registry import CategoryDefined, DepartmentDefined, PlaceD
 from services.governance.reference.repository import (
     Categories,
     Category,
+    Communities,
+    Community,
     Department,
     Departments,
     Grid,
@@ -19,7 +21,9 @@ def department_defined(event: DepartmentDefined, uow: UnitOfWork) -> None:
 
 
 def place_defined(event: PlaceDefined, uow: UnitOfWork) -> None:
-    """Store a grid; resolutions name no other places."""
+    """Store a community or a grid; decisions name no other places."""
+    if event.tier is Tier.COMMUNITY:
+        uow.store(Communities).put(event.code, Community(event.code))
     if event.tier is Tier.GRID:
         uow.store(Grids).put(event.code, Grid(event.code, event.valid_from, event.valid_to, event.parent))
 

@@ -1,4 +1,4 @@
-"""Copies of registry's departments, grids and categories in PostgreSQL."""
+"""Copies of registry's departments, communities, grids and categories in PostgreSQL."""
 
 from datetime import date, datetime
 
@@ -26,6 +26,8 @@ grid = sa.Table(
     sa.Column("valid_from", sa.Date, nullable=False),
     sa.Column("valid_to", sa.Date),
 )
+
+community = sa.Table("community", metadata, sa.Column("code", sa.Text, primary_key=True))
 
 category = sa.Table(
     "category",
@@ -62,6 +64,12 @@ class Grid(msgspec.Struct, frozen=True):
         return self.valid_from <= day and (self.valid_to is None or day < self.valid_to)
 
 
+class Community(msgspec.Struct, frozen=True):
+    """A community or a street office that exists, or once did."""
+
+    code: str
+
+
 class Category(msgspec.Struct, frozen=True):
     """A second-level category with its period of validity."""
 
@@ -81,6 +89,10 @@ class Departments(TableStore[str, Department], table=department, upsert=True):
 
 class Grids(TableStore[str, Grid], table=grid, upsert=True):
     """The grids, by code."""
+
+
+class Communities(TableStore[str, Community], table=community, upsert=True):
+    """The communities, by code."""
 
 
 class Categories(TableStore[str, Category], table=category, upsert=True):

@@ -14,4 +14,4 @@ class TaskExists(Conflict):
 
 
 class UnknownCommunity(NotFound):
-    """No community with this code has a grid."""
+    """No community has this code, or it has ended."""

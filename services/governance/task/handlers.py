@@ -8,6 +8,8 @@ from chassis.refusal import Forbidden
 from contracts.commands.tasks import ProposeTask, TaskReceipt
 from contracts.vocabulary import Role
 from services.governance import metrics
+from services.governance.funds.repository import Ledger
+from services.governance.reorganisation.repository import is_standing
 from services.governance.standing import account_of
 from services.governance.task.errors import TaskExists, UnknownCommunity
 from services.governance.task.repository import Tasks
@@ -22,7 +24,8 @@ def propose_task(message: ProposeTask, uow: UnitOfWork) -> TaskReceipt:
     if uow.store(Tasks).get(message.task_id) is not None:
         raise TaskExists
     task = propose(message, department=department, by=account_of(uow.principal), now=uow.now)
-    if not uow.store(Tasks).has_community(task.community):
+    uow.store(Ledger).hold()
+    if not is_standing(uow.connection, task.community):
         raise UnknownCommunity(community=task.community)
     uow.store(Tasks).put(task.id, task)
     uow.after_commit(metrics.CIVIC.labels("task", "propose").inc)

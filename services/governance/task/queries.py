@@ -10,8 +10,9 @@ from services.governance.paging import CURSORS, Cursor, page_clause, parameters
 from services.governance.task.task import ENTRY_LIST
 
 _PAGE = f"""
-SELECT id AS task_id, department, community, item, text, due_on, funding_fen, proposed_at
-FROM committee_task WHERE {page_clause("proposed_at")}
+SELECT id AS task_id, department, community, item, text, due_on, funding_fen, proposed_at, paused
+FROM committee_task WHERE (%(department)s::text IS NULL OR department = %(department)s)
+AND {page_clause("proposed_at")}
 """  # noqa: S608 - nothing that is given is written into it
 
 
@@ -34,7 +35,7 @@ def entry_list(_database: Database, _query: GetEntryList) -> EntryList:
 def tasks(database: Database, query: ListTasks) -> TaskPage:
     """Return what departments have asked of committees, newest first. Raises: Invalid, MalformedCursor."""
     behind, most = paging.decode(query.cursor), paging.checked(query.limit)
-    given = parameters(query.community, behind, most)
+    given = parameters(query.community, behind, most) | {"department": query.department}
     with database.reading() as connection:
         found = direct.values(connection, TaskView, _PAGE, given)
     items, further = CURSORS.page(found, most, lambda last: Cursor(last.proposed_at, last.task_id))

@@ -22,15 +22,11 @@ committee_task = sa.Table(
     sa.Column("funding_fen", sa.BigInteger, nullable=False),
     sa.Column("proposed_at", TIMESTAMP(timezone=True), nullable=False),
     sa.Column("proposed_by", sa.UUID, nullable=False),
+    sa.Column("funding_on", sa.Date),
+    sa.Column("paused", sa.Boolean, nullable=False),
     sa.Index("committee_task_newest", sa.text("proposed_at DESC"), sa.text("id DESC")),
 )
 
-_KNOWN = sa.text("SELECT EXISTS (SELECT FROM grid WHERE community = :community)")
-
 
 class Tasks(TableStore[UUID, Task], table=committee_task):
-    """The tasks; they never change."""
-
-    def has_community(self, community: str) -> bool:
-        """Return whether a community has a grid that is known."""
-        return "\0" not in community and bool(self.connection.scalar(_KNOWN, {"community": community}))
+    """The tasks, protected by the lock on the ledger."""

@@ -1,7 +1,7 @@
 """Tasks of departments for residents' committees, and the list of those that are allowed. Pure."""
 
 import csv
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from importlib import resources
 from typing import NamedTuple
 from uuid import UUID
@@ -16,6 +16,7 @@ from services.wording import fit_text
 
 SHORTEST_TEXT, LONGEST_TEXT = 2, 2_000
 MOST_FUNDING_FEN = 10**12
+MONEY_WITHIN = timedelta(days=30)
 
 
 class Entry(NamedTuple):
@@ -29,7 +30,7 @@ class Entry(NamedTuple):
 
 
 class Task(msgspec.Struct, frozen=True, kw_only=True):
-    """An accepted task. It never changes."""
+    """An accepted task; `paused` by the committee while its money is late."""
 
     id: UUID
     department: str
@@ -40,6 +41,17 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
     funding_fen: int
     proposed_at: datetime
     proposed_by: UUID
+    funding_on: date | None = None
+    paused: bool = False
+
+    @property
+    def money_due_on(self) -> date:
+        """The last day on which its money arrives in time."""
+        return self.funding_on or local_day(self.proposed_at) + MONEY_WITHIN
+
+    def is_late(self, arrived_fen: int, today: date) -> bool:
+        """Return whether its day has passed, and money is missing."""
+        return arrived_fen < self.funding_fen and today > self.money_due_on
 
 
 def propose(command: ProposeTask, *, department: str, by: UUID, now: datetime) -> Task:
@@ -51,6 +63,9 @@ def propose(command: ProposeTask, *, department: str, by: UUID, now: datetime) -
         raise Invalid("the due date is before the request", field="due_on")
     if not 0 <= command.funding_fen <= MOST_FUNDING_FEN:
         raise Invalid("not a valid amount", field="funding_fen")
+    funding_on = command.funding_on or None
+    if funding_on is not None and funding_on < local_day(now):
+        raise Invalid(field="funding_on")
     return Task(
         id=command.task_id,
         department=department,
@@ -61,6 +76,7 @@ def propose(command: ProposeTask, *, department: str, by: UUID, now: datetime) -
         funding_fen=command.funding_fen,
         proposed_at=now,
         proposed_by=by,
+        funding_on=funding_on,
     )
 
 

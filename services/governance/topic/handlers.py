@@ -19,6 +19,7 @@ from contracts.vocabulary import Role
 from services.governance import metrics
 from services.governance.decided_work.repository import ReportedCases
 from services.governance.record import Line, Record
+from services.governance.reorganisation.repository import refuse_if_ended
 from services.governance.standing import Actor, actor
 from services.governance.telling import tell_pages
 from services.governance.topic import topic as decisions
@@ -31,6 +32,7 @@ from services.governance.topic.topic import Topic
 def raise_topic(message: RaiseTopic, uow: UnitOfWork) -> TopicReceipt:
     """提出. Raises: Forbidden, TopicExists, UnknownCase, UnknownSubject, a text's length."""
     by = actor(uow.principal, *roles_of(Step.RAISE, None))
+    refuse_if_ended(by.community, uow)
     if uow.store(Topics).get(message.topic_id) is not None:
         raise TopicExists
     promotable = message.case_id is None or _may_promote(message.case_id, by, uow)

@@ -80,7 +80,7 @@ def _draftable(
     now: datetime,
 ) -> Row:
     """Return the row by which a draft may say this. Raises: Forbidden, what a guard refuses."""
-    if before.repeats is not None and before.repeats.community != community:
+    if before.repeats is not None and before.repeats.community not in (community, *principal.communities):
         raise Forbidden("this vote belongs to another community")
     facts = Facts(
         by=role_in(principal, community, step, state),

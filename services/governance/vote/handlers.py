@@ -17,6 +17,7 @@ from contracts.events.governance import VoteNoticeVoided
 from contracts.events.registry import RollAnswered
 from contracts.rpc import Command
 from services.governance.reference.repository import Grids
+from services.governance.reorganisation.repository import has_ended, refuse_if_ended
 from services.governance.roll.repository import Entered, Entries, Rolls
 from services.governance.roll.roll import difference, is_expected, receive, request
 from services.governance.rule.rules import rule_of, rules_in_force
@@ -43,6 +44,7 @@ def draft_vote(asked: asks.DraftVote, uow: UnitOfWork) -> VoteReceipt:
     if uow.store(Votes).get(asked.vote_id) is not None:
         raise VoteExists
     community = _community_of(asked.place, uow)
+    refuse_if_ended(community, uow)
     before = _before(asked, community, uow)
     return keep(drafting.draft(asked, uow.principal, community=community, before=before, now=uow.now), uow)
 
@@ -99,8 +101,8 @@ def bind_rule(asked: asks.BindRule, uow: UnitOfWork) -> VoteReceipt:
     """确定规则. Raises: UnknownRule, HearingRequired where the topic's hearing has not been held."""
     vote, rule = wanted(asked, uow), rule_of(asked.rule)
     topic = _topic_of(vote, uow)
-    if vote.topic_id is not None:
-        decidable(topic, vote.community)
+    if topic is not None:
+        decidable(topic, topic.community)
     step = decisions.bind_rule(
         vote,
         rule,
@@ -118,9 +120,12 @@ def _topic_of(vote: Vote, uow: UnitOfWork) -> Topic | None:
 
 
 def request_roll(asked: asks.RequestRoll, uow: UnitOfWork) -> VoteReceipt:
-    """编制名册: an event asks registry for the roll."""
+    """编制名册: an event asks registry for the roll. Raises: UnknownPlace where nobody lives any more."""
     vote = wanted(asked, uow)
     step, roll = decisions.request_roll(vote, roll_if_any(vote, uow), asked, uow.principal, now=uow.now)
+    grid = uow.store(Grids).get(vote.place)
+    if has_ended(vote.place, uow) if grid is None else not grid.exists(uow.now):
+        raise UnknownPlace(place=vote.place)
     uow.store(Rolls).put(roll.id, roll)
     uow.outbox.event(request(roll), subject=str(roll.id), sequence=1, ordering_key=str(roll.id))
     return keep(step, uow)

@@ -12,10 +12,11 @@ from services.governance.decided_work.handlers import commission_all
 from services.governance.decided_work.work import Origin, Source
 from services.governance.reference.repository import Categories, Grids
 from services.governance.standing import account_of, actor
+from services.governance.topic.errors import UnknownTopic
 from services.governance.topic.handlers import save
 from services.governance.topic.lifecycle import Step, roles_of
 from services.governance.topic.repository import Topics
-from services.governance.topic.topic import decide, of_community
+from services.governance.topic.topic import decide
 from services.governance.vote import bundles, counting, paper, results, slips
 from services.governance.vote.ballots import OpenBallots, Reopened, Shuffled, TakenOut, ballots_of
 from services.governance.vote.corrections import Correction, Corrections, count_of
@@ -119,8 +120,14 @@ def _commission(
 
 
 def _decide_topic(topic_id: UUID, community: str, uow: UnitOfWork) -> None:
-    """Mark a topic as decided, adopted or not. Raises: Forbidden, IllegalTransition."""
-    topic = of_community(uow.store(Topics).get(topic_id), community)
+    """Mark a topic as decided, adopted or not, by the committee that holds its vote.
+
+    That is another community's if the vote has gone there with its grid.
+    Raises: UnknownTopic, Forbidden, IllegalTransition.
+    """
+    topic = uow.store(Topics).get(topic_id)
+    if topic is None:
+        raise UnknownTopic
     by = actor(uow.principal, *roles_of(Step.DECIDE, topic.state), community=community)
     save(decide(topic, by=by.role), uow, step=Step.DECIDE, by=by)
 

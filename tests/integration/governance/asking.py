@@ -26,6 +26,9 @@ def tell(database: Database, event: CaseEvent, *, sequence: int) -> None:
 def know_places(database: Database) -> None:
     """A district of two communities with a grid each, and two categories."""
     given: dict[str, Any] = {"name_zh": "", "name_en": "", "fictional": True, "valid_from": date(2012, 1, 1)}
+    communities = [
+        PlaceDefined(code=each, tier=Tier.COMMUNITY, parent="140303", **given) for each in ("c01", "c02")
+    ]
     grids = [
         PlaceDefined(code=f"{community}-g01", tier=Tier.GRID, parent=community, **given)
         for community in ("c01", "c02")
@@ -47,6 +50,6 @@ def know_places(database: Database) -> None:
     ]
     told = [
         an_event(event, subject=f"{type(event).__name__}:{event.code}", sequence=1, source="registry")
-        for event in (*grids, *categories)
+        for event in (*communities, *grids, *categories)
     ]
     EVENTS.process(database, told)

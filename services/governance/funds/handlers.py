@@ -1,0 +1,173 @@
+"""The commands that move money: load, decide, save."""
+
+from collections.abc import Sequence
+from typing import Any
+from uuid import UUID
+
+from msgspec.structs import replace
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
+from chassis.principal import Principal
+from chassis.processing.commands import CommandRoute, command
+from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
+from contracts.commands import funds as asks
+from contracts.commands.funds import EntryKind, Fund, LedgerReceipt
+from contracts.commands.tasks import TaskReceipt
+from contracts.vocabulary import Role
+from services.governance.funds import ledger
+from services.governance.funds.errors import MoneyNotLate
+from services.governance.funds.ledger import DISTRICT, PAYEES, Transfer, checked, of_department
+from services.governance.funds.repository import Ledger
+from services.governance.reorganisation.repository import is_standing
+from services.governance.standing import account_of, community_of
+from services.governance.task.errors import UnknownCommunity
+from services.governance.task.repository import Tasks
+from services.governance.task.task import Task
+from services.wording import fit_text
+
+_SHORTEST, _LONGEST, _LONGEST_NAME = 2, 200, 100
+
+
+def grant_budget(asked: asks.GrantBudget, uow: UnitOfWork) -> LedgerReceipt:
+    """拨付工作经费. Raises: Forbidden, UnknownCommunity, Invalid, a text's length."""
+    if not uow.principal.has(Role.DISPATCHER):
+        raise Forbidden
+    uow.store(Ledger).hold()
+    if not is_standing(uow.connection, asked.community):
+        raise UnknownCommunity(community=asked.community)
+    shares = ledger.budget_by_fund(asked.amount_fen, asked.party_percent)
+    whole = _transfer(asked, EntryKind.BUDGET, uow, giver=DISTRICT, taker=asked.community, fund=Fund.WORK)
+    return _enter([replace(whole, fund=fund, amount_fen=part) for fund, part in shares.items()], uow)
+
+
+def record_arrival(asked: asks.RecordArrival, uow: UnitOfWork) -> LedgerReceipt:
+    """到账. Raises: Forbidden, NotFound, Invalid, a text's length."""
+    task, today = _own_task(asked.task_id, uow), local_day(uow.now)
+    missing = task.funding_fen - uow.store(Ledger).arrived_fen(task.id)
+    if asked.amount_fen > missing:
+        raise Invalid("more than is still to come for this task", field="amount_fen")
+    day = asked.day or today
+    if not local_day(task.proposed_at) <= day <= today:
+        raise Invalid(field="day")
+    if asked.amount_fen == missing:
+        uow.store(Tasks).put(task.id, replace(task, paused=False))
+    parties = {"giver": of_department(task.department), "taker": task.community}
+    arrival = _transfer(asked, EntryKind.ARRIVAL, uow, **parties, fund=Fund.TASK, task_id=task.id)
+    return _enter([replace(arrival, day=day)], uow)
+
+
+def record_spending(asked: asks.RecordSpending, uow: UnitOfWork) -> LedgerReceipt:
+    """支出. Raises: Forbidden, NotFound, Invalid, NotEnoughMoney, a text's length."""
+    community = _own_community(uow)
+    if (asked.fund is Fund.TASK) != (asked.task_id is not None):
+        raise Invalid(field="task_id")
+    paid = replace(
+        _transfer(asked, EntryKind.SPENDING, uow, giver=community, taker=PAYEES, fund=asked.fund),
+        task_id=asked.task_id and _own_task(asked.task_id, uow).id,
+        purpose=fit_text(asked.purpose, "purpose", _SHORTEST, _LONGEST),
+        payee=fit_text(asked.payee, "payee", _SHORTEST, _LONGEST_NAME),
+        to_person=asked.to_person,
+    )
+    return _enter([paid], uow)
+
+
+def return_money(asked: asks.ReturnMoney, uow: UnitOfWork) -> LedgerReceipt:
+    """退回结余. Raises: Forbidden, NotFound, Invalid, NotEnoughMoney, a text's length."""
+    task = _own_task(asked.task_id, uow)
+    parties = {"giver": task.community, "taker": of_department(task.department)}
+    return _enter([_transfer(asked, EntryKind.RETURN, uow, **parties, fund=Fund.TASK, task_id=task.id)], uow)
+
+
+def reverse_entry(asked: asks.ReverseEntry, uow: UnitOfWork) -> LedgerReceipt:
+    """冲正: a budget by the district, else by the committee. Raises: NotFound, Conflict, NotEnoughMoney."""
+    uow.store(Ledger).hold()
+    known = uow.store(Ledger).about(asked.reverses)
+    wrong = [_of_the_heir(each, uow.principal) for each in known if each.entry_id == asked.reverses]
+    if not wrong or not _may_reverse(wrong[0], uow):
+        raise NotFound
+    if any(each.reverses for each in known):
+        raise Conflict(field="reverses")
+    changes: dict[str, Any] = {
+        "entry_id": asked.entry_id,
+        "reverses": asked.reverses,
+        "day": local_day(uow.now),
+        "purpose": fit_text(asked.reason, "reason", _SHORTEST, _LONGEST),
+        "made_by": account_of(uow.principal),
+    }
+    return _enter([replace(each, giver=each.taker, taker=each.giver, **changes) for each in wrong], uow)
+
+
+def _of_the_heir(made: Transfer, principal: Principal) -> Transfer:
+    """Return a transfer as if the caller's community had made it, if it is the heir of the one that did."""
+    own = dict.fromkeys(principal.communities, principal.scope.get("community", ""))
+    if made.kind is EntryKind.BUDGET:
+        return made
+    return replace(made, giver=own.get(made.giver, made.giver), taker=own.get(made.taker, made.taker))
+
+
+def _may_reverse(wrong: Transfer, uow: UnitOfWork) -> bool:
+    if wrong.kind is EntryKind.BUDGET:
+        return uow.principal.has(Role.DISPATCHER)
+    is_own = uow.principal.has(Role.COMMITTEE) and _own_community(uow) in (wrong.giver, wrong.taker)
+    return is_own and wrong.kind is not EntryKind.REORGANISATION
+
+
+def pause_task(asked: asks.PauseTask, uow: UnitOfWork) -> TaskReceipt:
+    """暂停. Raises: Forbidden, NotFound, MoneyNotLate."""
+    task = _own_task(asked.task_id, uow)
+    if not task.is_late(uow.store(Ledger).arrived_fen(task.id), local_day(uow.now)):
+        raise MoneyNotLate
+    uow.store(Tasks).put(task.id, replace(task, paused=True))
+    return TaskReceipt(task_id=task.id)
+
+
+def _own_community(uow: UnitOfWork) -> str:
+    """Return the community of the caller's committee, and hold the ledger. Raises: Forbidden."""
+    community = community_of(uow.principal, Role.COMMITTEE)
+    uow.store(Ledger).hold()
+    if not is_standing(uow.connection, community):
+        raise Forbidden
+    return community
+
+
+def _own_task(task_id: UUID, uow: UnitOfWork) -> Task:
+    community, task = _own_community(uow), uow.store(Tasks).get(task_id)
+    if task is None or task.community != community:
+        raise NotFound
+    return task
+
+
+def _transfer(
+    asked: asks.GrantBudget | asks.RecordArrival | asks.RecordSpending | asks.ReturnMoney,
+    kind: EntryKind,
+    uow: UnitOfWork,
+    **accounts: Any,
+) -> Transfer:
+    return Transfer(
+        entry_id=asked.entry_id,
+        day=local_day(uow.now),
+        kind=kind,
+        amount_fen=checked(asked.amount_fen),
+        document=fit_text(asked.document, "document", _SHORTEST, _LONGEST),
+        made_by=account_of(uow.principal),
+        **accounts,
+    )
+
+
+def _enter(transfers: Sequence[Transfer], uow: UnitOfWork) -> LedgerReceipt:
+    books = uow.store(Ledger)
+    ledger.check_covered(books.balances(each.giver for each in transfers), transfers)
+    for each in transfers:
+        books.append(each)
+    return LedgerReceipt(entry_id=transfers[0].entry_id)
+
+
+COMMANDS: tuple[CommandRoute, ...] = (
+    command(asks.GrantBudget, grant_budget),
+    command(asks.RecordArrival, record_arrival),
+    command(asks.RecordSpending, record_spending),
+    command(asks.ReturnMoney, return_money),
+    command(asks.ReverseEntry, reverse_entry),
+    command(asks.PauseTask, pause_task),
+)

@@ -1,0 +1,169 @@
+"""The accounts of communities, which are always on display (居委会组织法, article 34)."""
+
+from datetime import date
+from typing import Any, NamedTuple
+
+import msgspec
+from sqlalchemy import Connection
+
+from chassis.cursors import Cursors
+from chassis.data import direct
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.local_time import local_day
+from chassis.principal import Principal
+from chassis.processing.queries import answer, answer_anyone
+from chassis.refusal import Forbidden, Invalid, NotFound
+from contracts.commands.funds import Accounts, Balance, Balances, FundStatement, LedgerLine, TaskMoney
+from contracts.queries.funds import GetAccounts, GetBooks, ListBalances
+from contracts.vocabulary import Role
+from services.governance import paging
+from services.governance.reorganisation.repository import is_known
+from services.governance.task.repository import Tasks
+
+_YEARS = range(2000, 2100)
+_IN_YEAR = "day >= %(since)s AND day < %(until)s"
+_IS_BUDGET = f"{_IN_YEAR} AND kind IN ('budget', 'reorganisation') AND fund <> 'task'"
+_BALANCES = f"""
+SELECT holder AS community, coalesce(sum(amount_fen) FILTER (WHERE {_IS_BUDGET}), 0)::bigint AS budget_fen,
+       sum(amount_fen)::bigint AS balance_fen
+FROM posting WHERE holder NOT LIKE '%%:%%' GROUP BY holder ORDER BY holder
+"""  # noqa: S608 - constants, as below
+_OUTSIDE = """
+SELECT coalesce(-sum(amount_fen) FILTER (WHERE holder <> 'outside:payees'), 0)::bigint,
+       coalesce(sum(amount_fen) FILTER (WHERE holder = 'outside:payees'), 0)::bigint
+FROM posting WHERE holder LIKE '%%:%%'
+"""
+_BUDGET = f"""
+SELECT coalesce(sum(amount_fen), 0)::bigint,
+       coalesce(sum(amount_fen) FILTER (WHERE fund = 'party'), 0)::bigint
+FROM posting WHERE holder = %(community)s AND {_IS_BUDGET}
+"""  # noqa: S608
+# A reversal is taken off the side of the entry that it reverses.
+_IS_RECEIVED = "(amount_fen > 0) = (reverses IS NULL)"
+_STATEMENT = f"""
+SELECT fund, coalesce(sum(amount_fen) FILTER (WHERE day < %(since)s), 0)::bigint AS opening_fen,
+       coalesce(sum(amount_fen) FILTER (WHERE {_IN_YEAR} AND {_IS_RECEIVED}), 0)::bigint AS received_fen,
+       coalesce(-sum(amount_fen) FILTER (WHERE {_IN_YEAR} AND NOT ({_IS_RECEIVED})), 0)::bigint AS paid_fen,
+       coalesce(sum(amount_fen) FILTER (WHERE day < %(until)s), 0)::bigint AS closing_fen
+FROM unnest(ARRAY['work', 'party', 'task']) WITH ORDINALITY AS funds (fund, rank)
+LEFT JOIN (SELECT * FROM posting WHERE holder = %(community)s) AS own USING (fund)
+GROUP BY fund, rank ORDER BY rank
+"""  # noqa: S608
+_STANDS = "NOT EXISTS (SELECT FROM ledger later WHERE later.reverses = posting.entry_id)"
+_OF_TASKS = f"""
+SELECT task_id, day, sum(amount_fen)::bigint,
+       coalesce(sum(amount_fen) FILTER (WHERE kind = 'arrival' AND reverses IS NULL AND {_STANDS}), 0)::bigint
+FROM posting WHERE task_id = ANY(%(ids)s) AND holder NOT LIKE '%%:%%' GROUP BY 1, 2
+"""  # noqa: S608
+_LINES = f"""
+SELECT position, entry_id, day, kind, fund, amount_fen, purpose, payee, to_person, document, reverses,
+       CASE WHEN other NOT LIKE 'outside:%%' THEN replace(other, 'department:', '') END AS other,
+       NOT {_STANDS} AS is_reversed
+FROM posting WHERE holder = %(community)s AND {_IN_YEAR}
+AND (%(behind)s::bigint IS NULL OR position < %(behind)s)
+ORDER BY position DESC LIMIT %(limit)s
+"""  # noqa: S608
+_MASKED = dict.fromkeys(("purpose", "payee", "document"))
+
+
+class _Cursor(NamedTuple):
+    position: int
+
+
+_CURSORS = Cursors(_Cursor)
+
+
+def balances(database: Database, _query: ListBalances) -> Balances:
+    """Return what each community has, and what all have received and paid."""
+    with database.snapshot() as connection:
+        year = local_day(cell_now(connection)).year
+        ((received, paid),) = direct.rows(connection, _OUTSIDE, {})
+        items = direct.values(connection, Balance, _BALANCES, _days_of(year))
+    return Balances(year=year, received_fen=received, paid_fen=paid, items=tuple(items))
+
+
+def accounts(database: Database, query: GetAccounts) -> Accounts:
+    """Return a community's accounts for everybody. Raises: NotFound, Invalid, MalformedCursor."""
+    return _accounts(database, query, masked=True)
+
+
+def books(database: Database, principal: Principal, query: GetBooks) -> Accounts:
+    """Return them with the payments to persons. Raises: Forbidden, NotFound, Invalid, MalformedCursor."""
+    is_own = principal.has(Role.COMMITTEE) and query.code in principal.communities
+    if not is_own and not principal.has(Role.INSPECTOR):
+        raise Forbidden
+    return _accounts(database, query, masked=False)
+
+
+def _accounts(database: Database, query: GetAccounts | GetBooks, *, masked: bool) -> Accounts:
+    behind, most = _CURSORS.decode(query.cursor), paging.checked(query.limit)
+    with database.snapshot() as connection:
+        if not is_known(connection, query.code):
+            raise NotFound
+        today = local_day(cell_now(connection))
+        year = query.year or today.year
+        if year not in _YEARS:
+            raise Invalid(field="year")
+        given = {"community": query.code, **_days_of(year)}
+        ((budget, party),) = direct.rows(connection, _BUDGET, given)
+        funds = direct.values(connection, FundStatement, _STATEMENT, given)
+        tasks = _tasks(connection, query.code, year, today)
+        rows = direct.records(
+            connection, _LINES, {**given, "behind": behind and behind.position, "limit": most + 1}
+        )
+    lines, further = _CURSORS.page(rows, most, lambda last: _Cursor(last["position"]))
+    due = [(each, on_time) for each, on_time in tasks if each.funding_on.year == year]
+    return Accounts(
+        community=query.code,
+        year=year,
+        budget_fen=budget,
+        party_fen=party,
+        due_fen=sum(each.funding_fen if each.funding_on < today else on_time for each, on_time in due),
+        on_time_fen=sum(on_time for _, on_time in due),
+        funds=tuple(funds),
+        tasks=tuple(each for each, _ in tasks),
+        items=tuple(_line(each, masked=masked) for each in lines),
+        next_cursor=further,
+    )
+
+
+def _tasks(connection: Connection, community: str, year: int, today: date) -> list[tuple[TaskMoney, int]]:
+    """Return the tasks of a year and those whose money is not settled, each with what arrived by its day."""
+    clause = "WHERE community = %(community)s AND funding_fen > 0 ORDER BY proposed_at DESC, id"
+    tasks = Tasks.read(connection, clause, {"community": community})
+    days: dict[Any, list[tuple[date, int, int]]] = {each.id: [] for each in tasks}
+    for task_id, day, left, arrived in direct.rows(connection, _OF_TASKS, {"ids": list(days)}):
+        days[task_id].append((day, left, arrived))
+    found = []
+    for task in tasks:
+        left, arrived = sum(each for _, each, _ in days[task.id]), sum(each for _, _, each in days[task.id])
+        money = TaskMoney(
+            task_id=task.id,
+            department=task.department,
+            text=task.text,
+            funding_fen=task.funding_fen,
+            funding_on=task.money_due_on,
+            arrived_fen=arrived,
+            left_fen=left,
+            late=task.is_late(arrived, today),
+            paused=task.paused,
+        )
+        if money.funding_on.year == year or (year == today.year and (left or arrived < task.funding_fen)):
+            found.append((money, sum(each for day, _, each in days[task.id] if day <= money.funding_on)))
+    return found
+
+
+def _line(row: dict[str, Any], *, masked: bool) -> LedgerLine:
+    return msgspec.convert(row | (_MASKED if masked and row["to_person"] else {}), LedgerLine)
+
+
+def _days_of(year: int) -> dict[str, date]:
+    return {"since": date(year, 1, 1), "until": date(year + 1, 1, 1)}
+
+
+QUERIES = (
+    answer_anyone(ListBalances, balances),
+    answer_anyone(GetAccounts, accounts),
+    answer(GetBooks, books),
+)

@@ -1,0 +1,1 @@
+"""How money, tasks and the decisions under way follow a reorganisation."""

@@ -1,0 +1,139 @@
+"""Communities as reorganisations have left them, and the SQL by which decisions go to an heir."""
+
+import json
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.data import direct
+from chassis.data.table_store import TableStore
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.refusal import Forbidden
+from contracts.commands.funds import UnderWay
+from contracts.events.registry import ReorganisationInForce
+
+_HEIR = "%(heirs)s::jsonb ->> community"
+# By table: what has not ended yet, and who finishes it. The vote of a grid goes with the grid.
+_UNDER_WAY = {
+    "topic": ("state IN ('raised', 'admitted')", _HEIR),
+    "hearing": ("state NOT IN ('archived', 'cancelled')", _HEIR),
+    "assembly": ("state NOT IN ('certified', 'cancelled')", _HEIR),
+    "vote": (
+        "state NOT IN ('failed_quorum', 'certified', 'rejected', 'voided')",
+        f"coalesce(%(grids)s::jsonb ->> place, {_HEIR})",
+    ),
+}
+_LISTED = " UNION ALL ".join(
+    f"SELECT '{table}' AS kind, id AS about, title, community, {heir} AS heir FROM {table} "  # noqa: S608
+    f"WHERE {is_open} AND {heir} <> community"
+    for table, (is_open, heir) in _UNDER_WAY.items()
+)
+_FOLLOWING = (
+    *(
+        f"UPDATE {table} SET community = {heir} WHERE {is_open} AND {heir} <> community"  # noqa: S608
+        for table, (is_open, heir) in _UNDER_WAY.items()
+    ),
+    f"UPDATE committee_task SET community = {_HEIR} WHERE {_HEIR} IS NOT NULL",  # noqa: S608
+    """INSERT INTO reorganised_community (code, has_ended, has_representatives)
+       SELECT code, %(heirs)s::jsonb ? code, code <> ALL(%(unrepresented)s) AND NOT %(heirs)s::jsonb ? code
+       FROM unnest(%(codes)s::text[]) AS code ON CONFLICT (code)
+       DO UPDATE SET has_ended = EXCLUDED.has_ended, has_representatives = EXCLUDED.has_representatives""",
+)
+_FIRST_TIME = "INSERT INTO reorganisation VALUES (%(id)s) ON CONFLICT DO NOTHING RETURNING 1"
+_APPLIED = "SELECT FROM reorganisation WHERE id = %(id)s"
+_ELECTED = (
+    "UPDATE reorganised_community SET has_representatives = true WHERE code = %(code)s AND NOT has_ended"
+)
+_REORGANISED = "SELECT has_ended, has_representatives FROM reorganised_community WHERE code = %(code)s"
+_DEFINED = "SELECT FROM community WHERE code = %(code)s"
+
+_changed = sa.Table(
+    "reorganised_community",
+    sa.MetaData(),
+    sa.Column("code", sa.Text, primary_key=True),
+    sa.Column("has_ended", sa.Boolean, nullable=False),
+    sa.Column("has_representatives", sa.Boolean, nullable=False),
+)
+
+
+class ChangedCommunity(msgspec.Struct, frozen=True):
+    """A community that a reorganisation has founded or ended."""
+
+    code: str
+    has_ended: bool
+    has_representatives: bool
+
+
+class Changed(TableStore[str, ChangedCommunity], table=_changed):
+    """Those communities, by code."""
+
+
+def is_first_time(connection: Connection, reorganisation_id: UUID) -> bool:
+    """Note a reorganisation, and return whether it is new: a restored registry sends its events again."""
+    return bool(direct.rows(connection, _FIRST_TIME, {"id": reorganisation_id}))
+
+
+def is_applied(connection: Connection, reorganisation_id: UUID) -> bool:
+    """Return whether a reorganisation has been followed."""
+    return bool(direct.rows(connection, _APPLIED, {"id": reorganisation_id}))
+
+
+def follow(connection: Connection, event: ReorganisationInForce) -> None:
+    """Give tasks and what is under way to the heirs. Votes keep their rolls."""
+    given = _given(event)
+    for statement in _FOLLOWING:
+        direct.execute(connection, statement, given)
+
+
+def under_way(connection: Connection, event: ReorganisationInForce) -> list[UnderWay]:
+    """Return what another committee would have to finish."""
+    return direct.values(connection, UnderWay, f"{_LISTED} ORDER BY community, kind, title", _given(event))
+
+
+def note_representatives(connection: Connection, community: str) -> None:
+    """Note that a new community has elected its representatives."""
+    direct.execute(connection, _ELECTED, {"code": community})
+
+
+def has_representatives(connection: Connection, community: str) -> bool:
+    """Return whether a community has representatives, as every one has that no reorganisation has founded."""
+    return all(has for _, has in _rows(connection, _REORGANISED, community))
+
+
+def is_known(connection: Connection, community: str) -> bool:
+    """Return whether there is or was such a community or street office."""
+    return bool(_rows(connection, _REORGANISED, community) or _rows(connection, _DEFINED, community))
+
+
+def is_standing(connection: Connection, community: str) -> bool:
+    """Return whether there is such a community or street office, and no reorganisation has ended it."""
+    is_over = any(ended for ended, _ in _rows(connection, _REORGANISED, community))
+    return not is_over and is_known(connection, community)
+
+
+def has_ended(community: str, uow: UnitOfWork) -> bool:
+    """Return whether a reorganisation has ended a community."""
+    found = uow.store(Changed).get(community)
+    return found is not None and found.has_ended
+
+
+def refuse_if_ended(community: str, uow: UnitOfWork) -> None:
+    """Let nothing begin in a community that has ended: sessions follow seconds later. Raises: Forbidden."""
+    if has_ended(community, uow):
+        raise Forbidden("this community has ended")
+
+
+def _rows(connection: Connection, query: str, code: str) -> list[tuple[bool, ...]]:
+    return [] if "\0" in code else direct.rows(connection, query, {"code": code})
+
+
+def _given(event: ReorganisationInForce) -> dict[str, object]:
+    heirs = {each.community: each.heir for each in event.ended}
+    return {
+        "heirs": json.dumps(heirs),
+        "grids": json.dumps({each.grid: each.community_after for each in event.grids}),
+        "codes": [*event.founded, *heirs],
+        "unrepresented": list(event.without_representatives),
+    }

@@ -1,0 +1,150 @@
+"""费随事转: the ledger, the money of tasks, and who sees a payment to a person."""
+
+from datetime import date, timedelta
+from uuid import UUID, uuid4
+
+import pytest
+import sqlalchemy as sa
+
+from chassis.refusal import Forbidden
+from contracts.commands import funds as asks
+from contracts.commands.funds import Fund
+from contracts.commands.tasks import ProposeTask
+from contracts.queries.funds import GetAccounts, GetBooks, ListBalances
+from contracts.queries.governance import ListTasks
+from tests.integration.reorganisation.town import plan
+
+COMMITTEE = "committee-east"
+
+
+def payment(amount_fen, fund=Fund.WORK, **more):
+    given = {"purpose": "活动室换灯", "payee": "五金商店", "to_person": False, "document": "记12"} | more
+    return asks.RecordSpending(
+        command_id=uuid4(), entry_id=uuid4(), fund=fund, amount_fen=amount_fen, **given
+    )
+
+
+def codes(answers):
+    return [each.get("code") for each in answers]
+
+
+def closing(town, code="east", **asked):
+    return {each.fund: each.closing_fen for each in town.ask(GetAccounts(code=code, **asked)).funds}
+
+
+def a_task(town, funding_fen=50_000, **more):
+    key = uuid4()
+    asked = {"community": "east", "item": "mediation", "text": "调解漏水纠纷", "due_on": date(2031, 1, 1)}
+    town.does("officer-sfj", ProposeTask, task_id=key, funding_fen=funding_fen, **asked, **more)
+    return key
+
+
+def arrival(town, task_id, amount_fen, by=COMMITTEE):
+    return town.tries(
+        by, asks.RecordArrival, entry_id=uuid4(), task_id=task_id, amount_fen=amount_fen, document="回单"
+    )
+
+
+def test_thirty_percent_of_a_work_budget_are_for_party_building_alone(town):
+    town.grant("east", 1001)
+    assert closing(town) == {"work": 700, "party": 301, "task": 0}
+    assert codes(town.send(COMMITTEE, payment(701), payment(400), payment(301), payment(300))) == [
+        "not_enough_money",
+        None,
+        "not_enough_money",
+        None,
+    ]
+    less = {"entry_id": uuid4(), "community": "east", "amount_fen": 100, "document": "通知"}
+    assert town.tries("dispatcher", asks.GrantBudget, party_percent=29, **less)["code"] == "invalid"
+    assert town.tries(COMMITTEE, asks.GrantBudget, **less)["code"] == "forbidden"
+    found = town.ask(ListBalances())
+    assert (found.received_fen, found.paid_fen, town.balances()) == (1001, 700, {"east": 301})
+    assert town.rows("governance", "SELECT sum(amount_fen) FROM posting") == [(0,)]
+
+
+def test_a_wrong_entry_is_reversed_once_and_never_changed(town):
+    granted = UUID(town.grant("east", 1000)["entry_id"])
+    wrong = payment(600)
+    town.send(COMMITTEE, wrong)
+
+    def reverse(by, key):
+        return town.tries(by, asks.ReverseEntry, entry_id=uuid4(), reverses=key, reason="录错了").get("code")
+
+    assert (reverse("dispatcher", granted), reverse(COMMITTEE, granted)) == ("not_enough_money", "not_found")
+    assert [reverse(by, wrong.entry_id) for by in ("committee-west", COMMITTEE, COMMITTEE)] == [
+        "not_found",
+        None,
+        "conflict",
+    ]
+    work = town.ask(GetAccounts(code="east")).funds[0]
+    assert (work.received_fen, work.paid_fen, work.closing_fen) == (700, 0, 700)
+    assert (reverse("dispatcher", granted), town.ask(GetAccounts(code="east")).budget_fen) == (None, 0)
+    with pytest.raises(sa.exc.DBAPIError, match="reversed, not changed"):
+        town.rows("governance", "DELETE FROM ledger RETURNING 1")
+
+
+def test_a_task_whose_money_is_late_may_be_paused_until_all_of_it_has_come(town):
+    task = a_task(town, funding_on=town.today + timedelta(days=5))
+    arrival(town, task, 20_000)
+    town.wait(5)
+    assert town.tries(COMMITTEE, asks.PauseTask, task_id=task)["code"] == "money_not_late"
+    town.wait(1)
+    town.does(COMMITTEE, asks.PauseTask, task_id=task)
+    assert [each.paused for each in town.ask(ListTasks(department="SFJ")).items] == [True]
+    assert town.ask(ListTasks(department="CGJ")).items == ()
+    tried = [
+        arrival(town, task, 30_001),
+        arrival(town, task, 30_000, "committee-west"),
+        arrival(town, task, 30_000),
+    ]
+    assert codes(tried) == ["invalid", "not_found", None]
+    found = town.ask(GetAccounts(code="east"))
+    assert [(each.late, each.paused, each.left_fen) for each in found.tasks] == [(False, False, 50_000)]
+    assert (found.on_time_fen, found.due_fen, found.budget_fen) == (20_000, 50_000, 0)
+
+
+def test_money_without_a_day_is_late_after_thirty(town):
+    a_task(town)
+    town.wait(30)
+    assert not town.ask(GetAccounts(code="east")).tasks[0].late
+    town.wait(1)
+    assert town.ask(GetAccounts(code="east")).tasks[0].late
+
+
+def test_the_money_of_a_task_stays_with_it_over_the_year_and_a_reorganisation(town):
+    task, other = a_task(town), a_task(town)
+    arrival(town, task, 50_000)
+    assert codes(
+        town.send(COMMITTEE, payment(1, Fund.TASK, task_id=other), payment(45_000, Fund.TASK, task_id=task))
+    ) == ["not_enough_money", None]
+    town.wait(365)
+    town.reorganise(plan(moved={"east-1": "north"}, ended={"east": "west"}))
+    assert (closing(town, year=2030)["task"], closing(town)["task"], closing(town, "west")["task"]) == (
+        5000,
+        0,
+        5000,
+    )
+    town.does(
+        "committee-west", asks.ReturnMoney, entry_id=uuid4(), task_id=task, amount_fen=5000, document="回单"
+    )
+    assert town.balances() == {}
+    late = {"entry_id": uuid4(), "community": "east", "amount_fen": 100, "document": "通知"}
+    assert town.tries("dispatcher", asks.GrantBudget, **late)["code"] == "not_found"
+
+
+def test_of_a_payment_to_a_person_everybody_sees_the_amount_alone(town):
+    town.grant("east", 1000)
+    paid = payment(500, purpose="慰问王大娘", payee="王大娘", document="王大娘收条", to_person=True)
+    town.send(COMMITTEE, paid)
+    town.does(COMMITTEE, asks.ReverseEntry, entry_id=uuid4(), reverses=paid.entry_id, reason="王大娘没有领")
+    public = town.ask(GetAccounts(code="east", limit=3))
+    assert [each.amount_fen for each in public.items] == [500, -500, 300]
+    assert [
+        each.amount_fen for each in town.ask(GetAccounts(code="east", cursor=public.next_cursor)).items
+    ] == [700]
+    assert "王" not in repr(public)
+    for login in (COMMITTEE, "inspector"):
+        assert town.ask(GetBooks(code="east"), login).items[1].payee == "王大娘"
+    for login in ("committee-west", "clerk-east", "dispatcher", "operator", "resident"):
+        with pytest.raises(Forbidden):
+            town.ask(GetBooks(code="east"), login)
