@@ -1,7 +1,8 @@
 """The Flask application."""
 
 from collections.abc import Mapping
-from datetime import timedelta
+from datetime import datetime, timedelta
+from functools import partial
 from pathlib import Path
 from typing import Any, TypeVar
 
@@ -12,9 +13,12 @@ from werkzeug.middleware.proxy_fix import ProxyFix
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.decoding import prepare_types
+from chassis.principal import Principal
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
+from contracts.commands.registry import AccountView
 from contracts.events.registry import Tier
-from contracts.queries.registry import GetTime, ListCategories, ListDepartments, ListPlaces
+from contracts.queries.organisation import GetReorganised
+from contracts.queries.registry import GetAccount, GetTime, ListCategories, ListDepartments, ListPlaces
 from contracts.rpc import Query
 from contracts.vocabulary import Name
 from gateway import document, errors, limits, open311, requests
@@ -40,6 +44,7 @@ from gateway.media.video import Videos
 from gateway.method_override import MethodOverride
 from gateway.places import Places
 from gateway.policy import compile_policy
+from gateway.reorganised import Reorganisations
 from gateway.repository import SqlFilters, SqlSessions
 from gateway.request_log import RequestLog
 from gateway.routes import ALL
@@ -119,14 +124,21 @@ def install_services(
     provider = provider_settings(settings)
     # Without a configured key, what it signs is valid until the gateway restarts.
     key = settings.file_key or random_key()
-    clock = clock or SystemClock(lambda: _ask_registry(rpc, GetTime()))
+    places, names = Places(lambda: _communities(rpc)), names or Cached(lambda: _names(rpc))
+    reorganisations = Reorganisations(partial(_account, rpc), on_change=(places.expire, names.expire))
+    clock = clock or SystemClock(partial(_time, rpc, reorganisations))
     install(
         app,
         AppServices(
             settings=settings,
             rpc=rpc,
             database=database,
-            sessions=Sessions(sessions or SqlSessions(database), lifetime=lifetime, system_time=clock.now),
+            sessions=Sessions(
+                sessions or SqlSessions(database),
+                lifetime=lifetime,
+                system_time=clock.now,
+                reorganisations=reorganisations,
+            ),
             uploads=kept,
             transfers=Transfers(transfers or SqlTransfers(database), storage, kept),
             storage=storage,
@@ -135,8 +147,8 @@ def install_services(
             if provider is None
             else IdentityProvider(provider, slots=max(1, settings.threads // 4)),
             tickets=Tickets(key),
-            places=Places(lambda: _communities(rpc)),
-            names=names or Cached(lambda: _names(rpc)),
+            places=places,
+            names=names,
             clock=clock,
             overview=Shared(age_s=_OVERVIEW_AGE_S),
             pages=FinishedPages(),
@@ -182,9 +194,22 @@ def _names(rpc: Rpc) -> Mapping[str, Name] | None:
     return names
 
 
-def _ask_registry(rpc: Rpc, query: Query[T]) -> T | None:
+def _time(rpc: Rpc, reorganisations: Reorganisations) -> datetime | None:
+    """Return the time of the cell. A registry that has answered is asked about reorganisations too."""
+    now = _ask_registry(rpc, GetTime())
+    if now is not None:
+        reorganisations.learn(_ask_registry(rpc, GetReorganised()))
+    return now
+
+
+def _account(rpc: Rpc, principal: Principal) -> AccountView | None:
+    account_id = principal.account
+    return None if account_id is None else _ask_registry(rpc, GetAccount(account_id=account_id), principal)
+
+
+def _ask_registry(rpc: Rpc, query: Query[T], principal: Principal | None = None) -> T | None:
     """Return the answer of registry, None if there is none after a short time-out."""
-    context = Context(correlation_id=f"gateway.{query.method}")
+    context = Context(principal=principal, correlation_id=f"gateway.{query.method}")
     try:
         return rpc.query(query, context=context, timeout_s=_REFERENCE_TIMEOUT_S)
     except (RemoteRefusal, ServiceUnavailable, NoAnswer):

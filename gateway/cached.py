@@ -33,3 +33,7 @@ class Cached(Generic[T]):
                 self._value = self._value if read is None else read
                 self._until = self._monotonic() + (RETRY_S if read is None else REFRESH_S)
             return self._value
+
+    def expire(self) -> None:
+        """Let the next caller read the value again."""
+        self._until = 0.0

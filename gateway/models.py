@@ -22,6 +22,7 @@ sessions = sa.Table(
     sa.Column("device", sa.Text),
     sa.Column("used_at", _TIME),
     sa.Column("appointments", JSONB, nullable=False, server_default="[]"),
+    sa.Column("reorganisations", sa.Integer, nullable=False, server_default="0"),
     sa.CheckConstraint("kind IN ('staff', 'department', 'program')", name="sessions_kind"),
     sa.Index("sessions_of_account", "account_id"),
 )

@@ -77,6 +77,15 @@ class SqlSessions:
         with self._database.engine.begin() as connection:
             connection.execute(_RECORD_USE, msgspec.structs.asdict(session))
 
+    def record_place(self, session: Session) -> None:
+        """Store where somebody is after a reorganisation."""
+        changed = sa.update(sessions).where(sessions.c.token_hash == session.token_hash)
+        names = ("scope", "appointments", "reorganisations")
+        with self._database.engine.begin() as connection:
+            connection.execute(
+                changed.values({name: msgspec.to_builtins(getattr(session, name)) for name in names})
+            )
+
     def revoke(self, token_hash: bytes) -> None:
         """End a session."""
         with self._database.engine.begin() as connection:

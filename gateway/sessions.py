@@ -19,6 +19,7 @@ from chassis.principal import FURTHER_GRIDS, SHARED_PHONE, Principal
 from contracts.appointments import Appointment, standing_on
 from contracts.retention import period_of
 from gateway.answers import Account
+from gateway.reorganised import Reorganisations
 
 PREFIX = "qt_"
 CACHED_S = 2.0
@@ -45,6 +46,8 @@ class Session(msgspec.Struct, frozen=True, kw_only=True):
     device: str | None = None
     used_at: datetime | None = None
     appointments: tuple[Appointment, ...] = ()
+    # How many reorganisations were in force when its place was last read.
+    reorganisations: int = 0
 
     @property
     def last_used_at(self) -> datetime:
@@ -100,6 +103,9 @@ class SessionRepository(Protocol):
     def record_use(self, session: Session) -> None:
         """Store when a session was last used, and until when it lasts now."""
 
+    def record_place(self, session: Session) -> None:
+        """Store where somebody is after a reorganisation."""
+
     def of_account(self, account_id: str) -> Sequence[Session]:
         """Return the open sessions of a person; a department's tokens are none."""
 
@@ -139,7 +145,9 @@ class Sessions:
         lifetime: timedelta,
         monotonic: Callable[[], float] = time.monotonic,
         system_time: Callable[[], datetime | None] = lambda: None,
+        reorganisations: Reorganisations | None = None,
     ) -> None:
+        self._reorganisations = reorganisations or Reorganisations()
         self._repository = repository
         self._system_time = system_time
         self._lifetime = lifetime
@@ -184,7 +192,9 @@ class Sessions:
         cached = self._cache.get(token_hash)
         if cached is None or cached.until < self._monotonic():
             session = self._repository.find(token_hash)
-            session = None if session is None else session.on(self._today())
+            if session is not None:
+                today = self._today()
+                session = self._reorganised(session).on(today)
             if session is None or not session.roles:
                 self._cache.pop(token_hash, None)
                 return None
@@ -215,6 +225,21 @@ class Sessions:
         """Delete the sessions that ended long ago; return their number."""
         return self._repository.forget_ended(after=ENDED_KEPT)
 
+    def _reorganised(self, session: Session) -> Session:
+        """Return a session with the place that the reorganisations have given to its account."""
+        count = self._reorganisations.count
+        if session.kind != STAFF or session.reorganisations >= count:
+            return session
+        account = self._reorganisations.account_of(Principal(subject=session.account_id))
+        if account is None:
+            return session
+        scope = _scope(account) | (SHARED_PHONE if session.account().shared_phone else {})
+        moved = msgspec.structs.replace(
+            session, scope=scope, appointments=account.appointments, reorganisations=count
+        )
+        self._repository.record_place(moved)
+        return moved
+
     def _used(self, session: Session) -> Session:
         now = datetime.now(UTC)
         if now - session.last_used_at < _USE_STORED_AFTER:
@@ -233,7 +258,8 @@ class Sessions:
                     self._cache.pop(token_hash, None)
 
     def _add_to_cache(self, session: Session) -> _CachedCaller:
-        principal = Principal(subject=session.account_id, roles=frozenset(session.roles), scope=session.scope)
+        scope = session.scope | self._reorganisations.inherited(session.roles, session.scope)
+        principal = Principal(subject=session.account_id, roles=frozenset(session.roles), scope=scope)
         cached = _CachedCaller(Caller(session, principal), self._monotonic() + CACHED_S)
         with self._lock:
             if len(self._cache) >= _CACHE_SIZE:

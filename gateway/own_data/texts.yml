@@ -33,6 +33,7 @@ statements: { zh: "议题、意见和异议", en: "Topics, opinions and objectio
 said_topic: { zh: "议题", en: "Topic" }
 said_opinion: { zh: "听证意见", en: "Opinion at a hearing" }
 said_objection: { zh: "异议", en: "Objection" }
+offers: { zh: "党员报到和服务（分钟）", en: "Offers and service as a Party member (minutes)" }
 volunteered: { zh: "志愿服务（分钟）", en: "As a volunteer (minutes)" }
 home_notes: { zh: "网格员上门时的记录", en: "What grid workers wrote about your home" }
 messages: { zh: "站内信", en: "Messages" }

@@ -57,6 +57,7 @@ routes.query(_ASSEMBLY, GetAssembly, PUBLIC, problems=("not_found",))
         "notice_too_short",
         "subject_needed",
         "hearing_required",
+        "no_representatives",
     ),
     headers=("Location",),
     example={
@@ -90,7 +91,7 @@ routes.command(
     f"{_ASSEMBLY}/notice",
     assemblies.ReconveneAssembly,
     COMMITTEE,
-    problems=(*_STEP, *WORDS, "rule_unfit", "notice_too_short"),
+    problems=(*_STEP, *WORDS, "rule_unfit", "notice_too_short", "no_representatives"),
     example={"held_at": "2026-05-04T09:00:00+08:00", "venue": "社区活动室"},
 )
 routes.command(
@@ -109,6 +110,7 @@ routes.command(
         *WORDS,
         "too_early",
         "quorum_missed",
+        "no_representatives",
         "points_open",
         "objections_open",
         "objection_upheld",

@@ -39,7 +39,7 @@ routes.query("/archive/log/leaves", ListLogLeaves, PUBLIC)
     "/figures/grids",
     # A grid has one worker, so its figures are only for those who are responsible for grids.
     only(Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR, Role.CLERK, Role.COMMITTEE),
-    query=query_of(GetFigures, without=("scope",)),
+    query=query_of(GetFigures, without=("scope", "cut_on")),
     answer=Figures,
 )
 def grid_figures(query: dict[str, Any]) -> Response:

@@ -30,7 +30,13 @@ from gateway.schemas.fields import (
 # Fields with another name in the HTTP API.
 _HTTP_NAMES = {"master_id": "master"}
 # Schemas that differ in name from an answer with the same fields.
-_SCHEMA_NAMES = {each: f"{each}Given" for each in ("Appointment", "Facility", "Premises", "Provider")}
+_SCHEMA_NAMES = {
+    each: f"{each}Given"
+    for each in (
+        *("Appointment", "Facility", "Premises", "Provider"),
+        *("ReorganisationPlan", "Founding", "Moving", "Renaming", "Ending", "StaffMove", "PremisesMove"),
+    )
+}
 _NOTHING: Mapping[str, Any] = MappingProxyType({})
 _PLAIN: Mapping[type[inspect.Type], type[fields.Field[Any]]] = {
     inspect.BoolType: Flag,

@@ -18,10 +18,10 @@ _LEAST = 10
 _TIMEOUT_S = 5.0
 
 
-@page("/figures", "figures.html", asks=("month", "scope"))
-def figures(_words: Words, month: str = "", scope: str = "") -> dict[str, Any]:
+@page("/figures", "figures.html", asks=("month", "scope", "cut_on"))
+def figures(_words: Words, month: str = "", scope: str = "", cut_on: str = "") -> dict[str, Any]:
     """Show every figure of the district, and three rates of each month and of each group."""
-    first = _month(month)
+    first, cut = _day(f"{month}-01"), _day(cut_on)
     until = None if first is None else _next(first)
     district = ask(GetFigures(since=first, until=until))
     chosen = scope if scope in _SCOPES else _SCOPES[0]
@@ -38,9 +38,10 @@ def figures(_words: Words, month: str = "", scope: str = "") -> dict[str, Any]:
         "scopes": _SCOPES,
         "groups": [
             (group.group, _rates(group.figures))
-            for group in ask(GetFigures(scope=chosen, since=first, until=until)).groups
+            for group in ask(GetFigures(scope=chosen, since=first, until=until, cut_on=cut)).groups
         ],
         "least": _LEAST,
+        "cut_on": cut,
     }
 
 
@@ -71,10 +72,10 @@ def _months(today: date) -> list[tuple[date, list[tuple[FigureView, str | None]]
     return rates
 
 
-def _month(written_as: str) -> date | None:
-    """Read `2012-09`; None for anything else."""
+def _day(written_as: str) -> date | None:
+    """Read `2012-09-01`; None for anything else."""
     try:
-        return date.fromisoformat(f"{written_as}-01")
+        return date.fromisoformat(written_as)
     except ValueError:
         return None
 

@@ -65,7 +65,7 @@ def front(_words: Words, community: str | None = None) -> dict[str, Any]:
         ],
         "work": ask(ListDecidedWork(community=here, limit=_WORK)).items,
         "coming": _coming(here),
-        "communities": sorted(code for code in names if code.startswith("c") and "-" not in code),
+        "communities": sorted(set((app_services().places.get() or {}).values())),
         "community": here,
     }
 

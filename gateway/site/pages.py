@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Mapping
 from datetime import date, datetime
+from decimal import Decimal
 from functools import partial
 from http import HTTPStatus
 from pathlib import Path
@@ -85,6 +86,8 @@ def _common(words: Words) -> dict[str, Any]:
         "state": partial(_state, words),
         "day": partial(day, words),
         "moment": partial(moment, words),
+        "yuan": lambda fen: f"{Decimal(fen).scaleb(-2):,}",
+        "area": lambda hundredths_m2: f"{hundredths_m2 / 100:,.0f}",
         "here": request.path,
         "ADDRESS": ADDRESS,
         "other": "en" if words.is_chinese else "zh",

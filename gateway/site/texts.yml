@@ -123,3 +123,72 @@ not_found: { zh: "没有这个页面", en: "There is no such page" }
 not_found_how: { zh: "它可能还没有公开。", en: "It may not be public yet." }
 away: { zh: "现在打不开", en: "Not available now" }
 away_how: { zh: "请过一会儿再试。", en: "Please try again in a while." }
+
+organisation: { zh: "组织", en: "Organisation" }
+chart_how: { zh: "区直管社区：每个社区一个党委、一个居委会、一个服务中心。", en: "The district governs its communities directly. Each has a Party committee, a residents' committee and a service centre." }
+party_committee: { zh: "党委", en: "Party committee" }
+residents_committee: { zh: "居委会", en: "Residents' committee" }
+service_centre: { zh: "服务中心", en: "Service centre" }
+street_office: { zh: "街道办事处", en: "Street office" }
+grids: { zh: "{count}个网格", en: "{count} grids" }
+people: { zh: "{count}人", en: "{count} staff" }
+grids_with_branch: { zh: "{all}个网格中{part}个有党支部", en: "{part} of {all} grids have a Party branch" }
+buildings_with_group: { zh: "{all}栋楼中{part}栋有党小组", en: "{part} of {all} buildings have a Party group" }
+goes_on: { zh: "最早于{day}撤销；新居委会选出之前照常履职。", en: "Ends on {day} at the earliest, and goes on until the new committees are elected." }
+closing: { zh: "{unit}已撤销，正在交接。", en: "{unit} has ended and is handing over." }
+no_representatives: { zh: "居民代表尚未选出，不能召开居民代表会议。", en: "Its representatives are not elected yet, so they cannot meet." }
+reorganisations: { zh: "区划调整", en: "Reorganisations" }
+effective: { zh: "{day}生效", en: "From {day}" }
+comments: { zh: "{day}之前不会批准。有意见请告诉居委会，或在手机上提出议题。", en: "It will not be approved before {day}. Tell your residents' committee what you think, or raise a topic on your phone." }
+old_go_on: { zh: "新社区选出居委会之前，原居委会照常履职，调整不会生效。", en: "The old committees go on, and nothing changes, until the new ones are elected." }
+handover_open: { zh: "还有{count}项正在交接", en: "Still to be handed over: {count}" }
+handover_overdue: { zh: "{count}项超过30天未交接", en: "Not handed over after 30 days: {count}" }
+before: { zh: "调整前", en: "Before" }
+after: { zh: "调整后", en: "After" }
+grid: { zh: "网格", en: "Grids" }
+staff: { zh: "人员", en: "Staff" }
+rooms: { zh: "用房 m²", en: "Rooms m²" }
+activity: { zh: "其中活动", en: "For activities" }
+to_district: { zh: "到区直部门", en: "To departments" }
+total: { zh: "合计", en: "Total" }
+figures_before: { zh: "按调整前的社区看数据", en: "Figures by the old communities" }
+figures_after: { zh: "按调整后的社区看数据", en: "Figures by the new communities" }
+cut_on: { zh: "各网格按{day}所属的社区计算。", en: "Each grid counts for the community that it belonged to on {day}." }
+elections: { zh: "选举", en: "Elections" }
+elected_committee: { zh: "居民委员会", en: "Residents' committee" }
+elected_representatives: { zh: "居民代表", en: "Representatives" }
+not_elected: { zh: "尚未选出", en: "Not elected yet" }
+where_to: { zh: "网格、楼栋和用房的去向", en: "Where grids, buildings and rooms go" }
+is_new: { zh: "新设", en: "new" }
+ends: { zh: "撤销", en: "ends" }
+
+money: { zh: "经费", en: "Money" }
+money_how: { zh: "单位：元。每一笔收支都长期公开；付给个人的只公开金额。", en: "In yuan. Every entry stays on display; of a payment to a person, only the amount." }
+all_received: { zh: "各社区累计收到", en: "Received by all communities" }
+all_paid: { zh: "累计支出", en: "Paid" }
+budget: { zh: "{year}年工作经费", en: "Work budget of {year}" }
+for_party: { zh: "其中基层党建", en: "Of it for Party-building" }
+money_on_time: { zh: "事项经费按期到账", en: "Money of tasks that came in time" }
+accounts_of: { zh: "{community}{year}年账目（元）", en: "{community}: the accounts of {year}, in yuan" }
+fund: { zh: "经费类别", en: "Fund" }
+fund_work: { zh: "日常工作", en: "Daily work" }
+fund_party: { zh: "基层党建", en: "Party-building" }
+fund_task: { zh: "委托事项", en: "Tasks of departments" }
+opening_balance: { zh: "年初", en: "Opening" }
+received: { zh: "收入", en: "Received" }
+paid: { zh: "支出", en: "Paid" }
+closing_balance: { zh: "结余", en: "Balance" }
+promised: { zh: "{day}前应到{amount}元，已到{arrived}元", en: "{amount} promised by {day}, {arrived} arrived" }
+money_late: { zh: "经费逾期", en: "The money is late" }
+paused: { zh: "经费逾期，已暂停", en: "Paused: the money is late" }
+entries: { zh: "明细", en: "Entries" }
+entry_budget: { zh: "工作经费", en: "Work budget" }
+entry_arrival: { zh: "事项经费到账", en: "Money for a task" }
+entry_spending: { zh: "支出", en: "Payment" }
+entry_return: { zh: "退回结余", en: "Given back" }
+entry_reorganisation: { zh: "区划调整划转", en: "By a reorganisation" }
+reversal: { zh: "冲正", en: "Reversal" }
+to_person: { zh: "付给个人", en: "Paid to a person" }
+agreements: { zh: "共驻共建协议", en: "Agreements with local units" }
+pledges_kept: { zh: "到期的{all}个事项办到了{part}个。", en: "{part} of {all} promises that were due have been kept." }
+pledge_late: { zh: "已逾期", en: "Late" }

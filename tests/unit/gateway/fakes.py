@@ -109,6 +109,8 @@ class MemorySessions:
     def record_use(self, session: Session) -> None:
         self.kept[session.token_hash] = session
 
+    record_place = record_use
+
     def of_account(self, account_id: str) -> list[Session]:
         return [each for each in self.kept.values() if each.account_id == account_id]
 

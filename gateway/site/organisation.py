@@ -1,0 +1,42 @@
+"""The chart of the organisation, its reorganisations, and the money and agreements of each community."""
+
+from typing import Any
+from uuid import UUID
+
+from chassis.refusal import NotFound
+from contracts.queries.funds import GetAccounts, ListBalances
+from contracts.queries.organisation import GetChart, GetReorganisation, ListAgreements, ListReorganisations
+from gateway.app_services import ask
+from gateway.parsing import code_in_path
+from gateway.site.pages import page
+from gateway.site.words import Words
+
+
+@page("/organisation", "organisation.html")
+def organisation(_words: Words) -> dict[str, Any]:
+    """Show every community with its bodies, and the reorganisations."""
+    return {"chart": ask(GetChart()), "reorganisations": ask(ListReorganisations()).items}
+
+
+@page("/reorganisations/<uuid:reorganisation_id>", "reorganisation.html")
+def reorganisation(words: Words, reorganisation_id: UUID) -> dict[str, Any]:
+    """Show a reorganisation with its units before and after."""
+    found = ask(GetReorganisation(reorganisation_id=reorganisation_id))
+    names = {each.code: words.of(each.name) for each in found.effects.units} if found.effects else {}
+    return {"found": found, "planned": names}
+
+
+@page("/money", "money.html")
+def money(_words: Words) -> dict[str, Any]:
+    """Show the budget and the balance of each community."""
+    return {"found": ask(ListBalances())}
+
+
+@page("/communities/<string:code>", "community.html", asks=("year", "cursor"))
+def community(_words: Words, code: str, year: str = "", cursor: str | None = None) -> dict[str, Any]:
+    """Show the accounts of a community in a year, and its agreements. Raises: NotFound."""
+    if year and not (year.isascii() and year.isdigit()):
+        raise NotFound
+    known = code_in_path(code)
+    accounts = ask(GetAccounts(code=known, year=int(year) if year else None, cursor=cursor))
+    return {"found": accounts, "agreements": ask(ListAgreements(code=known))}
