@@ -1,4 +1,4 @@
-import { onScopeDispose, shallowRef, toValue, watch, type ShallowRef } from 'vue'
+import { nextTick, onScopeDispose, shallowRef, toValue, watch, type ShallowRef } from 'vue'
 import { fact, learn } from '../outbox/store'
 import { call, callerId, Problem } from './call'
 
@@ -19,19 +19,36 @@ export interface Reading<Answer> {
 }
 
 const readings = new Set<() => Promise<void>>()
+/** The questions that the open page waits for before it shows anything. */
+const urgent = new Set<Promise<unknown>>()
+/** How long the others wait for them at most. */
+const PATIENCE_MS = 1000
+
+interface Ways<Answer> {
+  ask?: (address: string) => Promise<Answer>
+  /** Newer answers come by themselves, so changes do not make it ask again. */
+  isTold?: boolean
+  /** The answer does not stay on the device. */
+  isPrivate?: boolean
+  /** It is asked once the page's other questions are answered, so that it does not delay them. */
+  canWait?: boolean
+}
+
+async function afterTheUrgent(): Promise<void> {
+  await nextTick()
+  await Promise.race([Promise.allSettled(urgent), new Promise(done => setTimeout(done, PATIENCE_MS))])
+}
+
+function urgently<Answer>(asking: Promise<Answer>): Promise<Answer> {
+  urgent.add(asking)
+  return asking.finally(() => urgent.delete(asking))
+}
 
 /** Ask every question of the open page again: something has changed. */
 export const refreshAll = (): void => readings.forEach(refresh => void refresh())
 
-/**
- * Read an address of the API: at once what was answered last, then what is true now. Changes make it ask again, unless
- * `isTold` says that newer answers come by themselves.
- */
-export function read<Answer>(
-  address: () => string,
-  ask: (address: string) => Promise<Answer> = call,
-  isTold = false,
-): Reading<Answer> {
+/** Read an address of the API; without a connection, what was answered last. Changes make it ask again. */
+export function read<Answer>(address: () => string, { ask = call, isTold, isPrivate, canWait }: Ways<Answer> = {}): Reading<Answer> {
   const answer = shallowRef<Answer | null>(null)
   const at = shallowRef(0)
   const problem = shallowRef<Error | null>(null)
@@ -43,13 +60,14 @@ export function read<Answer>(
   }
 
   async function refresh(): Promise<void> {
+    if (canWait) await afterTheUrgent()
     const asked = address()
     const name = `answer ${callerId()} ${asked}`
     try {
-      const found = await ask(asked)
+      const found = await (canWait ? ask(asked) : urgently(ask(asked)))
       if (asked !== address()) return
       take(found)
-      await learn(name, { answer: found, at: at.value })
+      if (!isPrivate) await learn(name, { answer: found, at: at.value })
     } catch (error) {
       const kept = at.value ? null : await fact<Kept<Answer>>(name)
       if (kept && !at.value) {
@@ -96,10 +114,10 @@ export interface List<Page> extends Reading<Page> {
   more: () => void
 }
 
-export function readList<Page extends { next_cursor: string | null }>(address: string | (() => string), step = PAGE): List<Page> {
+export function readList<Page extends { next_cursor: string | null }>(address: string | (() => string), step = PAGE, isPrivate = false): List<Page> {
   const limit = shallowRef(step)
   const asked = (): string => toValue(address)
-  const reading = read<Page>(() => `${asked()}${asked().includes('?') ? '&' : '?'}limit=${limit.value}`, readPages)
+  const reading = read<Page>(() => `${asked()}${asked().includes('?') ? '&' : '?'}limit=${limit.value}`, { ask: readPages, isPrivate })
   watch(asked, () => (limit.value = step))
   return {
     ...reading,

@@ -1,13 +1,12 @@
 <script setup lang="ts">
 import { onMounted, onUnmounted, ref } from 'vue'
-import { read } from '../api/answers'
-import type { DeskCounts } from '../api/types'
 import Ended from '../shell/Ended.vue'
 import { go, path } from '../shell/router'
 import { account } from '../shell/session'
 import Sheet from '../ui/Sheet.vue'
 import './desk.css'
 import { desksOfMine } from './desks'
+import { readCounts } from './frame/counts'
 import { said } from './frame/words'
 import Keys from './Keys.vue'
 import { useKeys } from './keys'
@@ -16,7 +15,7 @@ import { useKeys } from './keys'
 defineProps<{ title: string }>()
 
 const desks = desksOfMine()
-const counts = read<DeskCounts>(() => '/desks').answer
+const counts = readCounts()
 const countOf = (name: string) => counts.value?.items.find(({ desk, waiting }) => desk === name && waiting)
 const helping = ref(false)
 useKeys(

@@ -24,8 +24,8 @@ const WARNED_DAYS = 90
 void readNames()
 const chosen = ref(account.value?.community)
 const code = computed({ get: () => chosen.value ?? communities.value.find(isOffered)?.code ?? '', set: each => (chosen.value = each) })
-const reading = read<CommunityLife>(() => `/communities/${code.value}`, undefined, true)
-const directory = read<Directory>(() => '/directory', undefined, true)
+const reading = read<CommunityLife>(() => `/communities/${code.value}`, { isTold: true })
+const directory = read<Directory>(() => '/directory', { isTold: true })
 const found = reading.answer
 const kind = ref('shop')
 const edited = shallowRef<{ sort: (typeof SORTS)[number]; entry: Entry | null } | null>(null)

@@ -19,10 +19,7 @@ export interface Following {
 
 /** Follow a hearing while it is held. */
 export function followHearing(id: () => string): Following {
-  const reading = read<HearingView>(
-    () => `/hearings/${id()}`,
-    address => call(address, { timeoutS: PATIENCE_S }),
-  )
+  const reading = read<HearingView>(() => `/hearings/${id()}`, { ask: address => call(address, { timeoutS: PATIENCE_S }) })
   const at = ref(now())
   const timers = [setInterval(() => void reading.refresh(), POLL_MS), setInterval(() => (at.value = now()), TICK_MS)]
   onScopeDispose(() => timers.forEach(clearInterval))

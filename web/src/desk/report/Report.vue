@@ -28,9 +28,9 @@ const thisMonday = plus(today, -((new Date(today).getUTCDay() + 6) % WEEK_DAYS))
 const monday = ref(thisMonday)
 const periodOf = (first: string): string => `since=${first}&until=${plus(first, WEEK_DAYS)}`
 const found = read<Workload>(() => `/figures/workload?${periodOf(monday.value)}`)
-const before = read<Workload>(() => `/figures/workload?${periodOf(plus(monday.value, -WEEK_DAYS))}`).answer
-const figures = read<Figures>(() => '/figures').answer
-const late = read<OrderPage>(() => `/orders?overdue=true&order=due&limit=100`).answer
+const before = read<Workload>(() => `/figures/workload?${periodOf(plus(monday.value, -WEEK_DAYS))}`, { canWait: true }).answer
+const figures = read<Figures>(() => '/figures', { canWait: true }).answer
+const late = read<OrderPage>(() => `/orders?overdue=true&order=due&limit=100`, { canWait: true }).answer
 void readNames()
 
 const work = found.answer

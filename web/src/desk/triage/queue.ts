@@ -34,7 +34,7 @@ const LOOKED_AT_MS = 400
 export function useQueue(): Queue {
   // What was refused has to be found in the list, wherever it stands.
   let limit = refusals.size ? AT_ONCE : FIRST
-  const reading = read<TriagePage>(() => '/desks/triage?order=due', address => call(`${address}&limit=${limit}`))
+  const reading = read<TriagePage>(() => '/desks/triage?order=due', { ask: address => call(`${address}&limit=${limit}`) })
   limit = AT_ONCE
   const current = shallowRef<TriageItem>()
   /** Where it stands in the list, or stood. */

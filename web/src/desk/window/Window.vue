@@ -19,7 +19,7 @@ import { said } from './words'
 /** 前台一口受理: one form for whatever somebody comes with, and beside it what is open for their household. */
 const form = draft('window', blank(), [])
 const given = form.said
-const homes = read<Doorsteps>(() => '/round/homes', undefined, true).answer
+const homes = read<Doorsteps>(() => '/round/homes', { isTold: true }).answer
 const round = read<Round>(() => '/round').answer
 const home = computed(() => homes.value?.items.find(({ code }) => code === given.value.household))
 const open = computed(() => round.value?.items.filter(each => home.value && each.household === home.value.code) ?? [])

@@ -14,14 +14,14 @@ import { said } from './words'
 
 /** One hearing: when and where, what I can do now, what was answered. */
 const of = id.value
-const people = read<Registrations>(() => `/hearings/${of}/registrations`, call, true)
+const people = read<Registrations>(() => `/hearings/${of}/registrations`, { isTold: true })
 /** Read together with one's own registration, or whoever is drawn would first be told that they are not. */
 async function readBoth(address: string): Promise<HearingView> {
   const answer = await call<HearingView>(address)
   await people.refresh()
   return answer
 }
-const found = read<HearingView>(() => `/hearings/${of}`, readBoth)
+const found = read<HearingView>(() => `/hearings/${of}`, { ask: readBoth })
 const hearing = found.answer
 const own = computed(() => people.answer.value?.items[0] ?? null)
 </script>

@@ -25,7 +25,7 @@ async function find(address: string): Promise<TopicView> {
   return own?.items.find(({ topic_id: topic }) => topic === of) ?? call<TopicView>(address)
 }
 
-const found = isNew ? null : read<TopicView>(() => `/topics/${of}`, find)
+const found = isNew ? null : read<TopicView>(() => `/topics/${of}`, { ask: find })
 const subjects = read<Subjects>(() => '/topics/subjects')
 const topic = found?.answer
 const supports = ref<boolean | null>(null)
