@@ -39,6 +39,19 @@ export type AccountInvited = {
 
 export type AccountState = "active" | "closed" | "invited"
 
+export type Accounts = {
+  budget_fen: number
+  community: string
+  due_fen: number
+  funds: FundStatement[]
+  items: LedgerLine[]
+  next_cursor: string | null
+  on_time_fen: number
+  party_fen: number
+  tasks: TaskMoney[]
+  year: number
+}
+
 export type Action = {
   category: string
   due_on?: string | null
@@ -111,6 +124,33 @@ export type AgreeWatch = {
   person_id: string
   signed: boolean
   weekdays: number[]
+}
+
+export type AgreementReceipt = {
+  agreement_id: string
+  state: AgreementState
+}
+
+export type AgreementState = "draft" | "ended" | "renewed" | "running"
+
+export type AgreementView = {
+  agreement_id: string
+  contact: string | null
+  days_left: number | null
+  ends_on: string
+  part_time_seat: boolean
+  pledges: PledgeView[]
+  reason: string | null
+  starts_on: string
+  state: AgreementState
+  unit: string
+}
+
+export type Agreements = {
+  community: string
+  due: number
+  items: AgreementView[]
+  kept: number
 }
 
 export type Announce = {
@@ -213,6 +253,11 @@ export type AppointmentGiven = {
 export type Approvals = {
   asked: OrderPage
   redirect: OrderPage
+}
+
+export type ApproveReorganisation = {
+  document: string
+  opinions: string
 }
 
 export type AskAboutOwnData = {
@@ -326,6 +371,19 @@ export type AttendanceReceipt = {
 
 export type Audience = "electors" | "public"
 
+export type Balance = {
+  balance_fen: number
+  budget_fen: number
+  community: string
+}
+
+export type Balances = {
+  items: Balance[]
+  paid_fen: number
+  received_fen: number
+  year: number
+}
+
 export type BallotMode = "open" | "secret"
 
 export type BallotReceipt = {
@@ -344,6 +402,12 @@ export type BodyView = {
   name_en: string
   name_zh: string
   valid_from: string
+}
+
+export type BranchView = {
+  name: string
+  places: string[]
+  unit_id: string
 }
 
 export type Bulk = {
@@ -610,6 +674,28 @@ export type ChangedField = {
 
 export type Channel = "app" | "counter" | "door" | "hotline" | "meeting" | "phone" | "web"
 
+export type Chart = {
+  district: Name
+  items: ChartUnit[]
+}
+
+export type ChartUnit = {
+  branches: BranchView[]
+  centre_hundredths_m2: number
+  centre_staff: number
+  closing: Name[]
+  code: string
+  committee_members: number
+  coverage: CommunityFigure[]
+  ends_on: string | null
+  grid_workers: number
+  grids: number
+  has_representatives: boolean
+  name: Name
+  secretary: string | null
+  street_office: boolean
+}
+
 export type CheckIn = {
   code: string
 }
@@ -659,7 +745,7 @@ export type ColumnRead = {
   read_as: string | null
 }
 
-export type CommitmentKind = "errand" | "help" | "promise" | "visit" | "watch"
+export type CommitmentKind = "errand" | "help" | "pledge" | "promise" | "visit" | "watch"
 
 export type CommitmentReceipt = {
   commitment_id: string
@@ -711,6 +797,10 @@ export type Completion = {
   result_id?: string
   result_sha256?: string
   text?: string
+}
+
+export type ConsultOnReorganisation = {
+  until?: string | null
 }
 
 export type ContactCounted = {
@@ -1176,12 +1266,29 @@ export type Doorsteps = {
   items: Doorstep[]
 }
 
+export type DraftAgreement = {
+  contact: string
+  ends_on: string
+  part_time_seat?: boolean
+  pledges: Pledge[]
+  renews?: string | null
+  starts_on: string
+  unit: string
+}
+
 export type DraftHearing = {
   notice_days?: number
   seats: number
   speech_minutes?: number
   title: string
   topic_id: string
+}
+
+export type DraftReorganisation = {
+  effective_on: string
+  plan?: ReorganisationPlanGiven | null
+  title: string
+  undoes?: string | null
 }
 
 export type DraftVote = {
@@ -1305,6 +1412,19 @@ export type EditHearing = {
   title: string
 }
 
+export type EditReorganisation = {
+  effective_on: string
+  plan: ReorganisationPlanGiven
+  title: string
+}
+
+export type Effects = {
+  places: PlaceMove[]
+  premises: PremisesChange[]
+  staff_to_district: number
+  units: UnitChange[]
+}
+
 export type Elected = {
   candidates: Record<string, Outcome>
   decided_by: string
@@ -1314,9 +1434,22 @@ export type Elected = {
   valid: boolean
 }
 
+export type ElectedBody = "committee" | "representatives"
+
+export type ElectionRecord = {
+  body: ElectedBody
+  community: string
+  document?: string | null
+  elected_on?: string | null
+}
+
 export type Electorate = "adults" | "delegates" | "households" | "owners" | "representatives"
 
 export type Encoding = "gb18030" | "utf-8"
+
+export type EndAgreement = {
+  reason: string
+}
 
 export type EndAnnouncement = {
   text: string
@@ -1324,6 +1457,16 @@ export type EndAnnouncement = {
 
 export type EndCommitment = {
   reason: string
+}
+
+export type Ending = {
+  heir: string
+  place: string
+}
+
+export type EndingGiven = {
+  heir: string
+  place: string
 }
 
 export type EndingView = {
@@ -1357,6 +1500,8 @@ export type Entitlements = {
   items: EntitlementView[]
   vote_id: string
 }
+
+export type EntryKind = "arrival" | "budget" | "reorganisation" | "return" | "spending"
 
 export type EntryList = {
   items: EntryView[]
@@ -1500,6 +1645,38 @@ export type FoundTeam = {
   name: string
 }
 
+export type Founding = {
+  code: string
+  community?: string | null
+  name_en: string
+  name_zh: string
+  street_office?: boolean
+}
+
+export type FoundingGiven = {
+  code: string
+  community?: string | null
+  name_en: string
+  name_zh: string
+  street_office?: boolean
+}
+
+export type Fund = "party" | "task" | "work"
+
+export type FundStatement = {
+  closing_fen: number
+  fund: Fund
+  opening_fen: number
+  paid_fen: number
+  received_fen: number
+}
+
+export type FundsChange = {
+  after_fen: number
+  before_fen: number
+  community: string
+}
+
 export type GiveFloor = {
   registration_id: string
 }
@@ -1517,6 +1694,13 @@ export type GiveNotice = {
   confirmed?: boolean
   extended_until?: string | null
   opens_at: string
+}
+
+export type GrantBudget = {
+  amount_fen: number
+  community: string
+  document: string
+  party_percent?: number
 }
 
 export type GrantSuspension = {
@@ -1605,6 +1789,17 @@ export type Handling = {
   state: Progress
   tries: number
 }
+
+export type HandoverItem = {
+  day?: string | null
+  giver?: string | null
+  heir: string
+  kind: HandoverKind
+  place: string
+  taker?: string | null
+}
+
+export type HandoverKind = "account" | "archive" | "books" | "certificate" | "debts" | "keys" | "seal"
 
 export type Health = {
   checks: Record<string, boolean>
@@ -1847,6 +2042,25 @@ export type Ledger = {
   items: DeadlineView[]
 }
 
+export type LedgerLine = {
+  amount_fen: number
+  day: string
+  document: string | null
+  entry_id: string
+  fund: Fund
+  is_reversed: boolean
+  kind: EntryKind
+  other: string | null
+  payee: string | null
+  purpose: string | null
+  reverses: string | null
+  to_person: boolean
+}
+
+export type LedgerReceipt = {
+  entry_id: string
+}
+
 export type LifeCycleTerms = {
   states: Record<string, Name>
   steps: Record<string, Name>
@@ -1907,6 +2121,14 @@ export type MakeExport = {
   since?: string
   state?: string
   until?: string
+}
+
+export type MakeOffer = {
+  as_volunteer?: boolean
+  certificate?: string | null
+  home?: string | null
+  offer: string
+  reach: string
 }
 
 export type MakeSandboxOrder = {
@@ -1971,6 +2193,15 @@ export type MeetingView = {
   title: string
 }
 
+export type MemberOfStaff = {
+  account_id: string
+  community: string | null
+  department: string | null
+  grid: string | null
+  name: string
+  secretary: boolean
+}
+
 export type MergeCase = {
   master: string
 }
@@ -2019,6 +2250,16 @@ export type Movement = {
   step: number
 }
 
+export type Moving = {
+  place: string
+  to: string
+}
+
+export type MovingGiven = {
+  place: string
+  to: string
+}
+
 export type Name = {
   en: string
   zh: string
@@ -2027,6 +2268,10 @@ export type Name = {
 export type NameCandidates = {
   candidates?: Candidate[]
   running?: string[]
+}
+
+export type NameSecretary = {
+  account_id: string
 }
 
 export type NearbyCase = {
@@ -2139,9 +2384,34 @@ export type Objections = {
   items: ObjectionView[]
 }
 
+export type Obstacle = {
+  item: string
+  why: Name
+}
+
+export type OfferState = "active" | "ended" | "offered"
+
 export type OfferTask = {
   task: string
   team_id: string
+}
+
+export type OfferView = {
+  as_volunteer: boolean
+  certificate: string | null
+  community: string
+  home: string | null
+  name: string
+  offer: string
+  offer_id: string
+  reach: string
+  services: PartyService[]
+  state: OfferState
+}
+
+export type Offers = {
+  homes: string[]
+  items: OfferView[]
 }
 
 export type OneTimeCode = {
@@ -2380,6 +2650,25 @@ export type PartView = {
   state: string
 }
 
+export type PartyReceipt = {
+  day: string
+}
+
+export type PartyService = {
+  day: string
+  minutes: number
+  what: string
+}
+
+export type PartyWork = {
+  branches: BranchView[]
+  groups: BranchView[]
+  is_community: boolean
+  offers: OfferView[]
+  organisation: string
+  used: number
+}
+
 export type PassCheck = {
   afar_reason?: string | null
   done_at?: string | null
@@ -2390,6 +2679,15 @@ export type PassCheck = {
 export type PasswordChange = {
   current: string
   new: string
+}
+
+export type Period = {
+  community: string
+  community_name: Name
+  grid: string | null
+  grid_name: Name | null
+  since: string
+  until: string | null
 }
 
 export type PeriodCount = {
@@ -2423,6 +2721,7 @@ export type PersonRecord = {
   corrections?: CorrectionView[]
   homes?: HomeOfPerson[]
   notes?: HomeNote[]
+  offers?: OfferView[]
   person: PersonDetails | null
   property?: PropertyOfPerson[]
   requests?: DataRequestView[]
@@ -2473,6 +2772,18 @@ export type PhoneNumber = {
   phone: string
 }
 
+export type PlaceHistory = {
+  code: string
+  items: Period[]
+}
+
+export type PlaceMove = {
+  after: string | null
+  before: string | null
+  code: string
+  name: Name
+}
+
 export type PlaceView = {
   code: string
   earlier_names?: EarlierName[]
@@ -2482,6 +2793,8 @@ export type PlaceView = {
   name_en: string
   name_zh: string
   parent: string | null
+  street_office?: boolean
+  successors?: string[]
   tier: string
   valid_from: string
   valid_to: string | null
@@ -2496,6 +2809,20 @@ export type PlanVisits = {
   every_days: number
   first_on?: string | null
   household: string
+}
+
+export type Pledge = {
+  about: string
+  due_on: string
+}
+
+export type PledgeView = {
+  about: string
+  commitment_id: string
+  due_on: string
+  late: boolean
+  reason: string | null
+  state: CommitmentState
 }
 
 export type Point = {
@@ -2534,6 +2861,16 @@ export type Premises = {
   use: PremisesUse
 }
 
+export type PremisesChange = {
+  after: string
+  area_hundredths_m2: number
+  before: string
+  listing_id: string
+  name: string
+  use_after: PremisesUse
+  use_before: PremisesUse
+}
+
 export type PremisesGiven = {
   area_hundredths_m2: number
   planned?: boolean
@@ -2541,6 +2878,18 @@ export type PremisesGiven = {
   tenure: "owned" | "lent" | "rented"
   until?: string | null
   use: "centre" | "activity" | "office" | "shared"
+}
+
+export type PremisesMove = {
+  community: string
+  listing_id: string
+  use?: PremisesUse | null
+}
+
+export type PremisesMoveGiven = {
+  community: string
+  listing_id: string
+  use?: "centre" | "activity" | "office" | "shared" | null
 }
 
 export type PremisesUse = "activity" | "centre" | "office" | "shared"
@@ -2592,6 +2941,7 @@ export type ProposeTask = {
   community: string
   due_on: string
   funding_fen?: number
+  funding_on?: string | null
   item: string
   text: string
 }
@@ -2677,6 +3027,12 @@ export type ReconveneAssembly = {
   venue: string
 }
 
+export type RecordArrival = {
+  amount_fen: number
+  day?: string | null
+  document: string
+}
+
 export type RecordAttempt = {
   at: string
   channel: "app" | "web" | "counter" | "hotline" | "phone" | "door" | "meeting"
@@ -2690,6 +3046,14 @@ export type RecordDissatisfied = {
   channel: "app" | "web" | "counter" | "hotline" | "phone" | "door"
   done_at?: string | null
   reason: string
+}
+
+export type RecordElection = {
+  body: "committee" | "representatives"
+  community: string
+  document: string
+  elected_on: string
+  members?: string[]
 }
 
 export type RecordFollowUp = {
@@ -2709,11 +3073,27 @@ export type RecordOpinion = {
   text: string
 }
 
+export type RecordPartyService = {
+  day: string
+  minutes: number
+  what: string
+}
+
 export type RecordSatisfied = {
   channel: "app" | "web" | "counter" | "hotline" | "phone" | "door"
   done_at?: string | null
   resolved: boolean
   score: number
+}
+
+export type RecordSpending = {
+  amount_fen: number
+  document: string
+  fund: "work" | "party" | "task"
+  payee: string
+  purpose: string
+  task_id?: string | null
+  to_person: boolean
 }
 
 export type RecordStudy = {
@@ -2802,8 +3182,97 @@ export type RemoveListing = {
   reason: string
 }
 
+export type Renaming = {
+  name_en: string
+  name_zh: string
+  place: string
+}
+
+export type RenamingGiven = {
+  name_en: string
+  name_zh: string
+  place: string
+}
+
 export type ReopenCase = {
   reason: string
+}
+
+export type ReorganisationFile = {
+  handover: HandoverItem[]
+  handover_due_on: string | null
+  obstacle: Obstacle | null
+  plan: ReorganisationPlan | null
+  public: ReorganisationView
+  staff: StaffChange[]
+  steps: string[]
+  version: number
+}
+
+export type ReorganisationPlan = {
+  ended?: Ending[]
+  founded?: Founding[]
+  moved?: Moving[]
+  pooled?: boolean
+  premises?: PremisesMove[]
+  renamed?: Renaming[]
+  staff?: StaffMove[]
+}
+
+export type ReorganisationPlanGiven = {
+  ended?: EndingGiven[]
+  founded?: FoundingGiven[]
+  moved?: MovingGiven[]
+  pooled?: boolean
+  premises?: PremisesMoveGiven[]
+  renamed?: RenamingGiven[]
+  staff?: StaffMoveGiven[]
+}
+
+export type ReorganisationPreview = {
+  funds: FundsChange[]
+  open_cases: number
+  open_orders: number
+  under_way: UnderWay[]
+}
+
+export type ReorganisationReceipt = {
+  reorganisation_id: string
+  state: ReorganisationState
+  version: number
+}
+
+export type ReorganisationState = "approved" | "consulted" | "draft" | "elected" | "in_force" | "settled" | "withdrawn"
+
+export type ReorganisationSummary = {
+  effective_on: string
+  handover_open: number
+  handover_overdue: number
+  in_force_on: string | null
+  reorganisation_id: string
+  state: ReorganisationState
+  title: string
+}
+
+export type ReorganisationView = {
+  consulted_until: string | null
+  document: string | null
+  effective_on: string
+  effects: Effects | null
+  elections: ElectionRecord[]
+  handover_open: number
+  handover_overdue: number
+  in_force_on: string | null
+  opinions: string | null
+  reason: string | null
+  reorganisation_id: string
+  state: ReorganisationState
+  title: string
+  undoes: string | null
+}
+
+export type Reorganisations = {
+  items: ReorganisationSummary[]
 }
 
 export type ReplayParked = {
@@ -2885,6 +3354,11 @@ export type ResultReceipt = {
   sha256: string
 }
 
+export type ReturnMoney = {
+  amount_fen: number
+  document: string
+}
+
 export type ReturnOrder = {
   legal_basis?: string
   statement_id?: string
@@ -2909,6 +3383,11 @@ export type RevealView = {
   person_id: string
   reason: string
   revealed_to: string
+}
+
+export type ReverseEntry = {
+  reason: string
+  reverses: string
 }
 
 export type RevokeMandate = {
@@ -2989,6 +3468,12 @@ export type SaveListing = {
   name: string
   premises?: PremisesGiven | null
   provider?: ProviderGiven | null
+  replaces?: string | null
+}
+
+export type SavePartyUnit = {
+  name: string
+  places: string[]
   replaces?: string | null
 }
 
@@ -3082,7 +3567,19 @@ export type SettleOnSpot = {
   text: string
 }
 
+export type SettlePledge = {
+  reason?: string | null
+}
+
 export type Side = "against" | "for" | "neutral"
+
+export type SignHandover = {
+  day: string
+  giver: string
+  kind: "seal" | "certificate" | "account" | "archive" | "books" | "debts" | "keys"
+  place: string
+  taker: string
+}
 
 export type SignInBegun = {
   url: string
@@ -3162,6 +3659,33 @@ export type StaffAccount = {
   second_factor?: boolean
   signed_in?: boolean
   state: AccountState
+}
+
+export type StaffChange = {
+  account_id: string
+  after: string
+  before: string
+  grid: string | null
+  name: string
+  secretary: boolean
+}
+
+export type StaffList = {
+  items: MemberOfStaff[]
+}
+
+export type StaffMove = {
+  account_id: string
+  community?: string | null
+  department?: string | null
+  secretary?: boolean
+}
+
+export type StaffMoveGiven = {
+  account_id: string
+  community?: string | null
+  department?: string | null
+  secretary?: boolean
 }
 
 export type StaffPage = {
@@ -3258,6 +3782,18 @@ export type TakeErrand = {
   until: string
 }
 
+export type TaskMoney = {
+  arrived_fen: number
+  department: string
+  funding_fen: number
+  funding_on: string
+  late: boolean
+  left_fen: number
+  paused: boolean
+  task_id: string
+  text: string
+}
+
 export type TaskPage = {
   items: TaskView[]
   next_cursor: string | null
@@ -3273,6 +3809,7 @@ export type TaskView = {
   due_on: string
   funding_fen: number
   item: string
+  paused?: boolean
   proposed_at: string
   task_id: string
   text: string
@@ -3441,9 +3978,34 @@ export type UndeliveredList = {
   items: Undelivered[]
 }
 
+export type UnderWay = {
+  about: string
+  community: string
+  heir: string
+  kind: string
+  title: string
+}
+
+export type UnitChange = {
+  after: UnitSize | null
+  before: UnitSize | null
+  code: string
+  name: Name
+  street_office: boolean
+  successors: string[]
+}
+
 export type UnitPage = {
   items: UnitView[]
   next_cursor: string | null
+}
+
+export type UnitSize = {
+  activity_hundredths_m2: number
+  area_hundredths_m2: number
+  grids: number
+  households: number
+  staff: number
 }
 
 export type UnitUse = "commercial" | "dwelling" | "parking"
@@ -3607,6 +4169,10 @@ export type Watches = {
 
 export type WithdrawCandidate = {
   candidate: string
+}
+
+export type WithdrawReorganisation = {
+  reason: string
 }
 
 export type WorkItem = {

@@ -38,6 +38,7 @@ const DESKS: readonly Desk[] = [
   { name: 'handed_over', to: '/desk/handed', roles: ['clerk', 'committee', 'dispatcher', 'archivist', 'inspector', 'operator'], page: () => import('./search/HandedOver.vue') },
   { name: 'grids', to: '/desk/grids', roles: ['clerk', 'committee', 'dispatcher', 'inspector', 'operator'], page: () => import('./grids/Grids.vue') },
   { name: 'community', to: '/desk/community', roles: ['clerk', 'committee', 'inspector'], page: () => import('./community/Community.vue') },
+  { name: 'organisation', to: '/desk/organisation', roles: ['clerk', 'committee', 'dispatcher', 'inspector', 'department'], page: () => import('./organisation/Organisation.vue') },
   { name: 'cockpit', to: '/cockpit', roles: DISTRICT, page: () => import('../cockpit/Page.vue') },
   // On a projector, without tabs.
   { name: 'decisions', to: '/desk/floor', roles: [], page: () => import('./hearing/Screen.vue') },

@@ -129,7 +129,7 @@ export const en: typeof zh = {
     'work_order.suspended': 'On hold', 'work_order.resumed': 'Resumed', 'work_order.completed': 'Work done', pass_check: 'Passed the check on site',
     fail_check: 'Failed the check, to be done again', record_attempt: 'Nobody answered the call', record_satisfied: 'Reporter satisfied, closed',
     record_dissatisfied: 'Reporter not satisfied, to be done again', record_unreachable: 'Nobody could be reached, closed', reopen: 'Reopened',
-    archive: 'Archived', remind: 'Reminder', 'resolution.adopted': 'Reopened by the joint conference', 'resolution.declined': 'Ended by the joint conference',
+    archive: 'Archived', move: 'Moved to another community or grid by a reorganisation', remind: 'Reminder', 'resolution.adopted': 'Reopened by the joint conference', 'resolution.declined': 'Ended by the joint conference',
   },
   itsCourse: 'What has happened',
   result: 'The department’s answer',

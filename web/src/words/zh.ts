@@ -132,7 +132,7 @@ export const zh = {
     'work_order.offered': '派给部门', 'work_order.returned': '部门退回', 'work_order.recalled': '重新安排部门', 'work_order.signed': '部门签收',
     'work_order.extended': '延期', 'work_order.suspended': '暂停办理', 'work_order.resumed': '恢复办理', 'work_order.completed': '部门处理完毕',
     pass_check: '现场核查通过', fail_check: '现场核查没有通过，重新处理', record_attempt: '回访没有接通', record_satisfied: '上报人满意，结案',
-    record_dissatisfied: '上报人不满意，重新办理', record_unreachable: '多次没有联系上，结案', reopen: '重新办理', archive: '归档', remind: '提醒',
+    record_dissatisfied: '上报人不满意，重新办理', record_unreachable: '多次没有联系上，结案', reopen: '重新办理', archive: '归档', move: '因区划调整，转到新的社区或网格', remind: '提醒',
     'resolution.adopted': '联席会议决定重新办理', 'resolution.declined': '联席会议决定不再办理',
   } as Record<string, string>,
   itsCourse: '办理经过',

@@ -12,7 +12,7 @@ const props = defineProps<{ view: CaseView; entries: TimelineEntry[]; late: bool
 const course = computed(() => courseOf(props.entries, props.view.step))
 /** What has happened since the present step was entered, such as a check that was passed. */
 const latest = computed(() => {
-  const last = props.entries.filter(({ step, late }) => step !== 'remind' && !late).pop()
+  const last = props.entries.filter(({ step, late }) => !['remind', 'move'].includes(step) && !late).pop()
   return last && last.position !== course.value[props.view.step - 1]?.position ? last : null
 })
 const lookOf = (step: number) => ({ past: step < props.view.step, now: step === props.view.step, late: step === props.view.step && props.late })

@@ -33,7 +33,7 @@ const zh = {
     add_evidence: '补充佐证', support: '附议', correct_place: '更正地点', give_up: '逾期未补充', merge: '并案', split: '分件', refuse: '不予受理', withdraw: '撤回', 'work_order.offered': '派给部门',
     'work_order.returned': '部门退回', 'work_order.recalled': '收回', 'work_order.signed': '签收', 'work_order.extended': '准予延期', 'work_order.suspended': '挂起',
     'work_order.resumed': '恢复办理', 'work_order.completed': '办结反馈', pass_check: '核查通过', fail_check: '核查不通过', record_attempt: '回访未接通',
-    record_satisfied: '回访满意', record_dissatisfied: '回访不满意', record_unreachable: '三次未联系上', reopen: '重新办理', archive: '归档', remind: '催办',
+    record_satisfied: '回访满意', record_dissatisfied: '回访不满意', record_unreachable: '三次未联系上', reopen: '重新办理', archive: '归档', move: '随区划调整划转', remind: '催办',
     'resolution.adopted': '联席会议决议', 'resolution.declined': '联席会议不再办理',
   } as Record<string, string>,
   roles: {
@@ -129,7 +129,7 @@ const en: typeof zh = {
     add_evidence: 'Evidence added', support: 'Supported', correct_place: 'Place corrected', give_up: 'No answer in time', merge: 'Merged', split: 'Split', refuse: 'Refused', withdraw: 'Withdrawn', 'work_order.offered': 'Sent to a department',
     'work_order.returned': 'Returned', 'work_order.recalled': 'Recalled', 'work_order.signed': 'Signed', 'work_order.extended': 'Extended', 'work_order.suspended': 'Suspended',
     'work_order.resumed': 'Resumed', 'work_order.completed': 'Completed', pass_check: 'Passed the check', fail_check: 'Failed the check', record_attempt: 'Nobody answered',
-    record_satisfied: 'Satisfied', record_dissatisfied: 'Not satisfied', record_unreachable: 'Could not be reached', reopen: 'Reopened', archive: 'Archived', remind: 'Reminder',
+    record_satisfied: 'Satisfied', record_dissatisfied: 'Not satisfied', record_unreachable: 'Could not be reached', reopen: 'Reopened', archive: 'Archived', move: 'Moved by a reorganisation', remind: 'Reminder',
     'resolution.adopted': 'Conference: reopen', 'resolution.declined': 'Conference: no further work',
   },
   roles: {

@@ -1,6 +1,6 @@
 import { call } from '../../api/call'
 import type { Homes, HomeView, PersonPage, RollEntryPage, RollEntryView, VoteView } from '../../api/types'
-import { places } from '../../shell/session'
+import { account, isOffered, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
 import { buildingOf } from '../people/found'
 
@@ -44,9 +44,10 @@ export async function inBuilding(rollId: string, building: string): Promise<OnRo
   return found.map(each => row(each, homes))
 }
 
-/** Return whether a building or a home is where a vote is held: in its community, or in its grid. */
-export function isWithin(code: string, place: string): boolean {
+/** Return whether a building or a home is where a vote is held: in its community, or in its grid. After their end, in one's own. */
+export function isWithin(code: string, held: string): boolean {
   const grid = buildingOf(code)?.parent
+  const place = places.value.some(each => each.parent === held && isOffered(each)) ? held : (account.value?.community ?? held)
   return grid === place || places.value.some(each => each.code === grid && each.parent === place)
 }
 

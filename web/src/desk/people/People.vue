@@ -10,7 +10,7 @@ import { useKeys } from '../keys'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
 import { communities, readNames } from '../queue/names'
-import { buildingOf, find, isKeeper, type Found } from './found'
+import { buildingOf, communityOf, find, isKeeper, type Found } from './found'
 import HomePage from './HomePage.vue'
 import PersonPage from './PersonPage.vue'
 import { said } from './words'
@@ -32,7 +32,7 @@ const community = ref(ownCommunity ?? '')
 const offered = computed(() => communities.value.filter(isOffered))
 if (!ownCommunity) {
   void readNames()
-  watch(offered, all => (community.value ||= all.find(({ code }) => chosen.value.startsWith(`${code}-`))?.code ?? all[0]?.code ?? ''), { immediate: true })
+  watch(offered, all => (community.value ||= communityOf(chosen.value) ?? all[0]?.code ?? ''), { immediate: true })
 }
 
 /** What people ask about their data: whoever keeps the records answers. */
@@ -103,8 +103,8 @@ function leave() {
   void readRequests()
 }
 watch([person, offered], ([who]) => {
-  const home = offered.value.find(({ code }) => who?.household?.startsWith(`${code}-`))
-  if (!ownCommunity && home) community.value = home.code
+  const home = communityOf(who?.household ?? '')
+  if (!ownCommunity && home) community.value = home
 })
 watch(
   chosen,

@@ -49,5 +49,8 @@ export async function find(text: string): Promise<Found> {
 }
 
 /** The building in which a home is. Its code begins with that of the building. */
+/** Return the community that a home is in today; its code does not say so once its grid has moved. */
+export const communityOf = (home: string): string | undefined => places.value.find(({ code }) => code === buildingOf(home)?.parent)?.parent ?? undefined
+
 export const buildingOf = (home: string): PlaceView | undefined =>
   places.value.find(({ tier, code }) => tier === 'building' && `${home}-`.startsWith(`${code}-`))

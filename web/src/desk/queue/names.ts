@@ -9,9 +9,9 @@ export const departments = shallowRef<DepartmentView[]>([])
 
 let isRead = false
 
-/** Learn what communities and departments are called, once. */
-export async function readNames(): Promise<void> {
-  if (isRead) return
+/** Learn what communities and departments are called: once, or `anew`. */
+export async function readNames(anew = false): Promise<void> {
+  if (isRead && !anew) return
   isRead = true
   try {
     const [found, bodies] = await Promise.all([

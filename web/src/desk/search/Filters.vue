@@ -14,7 +14,7 @@ import { said } from './words'
 
 /** What restricts the search, and the restrictions that somebody has saved. */
 const saved = read<SavedFilters>(() => '/me/filters')
-const communities = read<Places>(() => '/reference/places?tier=community').answer
+const communities = read<Places>(() => '/reference/places?tier=community&ended=true').answer
 const { list, states, hasPeriod } = source()
 const own = computed(() => saved.answer.value?.items.filter(each => each.list === list) ?? [])
 const saving = ref(false)

@@ -3,18 +3,22 @@ import { computed, nextTick, onMounted, ref, watch } from 'vue'
 import { readList } from '../../api/answers'
 import type { CasePage, OrderPage } from '../../api/types'
 import { go } from '../../shell/router'
+import { isOffered } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import SearchField from '../../ui/SearchField.vue'
 import { moment, since } from '../../words/time'
 import Frame from '../Frame.vue'
 import { useKeys } from '../keys'
+import { communities, readNames } from '../queue/names'
 import { asked, queryOf } from './asked'
 import Filters from './Filters.vue'
 import { source } from './found'
 import { said } from './words'
 
 /** One search over everything that somebody may see. */
-const found = readList<CasePage | OrderPage>(() => `${source().path}?${queryOf()}`)
+void readNames()
+const hasEnded = (): boolean => communities.value.some(each => each.code === asked.community && !isOffered(each))
+const found = readList<CasePage | OrderPage>(() => `${source().path}?${queryOf(hasEnded() ? source().ended : 'community')}`)
 const items = computed(() => (found.answer.value ? source().foundIn(found.answer.value) : []))
 const at = ref(-1)
 const field = ref<HTMLElement>()

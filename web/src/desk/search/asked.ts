@@ -13,8 +13,9 @@ export const askFor = (given: Partial<Asked>): void => void Object.assign(asked,
 const given = (without: Parameter[]): Record<string, string> =>
   Object.fromEntries(Object.entries(asked).filter(([name, value]) => value && !without.includes(name as Parameter)))
 
-/** The query as the list takes it. */
-export const queryOf = (): string => new URLSearchParams(given([])).toString()
+/** The query as the list takes it; `community` is the name of its parameter for one. */
+export const queryOf = (community = 'community'): string =>
+  new URLSearchParams({ ...given(['community']), ...(asked.community && { [community]: asked.community }) }).toString()
 
 /** What a saved filter keeps: not the words, which may name somebody. */
 export const savedOf = (): Record<string, string> => given(['q'])

@@ -19,6 +19,8 @@ interface Source {
   /** The name under which filters of this list are saved. */
   list: 'cases' | 'department_orders'
   path: string
+  /** The parameter for a community that has ended: its cases are found wherever they have gone. */
+  ended: 'ever_in' | 'community'
   states: () => Record<string, string>
   /** The list can be restricted to a period. */
   hasPeriod: boolean
@@ -31,6 +33,7 @@ const noteOf = (...parts: (string | null | undefined)[]): string => parts.filter
 const CASES: Source = {
   list: 'cases',
   path: '/cases',
+  ended: 'ever_in',
   states: () => words.states,
   hasPeriod: true,
   foundIn: page =>
@@ -48,6 +51,7 @@ const CASES: Source = {
 const ORDERS: Source = {
   list: 'department_orders',
   path: '/department/orders',
+  ended: 'community',
   states: () => words.orderStates,
   hasPeriod: false,
   foundIn: page =>

@@ -70,6 +70,7 @@ const join = (team: string, joins: boolean) => send(`teams/${team}/members`, { j
         <button class="button">{{ said.found }}</button>
       </form>
       <a v-if="!isCarer || (may('clerk') && person)" class="button" :href="`/certificate/${person ?? 'mine'}`">{{ said.certificate }}</a>
+      <a v-if="may('resident')" class="button" href="/party">{{ said.party }}</a>
     </div>
   </Frame>
 </template>

@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Origin-QDUTUon5.js","assets/index-Dh91Lso0.js","assets/index-BHhr3ETC.css","assets/Entries-DPHQSdLV.js","assets/time-BykFLv1t.js","assets/words-71AbRaL3.js","assets/Entries-D7CkXkDo.css","assets/Watches-CmrwJspC.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/End-DiGney-h.js","assets/words-DdzW6049.js","assets/Watches-rAuHuKbZ.css"])))=>i.map(i=>d[i]);
-import{Z as e,bt as t}from"./index-Dh91Lso0.js";var n=t(()=>e(()=>import(`./Origin-QDUTUon5.js`),__vite__mapDeps([0,1,2,3,4,5,6,7,8,9,10,11])));export{n as t};

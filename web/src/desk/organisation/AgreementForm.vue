@@ -1,0 +1,59 @@
+<script setup lang="ts">
+import { attempt } from '../../api/attempt'
+import { localDay } from '../../api/time'
+import type { AgreementView } from '../../api/types'
+import { draft } from '../../outbox/draft'
+import { take } from '../queue/step'
+import { said } from './words'
+
+/** Drafts an agreement with its promises, or the one that renews another. */
+const { renews } = defineProps<{ renews: AgreementView | null }>()
+const emit = defineEmits<{ saved: [] }>()
+const form = draft(`agreement ${renews?.agreement_id}`, {
+  unit: renews?.unit ?? '',
+  contact: renews?.contact ?? '',
+  starts_on: localDay(),
+  ends_on: localDay(364),
+  part_time_seat: renews?.part_time_seat ?? false,
+  pledges: (renews?.pledges ?? [{ about: '' }]).map(({ about }) => ({ about, due_on: '' })),
+}, [])
+const terms = form.said
+const sending = attempt()
+
+const save = () => sending.run(async () => {
+  await take('/agreements', { ...terms.value, renews: renews?.agreement_id })
+  form.clear()
+  emit('saved')
+})
+</script>
+
+<template>
+  <form class="stack" @submit.prevent="save">
+    <div class="choice">
+      <label class="field">{{ said.partner }}<input v-model="terms.unit" class="input" maxlength="100" required autofocus></label>
+      <label class="field">{{ said.contact }}<input v-model="terms.contact" class="input" maxlength="100" required></label>
+      <label class="field">{{ said.startsOn }}<input v-model="terms.starts_on" class="input" type="date" required></label>
+      <label class="field">{{ said.endsOn }}<input v-model="terms.ends_on" class="input" type="date" :min="terms.starts_on" required></label>
+    </div>
+    <label class="tick"><input v-model="terms.part_time_seat" type="checkbox">{{ said.seat }}</label>
+    <fieldset class="stack">
+      <legend>{{ said.pledges }}</legend>
+      <div v-for="(each, index) in terms.pledges" :key="index" class="pledge">
+        <input v-model="each.about" class="input" maxlength="200" required :aria-label="said.pledge" :placeholder="said.pledge">
+        <input v-model="each.due_on" class="input" type="date" :min="terms.starts_on" :max="terms.ends_on" required :aria-label="said.dueOn">
+        <button type="button" class="button plain" :disabled="terms.pledges.length < 2" @click="terms.pledges.splice(index, 1)">{{ said.remove }}</button>
+      </div>
+      <button type="button" class="button" @click="terms.pledges.push({ about: '', due_on: '' })">{{ said.addPledge }}</button>
+    </fieldset>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <button class="button main" :disabled="sending.busy">{{ said.save }}</button>
+  </form>
+</template>
+
+<style scoped>
+.pledge {
+  display: grid;
+  gap: var(--gap-2);
+  grid-template-columns: minmax(0, 1fr) auto auto;
+}
+</style>

@@ -1,0 +1,73 @@
+<script setup lang="ts">
+import { shallowRef } from 'vue'
+import { read } from '../../api/answers'
+import type { Agreements, AgreementView, PledgeView } from '../../api/types'
+import { may } from '../../shell/session'
+import Listing from '../../ui/Listing.vue'
+import Sheet from '../../ui/Sheet.vue'
+import { dayOf } from '../../words/time'
+import { daysOf } from '../queue/days'
+import AgreementForm from './AgreementForm.vue'
+import { useAsking } from './asking'
+import { said } from './words'
+
+/** 共驻共建: the agreements of one's community, by the names of the units. */
+const reading = read<Agreements>(() => '/agreements')
+const found = reading.answer
+const drafting = shallowRef<{ renews: AgreementView | null } | null>(null)
+const { ask, act } = useAsking()
+const pathOf = ({ agreement_id }: AgreementView, pledge?: PledgeView): string => `/agreements/${agreement_id}${pledge ? `/pledges/${pledge.commitment_id}` : ''}`
+const withReason = (title: string, path: string) => ask({ title, path, fields: [{ name: 'reason', label: said.publicReason }] })
+
+function saved() {
+  drafting.value = null
+  void reading.refresh()
+}
+</script>
+
+<template>
+  <div class="stack">
+    <header class="wrap apart">
+      <div><h2>{{ said.parts.agreements }}</h2><p v-if="found" class="soft">{{ said.agreementsHow(found.kept, found.due) }}</p></div>
+      <button v-if="may('clerk')" type="button" class="button main" @click="drafting = { renews: null }">{{ said.draftAgreement }}</button>
+    </header>
+    <Listing :reading="reading" :empty="!found?.items.length" :nothing="said.noAgreements">
+      <ul class="stack">
+        <li v-for="each in found?.items" :key="each.agreement_id" class="card">
+          <header class="wrap apart">
+            <div>
+              <h3>{{ each.unit }} <span class="tag" :class="{ good: each.state === 'running' }">{{ said.agreementStates[each.state] }}</span></h3>
+              <p class="soft">{{ [daysOf(each.starts_on, each.ends_on), each.contact, each.part_time_seat && said.partTime, each.reason].filter(Boolean).join(' · ') }}</p>
+            </div>
+            <div v-if="may('clerk') && ['draft', 'running'].includes(each.state)" class="wrap">
+              <button type="button" class="button plain" @click="withReason(`${said.end} · ${each.unit}`, `${pathOf(each)}/end`)">{{ said.end }}</button>
+              <button v-if="each.state === 'draft'" type="button" class="button main" @click="act(`${pathOf(each)}/signatures`)">{{ said.sign }}</button>
+              <button v-else type="button" class="button" @click="drafting = { renews: each }">{{ said.renew }}</button>
+            </div>
+          </header>
+          <p v-if="each.days_left !== null" class="notice">{{ said.daysLeft(each.days_left) }}</p>
+          <ul class="rows">
+            <li v-for="pledge in each.pledges" :key="pledge.commitment_id" class="wrap apart">
+              <p>{{ pledge.about }} <span class="soft">{{ dayOf(pledge.due_on) }}</span> <span v-if="pledge.late" class="tag bad">{{ said.pledgeLate }}</span></p>
+              <span v-if="pledge.state === 'kept'" class="tag good">✓ {{ said.kept }}</span>
+              <span v-else-if="pledge.reason" class="soft">{{ pledge.reason }}</span>
+              <div v-else-if="may('clerk') && each.state !== 'draft'" class="wrap">
+                <button type="button" class="button plain" @click="withReason(pledge.about, pathOf(each, pledge))">{{ said.drop }}</button>
+                <button type="button" class="button" @click="act(pathOf(each, pledge))">{{ said.kept }}</button>
+              </div>
+            </li>
+          </ul>
+        </li>
+      </ul>
+    </Listing>
+    <Sheet :model-value="!!drafting" :title="said.draftAgreement" @update:model-value="drafting = null">
+      <AgreementForm v-if="drafting" :renews="drafting.renews" @saved="saved" />
+    </Sheet>
+  </div>
+</template>
+
+<style scoped>
+h3 .tag {
+  font-weight: 400;
+}
+</style>

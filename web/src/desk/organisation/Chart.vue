@@ -1,0 +1,87 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { read } from '../../api/answers'
+import { call } from '../../api/call'
+import type { Chart, StaffList } from '../../api/types'
+import { account, may } from '../../shell/session'
+import Listing from '../../ui/Listing.vue'
+import { dayOf } from '../../words/time'
+import { inWords } from '../../words/words'
+import { nameOfCode } from '../queue/names'
+import { squareMetres, useAsking } from './asking'
+import History from './History.vue'
+import { said } from './words'
+
+/** 一委一居一中心: every community with its bodies, one's own first. */
+const LEAST_CENTRE = 100 * 100
+const reading = read<Chart>(() => '/organisation')
+const sought = ref('')
+const shown = computed(() => {
+  const isOwn = (code: string): number => Number(code === account.value?.community)
+  const found = reading.answer.value?.items.filter(({ name }) => inWords(name).toLowerCase().includes(sought.value.toLowerCase())) ?? []
+  return found.sort((a, b) => isOwn(b.code) - isOwn(a.code))
+})
+const { ask, sending } = useAsking()
+
+const nameSecretary = () => sending.run(async () => {
+  const { items } = await call<StaffList>('/organisation/staff')
+  const options = items.filter(({ grid }) => !grid).map(each => ({ value: each.account_id, label: `${nameOfCode(each.community ?? each.department)} · ${each.name}` }))
+  options.sort((a, b) => a.label.localeCompare(b.label))
+  ask({ title: said.nameSecretary, path: '/party/secretaries', fields: [{ name: 'account_id', label: said.who, kind: 'one', options }] })
+})
+</script>
+
+<template>
+  <div class="stack">
+    <header class="wrap apart">
+      <div><h2>{{ inWords(reading.answer.value?.district) || said.parts.chart }}</h2><p class="soft">{{ said.chartHow }}</p></div>
+      <div class="wrap">
+        <input v-model="sought" class="input" type="search" :aria-label="said.find" :placeholder="said.find">
+        <button v-if="may('dispatcher')" type="button" class="button" @click="nameSecretary">{{ said.nameSecretary }}</button>
+      </div>
+    </header>
+    <History />
+    <Listing :reading="reading" :empty="false" nothing="">
+      <ul class="columns">
+        <li v-for="each in shown" :key="each.code" class="card">
+          <header class="wrap apart">
+            <h3>{{ inWords(each.name) }}</h3>
+            <span class="soft">{{ each.street_office ? [said.streetOffice, said.people(each.centre_staff)].join(' · ') : said.gridsAndWorkers(each.grids, each.grid_workers) }}</span>
+          </header>
+          <template v-if="!each.street_office">
+            <dl>
+              <div><dt>{{ said.bodies[0] }}</dt><dd>{{ each.secretary ?? said.noSecretary }}</dd></div>
+              <div><dt>{{ said.bodies[1] }}</dt><dd>{{ said.members(each.committee_members) }}</dd></div>
+              <div><dt>{{ said.bodies[2] }}</dt><dd>{{ [said.people(each.centre_staff), each.centre_hundredths_m2 && said.area(squareMetres(each.centre_hundredths_m2))].filter(Boolean).join(' · ') }}</dd></div>
+            </dl>
+            <p class="soft">{{ each.coverage.map(one => said.covered(said.coverage[one.name]!, one.numerator, one.denominator)).join(' · ') }}</p>
+            <p v-for="branch in each.branches" :key="branch.unit_id" class="soft"><b>{{ branch.name }}</b> {{ branch.places.map(nameOfCode).join(' · ') }}</p>
+          </template>
+          <p v-if="each.ends_on" class="notice">{{ said.goesOn(dayOf(each.ends_on)) }}</p>
+          <p v-if="each.closing.length" class="notice">{{ said.closing(each.closing.map(inWords).join(' · ')) }}</p>
+          <p v-if="!each.has_representatives" class="notice">{{ said.noRepresentatives }}</p>
+          <p v-if="each.centre_hundredths_m2 && each.centre_hundredths_m2 < LEAST_CENTRE" class="notice">{{ said.smallCentre }}</p>
+        </li>
+      </ul>
+    </Listing>
+  </div>
+</template>
+
+<style scoped>
+dl {
+  display: grid;
+  gap: var(--gap-2);
+  grid-template-columns: repeat(3, minmax(0, 1fr));
+}
+dl div {
+  padding-top: var(--gap-1);
+  border-top: 3px solid var(--river);
+}
+dt {
+  font-weight: 600;
+}
+dd {
+  color: var(--ink-soft);
+  font-size: var(--size-s);
+}
+</style>

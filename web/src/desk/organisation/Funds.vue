@@ -1,0 +1,126 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { readList } from '../../api/answers'
+import { localDay } from '../../api/time'
+import type { Accounts, LedgerLine, TaskMoney } from '../../api/types'
+import { account, isOffered, may } from '../../shell/session'
+import Listing from '../../ui/Listing.vue'
+import { dayOf } from '../../words/time'
+import { nameOf } from '../../words/words'
+import { communities, nameOfCode } from '../queue/names'
+import { useAsking, yuan, type Asked } from './asking'
+import { said } from './words'
+
+/** The accounts of a community in a year. The district grants its budget, and its committee records the rest. */
+const YEARS_BACK = 5
+const thisYear = Number(localDay().slice(0, 4))
+const year = ref(thisYear)
+const chosen = ref(account.value?.community)
+const code = computed({ get: () => chosen.value ?? communities.value.find(isOffered)?.code ?? '-', set: each => (chosen.value = each) })
+const keepsBooks = computed(() => may('committee') && code.value === account.value?.community)
+const reading = readList<Accounts>(() => `/communities/${code.value}/${keepsBooks.value || may('inspector') ? 'books' : 'accounts'}?year=${year.value}`, 50, true)
+const found = reading.answer
+const { ask, act } = useAsking()
+
+const amount = (fen?: number): Asked => ({ name: 'amount_fen', label: said.amount, kind: 'yuan', value: fen && fen / 100 })
+const voucher = (): Asked => ({ name: 'document', label: said.document })
+const grant = () => ask({
+  title: `${said.grant} · ${nameOfCode(code.value)}`,
+  path: '/funds/budgets',
+  fields: [amount(), { name: 'party_percent', label: said.partyPercent, kind: 'number', value: 30 }, voucher()],
+  body: answers => ({ ...answers, community: code.value }),
+})
+function pay() {
+  const tasks = found.value!.tasks.filter(({ left_fen }) => left_fen).map(each => ({ value: each.task_id, label: `${said.funds.task} · ${each.text}` }))
+  const options = [...['work', 'party'].map(value => ({ value, label: said.funds[value]! })), ...tasks]
+  ask({
+    title: said.pay,
+    path: '/funds/payments',
+    fields: [amount(), { name: 'fund', label: said.fund, kind: 'one', options, value: 'work' }, { name: 'purpose', label: said.purpose }, { name: 'payee', label: said.payee }, { name: 'to_person', label: said.toPerson, kind: 'flag' }, voucher()],
+    body: answers => (said.funds[answers.fund as string] ? answers : { ...answers, fund: 'task', task_id: answers.fund }),
+  })
+}
+const arrive = (task: TaskMoney) => ask({ title: said.arrival, path: `/tasks/${task.task_id}/arrivals`, fields: [amount(task.funding_fen - task.arrived_fen), { name: 'day', label: said.day, kind: 'date', value: localDay() }, voucher()] })
+const giveBack = (task: TaskMoney) => ask({ title: said.giveBack, path: `/tasks/${task.task_id}/returns`, fields: [amount(task.left_fen), voucher()] })
+const reverse = (line: LedgerLine) => ask({ title: `${said.reverse} · ${yuan(line.amount_fen)}`, path: '/funds/reversals', fields: [{ name: 'reason', label: said.reason }], body: answers => ({ ...answers, reverses: line.entry_id }) })
+const mayReverse = ({ kind, reverses, is_reversed }: LedgerLine): boolean => !reverses && !is_reversed && (kind === 'budget' ? may('dispatcher') : keepsBooks.value && kind !== 'reorganisation')
+const about = (line: LedgerLine): string => [line.reverses && said.reverse, line.purpose ?? said.entries[line.kind], nameOfCode(line.other), line.payee ?? (line.to_person && said.aPerson)].filter(Boolean).join(' · ')
+</script>
+
+<template>
+  <div class="stack">
+    <header class="wrap apart">
+      <h2>{{ nameOfCode(code) }}</h2>
+      <div class="wrap unprinted">
+        <select v-model="code" class="input" :aria-label="said.community"><option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
+        <select v-model="year" class="input" :aria-label="said.year"><option v-for="back in YEARS_BACK" :key="back" :value="thisYear + 1 - back">{{ thisYear + 1 - back }}</option></select>
+        <button v-if="may('dispatcher')" type="button" class="button main" @click="grant">{{ said.grant }}</button>
+        <button v-if="keepsBooks && found" type="button" class="button main" @click="pay">{{ said.pay }}</button>
+      </div>
+    </header>
+    <Listing :reading="reading" :empty="!found?.items.length" :nothing="said.noLines">
+      <template v-if="found">
+        <div class="both">
+          <dl class="card figures">
+            <div><dt class="soft">{{ said.budget }}</dt><dd><b>{{ yuan(found.budget_fen) }}</b><span v-if="found.budget_fen > 0" class="soft">{{ said.partyShare(Math.round((100 * found.party_fen) / found.budget_fen)) }}</span></dd></div>
+            <div><dt class="soft">{{ said.balance }}</dt><dd><b>{{ yuan(found.funds.reduce((sum, each) => sum + each.closing_fen, 0)) }}</b></dd></div>
+            <div v-if="found.due_fen"><dt class="soft">{{ said.onTime }}</dt><dd><b>{{ Math.floor((100 * found.on_time_fen) / found.due_fen) }}%</b><span class="soft">{{ yuan(found.on_time_fen) }} / {{ yuan(found.due_fen) }}</span></dd></div>
+          </dl>
+          <div class="card scrolls" tabindex="0" role="region" :aria-label="said.fund">
+            <table>
+              <thead><tr><th>{{ said.fund }}</th><th v-for="each in said.statement" :key="each" class="number">{{ each }}</th></tr></thead>
+              <tbody><tr v-for="each in found.funds" :key="each.fund"><th scope="row">{{ said.funds[each.fund] }}</th><td v-for="(fen, index) in [each.opening_fen, each.received_fen, each.paid_fen, each.closing_fen]" :key="index" class="number">{{ yuan(fen) }}</td></tr></tbody>
+            </table>
+          </div>
+        </div>
+        <section v-if="found.tasks.length" class="card">
+          <h3>{{ said.tasks }}</h3>
+          <ul class="rows">
+            <li v-for="each in found.tasks" :key="each.task_id" class="wrap apart">
+              <div>
+                <p>{{ each.text }} <span v-if="each.late" class="tag bad">{{ said.late }}</span> <span v-if="each.paused" class="tag">{{ said.paused }}</span></p>
+                <p class="soft">{{ nameOfCode(each.department) }} · {{ said.promised(yuan(each.funding_fen), dayOf(each.funding_on)) }} · {{ said.arrived(yuan(each.arrived_fen), yuan(each.left_fen)) }}</p>
+              </div>
+              <div v-if="keepsBooks" class="wrap unprinted">
+                <button v-if="each.late && !each.paused" type="button" class="button" @click="act(`/tasks/${each.task_id}/pause`)">{{ said.pause }}</button>
+                <button v-if="each.left_fen" type="button" class="button" @click="giveBack(each)">{{ said.giveBack }}</button>
+                <button v-if="each.arrived_fen < each.funding_fen" type="button" class="button" @click="arrive(each)">{{ said.arrival }}</button>
+              </div>
+            </li>
+          </ul>
+        </section>
+        <section v-if="found.items.length" class="card">
+          <h3>{{ said.lines }}</h3>
+          <div class="scrolls" tabindex="0" role="region" :aria-label="said.lines">
+            <table>
+              <thead><tr><th>{{ said.day }}</th><th>{{ said.what }}</th><th>{{ said.fund }}</th><th class="number">{{ said.amount }}</th><td /></tr></thead>
+              <tbody>
+                <tr v-for="(each, index) in found.items" :key="index">
+                  <td class="soft day">{{ each.day }}</td>
+                  <td>{{ about(each) }} <span class="soft">{{ each.document }}</span></td>
+                  <td class="day">{{ said.funds[each.fund] }}</td>
+                  <td class="number">{{ each.amount_fen > 0 ? '+' : '' }}{{ yuan(each.amount_fen) }}</td>
+                  <td class="number"><span v-if="each.is_reversed" class="tag">{{ said.reversed }}</span><button v-else-if="mayReverse(each)" type="button" class="button plain unprinted" @click="reverse(each)">{{ said.reverse }}</button></td>
+                </tr>
+              </tbody>
+            </table>
+          </div>
+        </section>
+      </template>
+    </Listing>
+  </div>
+</template>
+
+<style scoped>
+.both {
+  display: grid;
+  gap: var(--gap-4);
+  grid-template-columns: repeat(auto-fit, minmax(min(30rem, 100%), 1fr));
+}
+.day {
+  white-space: nowrap;
+}
+td .button {
+  min-height: 1.75rem;
+}
+</style>

@@ -1,0 +1,34 @@
+<script setup lang="ts">
+import { ref, shallowRef, watch } from 'vue'
+import { call } from '../../api/call'
+import type { PlaceHistory } from '../../api/types'
+import { places } from '../../shell/session'
+import { dayOf } from '../../words/time'
+import { inWords, nameOf } from '../../words/words'
+import { communities } from '../queue/names'
+import { useAsking } from './asking'
+import { said } from './words'
+
+/** Which community was responsible for a place, since when. */
+const code = ref('')
+const found = shallowRef<PlaceHistory | null>(null)
+const { sending } = useAsking()
+watch(code, () => sending.run(async () => (found.value = await call<PlaceHistory>(`/reference/places/${code.value}/history`))))
+</script>
+
+<template>
+  <details class="fold">
+    <summary>{{ said.history }}</summary>
+    <div class="card">
+      <div class="wrap">
+        <select v-model="code" class="input" :aria-label="said.place">
+          <option value="" disabled>{{ said.place }}</option>
+          <option v-for="each in [...places.filter(({ tier }) => tier === 'grid'), ...communities]" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+        </select>
+      </div>
+      <ol v-if="found" class="rows">
+        <li v-for="each in found.items" :key="each.since" class="wrap apart"><b>{{ [each.community_name, each.grid_name].filter(Boolean).map(inWords).join(' · ') }}</b><span class="soft">{{ said.from(dayOf(each.since)) }}</span></li>
+      </ol>
+    </div>
+  </details>
+</template>

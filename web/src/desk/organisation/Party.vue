@@ -1,0 +1,89 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { read } from '../../api/answers'
+import { call, Problem } from '../../api/call'
+import { localDay } from '../../api/time'
+import type { BranchView, OfferView, PartyWork, Places } from '../../api/types'
+import Listing from '../../ui/Listing.vue'
+import { dayOf } from '../../words/time'
+import { nameOf } from '../../words/words'
+import { nameOfCode } from '../queue/names'
+import { useAsking } from './asking'
+import { said } from './words'
+
+/** For a Party secretary: branches, groups, and what members have offered. None of it is kept on the device. */
+const reading = read<PartyWork>(() => '/party', { isPrivate: true })
+const found = reading.answer
+const isRefused = computed(() => reading.problem.value instanceof Problem && reading.problem.value.status === 403)
+const { ask, act, sending } = useAsking()
+const SORTS = ['branches', 'groups'] as const
+
+const save = (sort: (typeof SORTS)[number], unit?: BranchView) => sending.run(async () => {
+  const [grids, buildings] = await Promise.all([call<Places>(`/reference/places?parent=${found.value!.organisation}`), call<Places>('/reference/places?tier=building')])
+  const own = sort === 'branches' ? grids.items : buildings.items.filter(({ parent }) => grids.items.some(({ code }) => code === parent))
+  ask({
+    title: unit?.name ?? (sort === 'branches' ? said.addBranch : said.addGroup),
+    path: '/party/units',
+    fields: [
+      { name: 'name', label: said.name, value: unit?.name },
+      { name: 'places', label: sort === 'branches' ? said.onGrids : said.inBuildings, kind: 'many', value: unit?.places, options: own.map(each => ({ value: each.code, label: nameOf(each) })) },
+    ],
+    body: answers => ({ ...answers, replaces: unit?.unit_id }),
+  })
+})
+const record = ({ offer_id }: OfferView) => ask({
+  title: said.service,
+  path: `/party/offers/${offer_id}/services`,
+  fields: [{ name: 'what', label: said.did }, { name: 'minutes', label: said.minutes, kind: 'number' }, { name: 'day', label: said.day, kind: 'date', value: localDay() }],
+})
+</script>
+
+<template>
+  <div class="stack">
+    <header><h2>{{ nameOfCode(found?.organisation) || said.parts.party }}</h2><p class="soft">{{ said.partyHow }}</p></header>
+    <p v-if="isRefused" class="aside">{{ said.notSecretary }}</p>
+    <Listing v-else :reading="reading" :empty="false" nothing="">
+      <template v-if="found">
+        <section class="card">
+          <h3>{{ said.offers(found.used, found.offers.length) }}</h3>
+          <p v-if="!found.offers.length" class="soft">{{ said.noOffers }}</p>
+          <ul class="rows">
+            <li v-for="each in found.offers" :key="each.offer_id" class="wrap apart">
+              <div>
+                <p><b>{{ each.name }}</b> · {{ each.offer }}</p>
+                <p class="soft">{{ [nameOfCode(found.is_community ? each.home : each.community), each.reach, each.certificate].filter(Boolean).join(' · ') }}</p>
+                <p v-for="(done, index) in each.services" :key="index" class="soft">✓ {{ dayOf(done.day) }} · {{ done.what }} · {{ done.minutes }} {{ said.minutes }}</p>
+              </div>
+              <div v-if="found.is_community" class="wrap">
+                <button v-if="each.state === 'active'" type="button" class="button" @click="record(each)">{{ said.service }}</button>
+                <template v-else>
+                  <button type="button" class="button plain" @click="act(`/party/offers/${each.offer_id}/end`)">{{ said.decline }}</button>
+                  <button type="button" class="button main" @click="act(`/party/offers/${each.offer_id}/acceptance`)">{{ said.accept }}</button>
+                </template>
+              </div>
+            </li>
+          </ul>
+        </section>
+        <div v-if="found.is_community" class="both">
+          <section v-for="sort in SORTS" :key="sort" class="card">
+            <header class="wrap apart"><h3>{{ said[sort] }}</h3><button type="button" class="button" @click="save(sort)">{{ sort === 'branches' ? said.addBranch : said.addGroup }}</button></header>
+            <ul class="rows">
+              <li v-for="each in found[sort]" :key="each.unit_id"><button type="button" class="button plain" @click="save(sort, each)">{{ each.name }}</button><span class="soft">{{ each.places.map(nameOfCode).join(' · ') }}</span></li>
+            </ul>
+          </section>
+        </div>
+      </template>
+    </Listing>
+  </div>
+</template>
+
+<style scoped>
+.both {
+  display: grid;
+  gap: var(--gap-4);
+  grid-template-columns: repeat(auto-fit, minmax(min(24rem, 100%), 1fr));
+}
+li > .button.plain {
+  padding-left: 0;
+}
+</style>

@@ -1,0 +1,104 @@
+<script setup lang="ts">
+import { computed, watch } from 'vue'
+import { read } from '../../api/answers'
+import { localDay } from '../../api/time'
+import type { ReorganisationFile } from '../../api/types'
+import { may } from '../../shell/session'
+import Listing from '../../ui/Listing.vue'
+import { dayOf } from '../../words/time'
+import { inWords } from '../../words/words'
+import { nameOfCode, readNames } from '../queue/names'
+import { useAsking, type Asked } from './asking'
+import Effects from './Effects.vue'
+import Handover from './Handover.vue'
+import { said } from './words'
+
+/** One reorganisation: where it stands, the next step, and what it does. */
+const { id } = defineProps<{ id: string }>()
+const emit = defineEmits<{ edit: []; drafted: [id: string] }>()
+const COURSE = ['draft', 'consulted', 'approved', 'elected', 'in_force', 'settled']
+const ASKED_AGAIN_MS = 5000
+const path = `/reorganisations/${id}`
+const reading = read<ReorganisationFile>(() => `${path}/file`)
+const file = reading.answer
+const shown = computed(() => file.value!.public)
+const can = (step: string): boolean => file.value!.steps.includes(step)
+const nameOf = (code: string): string => {
+  const { units = [], places = [] } = shown.value.effects ?? {}
+  return inWords([...units, ...places].find(each => each.code === code)?.name) || nameOfCode(code)
+}
+const { ask, act } = useAsking()
+const step = (name: string, to: string, fields: Asked[]) => ask({ title: said.steps[name]!, path: `${path}/${to}`, fields, version: name === 'withdraw' ? 0 : file.value!.version })
+
+const consult = () => step('consult', 'consultation', [{ name: 'until', label: said.until, kind: 'date', value: [localDay(30), shown.value.effective_on].sort()[0] }])
+const approve = () => step('approve', 'approval', [{ name: 'document', label: said.document }, { name: 'opinions', label: said.opinions, kind: 'text' }])
+const withdraw = () => step('withdraw', 'withdrawal', [{ name: 'reason', label: said.publicReason }])
+const undo = () => ask({
+  title: said.steps.undo!,
+  path: '/reorganisations',
+  fields: [{ name: 'title', label: said.planTitle, value: said.undoing(shown.value.title) }, { name: 'effective_on', label: said.effectiveOn, kind: 'date' }],
+  body: answers => ({ ...answers, undoes: id }),
+  then: receipt => emit('drafted', receipt.reorganisation_id!),
+})
+
+// Nobody presses anything when its day comes.
+watch(file, (found, before, onCleanup) => {
+  if (before && found?.public.in_force_on !== before.public.in_force_on) void readNames(true)
+  const timer = found?.public.state === 'elected' ? setTimeout(reading.refresh, ASKED_AGAIN_MS) : undefined
+  onCleanup(() => clearTimeout(timer))
+})
+</script>
+
+<template>
+  <Listing :reading="reading" :empty="false" nothing="">
+    <article v-if="file" class="stack">
+      <header>
+        <h2>{{ shown.title }}</h2>
+        <p class="soft">{{ [said.effective(dayOf(shown.in_force_on ?? shown.effective_on)), shown.document].filter(Boolean).join(' · ') }}</p>
+      </header>
+      <section class="card">
+        <p v-if="shown.reason" class="notice">{{ said.states.withdrawn }} · {{ shown.reason }}</p>
+        <ol v-else class="course" :aria-label="said.course">
+          <li v-for="(each, index) in COURSE" :key="each" :class="{ reached: index <= COURSE.indexOf(shown.state) }" :aria-current="each === shown.state ? 'step' : undefined">{{ said.states[each] }}</li>
+        </ol>
+        <p v-if="file.obstacle" class="notice bad" role="alert">{{ said.obstacle }}{{ nameOf(file.obstacle.item) }} {{ inWords(file.obstacle.why) }}</p>
+        <div class="wrap apart">
+          <p>{{ said.next[shown.state] }} <template v-if="shown.state === 'consulted'">{{ said.commentsUntil(dayOf(shown.consulted_until!)) }}</template></p>
+          <div class="wrap unprinted">
+            <button v-if="can('withdraw')" type="button" class="button plain" @click="withdraw">{{ said.steps.withdraw }}</button>
+            <button v-if="can('edit')" type="button" class="button" @click="emit('edit')">{{ said.steps.edit }}</button>
+            <button v-if="shown.in_force_on && may('dispatcher')" type="button" class="button plain" @click="undo">{{ said.steps.undo }}</button>
+            <button v-if="can('consult')" type="button" class="button main" @click="consult">{{ said.steps.consult }}</button>
+            <button v-if="can('approve')" type="button" class="button main" @click="approve">{{ said.steps.approve }}</button>
+            <button v-if="can('settle')" type="button" class="button main" @click="act(`${path}/settlement`)">{{ said.steps.settle }}</button>
+          </div>
+        </div>
+        <p v-if="shown.opinions" class="soft">{{ shown.opinions }}</p>
+      </section>
+      <Effects v-if="shown.effects" :key="file.version" :file="file" :effects="shown.effects" :name-of="nameOf">
+        <Handover :file="file" :name-of="nameOf" />
+      </Effects>
+    </article>
+  </Listing>
+</template>
+
+<style scoped>
+.course {
+  display: grid;
+  gap: 4px;
+  grid-template-columns: repeat(6, minmax(0, 1fr));
+}
+.course li {
+  padding-top: var(--gap-2);
+  border-top: 4px solid var(--line);
+  color: var(--ink-soft);
+}
+.course .reached {
+  border-color: var(--river);
+  color: var(--ink);
+}
+.course [aria-current] {
+  color: var(--river);
+  font-weight: 700;
+}
+</style>

@@ -1,0 +1,48 @@
+<script setup lang="ts">
+import { attempt } from '../../api/attempt'
+import { draft } from '../../outbox/draft'
+import { take } from '../queue/step'
+import type { Asked, Step } from './asking'
+import { said } from './words'
+
+/** The form of a step. What is typed stays until the step is taken. */
+const { step } = defineProps<{ step: Step }>()
+const emit = defineEmits<{ done: [] }>()
+const blank = ({ kind, value }: Asked): unknown => value ?? (kind === 'many' ? [] : kind === 'flag' ? false : '')
+const form = draft<Record<string, any>>(`${step.path} ${step.title}`, Object.fromEntries(step.fields.map(each => [each.name, blank(each)])), [])
+const answers = form.said
+const sending = attempt()
+
+function sent({ name, kind }: Asked): unknown {
+  const answer = answers.value[name]
+  return answer === '' ? undefined : kind === 'yuan' ? Math.round(100 * answer) : answer
+}
+
+const submit = () => sending.run(async () => {
+  const given = Object.fromEntries(step.fields.map(each => [each.name, sent(each)]))
+  const receipt = await take<Record<string, string>>(step.path, step.body?.(given) ?? given, step.version)
+  form.clear()
+  step.then?.(receipt)
+  emit('done')
+})
+</script>
+
+<template>
+  <form class="stack" @submit.prevent="submit">
+    <template v-for="({ name, label, kind, options, isOptional }, index) in step.fields" :key="name">
+      <label v-if="kind === 'flag'" class="tick"><input v-model="answers[name]" type="checkbox">{{ label }}</label>
+      <fieldset v-else-if="kind === 'many'">
+        <legend>{{ label }}</legend>
+        <div class="choice"><label v-for="each in options" :key="each.value" class="tick"><input v-model="answers[name]" type="checkbox" :value="each.value">{{ each.label }}</label></div>
+      </fieldset>
+      <label v-else class="field">{{ label }}
+        <select v-if="kind === 'one'" v-model="answers[name]" class="input" required :autofocus="!index"><option value="" disabled>{{ said.choose }}</option><option v-for="each in options" :key="each.value" :value="each.value">{{ each.label }}</option></select>
+        <textarea v-else-if="kind === 'text'" v-model="answers[name]" class="input" required :autofocus="!index" />
+        <input v-else-if="kind === 'yuan' || kind === 'number'" v-model="answers[name]" class="input" type="number" min="0" :step="kind === 'yuan' ? 0.01 : 1" :required="!isOptional" :autofocus="!index">
+        <input v-else v-model="answers[name]" class="input" :type="kind" :required="!isOptional" :autofocus="!index">
+      </label>
+    </template>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <button class="button main" :disabled="sending.busy">{{ said.save }}</button>
+  </form>
+</template>

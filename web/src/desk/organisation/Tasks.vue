@@ -1,0 +1,51 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { read, readList } from '../../api/answers'
+import { localDay } from '../../api/time'
+import type { EntryList, TaskPage } from '../../api/types'
+import { account, isOffered } from '../../shell/session'
+import Listing from '../../ui/Listing.vue'
+import { dayOf } from '../../words/time'
+import { nameOf } from '../../words/words'
+import { communities, nameOfCode } from '../queue/names'
+import { useAsking, yuan } from './asking'
+import { said } from './words'
+
+/** 费随事转: the tasks that one's department has given to communities, each with its money. */
+const own = account.value?.department ?? ''
+const list = read<EntryList>(() => '/tasks/entry-list').answer
+const reading = readList<TaskPage>(`/tasks?department=${own}`)
+const allowed = computed(() => list.value?.items.filter(({ departments }) => departments.includes(own)) ?? [])
+const option = (each: { code: string; name_zh: string; name_en: string }) => ({ value: each.code, label: nameOf(each) })
+const { ask } = useAsking()
+
+const propose = () => ask({
+  title: said.propose,
+  path: '/tasks',
+  fields: [
+    { name: 'community', label: said.community, kind: 'one', options: communities.value.filter(each => isOffered(each) && !each.street_office).map(option) },
+    { name: 'item', label: said.item, kind: 'one', options: allowed.value.map(option) },
+    { name: 'text', label: said.text, kind: 'text' },
+    { name: 'due_on', label: said.dueOn, kind: 'date' },
+    { name: 'funding_fen', label: said.amount, kind: 'yuan' },
+    { name: 'funding_on', label: said.fundingOn, kind: 'date', value: localDay(30) },
+  ],
+})
+</script>
+
+<template>
+  <div class="stack">
+    <header class="wrap apart">
+      <div><h2>{{ said.parts.tasks }}</h2><p class="soft">{{ said.proposeHow }}</p></div>
+      <button v-if="allowed.length" type="button" class="button main" @click="propose">{{ said.propose }}</button>
+    </header>
+    <Listing :reading="reading" :empty="!reading.answer.value?.items.length" :nothing="said.noTasks">
+      <ul class="stack">
+        <li v-for="each in reading.answer.value?.items" :key="each.task_id" class="card">
+          <p>{{ each.text }} <span v-if="each.paused" class="tag bad">{{ said.late }} · {{ said.paused }}</span></p>
+          <p class="soft">{{ nameOfCode(each.community) }} · {{ said.dueOn }} {{ dayOf(each.due_on) }} · {{ said.amount }} {{ yuan(each.funding_fen) }}</p>
+        </li>
+      </ul>
+    </Listing>
+  </div>
+</template>

@@ -1,0 +1,56 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { read } from '../../api/answers'
+import { attempt } from '../../api/attempt'
+import type { Offers } from '../../api/types'
+import { nameOfCode, readNames } from '../../desk/queue/names'
+import { take } from '../../desk/queue/step'
+import Listing from '../../ui/Listing.vue'
+import { dayOf } from '../../words/time'
+import Frame from '../Frame.vue'
+import { said } from './words'
+
+/** 在职党员社区报到. Others may use the phone, so neither answers nor drafts are kept on it. */
+const reading = read<Offers>(() => '/party/offers', { isPrivate: true })
+const found = reading.answer
+const blank = () => ({ offer: '', reach: '', home: '', certificate: '', as_volunteer: false })
+const terms = ref(blank())
+const sending = attempt()
+void readNames()
+
+const send = (path: string, body: object = {}) => sending.run(async () => {
+  await take(`/party/offers${path}`, body)
+  terms.value = blank()
+  await reading.refresh()
+})
+const offer = () => send('', { ...terms.value, home: terms.value.home || null, certificate: terms.value.certificate || null })
+</script>
+
+<template>
+  <Frame back="/volunteers">
+    <div class="stack">
+      <header><h1>{{ said.title }}</h1><p class="soft">{{ said.how }}</p></header>
+      <Listing :reading="reading" :empty="false" nothing="">
+        <template v-if="found">
+          <section v-for="each in found.items" :key="each.offer_id" class="card">
+            <div><h2>{{ each.offer }}</h2><p class="soft">{{ [said.states[each.state], nameOfCode(each.community), nameOfCode(each.home)].filter(Boolean).join(' · ') }}</p></div>
+            <p v-for="(done, index) in each.services" :key="index">{{ dayOf(done.day) }} · {{ done.what }} · {{ said.minutes(done.minutes) }}</p>
+            <button v-if="each.state !== 'ended'" type="button" class="button" @click="send(`/${each.offer_id}/end`)">{{ said.end }}</button>
+          </section>
+          <details class="fold" :open="!found.items.length">
+            <summary>{{ found.items.length ? said.another : said.send }}</summary>
+            <form class="card" @submit.prevent="offer">
+              <label class="field">{{ said.offer }}<textarea v-model="terms.offer" class="input" maxlength="200" required /></label>
+              <label class="field">{{ said.reach }}<input v-model="terms.reach" class="input" maxlength="100" required></label>
+              <label class="field">{{ said.home }}<select v-model="terms.home" class="input"><option value="">{{ said.noHome }}</option><option v-for="code in found.homes" :key="code" :value="code">{{ nameOfCode(code) }}</option></select></label>
+              <label class="field">{{ said.certificate }}<input v-model="terms.certificate" class="input" maxlength="40"></label>
+              <label class="tick"><input v-model="terms.as_volunteer" type="checkbox">{{ said.asVolunteer }}</label>
+              <button class="button main" :disabled="sending.busy">{{ said.send }}</button>
+            </form>
+          </details>
+        </template>
+      </Listing>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    </div>
+  </Frame>
+</template>
