@@ -41,6 +41,7 @@ DEFAULT_SEED = 2012
     hidden=True,
     help="Save the output as SVG.",
 )
+@click.option("--reform", is_flag=True, help="Begin with the reform: seven communities become five.")
 @click.option("--keep", is_flag=True, help="Leave the cell running.")
 @click.option(
     "--cell",
@@ -50,9 +51,19 @@ DEFAULT_SEED = 2012
     help="Folder of the cell, var/demo by default. Its data are deleted first.",
 )
 def main(
-    seed: int, scale: float, folder: Path, picture: Path | None, *, as_json: bool, live: bool, keep: bool
+    seed: int,
+    scale: float,
+    folder: Path,
+    picture: Path | None,
+    *,
+    as_json: bool,
+    live: bool,
+    reform: bool,
+    keep: bool,
 ) -> None:
     """Simulate half a year, 1 June to 30 November 2012, and compare its figures with the article's."""
+    if live and reform:
+        raise click.UsageError("--reform begins the half-year, and --live is one day of it.")
     interrupt_on_sigterm()
     display = Display(quiet=as_json, record=picture is not None)
     try:
@@ -66,7 +77,7 @@ def main(
             if live:
                 run_one_day(folder, display, seed=seed)
             else:
-                report = run_half_year(folder, display, seed=seed, scale=scale)
+                report = run_half_year(folder, display, seed=seed, scale=scale, reform=reform)
         leave_running = keep
     except (OperatorError, RefusedError) as error:
         sys.exit(str(error))

@@ -5,7 +5,7 @@ import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from datetime import time as clock_time
 from pathlib import Path
 
@@ -20,6 +20,7 @@ from demo.departments import Departments, OnMessage
 from demo.one_day import DAY, one_day
 from demo.plan import Plan, half_year
 from demo.progress import ProgressBar
+from demo.reform import reform_of
 from demo.report import DemoReport, make_report
 from demo.runner import PlanRunner, ProgressCallbacks
 from demo.slots import BEGIN, END, Slot
@@ -47,11 +48,15 @@ SETTINGS = {
 _JUST_AFTER_MIDNIGHT = clock_time(0, 5)
 
 
-def run_half_year(folder: Path, display: Display, *, seed: int, scale: float) -> DemoReport:
+def run_half_year(
+    folder: Path, display: Display, *, seed: int, scale: float, reform: bool = False
+) -> DemoReport:
     """Run the half-year in a new cell and report on it. Raises: OperatorError, RefusedError."""
     began = time.monotonic()
     data = reference_data.read()
-    cell, plan = _start(folder, display, lambda: half_year(seed, scale, data))
+    cell, plan = _start(folder, display, lambda: half_year(seed, scale, data), before_reform=reform)
+    if reform:
+        _live_through_reform(cell, display)
     display.print()
     with ProgressBar(plan, display.console) as progress, community_life(cell) as life:
 
@@ -71,6 +76,33 @@ def run_half_year(folder: Path, display: Display, *, seed: int, scale: float) ->
     return report
 
 
+def _live_through_reform(cell: Cell, display: Display) -> None:
+    """Take the steps of the reform in the six weeks up to the half-year, and show what it has done."""
+    clock = cell_clock.of(cell)
+
+    def on(days_before: int) -> date:
+        day = BEGIN - timedelta(days=days_before)
+        clock.set(
+            datetime.combine(day, _JUST_AFTER_MIDNIGHT, SHANGHAI), backwards=True, within_s=_RETRY_FOR_S
+        )
+        return day
+
+    with reform_of(cell) as reform:
+        with display.stage("Seven communities and a street office become five"):
+            drafted_on = on(42)
+            reform.furnish()
+            reform.draft(BEGIN)
+            reform.consult(until=drafted_on + timedelta(days=30))
+            on(11)
+            reform.approve()
+            for body in ("representatives", "committee"):
+                reform.elect(body, on(4))
+            on(0)
+            reform.wait_until_in_force()
+            reform.hand_over(BEGIN)
+        display.table("区直管社区 the reform", ("", "grids", "staff", "m²", "yuan"), reform.units())
+
+
 def run_one_day(folder: Path, display: Display, *, seed: int) -> None:
     """Run one day in three minutes, with a commentary. Raises: OperatorError, RefusedError."""
     data = reference_data.read()
@@ -87,17 +119,21 @@ def run_one_day(folder: Path, display: Display, *, seed: int) -> None:
     _show_the_day(cell, display)
 
 
-def _start(folder: Path, display: Display, make_plan: Callable[[], Plan]) -> tuple[Cell, Plan]:
+def _start(
+    folder: Path, display: Display, make_plan: Callable[[], Plan], *, before_reform: bool = False
+) -> tuple[Cell, Plan]:
     with ThreadPoolExecutor(1) as pool:
         # Planning takes a second or two, in which the servers start.
         planning = pool.submit(make_plan)
-        return start_cell(folder, display), planning.result()
+        return start_cell(folder, display, before_reform=before_reform), planning.result()
 
 
-def start_cell(folder: Path, display: Display) -> Cell:
+def start_cell(folder: Path, display: Display, *, before_reform: bool = False) -> Cell:
     """Start an empty cell whose timers run often. Raises: OperatorError."""
     delete_data(Cell(folder))
     cell = Cell(folder)
+    if before_reform:
+        DepartmentList(cell).begin_before_reform()
     for name, value in SETTINGS.items():
         os.environ.setdefault(name, value)
     Startup(cell, display, mode="demo").run()

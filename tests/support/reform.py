@@ -1,0 +1,249 @@
+"""The article's reform in a running cell, while 500 open cases are worked on."""
+
+import threading
+from collections import Counter
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing, contextmanager
+from datetime import UTC, datetime, timedelta
+
+import psycopg
+import pytest
+
+from bench.participants import a_photo
+from chassis.local_time import local_day
+from demo.reform import Reform
+from demo.users import API, Users
+from ops.department_list import DepartmentList
+from ops.display import Display
+from ops.ports import LOOPBACK
+from ops.processes import STOP_STAGES
+from ops.startup import Startup
+from ops.supervision import Supervisor
+from ops.waiting import wait_until
+from services.registry.before_reform import LEADERS, NEW, OFFICE, OLD
+from tests.e2e.district import eventually
+from tests.support import clock
+from tests.support.cells import RunningCell
+from tests.support.servers import remove, temporary_cell
+
+GRIDS = [f"{code}-g{number:02}" for code in NEW for number in range(1, 11)]
+OPEN, THREADS, PATIENCE_S = 500, 16, 240.0
+OFFICER = "officer-cgj"
+
+
+@contextmanager
+def cell_before_reform() -> Iterator["Merger"]:
+    folder, cell = temporary_cell("reform")
+    try:
+        DepartmentList(cell).begin_before_reform()
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setenv("QIAOTOU_ARGON2", "1,1024,1")
+            patch.setenv("QIAOTOU_DUE_POLL_S", "0.5")
+            Startup(cell, Display(quiet=True), mode="test").run()
+        with closing(Users(LOOPBACK, cell.ports["gateway"], departments={}, retry_for_s=PATIENCE_S)) as users:
+            yield Merger(RunningCell(cell), users)
+    finally:
+        Supervisor(cell).shut_down(STOP_STAGES)
+        remove(folder)
+
+
+class Merger:
+    """Everybody signs in before the reform, and nobody again."""
+
+    def __init__(self, cell: RunningCell, users: Users) -> None:
+        self.cell, self.users, self.reform = cell, users, Reform(users)
+        self.get, self.post = self.reform.get, self.reform.post
+        self.today = local_day(clock.now(cell))
+        self.cases: dict[str, dict] = {}
+        self.closed: dict = {}
+        self._photos: dict[tuple[str, str], str] = {}
+        self._worked = threading.Semaphore(0)
+
+    def prepare(self) -> None:
+        """Furnish the old units, close one case, and let each grid have ten open ones."""
+        self.reform.furnish()
+        for code in NEW:
+            self.users.token(f"clerk-{code}")
+        first = self._report(GRIDS[0], -1)
+        self._work(first)
+        self._visit(first, "chair-o01")
+        self.closed = self.get("dispatcher", f"/cases/{first['case_id']}")
+        with ThreadPoolExecutor(THREADS) as pool:
+            reported = pool.map(self._report, GRIDS * (OPEN // len(GRIDS)), range(OPEN))
+            self.cases = {each["case_id"]: each for each in reported}
+        clock.drain(self.cell)
+        self.reform.draft(self.today)
+
+    def live_through(self, meanwhile: Callable[[], None] = lambda: None) -> None:
+        """Let the last committee be elected while the work is under way, then close every case."""
+        with ThreadPoolExecutor(THREADS) as pool:
+            working = [pool.submit(self._work, each) for each in self.cases.values()]
+            for _ in range(OPEN // 10):
+                assert self._worked.acquire(timeout=PATIENCE_S)
+            self.reform.elect("committee", self.today, NEW[-1:])
+            meanwhile()
+            self.reform.wait_until_in_force()
+            for each in working:
+                each.result()
+            left = "SELECT count(*) FROM cases WHERE community LIKE 'o%' AND closed_at IS NULL"
+            assert wait_until(lambda: self.rows("intake", left) == [(0,)], seconds=PATIENCE_S)
+            list(pool.map(lambda case: self._visit(case, f"clerk-{case['grid'][:3]}"), self.cases.values()))
+        clock.drain(self.cell, within_s=PATIENCE_S)
+
+    def rows(self, service: str, query: str) -> list[tuple]:
+        with psycopg.connect(self.cell.database(service)) as connection:
+            return connection.execute(query).fetchall()
+
+    def found(self, query: str) -> set[str]:
+        ids, cursor = set(), ""
+        while cursor is not None:
+            page = self.get("dispatcher", f"/cases?limit=100&{query}{cursor and f'&cursor={cursor}'}")
+            ids |= {each["case_id"] for each in page["items"]}
+            cursor = page["next_cursor"]
+        return ids
+
+    def _photo(self, login: str, when: str) -> list[str]:
+        if (login, when) not in self._photos:
+            kept = self.users.client.upload(
+                f"{API}/media", "lamp.jpg", a_photo(), token=self.users.token(login)
+            )
+            self._photos[login, when] = kept["media_id"]
+        return [self._photos[login, when]]
+
+    def _report(self, grid: str, number: int) -> dict:
+        worker = f"worker-{grid}"
+        said = {"text": f"第{number}号路灯不亮, 夜间行走不便。", "occurred_at": datetime.now(UTC).isoformat()}
+        asked = {
+            "grid": grid,
+            "category": "0202",
+            "channel": "app",
+            "evidence": self._photo(worker, "before"),
+        }
+        case_id = self.post(worker, "/cases", asked | said)["case_id"]
+        return self.get(worker, f"/cases/{case_id}")
+
+    def _work(self, case: dict) -> None:
+        path, worker = f"/cases/{case['case_id']}", f"worker-{case['grid']}"
+        (order,) = eventually(lambda: self.get("dispatcher", f"{path}/orders")["items"], bool, PATIENCE_S)
+        self.post(OFFICER, f"/department/orders/{order['order_id']}/signature", {})
+        contact = {"at": datetime.now(UTC).isoformat(), "channel": "phone"}
+        done = {
+            "text": "已更换灯泡和镇流器, 路灯恢复正常。",
+            "contact": contact,
+            "evidence": self._photo(OFFICER, "after"),
+        }
+        self.post(OFFICER, f"/department/orders/{order['order_id']}/completion", done)
+        assert wait_until(lambda: self.get(worker, path)["state"] == "answered", seconds=PATIENCE_S)
+        self.post(worker, f"{path}/checks", {"evidence": self._photo(worker, "after")})
+        self._worked.release()
+
+    def _visit(self, case: dict, clerk: str) -> None:
+        self.post(
+            clerk,
+            f"/cases/{case['case_id']}/visits/satisfied",
+            {"resolved": True, "score": 5, "channel": "phone"},
+        )
+
+
+def check_the_articles_figures(merger: Merger) -> None:
+    effects = merger.get("resident", merger.reform.path)["effects"]
+    before, after = (
+        {each["code"]: each[when] for each in effects["units"] if each[when]} for when in ("before", "after")
+    )
+
+    def total(units: dict, name: str, codes=None) -> int:
+        return sum(each[name] for code, each in units.items() if codes is None or code in codes)
+
+    assert (set(before), set(after), total(before, "grids"), total(after, "grids")) == (
+        {*OLD, OFFICE},
+        set(NEW),
+        50,
+        50,
+    )
+    assert total(before, "staff") == total(after, "staff") + effects["staff_to_district"] == 105
+    assert total(after, "staff") / 5 - total(before, "staff", OLD) / 7 == 9
+    assert total(after, "activity_hundredths_m2") / 5 - total(before, "activity_hundredths_m2") / 7 == 400_00
+
+    # What the record says is what the services hold.
+    staff = Counter(
+        each["community"] or "district" for each in merger.get("dispatcher", "/organisation/staff")["items"]
+    )
+    assert [staff[code] for code in (*NEW, *OLD, OFFICE)] == [20] * 5 + [0] * 8
+    chart = {each["code"]: each for each in merger.get("resident", "/organisation")["items"]}
+    names = [merger.get(each, "/me")["account"]["display_name"] for each in LEADERS]
+    assert ([chart[code]["secretary"] for code in NEW], len(chart)) == (names, 38)
+    assert [(chart[code]["grids"], chart[code]["centre_hundredths_m2"] >= 100_00) for code in NEW] == [
+        (10, True)
+    ] * 5
+    rooms = merger.get("resident", "/directory")["items"]
+    assert {each["community"] for each in rooms} == set(NEW)
+    assert (
+        sum(each["premises"]["area_hundredths_m2"] for each in rooms)
+        == total(before, "area_hundredths_m2")
+        == 3600_00
+    )
+
+    moved = {
+        each["community"]: each["before_fen"]
+        for each in merger.get("dispatcher", f"{merger.reform.path}/preview")["funds"]
+    }
+    assert [moved[code] for code in OLD] == [50_000_00] * 7
+    funds = merger.get("resident", "/funds")
+    held = {each["community"]: each["balance_fen"] for each in funds["items"]}
+    assert held == dict.fromkeys(NEW, 110_000_00) | dict.fromkeys((*OLD, OFFICE), 0)
+    assert sum(held.values()) == sum(moved.values()) == funds["received_fen"]
+    assert {merger.get("resident", f"/communities/{code}/accounts")["party_fen"] for code in NEW} == {
+        33_000_00
+    }
+
+
+def check_each_case_is_found_by_both_places(merger: Merger) -> None:
+    cases, closed = merger.cases, merger.closed
+    for code in OLD:
+        were_here = {
+            key for key, each in (*cases.items(), (closed["case_id"], closed)) if each["community"] == code
+        }
+        assert merger.found(f"ever_in={code}") == were_here != set()
+    for code in NEW:
+        are_here = {key for key, each in cases.items() if each["grid"].startswith(code)}
+        assert merger.found(f"community={code}&state=closed") == are_here
+    assert len(cases) == OPEN
+    path = f"/cases/{closed['case_id']}"
+    assert merger.get("dispatcher", path) == closed
+    assert merger.get("clerk-c01", path)["community"] == "o01"
+
+    def cut(days_ago: int) -> dict[str, int]:
+        groups = merger.get(
+            "resident", f"/figures?scope=community&cut_on={merger.today - timedelta(days=days_ago)}"
+        )["groups"]
+        return {
+            each["group"]: one["numerator"]
+            for each in groups
+            for one in each["figures"]
+            if one["figure"] == "completion" and one["numerator"]
+        }
+
+    assert eventually(lambda: cut(0), lambda found: sum(found.values()) == OPEN + 1) == dict.fromkeys(
+        NEW, 100
+    ) | {"c01": 101}
+    assert cut(1) == {code: 10 * grids + (code == "o01") for code, (_, _, grids, _) in OLD.items()}
+
+
+def check_every_service_has_followed_once(merger: Merger) -> None:
+    rows, each_new = merger.rows, [(code, 100) for code in NEW]
+    assert rows("registry", "SELECT count(*) FROM outbox WHERE type LIKE '%.in_force.%'") == [(1,)]
+    assert rows("registry", "SELECT max(jsonb_array_length(appointments)) FROM account") == [(2,)]
+    moves = "SELECT count(*), count(DISTINCT case_id) FROM case_timeline WHERE step = 'move'"
+    assert rows("intake", moves) == [(OPEN, OPEN)]
+    for service, table in (("intake", "cases"), ("dispatch", "work_order"), ("governance", "reported_case")):
+        counted = f"SELECT community, count(*) FROM {table} GROUP BY 1 ORDER BY 1"  # noqa: S608
+        assert rows(service, counted) == [
+            *each_new,
+            ("o01", 1),
+        ]
+    # Eight units give to five, from two funds.
+    assert rows("governance", "SELECT count(*) FROM ledger WHERE kind = 'reorganisation'") == [(80,)]
+    assert rows("notify", "SELECT count(*) FROM account WHERE community ~ '^[os]0'") == [(0,)]
+    for service in ("registry", "intake", "dispatch", "governance", "notify"):
+        assert rows(service, "SELECT reason FROM inbox_parked") == []
