@@ -21,8 +21,9 @@ export interface Reading<Answer> {
 const readings = new Set<() => Promise<void>>()
 /** The questions that the open page waits for before it shows anything. */
 const urgent = new Set<Promise<unknown>>()
-/** How long the others wait for them at most. */
+/** How long the others wait for them at most, and then for their answers to be drawn. */
 const PATIENCE_MS = 1000
+const DRAWING_MS = 100
 
 interface Ways<Answer> {
   ask?: (address: string) => Promise<Answer>
@@ -34,9 +35,13 @@ interface Ways<Answer> {
   canWait?: boolean
 }
 
-async function afterTheUrgent(): Promise<void> {
+const pause = (ms: number): Promise<void> => new Promise(done => setTimeout(done, ms))
+
+/** Wait until the open page shows what it was opened for. */
+export async function afterTheUrgent(): Promise<void> {
   await nextTick()
-  await Promise.race([Promise.allSettled(urgent), new Promise(done => setTimeout(done, PATIENCE_MS))])
+  await Promise.race([Promise.allSettled(urgent), pause(PATIENCE_MS)])
+  await pause(DRAWING_MS)
 }
 
 function urgently<Answer>(asking: Promise<Answer>): Promise<Answer> {
@@ -52,6 +57,7 @@ export function read<Answer>(address: () => string, { ask = call, isTold, isPriv
   const answer = shallowRef<Answer | null>(null)
   const at = shallowRef(0)
   const problem = shallowRef<Error | null>(null)
+  let isLeft = false
 
   function take(found: Answer): void {
     answer.value = found
@@ -61,6 +67,7 @@ export function read<Answer>(address: () => string, { ask = call, isTold, isPriv
 
   async function refresh(): Promise<void> {
     if (canWait) await afterTheUrgent()
+    if (canWait && isLeft) return
     const asked = address()
     const name = `answer ${callerId()} ${asked}`
     try {
@@ -81,12 +88,17 @@ export function read<Answer>(address: () => string, { ask = call, isTold, isPriv
   }
 
   if (!isTold) readings.add(refresh)
-  onScopeDispose(() => readings.delete(refresh))
+  onScopeDispose(() => {
+    isLeft = true
+    readings.delete(refresh)
+  })
   watch(address, () => void refresh(), { immediate: true })
   return { answer, at, problem, refresh, take }
 }
 
 const PAGE = 20
+/** The rest of a long list is asked for this much after its first rows, when what stands beside them has come. */
+export const REST_MS = 300
 /** The system gives at most so many at a time. */
 const MOST = 100
 
@@ -114,11 +126,26 @@ export interface List<Page> extends Reading<Page> {
   more: () => void
 }
 
-export function readList<Page extends { next_cursor: string | null }>(address: string | (() => string), step = PAGE, isPrivate = false): List<Page> {
-  const limit = shallowRef(step)
+/** Read a list of `step` rows. The `first` ones fill the screen, and the rest follows by itself. */
+export function readList<Page extends { next_cursor: string | null }>(
+  address: string | (() => string),
+  step = PAGE,
+  { first = Math.min(step, PAGE), isPrivate = false } = {},
+): List<Page> {
+  const limit = shallowRef(first)
   const asked = (): string => toValue(address)
   const reading = read<Page>(() => `${asked()}${asked().includes('?') ? '&' : '?'}limit=${limit.value}`, { ask: readPages, isPrivate })
-  watch(asked, () => (limit.value = step))
+  let timer: ReturnType<typeof setTimeout> | undefined
+  function startOver(): void {
+    clearTimeout(timer)
+    timer = undefined
+    limit.value = first
+  }
+  watch(asked, startOver, { flush: 'sync' })
+  watch(reading.answer, found => {
+    if (found?.next_cursor) timer ??= setTimeout(() => (limit.value = Math.max(limit.value, step)), REST_MS)
+  })
+  onScopeDispose(() => clearTimeout(timer))
   return {
     ...reading,
     hasMore: () => !!reading.answer.value?.next_cursor,

@@ -13,9 +13,9 @@ const AHEAD_MS = 480 * MINUTE
 const language = (): string => (inChinese() ? 'zh-CN' : 'en')
 
 /** A formatter takes longer to make than to use, and a list needs a hundred. */
-const made = new Map<string, Intl.RelativeTimeFormat | Intl.DateTimeFormat>()
+const made = new Map<string, object>()
 
-function formatter<Format extends Intl.RelativeTimeFormat | Intl.DateTimeFormat>(kind: string, make: (language: string) => Format): Format {
+export function formatter<Format extends object>(kind: string, make: (language: string) => Format): Format {
   const name = `${kind} ${language()}`
   if (!made.has(name)) made.set(name, make(language()))
   return made.get(name) as Format

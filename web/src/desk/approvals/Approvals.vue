@@ -13,11 +13,12 @@ import { said } from './words'
 
 /** 审批: what departments ask for and send back, and what nobody has signed; decided by one key. */
 const KINDS = ['approval', 'redirect', 'signature'] as const
+const ON_SCREEN = 10
 const VIEWS = Object.fromEntries(
   Object.entries(said.views).map(([key, name]) => [key, { name, parameters: (key === 'all' ? {} : { waiting: key }) as Record<string, string> }]),
 )
 const filter = ref<Record<string, string>>({})
-const readings = KINDS.map(waiting => readList<OrderPage>(() => `/orders?${new URLSearchParams({ ...filter.value, waiting, order: 'due' })}`, 50))
+const readings = KINDS.map(waiting => readList<OrderPage>(() => `/orders?${new URLSearchParams({ ...filter.value, waiting, order: 'due' })}`, 50, { first: ON_SCREEN }))
 const [first] = readings as [(typeof readings)[number]]
 const reading = {
   ...first,

@@ -18,7 +18,7 @@ const year = ref(thisYear)
 const chosen = ref(account.value?.community)
 const code = computed({ get: () => chosen.value ?? communities.value.find(isOffered)?.code ?? '-', set: each => (chosen.value = each) })
 const keepsBooks = computed(() => may('committee') && code.value === account.value?.community)
-const reading = readList<Accounts>(() => `/communities/${code.value}/${keepsBooks.value || may('inspector') ? 'books' : 'accounts'}?year=${year.value}`, 50, true)
+const reading = readList<Accounts>(() => `/communities/${code.value}/${keepsBooks.value || may('inspector') ? 'books' : 'accounts'}?year=${year.value}`, 50, { isPrivate: true })
 const found = reading.answer
 const { ask, act } = useAsking()
 

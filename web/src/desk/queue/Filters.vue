@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
+import { afterTheUrgent } from '../../api/answers'
 import { call } from '../../api/call'
 import type { SavedFilter, SavedFilters } from '../../api/types'
 import { account, categories, isOffered, places } from '../../shell/session'
@@ -52,7 +53,7 @@ const readSaved = async () => {
   if (found) saved.value = found.items.filter(({ list }) => list === props.list)
 }
 void readNames()
-void readSaved()
+void afterTheUrgent().then(readSaved)
 
 /** One choice for both: the views of the list, and one's own. */
 const shown = computed({

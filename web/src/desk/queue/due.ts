@@ -1,5 +1,5 @@
 import { now } from '../../api/time'
-import { inChinese } from '../../words/words'
+import { formatter } from '../../words/time'
 import { said } from './words'
 
 const MINUTE_MS = 60_000
@@ -12,7 +12,7 @@ const UNITS = [
 /** `3天`, `2 hours`: whole units, rounded down. */
 export function howLong(ms: number): string {
   const [unit, length] = UNITS.find(([, each]) => ms >= each) ?? UNITS[2]
-  return new Intl.NumberFormat(inChinese() ? 'zh-CN' : 'en', { style: 'unit', unit, unitDisplay: 'long' }).format(Math.floor(ms / length))
+  return formatter(`length ${unit}`, of => new Intl.NumberFormat(of, { style: 'unit', unit, unitDisplay: 'long' })).format(Math.floor(ms / length))
 }
 
 export interface Due {

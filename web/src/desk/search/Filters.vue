@@ -2,19 +2,19 @@
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { call } from '../../api/call'
-import type { Places, SavedFilters } from '../../api/types'
+import type { SavedFilters } from '../../api/types'
 import { categories } from '../../shell/session'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
 import Cap from '../Cap.vue'
 import { useKeys } from '../keys'
+import { communities } from '../queue/names'
 import { asked, askFor, isRestricted, savedOf, type Asked } from './asked'
 import { source } from './found'
 import { said } from './words'
 
 /** What restricts the search, and the restrictions that somebody has saved. */
-const saved = read<SavedFilters>(() => '/me/filters')
-const communities = read<Places>(() => '/reference/places?tier=community&ended=true').answer
+const saved = read<SavedFilters>(() => '/me/filters', { canWait: true })
 const { list, states, hasPeriod } = source()
 const own = computed(() => saved.answer.value?.items.filter(each => each.list === list) ?? [])
 const saving = ref(false)
@@ -53,7 +53,7 @@ useKeys([{ keys: ['1', '2', '3'], name: () => said.openSaved, does: key => open(
     </div>
     <div class="field">
       <label for="community">{{ said.community }}</label>
-      <select id="community" v-model="asked.community" class="input"><option value="">{{ said.any }}</option><option v-for="each in communities?.items" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
+      <select id="community" v-model="asked.community" class="input"><option value="">{{ said.any }}</option><option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
     </div>
     <div v-if="hasPeriod" class="field"><label for="since">{{ said.since }}</label><input id="since" v-model="asked.since" class="input" type="date"></div>
     <div v-if="hasPeriod" class="field"><label for="until">{{ said.until }}</label><input id="until" v-model="asked.until" class="input" type="date"></div>

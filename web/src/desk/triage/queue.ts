@@ -1,5 +1,5 @@
-import { computed, shallowRef, watch, type ComputedRef, type ShallowRef } from 'vue'
-import { read, type Reading } from '../../api/answers'
+import { computed, onScopeDispose, shallowRef, watch, type ComputedRef, type ShallowRef } from 'vue'
+import { read, REST_MS, type Reading } from '../../api/answers'
 import { call } from '../../api/call'
 import type { TriageItem, TriagePage } from '../../api/types'
 import { decided, refusals, waiting } from './decisions'
@@ -97,10 +97,10 @@ function nextOf(items: TriageItem[], leaving: ReadonlySet<string>): TriageItem |
 
 /** Read the list again before its end is reached. */
 function refill(reading: Reading<TriagePage>, items: ComputedRef<TriageItem[]>): void {
-  let isReading = false
+  let timer: ReturnType<typeof setTimeout> | undefined
   watch([items, reading.answer], () => {
-    if (isReading || items.value.length >= FEW || !reading.answer.value?.next_cursor) return
-    isReading = true
-    void reading.refresh().finally(() => (isReading = false))
+    if (timer || items.value.length >= FEW || !reading.answer.value?.next_cursor) return
+    timer = setTimeout(() => void reading.refresh().finally(() => (timer = undefined)), REST_MS)
   })
+  onScopeDispose(() => clearTimeout(timer))
 }

@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Origin-D0243GtB.js","assets/index-_0zZs0hT.js","assets/index-BHhr3ETC.css","assets/Entries-Bpf_bZg0.js","assets/time-7rux1i7a.js","assets/words-CZ1Z2mvt.js","assets/Entries-D7CkXkDo.css","assets/Watches-ou-LHCSu.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/End-D2LOdHcf.js","assets/words-BAJTxD-k.js","assets/Watches-rAuHuKbZ.css"])))=>i.map(i=>d[i]);
-import{Z as e,bt as t}from"./index-_0zZs0hT.js";var n=t(()=>e(()=>import(`./Origin-D0243GtB.js`),__vite__mapDeps([0,1,2,3,4,5,6,7,8,9,10,11])));export{n as t};
