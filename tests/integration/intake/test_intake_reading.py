@@ -176,7 +176,8 @@ def test_a_list_is_read_page_by_page_in_its_order_and_nothing_comes_twice(
 def test_what_is_due_first_comes_first_whatever_its_age_and_a_danger_before_it(intake: Intake) -> None:
     asked, calm = reported(intake, category=None), reported(intake, category=None)
     intake.ask((a_question(asked), DISPATCHER))
-    move_clock(intake, timedelta(days=2))
+    # Longer than any holidays: only working time is given back.
+    move_clock(intake, timedelta(days=12))
     danger = reported(intake, category=None, danger=True)
     intake.ask((an_answer(asked), RESIDENT))
     closed(intake)

@@ -131,7 +131,8 @@ def test_a_report_that_came_back_stands_where_it_is_due(intake: Intake) -> None:
     back, calm = report(intake), report(intake)
     asked = AskReporter(command_id=uuid4(), case_id=back, question="请说明是哪一盏路灯，附近有什么标志？")
     intake.ask((asked, DISPATCHER))
-    move_clock(intake, timedelta(days=2))
+    # Longer than any holidays: only working time is given back.
+    move_clock(intake, timedelta(days=12))
     answer = AnswerQuestion(command_id=uuid4(), case_id=back, text="三号楼东侧第二盏，旁边是公交站。")
     intake.ask((answer, RESIDENT))
     danger = report(intake, danger=True)
