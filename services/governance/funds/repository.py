@@ -31,6 +31,7 @@ ledger = sa.Table(
     sa.Column("document", sa.Text),
     sa.Column("reverses", sa.UUID),
     sa.Column("made_by", sa.UUID),
+    *(sa.Index(f"ledger_by_{each}", each) for each in ("entry_id", "giver", "taker", "task_id", "reverses")),
 )
 
 _ALONE = "SELECT pg_advisory_xact_lock(20120602)"

@@ -49,9 +49,12 @@ _ELECTED = (
 _REORGANISED = "SELECT has_ended, has_representatives FROM reorganised_community WHERE code = %(code)s"
 _DEFINED = "SELECT FROM community WHERE code = %(code)s"
 
+metadata = sa.MetaData()
+
+sa.Table("reorganisation", metadata, sa.Column("id", sa.UUID, primary_key=True))
 _changed = sa.Table(
     "reorganised_community",
-    sa.MetaData(),
+    metadata,
     sa.Column("code", sa.Text, primary_key=True),
     sa.Column("has_ended", sa.Boolean, nullable=False),
     sa.Column("has_representatives", sa.Boolean, nullable=False),

@@ -148,3 +148,31 @@ def test_of_a_payment_to_a_person_everybody_sees_the_amount_alone(town):
     for login in ("committee-west", "clerk-east", "dispatcher", "operator", "resident"):
         with pytest.raises(Forbidden):
             town.ask(GetBooks(code="east"), login)
+
+
+def test_only_its_own_committee_moves_the_money_of_a_task(town):
+    key = a_task(town)
+    town.wait(40)
+    money = {"task_id": key, "amount_fen": 100, "document": "回单"}
+    spent = money | {"fund": Fund.TASK, "purpose": "调解员补贴", "payee": "调解室", "to_person": False}
+    steps = (
+        (asks.PauseTask, lambda: {"task_id": key}),
+        (asks.RecordArrival, lambda: money | {"entry_id": uuid4(), "amount_fen": 200}),
+        (asks.RecordSpending, lambda: spent | {"entry_id": uuid4()}),
+        (asks.ReturnMoney, lambda: money | {"entry_id": uuid4()}),
+    )
+    others = (
+        "committee-west",
+        "clerk-east",
+        "worker-east-1",
+        "resident",
+        "officer-sfj",
+        "dispatcher",
+        "operator",
+    )
+    for command, fields in steps:
+        assert {town.tries(by, command, **fields()).get("code") for by in others} == {
+            "forbidden",
+            "not_found",
+        }
+        town.does(COMMITTEE, command, **fields())
