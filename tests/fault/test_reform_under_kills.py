@@ -17,7 +17,7 @@ WAITS = "SELECT count(*) FROM pg_locks WHERE NOT granted AND relation = to_regcl
 @pytest.fixture(scope="module")
 def merger():
     with reform.cell_before_reform() as made, ExitStack() as stack:
-        made.prepare()
+        made.prepare(cases_a_grid=10)
         made.reform.consult(made.today)
         made.reform.approve()
         made.reform.elect("committee", made.today, NEW[:-1])
@@ -56,7 +56,8 @@ def test_staff_floor_area_and_money_are_conserved(merger):
     reform.check_the_articles_figures(merger)
 
 
-def test_each_case_is_found_by_its_old_and_its_new_place(merger):
+def test_each_of_500_cases_is_found_by_its_old_and_its_new_place(merger):
+    assert len(merger.cases) == 500
     reform.check_each_case_is_found_by_both_places(merger)
 
 

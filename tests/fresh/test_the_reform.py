@@ -49,9 +49,9 @@ def browsers(playwright, tmp_path_factory):
 def merger(browsers):
     """The dispatcher takes the steps in the browser, but for four of the five elections."""
     merger = browsers.merger
-    merger.prepare()
+    merger.prepare(cases_a_grid=2)
     page = browsers.desk("dispatcher", merger.reform.path[1:])
-    expect(page.locator(".figures b")).to_have_text(["500", "500", "105", "18"])
+    expect(page.locator(".figures b")).to_have_text(["100", "100", "105", "18"])
     looked_at(page, "reorganisation")
     press(page, "修改方案")
     page.get_by_label("桥头第九网格的去向").wait_for()
@@ -225,7 +225,7 @@ def test_the_public_site_shows_the_chart_and_the_money(merger, browser, language
         "reorganisation": (merger.reform.path, "3,600"),
         "money": ("/money", "110,000.00"),
         "accounts": ("/communities/c02", "西门五金店"),
-        "cut": (f"/figures?cut_on={merger.today - timedelta(days=1)}", "81"),
+        "cut": (f"/figures?cut_on={merger.today - timedelta(days=1)}", "17"),
     }
     for name, (path, text) in shown.items():
         page.goto(f"{merger.cell.base}/public{path}{'&' if '?' in path else '?'}lang={language}")

@@ -1,4 +1,4 @@
-"""The article's reform in a running cell, while 500 open cases are worked on."""
+"""The article's reform in a running cell, while open cases are worked on."""
 
 import threading
 from collections import Counter
@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager
 from datetime import UTC, datetime, timedelta
+from itertools import count
 
 import psycopg
 import pytest
@@ -28,7 +29,7 @@ from tests.support.cells import RunningCell
 from tests.support.servers import remove, temporary_cell
 
 GRIDS = [f"{code}-g{number:02}" for code in NEW for number in range(1, 11)]
-OPEN, THREADS, PATIENCE_S = 500, 16, 240.0
+THREADS, PATIENCE_S = 16, 240.0
 OFFICER = "officer-cgj"
 
 
@@ -60,8 +61,8 @@ class Merger:
         self._photos: dict[tuple[str, str], str] = {}
         self._worked = threading.Semaphore(0)
 
-    def prepare(self) -> None:
-        """Furnish the old units, close one case, and let each grid have ten open ones."""
+    def prepare(self, *, cases_a_grid: int) -> None:
+        """Furnish the old units, close one case, and report others."""
         self.reform.furnish()
         for code in NEW:
             self.users.token(f"clerk-{code}")
@@ -70,7 +71,7 @@ class Merger:
         self._visit(first, "chair-o01")
         self.closed = self.get("dispatcher", f"/cases/{first['case_id']}")
         with ThreadPoolExecutor(THREADS) as pool:
-            reported = pool.map(self._report, GRIDS * (OPEN // len(GRIDS)), range(OPEN))
+            reported = pool.map(self._report, GRIDS * cases_a_grid, count())
             self.cases = {each["case_id"]: each for each in reported}
         clock.drain(self.cell)
         self.reform.draft(self.today)
@@ -79,7 +80,7 @@ class Merger:
         """Let the last committee be elected while the work is under way, then close every case."""
         with ThreadPoolExecutor(THREADS) as pool:
             working = [pool.submit(self._work, each) for each in self.cases.values()]
-            for _ in range(OPEN // 10):
+            for _ in range(len(self.cases) // 10):
                 assert self._worked.acquire(timeout=PATIENCE_S)
             self.reform.elect("committee", self.today, NEW[-1:])
             meanwhile()
@@ -208,7 +209,6 @@ def check_each_case_is_found_by_both_places(merger: Merger) -> None:
     for code in NEW:
         are_here = {key for key, each in cases.items() if each["grid"].startswith(code)}
         assert merger.found(f"community={code}&state=closed") == are_here
-    assert len(cases) == OPEN
     path = f"/cases/{closed['case_id']}"
     assert merger.get("dispatcher", path) == closed
     assert merger.get("clerk-c01", path)["community"] == "o01"
@@ -224,24 +224,22 @@ def check_each_case_is_found_by_both_places(merger: Merger) -> None:
             if one["figure"] == "completion" and one["numerator"]
         }
 
-    assert eventually(lambda: cut(0), lambda found: sum(found.values()) == OPEN + 1) == dict.fromkeys(
-        NEW, 100
-    ) | {"c01": 101}
-    assert cut(1) == {code: 10 * grids + (code == "o01") for code, (_, _, grids, _) in OLD.items()}
+    a_grid = len(cases) // len(GRIDS)
+    counted = eventually(lambda: cut(0), lambda found: sum(found.values()) == len(cases) + 1)
+    assert counted == {code: 10 * a_grid + (code == "c01") for code in NEW}
+    assert cut(1) == {code: a_grid * grids + (code == "o01") for code, (_, _, grids, _) in OLD.items()}
 
 
 def check_every_service_has_followed_once(merger: Merger) -> None:
-    rows, each_new = merger.rows, [(code, 100) for code in NEW]
+    rows, number = merger.rows, len(merger.cases)
+    each_new = [(code, number // len(NEW)) for code in NEW]
     assert rows("registry", "SELECT count(*) FROM outbox WHERE type LIKE '%.in_force.%'") == [(1,)]
     assert rows("registry", "SELECT max(jsonb_array_length(appointments)) FROM account") == [(2,)]
     moves = "SELECT count(*), count(DISTINCT case_id) FROM case_timeline WHERE step = 'move'"
-    assert rows("intake", moves) == [(OPEN, OPEN)]
+    assert rows("intake", moves) == [(number, number)]
     for service, table in (("intake", "cases"), ("dispatch", "work_order"), ("governance", "reported_case")):
         counted = f"SELECT community, count(*) FROM {table} GROUP BY 1 ORDER BY 1"  # noqa: S608
-        assert rows(service, counted) == [
-            *each_new,
-            ("o01", 1),
-        ]
+        assert rows(service, counted) == [*each_new, ("o01", 1)]
     # Eight units give to five, from two funds.
     assert rows("governance", "SELECT count(*) FROM ledger WHERE kind = 'reorganisation'") == [(80,)]
     assert rows("notify", "SELECT count(*) FROM account WHERE community ~ '^[os]0'") == [(0,)]
