@@ -84,7 +84,7 @@ def entries_of(chunks: list[RollAnswered]) -> list[RollEntry]:
 
 def electors_of(database: Database, kind: RollKind, **changes: Any) -> list[set[UUID]]:
     entries = entries_of(answered(database, ask(database, kind, **changes)))
-    return sorted((set(entry.electors) for entry in entries), key=str)
+    return sorted((set(entry.electors) for entry in entries), key=min)
 
 
 def check_sums(chunks: list[RollAnswered]) -> None:
@@ -129,7 +129,7 @@ def test_nobody_comes_back_from_before_they_left_and_so_nobody_is_counted_twice(
 def test_a_household_is_one_entry_that_each_of_its_adults_may_use(estate: Database) -> None:
     first, second, neighbour = settle(estate, HOME, HOME, NEXT_DOOR)
     settle(estate, OTHER_GRID, birthday=date(2020, 1, 1))
-    assert electors_of(estate, RollKind.HOUSEHOLDS) == sorted([{first, second}, {neighbour}], key=str)
+    assert electors_of(estate, RollKind.HOUSEHOLDS) == sorted([{first, second}, {neighbour}], key=min)
 
 
 def test_a_grids_roll_holds_nobody_of_another_grid(estate: Database) -> None:
