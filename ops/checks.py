@@ -149,6 +149,7 @@ def _install_packages(display: Display) -> None:
         with display.stage("Installing Debian packages for the tests"):
             debian.install_missing(broker=True)
             debian.install_for_tests()
+    debian.install_headless_shell()
 
 
 def _in_cell(display: Display, chosen: Sequence[str]) -> int:

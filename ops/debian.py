@@ -16,7 +16,7 @@ RABBITMQ, LIBMAGIC, PROMETHEUS, FFMPEG = "rabbitmq-server", "libmagic1", "promet
 FAKETIME, NGINX = "faketime", "nginx-light"
 # Where Debian puts servers; an ordinary user's PATH has it not.
 SERVERS = "/usr/sbin"
-CHROMIUM, FONTS = "chromium", "fonts-noto-cjk"
+CHROMIUM, HEADLESS_SHELL, FONTS = "chromium", "chromium-headless-shell", "fonts-noto-cjk"
 _LOCKED, _LOCK_WAIT_S, _LOCK_PAUSE_S = "Could not get lock", 300, 1.0
 _POLICY = Path("/usr/sbin/policy-rc.d")
 _REFUSE = "#!/bin/sh\n# Present only while ./qiaotou installs a package: start no service.\nexit 101\n"
@@ -96,6 +96,12 @@ def install_prometheus() -> None:
 def install_for_tests() -> None:
     """Install the packages that only tests need. Raises: OperatorError."""
     _install(missing_for_tests)
+
+
+def install_headless_shell() -> None:
+    """Install Chromium's headless shell if possible; without it the tests take longer."""
+    with suppress(OperatorError):
+        _install(lambda: {} if shutil.which(HEADLESS_SHELL) else {HEADLESS_SHELL: ""})
 
 
 def _install(look: Callable[[], dict[str, str]]) -> None:

@@ -12,6 +12,7 @@ import psutil
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, BrowserContext, Error, Page, Playwright
 
+from ops.debian import CHROMIUM, HEADLESS_SHELL
 from tests.e2e.district import PASSWORD, Person
 
 SIZE = {"width": 360, "height": 780}
@@ -24,10 +25,10 @@ _OPTIONS: dict[str, Any] = {
     "geolocation": PLACE,
     "permissions": ["geolocation"],
 }
-_LAUNCH: dict[str, Any] = {
-    "executable_path": shutil.which("chromium"),
-    "args": ["--disable-background-networking", "--disable-component-update", "--disable-sync"],
-}
+_ARGUMENTS = ["--disable-background-networking", "--disable-component-update", "--disable-sync"]
+_WHOLE = shutil.which(CHROMIUM)
+# The same engine without the browser's own windows; the tests take a third less CPU in it.
+_SHELL = shutil.which(HEADLESS_SHELL) or _WHOLE
 
 _AT_REST = """() => Promise.allSettled(
   document.getAnimations()
@@ -79,7 +80,9 @@ class Handset:
 
 
 class Phone(Handset):
-    """A browser whose storage survives its death; `kill` ends it as an empty battery does."""
+    """A browser of its own, with its storage on the disk."""
+
+    program = _SHELL
 
     def __init__(self, playwright: Playwright, base: str, profile: Path, **options: Any) -> None:
         self._playwright = playwright
@@ -90,9 +93,19 @@ class Phone(Handset):
 
     def start(self, *, offline: bool = False) -> None:
         context = self._playwright.chromium.launch_persistent_context(
-            str(self._profile), offline=offline, **_LAUNCH, **self._options
+            str(self._profile),
+            executable_path=self.program,
+            args=_ARGUMENTS,
+            offline=offline,
+            **self._options,
         )
         super().__init__(context, self.base)
+
+
+class KillablePhone(Phone):
+    """The whole of Chromium, to see what its storage keeps when the battery is empty."""
+
+    program = _WHOLE
 
     def kill(self) -> None:
         """End the browser with -9, whatever it is doing."""
@@ -107,7 +120,7 @@ class Phone(Handset):
 
 def launch(playwright: Playwright) -> Browser:
     """Start a browser in which several phones can be at home."""
-    return playwright.chromium.launch(**_LAUNCH)
+    return playwright.chromium.launch(executable_path=_SHELL, args=_ARGUMENTS)
 
 
 def handset(browser: Browser, base: str, *, script: str = "", **options: Any) -> Handset:

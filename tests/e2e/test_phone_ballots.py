@@ -14,7 +14,7 @@ from tests.e2e.conftest import District
 from tests.e2e.deciding import drafted, listed, opened
 from tests.e2e.district import eventually
 from tests.e2e.neighbours import heads_of, sign_in_by_code
-from tests.e2e.phone import Phone, has_no_barriers
+from tests.e2e.phone import KillablePhone, has_no_barriers
 from tests.e2e.test_kindergarten import GRID, Neighbourhood, made, state_when
 from tests.support import clock
 from tests.support.traces import Trace
@@ -29,13 +29,15 @@ def people(district: District) -> Iterator[Neighbourhood]:
 
 
 @pytest.fixture
-def phone(district: District, playwright: Playwright, tmp_path: Path) -> Iterator[Phone]:
-    phone = Phone(playwright, district.base, tmp_path / "phone")
+def phone(district: District, playwright: Playwright, tmp_path: Path) -> Iterator[KillablePhone]:
+    phone = KillablePhone(playwright, district.base, tmp_path / "phone")
     yield phone
     phone.context.close()
 
 
-def test_a_ballot_outlives_the_phone_that_dies_while_sending_it(people: Neighbourhood, phone: Phone) -> None:
+def test_a_ballot_outlives_the_phone_that_dies_while_sending_it(
+    people: Neighbourhood, phone: KillablePhone
+) -> None:
     vote = drafted(people)
     listed(people, vote)
     opened(people, vote)

@@ -13,7 +13,7 @@ from fault.proxy import proxied
 from ops.servers import Servers
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, eventually
-from tests.e2e.phone import Handset, Phone, add_photos, found, handset, launch, report, write
+from tests.e2e.phone import Handset, KillablePhone, add_photos, found, handset, launch, report, write
 from tests.support.videos import a_video
 
 # The server carries it out, and its answer is lost on the way.
@@ -112,7 +112,7 @@ def is_now(moment: str) -> bool:
 def test_two_reports_survive_a_dead_phone_and_a_lost_answer(
     district: District, playwright: Playwright, tmp_path: Path
 ) -> None:
-    phone = Phone(playwright, district.base, tmp_path / "profile")
+    phone = KillablePhone(playwright, district.base, tmp_path / "profile")
     page = phone.sign_in(WORKER)
     phone.signed_in(page)
     words = [f"{place}的井盖松动，有人差点绊倒。" for place in ("小区北门", "小区南门")]
