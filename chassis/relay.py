@@ -27,6 +27,7 @@ from chassis.combining import combine
 from chassis.config import Settings
 from chassis.data.engine import Database
 from chassis.data.outbox import Unsent, mark_sent, unsent
+from chassis.data.outbox_signal import SILENT_S, OutboxListener
 from chassis.health_server import HealthServer
 from chassis.log_files import LogKeeper
 from chassis.pruning import Pruner
@@ -40,10 +41,10 @@ _LOST: tuple[type[Exception], ...] = (*LINK_ERRORS, *_DATABASE_LOST)
 
 _LOCK_KEY = 0x51_71_A0_01
 _BATCH = 500
-_SHORTEST_POLL_S, _IDLE_POLL_S, _LOCK_POLL_S = 0.04, 0.25, 0.25
-# The longest wait is reached after four quiet seconds. Looking every 0.1 s, the relay took a fifth of an idle
-# cell's CPU.
+_SHORTEST_POLL_S, _LOCK_POLL_S = 0.04, 0.25
 _SLOWER = 1.05
+# A resting relay is woken by the service. It still looks, in case the waking transaction has failed.
+_RESTS_AFTER_S, _RESTING_POLL_S = 2 * SILENT_S, 2.0
 # The more rows at a time, the longer the wait for the next ones: larger messages save more CPU than anything
 # else, in every process that handles them.
 _POLL_PER_ROW_S, _LONGEST_POLL_S = 0.015, 0.2
@@ -155,18 +156,23 @@ class DatabaseRelay(threading.Thread):
         return bool(connection.scalar(sa.text("SELECT pg_try_advisory_lock(:key)"), {"key": _LOCK_KEY}))
 
     def _relay(self, connection: Connection, publisher: Publisher) -> None:
-        poll = _SHORTEST_POLL_S
+        listener = OutboxListener(connection, self._stopping)
+        poll, busy_at = _SHORTEST_POLL_S, time.monotonic()
         while not self._stopping.is_set():
             held = self._holds.held(time.monotonic())
             rows = unsent(connection, held=held, limit=_BATCH)
             if rows:
                 self._publish(connection, publisher, rows)
-                poll = min(max(_SHORTEST_POLL_S, len(rows) * _POLL_PER_ROW_S), _LONGEST_POLL_S)
-            else:
-                poll = min(poll * _SLOWER, _IDLE_POLL_S)
             self._count(connection, held)
             self._idle(publisher)
-            self._stopping.wait(poll)
+            if rows:
+                poll = min(max(_SHORTEST_POLL_S, len(rows) * _POLL_PER_ROW_S), _LONGEST_POLL_S)
+                self._stopping.wait(poll)
+                busy_at = time.monotonic()
+            elif listener.wait(poll if time.monotonic() - busy_at < _RESTS_AFTER_S else _RESTING_POLL_S):
+                poll, busy_at = _SHORTEST_POLL_S, time.monotonic()
+            else:
+                poll = min(poll * _SLOWER, _LONGEST_POLL_S)
 
     def _publish(self, connection: Connection, publisher: Publisher, rows: list[Unsent]) -> None:
         parcels = combine(rows, lanes=self._lanes)

@@ -1,5 +1,6 @@
 """A service's database connection pool, and the ways to use it."""
 
+import time
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
@@ -11,6 +12,7 @@ from sqlalchemy import Connection, Engine
 from chassis.context import Context
 from chassis.data import direct
 from chassis.data.fail_fast import FailFastPool, Silence
+from chassis.data.outbox_signal import OutboxSignal
 from chassis.data.timeouts import TIMEOUT_S, connect
 from chassis.data.unit_of_work import UnitOfWork
 
@@ -27,6 +29,7 @@ class Database:
     `source` is the name under which the service's events are emitted. `timeout_s` is how long a statement may
     take before its connection is considered dead, and `pool_wait_s` how long to wait for a free connection.
     With `fail_fast`, only one caller at a time waits for a database that is not responding.
+    `changed_at` is when this process last handled or sent a message (monotonic seconds).
     """
 
     def __init__(
@@ -41,6 +44,8 @@ class Database:
     ) -> None:
         limit_ms = round(timeout_s * 1000 * _SERVER_SHARE)
         self.source = source
+        self.changed_at = time.monotonic()
+        self._signal = OutboxSignal()
         address = sa.make_url(url.replace("postgresql://", "postgresql+psycopg://", 1))
         # The arguments below would replace those of the URL.
         given = address.query.get("options", "")
@@ -100,6 +105,9 @@ class Database:
             with connection.begin():
                 uow = UnitOfWork(connection, source=self.source, context=context, opening=opening)
                 yield uow
+                if uow.outbox.has_written:
+                    self._signal.send(connection)
+                    self.changed_at = time.monotonic()
             uow.committed()
 
     @contextmanager

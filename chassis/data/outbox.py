@@ -29,6 +29,7 @@ class Outbox(Journal[Outgoing]):
     """The messages sent by one unit of work."""
 
     flush_order: ClassVar[int] = 50
+    has_written = False
 
     def event(self, payload: envelope.Payload, *, subject: str, sequence: int, ordering_key: str) -> None:
         """Publish an event. `sequence` counts the events of this source about `subject`, from 1."""
@@ -67,6 +68,7 @@ class Outbox(Journal[Outgoing]):
     def write_many(self, rows: list[Outgoing]) -> None:
         """Insert the messages; the relay finds them by `sent_at IS NULL`."""
         bulk.insert(self.connection, outbox, [row._asdict() for row in rows])
+        self.has_written = True
 
 
 class Unsent(NamedTuple):
