@@ -7,10 +7,11 @@ fault in each of them.
 from chassis.entrypoints.batches import command_batch, event_batch, reply_batch
 from chassis.entrypoints.container import DatabaseDependency, settings_of
 from chassis.entrypoints.queries import answer_queries
-from chassis.entrypoints.timers import every, when_due
+from chassis.entrypoints.timers import after_changes, every, when_due
 
 __all__ = [
     "DatabaseDependency",
+    "after_changes",
     "answer_queries",
     "command_batch",
     "event_batch",

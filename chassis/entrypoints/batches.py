@@ -1,5 +1,6 @@
 """Entrypoints that receive messages in batches: events, commands, and queues listed in the database."""
 
+import time
 from collections.abc import Callable, Sequence
 from typing import Any
 
@@ -11,7 +12,7 @@ from chassis.bus.dynamic_consumer import DynamicConsumer
 from chassis.bus.inbound import Inbound
 from chassis.bus.link import Link
 from chassis.data.engine import Database
-from chassis.entrypoints.container import DatabaseDependency, settings_of
+from chassis.entrypoints.container import database_of, settings_of
 from chassis.processing.faults import is_infrastructure_error
 from contracts import naming
 
@@ -70,7 +71,9 @@ class _Batches(Entrypoint):  # type: ignore[misc]
             return result, exc_info
 
         self.container.spawn_worker(self, (batch,), {}, handle_result=handle_result)
-        return done.wait()
+        result = done.wait()
+        database_of(self.container).changed_at = time.monotonic()
+        return result
 
 
 class EventBatch(_Batches):
@@ -102,11 +105,9 @@ class ReplyBatch(_Batches):
         )
 
     def _found(self) -> Sequence[str]:
-        dependencies = self.container.dependencies
-        (database,) = [each.database for each in dependencies if isinstance(each, DatabaseDependency)]
         settings = settings_of(self.container)
         try:
-            found = self._find(database)
+            found = self._find(database_of(self.container))
             return [each for each in found if naming.is_queue_of(each, settings.process, settings.processes)]
         except Exception as error:
             if not is_infrastructure_error(error):

@@ -34,3 +34,9 @@ class DatabaseDependency(DependencyProvider):  # type: ignore[misc]
     def get_dependency(self, worker_ctx: Any) -> Database:  # noqa: ARG002 - nameko's signature
         """Return the database."""
         return self.database
+
+
+def database_of(container: Any) -> Database:
+    """Return the database of a container that has been set up."""
+    (database,) = [each.database for each in container.dependencies if isinstance(each, DatabaseDependency)]
+    return database

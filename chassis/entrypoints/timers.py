@@ -1,5 +1,6 @@
 """Entrypoints that run at intervals."""
 
+import math
 import time
 from collections.abc import Callable
 from typing import Any
@@ -7,7 +8,9 @@ from typing import Any
 from eventlet import Timeout
 from nameko.timer import Timer
 
-from chassis.entrypoints.container import settings_of
+from chassis.entrypoints.container import database_of, settings_of
+
+RESTS_AFTER_S, RESTING_INTERVAL_S = 15.0, 15.0
 
 
 class _SteadyTimer(Timer):  # type: ignore[misc]
@@ -20,10 +23,14 @@ class _SteadyTimer(Timer):  # type: ignore[misc]
     def _run(self) -> None:
         due = time.monotonic() + (0.0 if self.eager else self.interval)
         while not self._is_stopped_within(due - time.monotonic()):
-            self.handle_timer_tick()
-            self.worker_complete.wait()
-            self.worker_complete.reset()
+            if self._is_needed():
+                self.handle_timer_tick()
+                self.worker_complete.wait()
+                self.worker_complete.reset()
             due = max(due + self.interval, time.monotonic())
+
+    def _is_needed(self) -> bool:
+        return True
 
     def _is_stopped_within(self, seconds: float) -> bool:
         with Timeout(max(0.0, seconds), exception=False):
@@ -37,17 +44,44 @@ class Every(_SteadyTimer):
 
     With `eager` it also runs at the start. With `first_only` it runs in the first process of a service alone:
     for gauges of what its database holds, which Prometheus would add up, and for work at a limited rate.
+    With `only_if` it runs only if that is true at the start.
     """
 
     def __init__(
-        self, seconds: float, *, eager: bool = False, first_only: bool = False, **kwargs: Any
+        self,
+        seconds: float,
+        *,
+        eager: bool = False,
+        first_only: bool = False,
+        only_if: Callable[[], bool] = lambda: True,
+        **kwargs: Any,
     ) -> None:
         super().__init__(interval=seconds, eager=eager, **kwargs)
         self._first_only = first_only
+        self._only_if = only_if
 
     def _run(self) -> None:
-        if not (self._first_only and settings_of(self.container).process):
+        if self._only_if() and not (self._first_only and settings_of(self.container).process):
             super()._run()
+
+
+class AfterChanges(_SteadyTimer):
+    """Run a method every `seconds` that only has work after the service has handled or sent a message.
+
+    In a process at rest it runs every 15 seconds, for what a killed process has left.
+    """
+
+    def __init__(self, seconds: float, *, eager: bool = False, **kwargs: Any) -> None:
+        super().__init__(interval=seconds, eager=eager, **kwargs)
+        self._began_at = -math.inf
+
+    def _is_needed(self) -> bool:
+        now, changed_at = time.monotonic(), database_of(self.container).changed_at
+        is_at_rest = changed_at + RESTS_AFTER_S < self._began_at
+        if is_at_rest and now - self._began_at < RESTING_INTERVAL_S:
+            return False
+        self._began_at = now
+        return True
 
 
 class WhenDue(_SteadyTimer):
@@ -62,4 +96,5 @@ class WhenDue(_SteadyTimer):
 
 
 every: Callable[..., Callable[..., Any]] = Every.decorator
+after_changes: Callable[..., Callable[..., Any]] = AfterChanges.decorator
 when_due: Callable[..., Any] = WhenDue.decorator

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from chassis.bus.inbound import Inbound
 from chassis.entrypoints import (
     DatabaseDependency,
+    after_changes,
     answer_queries,
     command_batch,
     event_batch,
@@ -61,7 +62,7 @@ class DispatchService:
         """Apply the events of intake and registry."""
         EVENTS.process(self.database, batch)
 
-    @every(seconds=5.0, eager=True)
+    @after_changes(seconds=5.0, eager=True)
     def replay_unknown_versions(self) -> None:
         """Apply events that were parked because an older build could not read their version."""
         EVENTS.replay_unknown_versions(self.database)

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from chassis.bus.inbound import Inbound
 from chassis.entrypoints import (
     DatabaseDependency,
+    after_changes,
     answer_queries,
     command_batch,
     event_batch,
@@ -116,7 +117,7 @@ class GovernanceService:
         """Take intake's and registry's events."""
         EVENTS.process(self.database, batch)
 
-    @every(seconds=5.0, eager=True)
+    @after_changes(seconds=5.0, eager=True)
     def replay_unknown_versions(self) -> None:
         """Apply what an older build could not read yet."""
         EVENTS.replay_unknown_versions(self.database)
@@ -141,12 +142,12 @@ class GovernanceService:
         """Remind committees of votes that nobody counts."""
         reminders.remind_all(self.database)
 
-    @every(seconds=1.0)
+    @after_changes(seconds=1.0)
     def sign_bundles(self) -> None:
         """Sign the bundle of every vote that was counted."""
         signing.sign_all(self.database, self.signing_key)
 
-    @every(seconds=5.0)
+    @after_changes(seconds=5.0)
     def sweep_ballot_boxes(self) -> None:
         """Leave nothing on the disk of what closed votes have taken out of the box."""
         vote_timers.sweep_boxes(self.database)

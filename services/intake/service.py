@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from chassis.bus.inbound import Inbound
 from chassis.entrypoints import (
     DatabaseDependency,
+    after_changes,
     answer_queries,
     command_batch,
     event_batch,
@@ -97,7 +98,7 @@ class IntakeService:
         """Apply the events of registry, dispatch and governance."""
         EVENTS.process(self.database, batch)
 
-    @every(seconds=5.0, eager=True)
+    @after_changes(seconds=5.0, eager=True)
     def replay_unknown_versions(self) -> None:
         """Apply events that were parked because an older build could not read their version."""
         EVENTS.replay_unknown_versions(self.database)
@@ -122,27 +123,27 @@ class IntakeService:
         """Let open cases follow the reorganisations."""
         moving.move_all(self.database)
 
-    @every(seconds=5.0)
+    @after_changes(seconds=5.0)
     def append_seals(self) -> None:
         """Put new seals into the archive's log and sign its head."""
         append_all_seals(self.database, self.signing_key)
 
-    @every(seconds=1.0)
+    @after_changes(seconds=1.0)
     def project_figures(self) -> None:
         """Bring the figures up to date with the timelines of cases."""
         project_all(self.database)
 
-    @every(seconds=5.0)
+    @after_changes(seconds=5.0)
     def follow_cases(self) -> None:
         """Bring the overview's table of cases up to date."""
         follow_all(self.database)
 
-    @every(seconds=5.0)
+    @after_changes(seconds=5.0)
     def learn_categories(self) -> None:
         """Learn from the cases that people have classified."""
         learn_all(self.database)
 
-    @every(seconds=1.0)
+    @after_changes(seconds=1.0)
     def write_exports(self) -> None:
         """Write the exports that were asked for, part by part."""
         export_handlers.write_all(self.database)

@@ -3,7 +3,14 @@
 from collections.abc import Sequence
 
 from chassis.bus.inbound import Inbound
-from chassis.entrypoints import DatabaseDependency, answer_queries, command_batch, event_batch, every
+from chassis.entrypoints import (
+    DatabaseDependency,
+    after_changes,
+    answer_queries,
+    command_batch,
+    event_batch,
+    every,
+)
 from chassis.processing.commands import CommandProcessor
 from chassis.processing.events import EventProcessor
 from chassis.processing.queries import QueryProcessor
@@ -43,7 +50,7 @@ class NotifyService:
         """Take what the other services say."""
         EVENTS.process(self.database, batch)
 
-    @every(seconds=5.0, eager=True)
+    @after_changes(seconds=5.0, eager=True)
     def replay_unknown_versions(self) -> None:
         """Apply what an older build could not read yet."""
         EVENTS.replay_unknown_versions(self.database)

@@ -1,10 +1,12 @@
 """Registry on the bus: every entrypoint, each one line of delegation."""
 
 from collections.abc import Sequence
+from functools import partial
 
 from chassis.bus.inbound import Inbound
 from chassis.entrypoints import (
     DatabaseDependency,
+    after_changes,
     answer_queries,
     command_batch,
     event_batch,
@@ -41,6 +43,7 @@ from services.registry.data_requests import queries as data_request_queries
 from services.registry.delivery import handlers as delivery
 from services.registry.delivery.dependency import DeliverySettingsDependency
 from services.registry.delivery.message import Channel
+from services.registry.delivery.settings import configured
 from services.registry.importing import background as imports
 from services.registry.importing import handlers as importing
 from services.registry.importing import sample as import_samples
@@ -160,7 +163,7 @@ class RegistryService:
         """Take what governance and notify ask for."""
         EVENTS.process(self.database, batch)
 
-    @every(seconds=5.0, eager=True)
+    @after_changes(seconds=5.0, eager=True)
     def replay_unknown_versions(self) -> None:
         """Apply what an older build could not read yet."""
         EVENTS.replay_unknown_versions(self.database)
@@ -185,7 +188,7 @@ class RegistryService:
         """Drop the codes that no longer count."""
         codes.forget_old_codes(self.database)
 
-    @every(seconds=1.0, eager=True)
+    @after_changes(seconds=1.0, eager=True)
     def import_files(self) -> None:
         """Carry out the imports that wait."""
         imports.work(self.database)
@@ -230,27 +233,27 @@ class RegistryService:
         """End the offers of Party members who have died or moved away."""
         party.end_left_offers(self.database)
 
-    @every(seconds=1.0, first_only=True)
+    @every(seconds=1.0, first_only=True, only_if=partial(configured, Channel.SMS))
     def send_text_messages(self) -> None:
         """Send the text messages that are due."""
         delivery.send_due(self.database, Channel.SMS, every_s=1.0)
 
-    @every(seconds=2.0, first_only=True)
+    @every(seconds=2.0, first_only=True, only_if=partial(configured, Channel.EMAIL))
     def send_emails(self) -> None:
         """Send the e-mails that are due."""
         delivery.send_due(self.database, Channel.EMAIL, every_s=2.0)
 
-    @every(seconds=2.0, first_only=True)
+    @every(seconds=2.0, first_only=True, only_if=partial(configured, Channel.WECHAT))
     def send_wechat_messages(self) -> None:
         """Send the messages that are due to WeChat."""
         delivery.send_due(self.database, Channel.WECHAT, every_s=2.0)
 
-    @every(seconds=2.0, first_only=True)
+    @every(seconds=2.0, first_only=True, only_if=partial(configured, Channel.WECOM))
     def send_wecom_messages(self) -> None:
         """Send the messages that are due to WeCom."""
         delivery.send_due(self.database, Channel.WECOM, every_s=2.0)
 
-    @every(seconds=2.0, first_only=True)
+    @every(seconds=2.0, first_only=True, only_if=partial(configured, Channel.WEBHOOK))
     def forward_messages(self) -> None:
         """Send the messages that are due to the district's own channels."""
         delivery.send_due(self.database, Channel.WEBHOOK, every_s=2.0)

@@ -8,7 +8,8 @@ from typing import Any
 import eventlet
 import pytest
 
-from chassis.entrypoints.timers import Every
+from chassis.entrypoints import timers
+from chassis.entrypoints.timers import AfterChanges, Every
 
 HOURS_S = 8 * 3600.0
 TIMEOUT_S = 60.0
@@ -29,10 +30,10 @@ class Wall:
 class Ticking:
     """A container that runs one timer; what a tick does is `during`."""
 
-    def __init__(self, *, seconds: float, eager: bool = False) -> None:
+    def __init__(self, *, seconds: float, kind: Any = Every, **options: Any) -> None:
         self.ticks: list[float] = []
         self.during: Callable[[], None] = lambda: None
-        self.timer: Any = Every(seconds, eager=eager)
+        self.timer: Any = kind(seconds, **options)
         self.timer.container = SimpleNamespace(
             spawn_managed_thread=eventlet.spawn,
             spawn_worker=lambda *_args, **_kwargs: eventlet.spawn(self._tick),
@@ -116,3 +117,36 @@ def test_a_timer_at_work_stops_when_the_work_is_done() -> None:
     ticking.wait_for(1)
     ticking.timer.stop()
     assert done == [True]
+
+
+def test_a_timer_whose_condition_is_false_never_runs():
+    ticking = Ticking(seconds=TICK_S, eager=True, only_if=lambda: False)
+    eventlet.sleep(3 * TICK_S)
+    ticking.timer.stop()
+    assert ticking.ticks == []
+
+
+@pytest.fixture
+def database_at_rest(monkeypatch):
+    database = SimpleNamespace(changed_at=time.monotonic() - HOURS_S)
+    monkeypatch.setattr(timers, "database_of", lambda _container: database)
+    return database
+
+
+def test_a_timer_rests_until_something_changes(database_at_rest):
+    ticking = Ticking(seconds=TICK_S, kind=AfterChanges)
+    ticking.wait_for(1)
+    eventlet.sleep(5 * TICK_S)
+    assert len(ticking.ticks) == 1
+    database_at_rest.changed_at = time.monotonic()
+    ticking.wait_for(4)
+    ticking.timer.stop()
+    assert ticking.ticks[3] < timers.RESTING_INTERVAL_S
+
+
+@pytest.mark.usefixtures("database_at_rest")
+def test_a_resting_timer_still_looks_for_what_another_process_has_left(monkeypatch):
+    monkeypatch.setattr(timers, "RESTING_INTERVAL_S", 5 * TICK_S)
+    ticking = Ticking(seconds=TICK_S, kind=AfterChanges)
+    ticking.wait_for(2)
+    ticking.timer.stop()
