@@ -38,6 +38,7 @@ raft.wal_max_size_bytes = {wal}
 channel_max = {channels}
 max_message_size = {largest}
 heartbeat = 10
+management_agent.disable_metrics_collector = {without_collector}
 log.console = true
 log.console.level = info
 log.file = false
@@ -206,6 +207,8 @@ class RabbitNode:
             wal=64 * _MIB,
             channels=topology.CHANNELS_PER_CONNECTION,
             largest=topology.LARGEST_MESSAGE_BYTES,
+            # Only the management plugin reads what it collects, at a third of an idle broker's CPU.
+            without_collector=json.dumps("rabbitmq_management" not in self._plugins),
         )
 
     def _epmd(self) -> Program:
