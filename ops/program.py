@@ -171,7 +171,7 @@ def end_processes(folder: Path, *, within_s: float = 20) -> list[int]:
     left = processes_of(folder)
     for pid in (pid for pid, parent in left.items() if parent not in left):
         # On SIGTERM PostgreSQL waits for its clients; on SIGINT it does not.
-        _signal([pid], signal.SIGINT if _is_postgres(pid) else signal.SIGTERM)
+        _signal([pid], signal.SIGINT if is_postgres(pid) else signal.SIGTERM)
     until = time.monotonic() + within_s
     while (alive := processes_of(folder)) and time.monotonic() < until:
         time.sleep(0.1)
@@ -187,7 +187,8 @@ def _signal(pids: list[int], number: signal.Signals) -> None:
             continue
 
 
-def _is_postgres(pid: int) -> bool:
+def is_postgres(pid: int) -> bool:
+    """Return whether a process is one of PostgreSQL."""
     try:
         return Path(f"/proc/{pid}/comm").read_text().strip() == "postgres"
     except OSError:

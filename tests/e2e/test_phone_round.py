@@ -11,10 +11,6 @@ from playwright.sync_api import Page, Playwright, expect
 from chassis.local_time import first_moment, local_day
 from contracts.commands.people import Relation
 from demo.community_life import community_life
-from ops.display import Display
-from ops.processes import STOP_STAGES
-from ops.startup import Startup
-from ops.supervision import Supervisor
 from services.registry.demo_people import person_id_of
 from tests.e2e.conftest import District
 from tests.e2e.desk import PICTURES, check, picture
@@ -22,7 +18,7 @@ from tests.e2e.district import Person, eventually
 from tests.e2e.neighbours import seeded, sign_in_by_code
 from tests.e2e.phone import Handset, handset, has_no_barriers, launch, show_as
 from tests.support import clock
-from tests.support.servers import remove, temporary_cell
+from tests.support.cells import own_cell, start
 
 WORKER, HOME, ADDRESS = "worker-c02-g01", "c02-g01-s01-d2-h101", "四矿小区1号楼2单元101"
 HEARD, DARK = "膝盖不好，下楼买药不方便。", "楼道的灯不亮，老人晚上不敢下楼。"
@@ -39,15 +35,11 @@ pytestmark = pytest.mark.slow
 @pytest.fixture(scope="module")
 def district(tmp_path_factory):
     """A cell of its own, whose clock moves on by days."""
-    folder, cell = temporary_cell("round")
-    try:
-        Startup(cell, Display(quiet=True), mode="test").run()
+    with own_cell("round") as cell:
+        start(cell)
         with community_life(cell) as life:
             life.begin()
         yield District(cell, tmp_path_factory.mktemp("photos"))
-    finally:
-        Supervisor(cell).shut_down(STOP_STAGES)
-        remove(folder)
 
 
 @pytest.fixture(scope="module")

@@ -21,15 +21,11 @@ from fault.load.loops import REST, Loops, Pace
 from fault.load.participants import CATEGORIES, sign_in_participants
 from gateway.media.storage import received_file
 from ops.display import Display
-from ops.processes import STOP_STAGES
 from ops.program import processes_of
 from ops.recovery.backup import Backup
 from ops.recovery.restore import Restore
-from ops.startup import Startup
-from ops.supervision import Supervisor
 from ops.waiting import wait_until
-from tests.support.cells import RunningCell
-from tests.support.servers import remove, temporary_cell
+from tests.support.cells import RunningCell, own_cell, start
 
 BEFORE, AFTER, ANEW = 60, 60, 10
 PACE = Pace(40.0, 24)
@@ -69,11 +65,9 @@ def restored(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RestoredCell]
     """A cell restored from a backup that was made while up to 24 cases were being handled."""
     kept = tmp_path_factory.mktemp("kept")
     lost = run_and_destroy(kept)
-    folder, cell = temporary_cell("found")
-    try:
+    with own_cell("found") as cell:
         Restore(cell, QUIET).run(kept / "out", kept / "keys")
-        Startup(cell, QUIET, mode="test").run()
-        running = RunningCell(cell)
+        running = start(cell)
         cases = _cases(running)
         open_cases = [case for case in cases if case["state"] != "archived"]
         participants = sign_in_participants(cell)
@@ -98,16 +92,12 @@ def restored(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RestoredCell]
             loops.refusals(),
             read_and_check(kept, running.base, participants.dispatcher),
         )
-    finally:
-        Supervisor(cell).shut_down(STOP_STAGES)
-        remove(folder)
 
 
 def run_and_destroy(kept: Path) -> BeforeLoss:
     """Run a cell, back it up under load, and destroy it; histories and backup are in the same folder."""
-    folder, cell = temporary_cell("lost")
-    try:
-        Startup(cell, QUIET, mode="test").run()
+    with own_cell("lost") as cell:
+        start(cell)
         loops = Loops(
             cell.ports["gateway"], sign_in_participants(cell), kept, on_delivery=lambda _accepted_at: None
         )
@@ -126,9 +116,6 @@ def run_and_destroy(kept: Path) -> BeforeLoss:
                 os.kill(pid, signal.SIGKILL)
         later = frozenset(loops.tally.accepted) - reported_before
         return BeforeLoss(reported_before, archived_before, later, loops.tally.reported, began)
-    finally:
-        Supervisor(cell).shut_down(STOP_STAGES)
-        remove(folder)
 
 
 def wait_for(condition: Callable[[], bool], what: str) -> None:

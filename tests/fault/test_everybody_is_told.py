@@ -12,10 +12,8 @@ import psycopg
 import pytest
 
 from bench.sms_sink import SmsSink
-from ops.display import Display
-from ops.processes import STOP_STAGES
-from ops.startup import Startup
-from ops.supervision import Supervisor
+from chassis.processing.parking import SUSPECTED
+from ops.parking_lot import ParkingLot
 from services.quiet_hours import next_at
 from services.registry import reference_data
 from services.registry.demo_people import homes
@@ -24,7 +22,7 @@ from tests.e2e.desk import check, open_desk, picture
 from tests.e2e.district import a_report
 from tests.e2e.phone import handset, has_no_barriers, launch, show_as
 from tests.support import clock
-from tests.support.servers import remove, temporary_cell
+from tests.support.cells import own_cell, start
 from tests.support.tencent import CODE, tencent_server
 
 KILLED = ["notify"] * 10 + ["sink"] * 10 + ["registry"] * 7 + ["rabbitmq"] * 3
@@ -46,24 +44,17 @@ def sink(tmp_path_factory):
 @pytest.fixture(scope="module")
 def district(wechat, sink, tmp_path_factory):
     """The demo's 3,050 households; the account `resident` has linked WeChat."""
-    folder, cell = temporary_cell("told")
     more = {
         "QIAOTOU_WECHAT_TEMPLATES": "case.answered=ANSWERED:thing1,daily=DAILY:thing1",
         "QIAOTOU_DELIVERY_RATES": "sms=300",
     }
-    try:
-        with pytest.MonkeyPatch.context() as patch:
-            for name, value in (wechat.variables | sink.variables() | more).items():
-                patch.setenv(name, value)
-            Startup(cell, Display(quiet=True), mode="demo").run()
+    with own_cell("told") as cell:
+        start(cell, mode="demo", **wechat.variables, **sink.variables(), **more)
         made = District(cell, tmp_path_factory.mktemp("photos"))
         url = resident(made).post("/me/contacts/wechat/link").json()["url"]
         linked = {"authorization_code": CODE, "state": parse_qs(urlsplit(url).query)["state"][0]}
         assert resident(made).post("/me/contacts/wechat/accept", linked).status_code == 200
         yield made
-    finally:
-        Supervisor(cell).shut_down(STOP_STAGES)
-        remove(folder)
 
 
 def resident(district):
@@ -237,11 +228,23 @@ def kill_while_it_is_sent(district, sink, victims, chance):
         else:
             district.kill(victim)
     district.wait_until_healthy()
+    settle(district)
     none_left(district, "notify", "SELECT 1 FROM planned_delivery")
-    clock.drain(district)
+    settle(district)
     none_left(district, "registry", "SELECT 1 FROM delivery WHERE state = 'waiting'")
     # Instead of waiting two minutes for the leases of killed processes, and then behind the receipts.
     rows(
         district, "registry", "UPDATE delivery SET next_at = '2000-01-01' WHERE state = 'sending' RETURNING 1"
     )
     none_left(district, "registry", "SELECT 1 FROM delivery WHERE state = 'sending'")
+
+
+def settle(district):
+    """Replay as an operator would what two kills in a row have parked, and wait for the rest."""
+    lot = ParkingLot(databases=district.servers.databases, broker=district.servers.broker)
+    clock.drain(district, within_s=180)
+    for each in lot.all():
+        assert each.reason == SUSPECTED
+        print(f"replayed {each.type}")
+        lot.replay(each.key, by="operator", because="the process was killed")
+    clock.drain(district, within_s=180)

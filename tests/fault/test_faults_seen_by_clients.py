@@ -19,9 +19,9 @@ from fault.faults.servers import BROKER, EndedServer, MemoryAlarm, StoppedServer
 from fault.startup import running_target
 from ops.display import Display
 from ops.status import components
+from tests.support.cells import own_cell
 from tests.support.gateway_reports import CREATED, Answer, Reporter, ReportLoad, SecondGateway, new_keys
 from tests.support.prometheus import Prometheus
-from tests.support.servers import remove, temporary_cell
 from tests.support.toy.process import eventually
 
 # A call's own deadline is five seconds; acceptance figure 7 lets nobody wait longer than this.
@@ -34,12 +34,8 @@ UNKNOWN_OUTCOME = 504
 
 @pytest.fixture(scope="module")
 def reporter() -> Iterator[Reporter]:
-    folder, cell = temporary_cell("matrix")
-    try:
-        with running_target(cell, Display(quiet=True), random=Random(6)) as target:
-            yield Reporter(target)
-    finally:
-        remove(folder)
+    with own_cell("matrix") as cell, running_target(cell, Display(quiet=True), random=Random(6)) as target:
+        yield Reporter(target)
 
 
 @pytest.fixture(scope="module")

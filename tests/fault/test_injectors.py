@@ -26,7 +26,7 @@ from ops.ports import LOOPBACK
 from ops.status import OK, components
 from ops.waiting import wait_until
 from services.registry.demo import PASSWORD
-from tests.support.servers import remove, temporary_cell
+from tests.support.cells import own_cell
 
 LASTS_S = 1.0
 # One service is enough here: its faults are the same for all of them.
@@ -53,12 +53,8 @@ ADD_WAITING = (
 
 @pytest.fixture(scope="module")
 def target() -> Iterator[Target]:
-    folder, cell = temporary_cell("injected")
-    try:
-        with running_target(cell, Display(quiet=True), random=Random(6)) as target:
-            yield target
-    finally:
-        remove(folder)
+    with own_cell("injected") as cell, running_target(cell, Display(quiet=True), random=Random(6)) as target:
+        yield target
 
 
 def problems(target: Target) -> list[str]:

@@ -17,12 +17,8 @@ from bench.participants import DEPARTMENT, sign_in_participants
 from ops.department_settings import settings
 from ops.display import Display
 from ops.ports import LOOPBACK
-from ops.processes import STOP_STAGES
-from ops.startup import Startup
-from ops.supervision import Supervisor
 from ops.upgrading import change_process_counts
-from tests.support.cells import RunningCell
-from tests.support.servers import remove, temporary_cell
+from tests.support.cells import RunningCell, own_cell, start
 
 CASES = 200
 KILLED = (
@@ -46,10 +42,8 @@ PASSWORD = "qiaotou-demo-2012"
 @pytest.fixture(scope="module")
 def after_kills() -> Iterator[tuple[RunningCell, Tally]]:
     """A cell in which every process was killed once while 200 cases were handled."""
-    folder, cell = temporary_cell("kills")
-    running = RunningCell(cell)
-    try:
-        Startup(cell, Display(quiet=True), mode="test").run()
+    with own_cell("kills") as cell:
+        running = start(cell)
         # Before the cases: on a busy machine they would all be archived before the first kill.
         change_process_counts(cell, Display(quiet=True), MORE)
         port = cell.ports["gateway"]
@@ -61,9 +55,6 @@ def after_kills() -> Iterator[tuple[RunningCell, Tally]]:
         killer.join(timeout=300)
         running.wait_until_healthy(within_s=180)
         yield running, tally
-    finally:
-        Supervisor(cell).shut_down(STOP_STAGES)
-        remove(folder)
 
 
 def _kill_each_once(cell: RunningCell, tally: Tally) -> None:

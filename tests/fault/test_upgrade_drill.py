@@ -7,7 +7,7 @@ import sys
 import threading
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from pathlib import Path
@@ -27,15 +27,13 @@ from ops.department_settings import settings
 from ops.display import Display
 from ops.http_client import Client, RefusedError
 from ops.ports import LOOPBACK
-from ops.processes import STOP_STAGES, environment
+from ops.processes import environment
 from ops.program import Program, RunningProgram
-from ops.startup import Startup
 from ops.status import is_healthy
-from ops.supervision import Supervisor
 from ops.upgrading import UPGRADE_ORDER, upgrade
-from tests.support.cells import RunningCell
+from tests.support.cells import RunningCell, own_cell, start
 from tests.support.migrations import Release
-from tests.support.servers import connect, remove, temporary_cell
+from tests.support.servers import connect
 from tests.support.toy.process import eventually
 
 PASSWORD = "qiaotou-demo-2012"
@@ -110,19 +108,8 @@ class Rollout:
 
 @pytest.fixture(scope="module")
 def rollout() -> Iterator[Rollout]:
-    folder, cell = temporary_cell("upgrade")
-    made: list[Rollout] = []
-    try:
-        with pytest.MonkeyPatch.context() as shell:
-            shell.setenv("QIAOTOU_PUBLIC_URL", PUBLIC_URL)
-            Startup(cell, Display(quiet=True), mode="test").run()
-        made.append(Rollout(RunningCell(cell)))
-        yield made[0]
-    finally:
-        for each in made:
-            each.close()
-        Supervisor(cell).shut_down(STOP_STAGES)
-        remove(folder)
+    with own_cell("upgrade") as cell, closing(Rollout(start(cell, QIAOTOU_PUBLIC_URL=PUBLIC_URL))) as made:
+        yield made
 
 
 def test_every_process_is_replaced_under_load(rollout: Rollout) -> None:

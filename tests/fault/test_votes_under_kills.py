@@ -14,14 +14,9 @@ import psycopg
 import pytest
 
 from bench.votes import Committee, Voter, a_ballot, run_in_threads, voters
-from ops.display import Display
 from ops.http_client import Client, RefusedError
 from ops.ports import LOOPBACK
-from ops.processes import STOP_STAGES
-from ops.startup import Startup
-from ops.supervision import Supervisor
-from tests.support.cells import RunningCell
-from tests.support.servers import remove, temporary_cell
+from tests.support.cells import RunningCell, own_cell, start
 
 ATTEMPTS_AT_A_TIME, HOUSEHOLDS = 64, 40
 KILLED = ("governance", "gateway", "postgres", "governance", "rabbitmq")
@@ -89,10 +84,8 @@ class ConcurrentVoters:
 @pytest.fixture(scope="module")
 def voting() -> Iterator[ConcurrentVoters]:
     """A cell in which everybody has voted for every household while processes were killed."""
-    folder, cell = temporary_cell("votes")
-    running = RunningCell(cell)
-    try:
-        Startup(cell, Display(quiet=True), mode="test").run()
+    with own_cell("votes") as cell:
+        running = start(cell)
         with closing(Committee(cell.ports["gateway"])) as committee:
             committee.open(lasts=timedelta(hours=2))
             made = ConcurrentVoters(
@@ -101,9 +94,6 @@ def voting() -> Iterator[ConcurrentVoters]:
             made.run()
             running.wait_until_healthy(within_s=180)
             yield made
-    finally:
-        Supervisor(cell).shut_down(STOP_STAGES)
-        remove(folder)
 
 
 def rows(voting: ConcurrentVoters, query: str) -> list[Any]:

@@ -17,12 +17,8 @@ from schemathesis import GenerationMode
 from contracts.vocabulary import Role
 from gateway import openapi
 from gateway.policy import POLICY
-from ops.display import Display
-from ops.processes import STOP_STAGES
-from ops.startup import Startup
-from ops.supervision import Supervisor
 from tests.e2e.conftest import District
-from tests.support.servers import remove, temporary_cell
+from tests.support.cells import own_cell, start
 
 LOGINS = {
     Role.RESIDENT: "resident",
@@ -44,16 +40,12 @@ SERVER_FAULT = 500
 
 @pytest.fixture(scope="module")
 def district(tmp_path_factory: pytest.TempPathFactory) -> Iterator[District]:
-    folder, cell = temporary_cell("requests")
-    try:
-        Startup(cell, Display(quiet=True), mode="test").run()
+    with own_cell("requests") as cell:
+        start(cell)
         made = District(cell, tmp_path_factory.mktemp("photos"))
         for login in LOGINS.values():
             made.person(login)
         yield made
-    finally:
-        Supervisor(cell).shut_down(STOP_STAGES)
-        remove(folder)
 
 
 def operations() -> Iterator[tuple[Any, str | None]]:

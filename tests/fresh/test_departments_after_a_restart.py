@@ -15,9 +15,8 @@ from ops.errors import OperatorError
 from ops.processes import STOP_STAGES
 from ops.reference_admin import ReferenceAdmin
 from ops.servers import Servers
-from ops.startup import Startup
 from ops.supervision import Supervisor
-from tests.support.servers import remove, temporary_cell
+from tests.support.cells import own_cell, start
 
 ADDED, ROTATED, REMOVED = "LYJ", "CGJ", "TYJ"
 URI = "QIAOTOU_AMQP_URI"
@@ -25,16 +24,12 @@ URI = "QIAOTOU_AMQP_URI"
 
 @pytest.fixture(scope="module")
 def cell() -> Iterator[Cell]:
-    folder, made = temporary_cell("restarted")
-    try:
+    with own_cell("restarted") as made:
         yield made
-    finally:
-        Supervisor(made).shut_down(STOP_STAGES)
-        remove(folder)
 
 
 def test_a_restart_keeps_who_was_added_rotated_and_removed(cell: Cell) -> None:
-    _start(cell)
+    start(cell)
     enrolment = DepartmentAdmin(cell, Display(quiet=True))
     old = {code: settings(cell, code)[URI] for code in (ROTATED, REMOVED)}
     enrolment.add(ADDED, zh="林业局", en="Forestry")
@@ -45,7 +40,7 @@ def test_a_restart_keeps_who_was_added_rotated_and_removed(cell: Cell) -> None:
     Supervisor(cell).shut_down(STOP_STAGES)
     with pytest.raises(OperatorError, match="not running"):
         DepartmentAdmin(cell, Display(quiet=True))
-    _start(cell)
+    start(cell)
 
     assert _files(cell) == told
     assert not any(accepts_login(each) for each in old.values())
@@ -62,10 +57,6 @@ def test_departments_are_listed_by_the_names_that_the_district_gives_them(cell: 
     ReferenceAdmin(Servers(cell).databases).load(renamed, on=None, dry_run=False)
     names = {each.code: (each.name_zh, each.name_en) for each in DepartmentAdmin(cell, Display()).all()}
     assert names["GAF"] == ("区公安分局", "District police")
-
-
-def _start(cell: Cell) -> None:
-    Startup(cell, Display(quiet=True), mode="test").run()
 
 
 def _files(cell: Cell) -> dict[str, str]:

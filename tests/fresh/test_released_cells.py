@@ -15,19 +15,16 @@ from ops.compatibility.baselines import Baseline, baselines
 from ops.compatibility.messages import changed
 from ops.compatibility.people import GRID, People
 from ops.display import Display
-from ops.processes import STOP_STAGES
 from ops.publish import publish
 from ops.recovery.backup import Backup
 from ops.recovery.restore import Restore
-from ops.startup import Startup
-from ops.supervision import Supervisor
 from services.intake.case.reporting import WATCH_CATEGORY
 from tests.e2e.conftest import District
 from tests.e2e.district import Person, a_report, eventually
 from tests.e2e.neighbours import heads_of, signed_in
 from tests.support import clock
+from tests.support.cells import own_cell, start
 from tests.support.released import verify
-from tests.support.servers import remove, temporary_cell
 
 VOTERS = 3
 QUIET = Display(quiet=True)
@@ -41,14 +38,10 @@ def released(request: pytest.FixtureRequest) -> Baseline:
 @pytest.fixture(scope="module")
 def district(released: Baseline, tmp_path_factory: pytest.TempPathFactory) -> Iterator[District]:
     """The cell that the release left, after `./qiaotou up` of today."""
-    folder, cell = temporary_cell("released")
-    try:
+    with own_cell("released") as cell:
         cells.reopen(released.cell, cell)
-        Startup(cell, QUIET, mode=cell.mode).run()
+        start(cell, mode=cell.mode)
         yield District(cell, tmp_path_factory.mktemp("photos"))
-    finally:
-        Supervisor(cell).shut_down(STOP_STAGES)
-        remove(folder)
 
 
 def done(who: Person, path: str, body: dict[str, Any]) -> dict[str, Any]:
@@ -175,13 +168,9 @@ def test_the_cell_goes_on_elsewhere_from_a_backup(district: District, tmp_path: 
         return [(case["number"], case["state"]) for case in found]
 
     Backup(district.cell, QUIET).make(tmp_path / "out", tmp_path / "keys")
-    folder, cell = temporary_cell("elsewhere")
-    try:
+    with own_cell("elsewhere") as cell:
         Restore(cell, QUIET).run(tmp_path / "out", tmp_path / "keys")
-        Startup(cell, QUIET, mode=cell.mode).run()
+        start(cell, mode=cell.mode)
         elsewhere = District(cell, tmp_path)
         assert cases(elsewhere) == cases(district)
         test_a_new_case_is_reported_and_archived(elsewhere)
-    finally:
-        Supervisor(cell).shut_down(STOP_STAGES)
-        remove(folder)

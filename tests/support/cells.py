@@ -13,7 +13,6 @@ from psycopg import sql
 from ops.cell import Cell
 from ops.department_settings import api_url, settings
 from ops.display import Display
-from ops.processes import STOP_STAGES
 from ops.servers import Servers
 from ops.startup import Startup
 from ops.status import OK, components
@@ -96,6 +95,25 @@ class RunningCell:
         return int(row[0]) if row else 0
 
 
+@contextmanager
+def own_cell(name: str) -> Iterator[Cell]:
+    """Give a new cell, which is killed and deleted afterwards."""
+    folder, cell = temporary_cell(name)
+    try:
+        yield cell
+    finally:
+        remove(folder)
+
+
+def start(cell: Cell, *, mode: str = "test", **variables: str) -> RunningCell:
+    """Start a cell with these additional variables. Its passwords are hashed cheaply."""
+    with pytest.MonkeyPatch.context() as patch:
+        for name, value in ({"QIAOTOU_ARGON2": "1,1024,1"} | variables).items():
+            patch.setenv(name, value)
+        Startup(cell, Display(quiet=True), mode=mode).run()
+    return RunningCell(cell)
+
+
 @pytest.fixture(scope="session")
 def running_cell() -> Iterator[RunningCell]:
     """A cell with all processes; `QIAOTOU_TEST_CELL` may name a running one."""
@@ -103,10 +121,5 @@ def running_cell() -> Iterator[RunningCell]:
     if given and Supervisor(Cell(Path(given))).is_running():
         yield RunningCell(Cell(Path(given)))
         return
-    folder, cell = temporary_cell("running")
-    try:
-        Startup(cell, Display(quiet=True), mode="test").run()
-        yield RunningCell(cell)
-    finally:
-        Supervisor(cell).shut_down(STOP_STAGES)
-        remove(folder)
+    with own_cell("running") as cell:
+        yield start(cell)

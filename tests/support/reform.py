@@ -9,24 +9,18 @@ from datetime import UTC, datetime, timedelta
 from itertools import count
 
 import psycopg
-import pytest
 
 from bench.participants import a_photo
 from chassis.local_time import local_day
 from demo.reform import Reform
 from demo.users import API, Users
 from ops.department_list import DepartmentList
-from ops.display import Display
 from ops.ports import LOOPBACK
-from ops.processes import STOP_STAGES
-from ops.startup import Startup
-from ops.supervision import Supervisor
 from ops.waiting import wait_until
 from services.registry.before_reform import LEADERS, NEW, OFFICE, OLD
 from tests.e2e.district import eventually
 from tests.support import clock
-from tests.support.cells import RunningCell
-from tests.support.servers import remove, temporary_cell
+from tests.support.cells import RunningCell, own_cell, start
 
 GRIDS = [f"{code}-g{number:02}" for code in NEW for number in range(1, 11)]
 THREADS, PATIENCE_S = 16, 240.0
@@ -35,18 +29,11 @@ OFFICER = "officer-cgj"
 
 @contextmanager
 def cell_before_reform() -> Iterator["Merger"]:
-    folder, cell = temporary_cell("reform")
-    try:
+    with own_cell("reform") as cell:
         DepartmentList(cell).begin_before_reform()
-        with pytest.MonkeyPatch.context() as patch:
-            patch.setenv("QIAOTOU_ARGON2", "1,1024,1")
-            patch.setenv("QIAOTOU_DUE_POLL_S", "0.5")
-            Startup(cell, Display(quiet=True), mode="test").run()
+        running = start(cell, QIAOTOU_DUE_POLL_S="0.5")
         with closing(Users(LOOPBACK, cell.ports["gateway"], departments={}, retry_for_s=PATIENCE_S)) as users:
-            yield Merger(RunningCell(cell), users)
-    finally:
-        Supervisor(cell).shut_down(STOP_STAGES)
-        remove(folder)
+            yield Merger(running, users)
 
 
 class Merger:

@@ -6,6 +6,7 @@ import shutil
 import signal
 import tempfile
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from pathlib import Path
 
 import amqp
@@ -21,7 +22,7 @@ from ops.cell import Cell
 from ops.databases import Databases
 from ops.definitions import department_codes
 from ops.postgres import PostgresServer
-from ops.program import RunningProgram, end_processes
+from ops.program import RunningProgram, is_postgres, processes_of
 from ops.rabbitmq import RabbitNode
 
 _PREFIX = "qiaotou-test-"
@@ -33,16 +34,25 @@ def _sweep() -> None:
     for folder in Path(tempfile.gettempdir()).glob(f"{_PREFIX}*"):
         owner = folder / "owner"
         if owner.exists() and not Path(f"/proc/{owner.read_text()}").exists():
-            for cell in folder.iterdir():
-                end_processes(cell)
             remove(folder)
 
 
 def remove(folder: Path) -> None:
-    """Delete a cell's parent folder and the folders that it links to."""
+    """Delete a cell's parent folder and the folders that it links to; kill what still runs there."""
+    for cell in folder.glob("*/"):
+        _kill_processes(cell)
     for link in folder.glob("*/elsewhere"):
         shutil.rmtree(link.resolve(), ignore_errors=True)
     shutil.rmtree(folder, ignore_errors=True)
+
+
+def _kill_processes(cell: Path) -> None:
+    """Kill parents first, so that supervisor restarts nothing. An orderly stop would take ten seconds."""
+    while left := processes_of(cell):
+        for pid in (pid for pid, parent in left.items() if parent not in left):
+            with suppress(ProcessLookupError):
+                # On SIGQUIT, PostgreSQL still frees its shared memory.
+                os.kill(pid, signal.SIGQUIT if is_postgres(pid) else signal.SIGKILL)
 
 
 def temporary_cell(name: str = "cell") -> tuple[Path, Cell]:
