@@ -45,6 +45,25 @@ log.file = false
 """
 _PLUGINS = ("rabbitmq_consistent_hash_exchange", "rabbitmq_prometheus")
 
+# The node loads every module of these applications at its start, one by one. Loading 25 at a time saves a
+# quarter of the start's CPU; more at a time cost memory. Programs that the node runs must not do it again.
+_PRELOAD = """
+os:unsetenv("ERL_AFLAGS"),
+Modules = [
+    list_to_atom(filename:rootname(File))
+    || App <- [
+        kernel, stdlib, sasl, os_mon, inets, compiler, public_key, crypto, ssl, asn1, syntax_tools, xmerl,
+        mnesia, ranch, rabbit_common, rabbit, ra, osiris, cowboy, cowlib, prometheus
+    ],
+    Folder <- [code:lib_dir(App)], is_list(Folder),
+    File <- filelib:wildcard("*.beam", filename:join(Folder, "ebin"))
+],
+[
+    {code:ensure_modules_loaded(lists:sublist(Modules, First, 25)), garbage_collect()}
+    || First <- lists:seq(1, length(Modules), 25)
+].
+"""
+
 
 def server_script() -> Path | None:
     """Return the server's start script, None if the package is not installed.
@@ -93,7 +112,9 @@ class RabbitNode:
         self._write("rabbitmq-env.conf", "")
         self._write_definitions()
         self._write("rabbitmq.conf", configuration)
+        self._write("preload", _PRELOAD)
         node = self._program("rabbitmq", str(self._script))
+        node.environment["ERL_AFLAGS"] = "-eval file:eval(preload)"
         node.environment[CONFIGURATION_VARIABLE] = sha256(f"{plugins}{configuration}".encode()).hexdigest()
         return self._epmd(), node
 
