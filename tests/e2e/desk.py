@@ -23,8 +23,12 @@ PICTURES = Path(__file__).parents[2] / "docs" / "images" / "desk"
 def open_desk(
     playwright: Playwright, base: str, login: str, path: str, folders: pytest.TempPathFactory
 ) -> Iterator[Page]:
-    """Open a page for somebody of the staff, who signs in there."""
-    browser = Phone(playwright, base, folders.mktemp("desk") / "profile", viewport=DESK)
+    """Open a page for somebody of the staff, who signs in there.
+
+    The service worker is left to the tests of phones: it would fetch the whole client for every desk.
+    """
+    profile = folders.mktemp("desk") / "profile"
+    browser = Phone(playwright, base, profile, viewport=DESK, service_workers="block")
     page = browser.open(path)
     page.get_by_text("工作人员", exact=True).click()
     page.fill("#login", login)

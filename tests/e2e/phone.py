@@ -151,7 +151,7 @@ def has_no_barriers(page: Page) -> None:
 def check_by_axe(page: Page) -> None:
     """Check that axe finds nothing, once what moves or fades in has come to rest."""
     page.evaluate(_AT_REST)
-    found = Axe().run(page)
+    found = (Axe("") if page.evaluate("() => 'axe' in window") else Axe()).run(page)
     assert found.violations_count == 0, found.generate_report()
 
 
