@@ -3,7 +3,6 @@
 import io
 import json
 import re
-import time
 import uuid
 from collections.abc import Callable
 from datetime import UTC, datetime
@@ -12,6 +11,8 @@ from urllib.parse import urlsplit
 
 import requests
 from PIL import Image
+
+from tests.support.waiting import looks
 
 PASSWORD = "qiaotou-demo-2012"
 GRID = "c01-g01"
@@ -95,13 +96,11 @@ class Person:
 
 
 def eventually(look: Callable[[], Any], enough: Callable[[Any], bool], within_s: float = 90.0) -> Any:
-    until = time.monotonic() + within_s
-    while True:
+    for _ in looks(within_s, every_s=0.05):
         seen = look()
         if enough(seen):
             return seen
-        assert time.monotonic() < until, f"still {seen!r} after {within_s} s"
-        time.sleep(0.05)
+    raise AssertionError(f"still {seen!r} after {within_s} s")
 
 
 def a_report(**changes: Any) -> dict[str, Any]:

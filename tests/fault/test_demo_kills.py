@@ -1,7 +1,6 @@
 """`./qiaotou demo` at a small scale, while each process is killed once: no figure differs from its plan."""
 
 import json
-import os
 import subprocess
 import sys
 import threading
@@ -11,24 +10,20 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
+import psycopg
 import pytest
-from sqlalchemy.exc import SQLAlchemyError
 
 from demo.plan import half_year
 from demo.slots import BEGIN, END
 from demo.volumes import REFORMED
-from ops import cell_clock
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.supervision import Supervisor
 from services.registry import reference_data
-from tests.support.cells import RunningCell
-from tests.support.servers import remove, temporary_cell
+from tests.support.cells import RunningCell, own_cell
 
 ROOT = Path(__file__).resolve().parents[2]
 SEED, SCALE = 7, 0.05
-# Little happens in a day of this small demo, so timers have to run more often.
-HURRIED = {"QIAOTOU_DUE_POLL_S": "0.1"}
 KILLED = (
     "gateway",
     "intake",
@@ -60,7 +55,7 @@ class Killer(threading.Thread):
         pause = (END - BEGIN) / (len(KILLED) + 1)
         for number, name in enumerate(KILLED, start=1):
             while self._now() < begin + number * pause:
-                time.sleep(0.5)
+                time.sleep(1)
             RunningCell(self._cell).kill(name)
             self.killed.append(name)
 
@@ -71,17 +66,17 @@ class Killer(threading.Thread):
             # The last process to start is the gateway. Whoever looks earlier may disturb the start.
             if not Supervisor(self._cell).is_running() or not RunningCell(self._cell).pid("gateway"):
                 return before
-            now = cell_clock.of(self._cell).read().now
-        except (OperatorError, SQLAlchemyError, OSError, KeyError):
+            with psycopg.connect(RunningCell(self._cell).database("intake")) as connection:
+                (now,) = connection.execute("SELECT cell_now()").fetchone()
+        except (OperatorError, psycopg.Error, OSError, KeyError):
             return before
         return now if now.year == BEGIN.year else before
 
 
 @pytest.fixture
 def cell() -> Iterator[Cell]:
-    parent, cell = temporary_cell("demo-kills")
-    yield cell
-    remove(parent)
+    with own_cell("demo-kills") as cell:
+        yield cell
 
 
 def test_a_half_year_in_which_every_process_was_killed_is_as_planned_and_confirmed(cell: Cell) -> None:
@@ -107,7 +102,6 @@ def _demo(cell: Cell) -> dict[str, Any]:
             *("--seed", str(SEED), "--scale", str(SCALE), "--cell", str(cell.folder)),
         ],
         cwd=ROOT,
-        env=os.environ | HURRIED,
         capture_output=True,
         text=True,
         check=False,

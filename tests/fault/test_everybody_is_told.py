@@ -49,7 +49,7 @@ def district(wechat, sink, tmp_path_factory):
         "QIAOTOU_DELIVERY_RATES": "sms=300",
     }
     with own_cell("told") as cell:
-        start(cell, mode="demo", **wechat.variables, **sink.variables(), **more)
+        start(cell, mode="demo", **(wechat.variables | sink.variables() | more))
         made = District(cell, tmp_path_factory.mktemp("photos"))
         url = resident(made).post("/me/contacts/wechat/link").json()["url"]
         linked = {"authorization_code": CODE, "state": parse_qs(urlsplit(url).query)["state"][0]}

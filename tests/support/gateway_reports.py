@@ -26,6 +26,7 @@ from tests.support.toy.process import eventually
 PASSWORD = "qiaotou-demo-2012"
 CREATED = 201
 _TIMEOUT_S = 60
+_AT_A_TIME = 16
 
 
 class Answer(NamedTuple):
@@ -90,10 +91,13 @@ class Reporter:
 
     def settle(self, answers: dict[str, Answer]) -> None:
         """Repeat each report with its key, and check that it became one case and that no 201 was false."""
+        with ThreadPoolExecutor(_AT_A_TIME) as pool:
+            accepted = dict(zip(answers, pool.map(self.accepted, answers), strict=True))
+        query = "SELECT split_part(text, ' ', 2), array_agg(case_id::text) FROM cases GROUP BY text"
+        stored = dict(self.rows("intake", query))
         for key, answer in answers.items():
-            case_id = self.accepted(key)
-            assert self.cases(key) == [case_id]
-            assert answer.status != CREATED or answer.said["case_id"] == case_id
+            assert stored.get(key) == [accepted[key]]
+            assert answer.status != CREATED or answer.said["case_id"] == accepted[key]
 
     def cases(self, key: str) -> list[str]:
         """Return the ids of the cases that were reported with this key."""

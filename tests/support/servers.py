@@ -15,6 +15,7 @@ import pytest
 import sqlalchemy as sa
 from alembic.migration import MigrationContext
 from alembic.operations import Operations
+from psycopg import sql
 
 from chassis.data.schema import create_chassis_tables, create_epochs, create_settled
 from contracts import topology
@@ -78,8 +79,19 @@ def postgres(server_cell: Cell) -> Iterator[PostgresServer]:
     server = PostgresServer(server_cell, durable=False)
     running = RunningProgram(server.prepare(), server_cell.logs / "postgres.log")
     server.wait(running.check)
+    _hash_passwords_cheaply(server)
     yield server
     end(running, signal.SIGQUIT)
+
+
+def _hash_passwords_cheaply(server: PostgresServer) -> None:
+    """Halve the cost of a connection, of which the tests open thousands. The passwords are random."""
+    password = sa.engine.make_url(server.url).password
+    with psycopg.connect(server.url, autocommit=True) as connection:
+        if connection.execute("SELECT current_setting('scram_iterations', true)").fetchone() != (None,):
+            connection.execute("SET scram_iterations = 1")
+            connection.execute("ALTER ROLE CURRENT_USER SET scram_iterations = 1")
+            connection.execute(sql.SQL("ALTER ROLE CURRENT_USER PASSWORD {}").format(password))
 
 
 @pytest.fixture(scope="session")

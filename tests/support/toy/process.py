@@ -3,7 +3,6 @@
 import itertools
 import json
 import sys
-import time
 import urllib.error
 import urllib.request
 from collections.abc import Callable
@@ -12,17 +11,17 @@ from typing import Any
 from ops.cell import REPOSITORY, Cell
 from ops.ports import pick_free
 from ops.program import CELL_VARIABLE, Program, RunningProgram
+from tests.support.waiting import looks
 
 _NUMBERS = itertools.count(1)
 
 
 def eventually(check: Callable[[], Any], *, within_s: float = 60.0, every_s: float = 0.02) -> Any:
     """Return the first true answer. Raises: AssertionError with the last one where none comes in time."""
-    until = time.monotonic() + within_s
-    while not (answer := check()):
-        assert time.monotonic() < until, f"still {answer!r} after {within_s} s"
-        time.sleep(every_s)
-    return answer
+    for _ in looks(within_s, every_s=every_s):
+        if answer := check():
+            return answer
+    raise AssertionError(f"still {answer!r} after {within_s} s")
 
 
 class Process:
