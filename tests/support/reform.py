@@ -15,15 +15,18 @@ from chassis.local_time import local_day
 from demo.reform import Reform
 from demo.users import API, Users
 from ops.department_list import DepartmentList
+from ops.http_client import RefusedError
 from ops.ports import LOOPBACK
 from ops.waiting import wait_until
 from services.registry.before_reform import LEADERS, NEW, OFFICE, OLD
 from tests.e2e.district import eventually
 from tests.support import clock
 from tests.support.cells import RunningCell, own_cell, start
+from tests.support.waiting import looks
 
 GRIDS = [f"{code}-g{number:02}" for code in NEW for number in range(1, 11)]
 THREADS, PATIENCE_S = 16, 240.0
+SESSION_FOLLOWS_S = 15.0
 OFFICER = "officer-cgj"
 
 
@@ -76,7 +79,7 @@ class Merger:
                 each.result()
             left = "SELECT count(*) FROM cases WHERE community LIKE 'o%' AND closed_at IS NULL"
             assert wait_until(lambda: self.rows("intake", left) == [(0,)], seconds=PATIENCE_S)
-            list(pool.map(lambda case: self._visit(case, f"clerk-{case['grid'][:3]}"), self.cases.values()))
+            list(pool.map(self._visit_as_new_clerk, self.cases.values()))
         clock.drain(self.cell, within_s=PATIENCE_S)
 
     def rows(self, service: str, query: str) -> list[tuple]:
@@ -125,6 +128,16 @@ class Merger:
         assert wait_until(lambda: self.get(worker, path)["state"] == "answered", seconds=PATIENCE_S)
         self.post(worker, f"{path}/checks", {"evidence": self._photo(worker, "after")})
         self._worked.release()
+
+    def _visit_as_new_clerk(self, case: dict) -> None:
+        """A session learns of the reform within a few seconds."""
+        for _ in looks(SESSION_FOLLOWS_S, every_s=0.5):
+            try:
+                return self._visit(case, f"clerk-{case['grid'][:3]}")
+            except RefusedError as error:
+                if error.code != "foreign_grid":
+                    raise
+        raise AssertionError(f"the clerk of {case['grid']} still works for the old community")
 
     def _visit(self, case: dict, clerk: str) -> None:
         self.post(
