@@ -118,21 +118,13 @@ def test_secrets_are_for_their_owner_alone(clone: Clone) -> None:
         assert path.stat().st_mode & 0o777 == 0o600
 
 
-def test_it_comes_back_as_it_was_after_everything_was_killed(clone: Clone) -> None:
+def test_it_comes_back_after_everything_was_killed_and_ctrl_c_stops_all_of_it(clone: Clone) -> None:
     before = _own_ports(clone)
     for pid in processes_of(clone.cell):
         os.kill(pid, signal.SIGKILL)
     clone.run("status", expect=1)
     assert "Stopping the cell" in clone.run("down")
     assert not processes_of(clone.cell)
-    clone.run("up", "--detach", "--empty")
-    assert _own_ports(clone) == before
-    clone.run("down")
-    assert not processes_of(clone.cell)
-
-
-def test_ctrl_c_stops_all_of_it(clone: Clone) -> None:
-    clone.run("down")
     with clone.start("up", "--empty") as process:
         assert process.stdout is not None
         printed = ""
@@ -140,6 +132,7 @@ def test_ctrl_c_stops_all_of_it(clone: Clone) -> None:
             line = process.stdout.readline()
             assert line, printed
             printed += line
+        assert _own_ports(clone) == before
         assert "Adding fifty cases" not in printed
         assert len(processes_of(clone.cell)) > 9
         os.killpg(process.pid, signal.SIGINT)
