@@ -23,10 +23,12 @@ from ops.supervision import Supervisor
 _PYTHON = (sys.executable, "-m")
 _BIN = os.path.dirname(sys.executable)  # noqa: PTH120 - the links of a virtual environment must not be followed
 UNIT = "tests/unit"
-# Most tests wait most of the time, so two files run at a time, each in a process with servers of its own.
-BY_FILE = ("-n", "2", "--dist", "loadfile")
+# Several files run at a time, each in a process with servers of its own.
+BY_FILE = ("--dist", "loadfile")
+# Most tests wait part of the time. Those that keep a cell under load take longer with a third process.
+WORKERS, WORKERS_UNDER_LOAD = 3, 2
 INTEGRATION, END_TO_END = ("tests/contract", "tests/integration"), ("tests/e2e",)
-SLOW = ("tests/fresh", "tests/fault")
+SLOW = ("tests/fault", "tests/fresh")
 # These are judged by their times, so nothing else runs beside them.
 TIMED = (
     "tests/fresh/test_fresh_clone.py",
@@ -126,21 +128,23 @@ def _parts(*, everything: bool) -> dict[str, Callable[[], int]]:
     """Return the parts of a whole run by name; each returns pytest's exit code."""
     marked = () if everything else NOT_SLOW
     quick: dict[str, Callable[[], int]] = {
-        "contract and integration tests": _part(*marked, *INTEGRATION),
-        "end-to-end tests": _part(*marked, *END_TO_END),
+        "contract and integration tests": _part(WORKERS, *marked, *INTEGRATION),
+        "end-to-end tests": _part(WORKERS, *marked, *END_TO_END),
     }
     if not everything:
         return quick
     return quick | {
-        "whole unit tests": _part(*WHOLE, QIAOTOU_WHOLE_TEST="1"),
+        "whole unit tests": _part(AT_A_TIME, *WHOLE, QIAOTOU_WHOLE_TEST="1"),
         # By default a file with one long test would come last.
-        "fault tests": _part("--no-loadscope-reorder", *SLOW, *(f"--ignore={each}" for each in TIMED)),
+        "fault tests": _part(
+            WORKERS_UNDER_LOAD, "--no-loadscope-reorder", *SLOW, *(f"--ignore={each}" for each in TIMED)
+        ),
         "timed tests": partial(pytest_run.run, TIMED, again=True),
     }
 
 
-def _part(*chosen: str, **told: str) -> Callable[[], int]:
-    return partial(pytest_run.run, [*BY_FILE, *chosen], again=True, **told)
+def _part(workers: int, *chosen: str, **told: str) -> Callable[[], int]:
+    return partial(pytest_run.run, ["-n", str(workers), *BY_FILE, *chosen], again=True, **told)
 
 
 def _install_packages(display: Display) -> None:
