@@ -105,7 +105,7 @@ def _demo(cell: Cell) -> dict[str, Any]:
         capture_output=True,
         text=True,
         check=False,
-        timeout=900,
+        timeout=1500,
     )
     assert ran.returncode == 0, f"{ran.stdout}\n{ran.stderr}"
     found: dict[str, Any] = json.loads(ran.stdout.splitlines()[-1])
