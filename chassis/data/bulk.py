@@ -29,10 +29,12 @@ def insert(connection: Connection, table: sa.Table, rows: Sequence[Row], *, on_c
 def update(connection: Connection, table: sa.Table, rows: Sequence[Row], *, key: tuple[str, ...]) -> None:
     """Update the rows identified by `key` with all other columns of `rows`."""
     if rows:
-        direct.execute(connection, _update_sql(table, tuple(rows[0]), key), _given(rows))
+        direct.execute(
+            connection, _update_sql(table, tuple(rows[0]), key), _given(rows) | {"count": len(rows)}
+        )
 
 
-def _given(rows: Sequence[Row]) -> dict[str, str]:
+def _given(rows: Sequence[Row]) -> dict[str, object]:
     return {"rows": _encoder.encode(rows).decode()}
 
 
@@ -63,4 +65,7 @@ def _insert_sql(table: sa.Table, columns: tuple[str, ...]) -> str:
 def _update_sql(table: sa.Table, columns: tuple[str, ...], key: tuple[str, ...]) -> str:
     sets = ", ".join(f'"{name}" = {_value(table, name)}' for name in columns if name not in key)
     where = " AND ".join(f'kept."{name}" = given."{name}"' for name in key)
-    return f"UPDATE {table.name} AS kept SET {sets} FROM {_source(table, columns)} WHERE {where}"  # noqa: S608
+    # The planner expects a hundred rows, for which it would read a table of thousands as a whole. Under a
+    # limit that it cannot see it expects ten, and keeps its plan.
+    given = f"(SELECT * FROM {_source(table, columns)} LIMIT (SELECT %(count)s)) AS given"  # noqa: S608
+    return f"UPDATE {table.name} AS kept SET {sets} FROM {given} WHERE {where}"  # noqa: S608
