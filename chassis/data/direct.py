@@ -3,22 +3,24 @@
 SQLAlchemy takes about a quarter of a millisecond of Python per statement, and a batch has ten.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Mapping, Sequence
+from contextlib import AbstractContextManager
 from types import MappingProxyType
 from typing import Any, TypeVar, cast
 
 import msgspec
-import psycopg
 from sqlalchemy import Connection
+
+from chassis.data.parameters import bind
+from chassis.data.pipelining import PipeliningConnection, Rows, Statement
 
 V = TypeVar("V")
 _NOTHING: Mapping[str, object] = MappingProxyType({})
 
 
-def driver(connection: Connection) -> psycopg.Connection[tuple[Any, ...]]:
-    """Return psycopg's own connection."""
-    return cast("psycopg.Connection[tuple[Any, ...]]", connection.connection.dbapi_connection)
+def driver(connection: Connection) -> PipeliningConnection:
+    """Return the driver's connection; it must be one of a `Database`."""
+    return cast("PipeliningConnection", connection.connection.dbapi_connection)
 
 
 def is_lost(connection: Connection) -> bool:
@@ -26,22 +28,22 @@ def is_lost(connection: Connection) -> bool:
     return not connection.closed and not connection.invalidated and driver(connection).closed
 
 
-def rows(
-    connection: Connection, sql: str, given: Mapping[str, object], *, prepare: bool | None = None
-) -> list[tuple[Any, ...]]:
+def rows(connection: Connection, sql: str, given: Mapping[str, object], *, prepare: bool = True) -> Rows:
     """Return every row of a query with `%(name)s` parameters. Raises: psycopg.Error.
 
-    With `prepare` False the query is planned anew for these parameters; None lets psycopg prepare frequent
-    queries.
+    Without `prepare` the query is planned anew for these parameters.
     """
-    return driver(connection).execute(sql, given, prepare=prepare).fetchall()
+    plain = driver(connection)
+    (result,) = plain.run([Statement(bind(plain.transformer, sql, given), prepare)])
+    return plain.rows(result)
 
 
 def records(connection: Connection, sql: str, given: Mapping[str, object] = _NOTHING) -> list[dict[str, Any]]:
     """Return every row as a dictionary. Raises: psycopg.Error."""
-    found = driver(connection).execute(sql, given)
-    names = [column.name for column in found.description or ()]
-    return [dict(zip(names, row, strict=True)) for row in found]
+    plain = driver(connection)
+    (result,) = plain.run([Statement(bind(plain.transformer, sql, given))])
+    names = [(result.fname(column) or b"").decode() for column in range(result.nfields)]
+    return [dict(zip(names, row, strict=True)) for row in plain.rows(result)]
 
 
 def values(
@@ -54,21 +56,19 @@ def values(
 Query = tuple[str, Mapping[str, object]]
 
 
-def rows_of_each(connection: Connection, queries: Sequence[Query]) -> list[list[tuple[Any, ...]]]:
+def rows_of_each(connection: Connection, queries: Sequence[Query]) -> list[Rows]:
     """Send several queries in one round trip and return the rows of each. Raises: psycopg.Error."""
     plain = driver(connection)
-    with plain.pipeline():
-        cursors = [plain.execute(sql, given) for sql, given in queries]
-        return [cursor.fetchall() for cursor in cursors]
+    results = plain.run([Statement(bind(plain.transformer, sql, given)) for sql, given in queries])
+    return [plain.rows(result) for result in results]
 
 
 def execute(connection: Connection, sql: str, given: Mapping[str, object]) -> None:
     """Execute a statement that returns nothing. Raises: psycopg.Error; in a pipeline, only at its end."""
-    driver(connection).execute(sql, given)
+    plain = driver(connection)
+    plain.run_or_defer(Statement(bind(plain.transformer, sql, given)))
 
 
-@contextmanager
-def pipeline(connection: Connection) -> Iterator[None]:
+def pipeline(connection: Connection) -> AbstractContextManager[None]:
     """Send the statements of this block in one round trip."""
-    with driver(connection).pipeline():
-        yield
+    return driver(connection).deferring()

@@ -8,13 +8,14 @@ from psycopg.abc import RV, PQGen
 
 from chassis.data import green_waiting
 from chassis.data.fail_fast import Silence
+from chassis.data.pipelining import PipeliningConnection
 
 # HTTP clients wait no longer than 10 s.
 TIMEOUT_S = 8.0
 _LOOK_S = 0.1
 
 
-class TimedConnection(psycopg.Connection[tuple[Any, ...]]):
+class TimedConnection(PipeliningConnection):
     """Waits a limited time for each answer, then closes the connection.
 
     TCP keep-alives and time-outs are not enough: a half-dead link or a proxy may still acknowledge what is

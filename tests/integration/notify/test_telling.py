@@ -3,7 +3,6 @@ from datetime import timedelta
 from typing import Any
 from uuid import UUID, uuid4
 
-import psycopg
 import pytest
 import sqlalchemy as sa
 from prometheus_client import REGISTRY
@@ -23,6 +22,7 @@ from services.notify.reference.queries import reference_counts
 from services.notify.reference.repository import metadata as reference_tables
 from services.notify.service import COMMANDS, EVENTS
 from tests.support.messages import a_command, an_event, answer_of, rows
+from tests.support.statements import noted_statements
 from tests.unit.notify.builders import (
     ARCHIVIST,
     AT,
@@ -309,22 +309,12 @@ def test_the_mirror_counts_what_has_arrived(district: Database) -> None:
     assert (counts.accounts, counts.categories) == (7, 1)
 
 
-def test_a_batch_costs_few_statements_however_many_cases_are_in_it(
-    district: Database, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_batch_costs_few_statements_however_many_cases_are_in_it(district: Database) -> None:
     grids = [f"c01-g{number % 10 + 1:02}" for number in range(50)]
     batch = inbound(
         district, [("intake", a_fact(intake.CaseAnswered, case_id=uuid4(), grid=grid)) for grid in grids]
     )
-    statements: list[str] = []
-    execute = psycopg.Cursor.execute
-
-    def noted(cursor: Any, statement: Any, *given: Any, **more: Any) -> Any:
-        statements.append(str(statement))
-        return execute(cursor, statement, *given, **more)
-
-    with monkeypatch.context() as patch:
-        patch.setattr(psycopg.Cursor, "execute", noted)
+    with noted_statements() as statements:
         EVENTS.process(district, batch)
     assert rows(district, "SELECT count(*) FROM message") == [(55,)]
     assert len([each for each in statements if "addressee" in each]) == 1

@@ -3,7 +3,6 @@
 from typing import Any
 from uuid import UUID, uuid4
 
-import psycopg
 import pytest
 
 from chassis.data.engine import Database
@@ -14,6 +13,7 @@ from contracts.vocabulary import Role
 from services.notify.service import EVENTS
 from tests.integration.notify.test_telling import mark, messages
 from tests.support.messages import an_event, rows
+from tests.support.statements import noted_statements
 from tests.unit.notify.builders import AT, REPORTER
 from tests.unit.notify.builders import an_event as a_fact
 
@@ -112,19 +112,9 @@ def test_everybody_on_the_roll_is_told_once_though_they_hold_two_votes(database:
     assert told(database, ELSEWHERE) == []
 
 
-def test_a_large_roll_is_told_with_few_statements(
-    database: Database, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_large_roll_is_told_with_few_statements(database: Database) -> None:
     hear(database, a_chunk(1, *((uuid4(),) for _ in range(5_000))), source="registry")
-    statements: list[str] = []
-    execute = psycopg.Cursor.execute
-
-    def noted(cursor: Any, statement: Any, *given: Any, **more: Any) -> Any:
-        statements.append(str(statement))
-        return execute(cursor, statement, *given, **more)
-
-    with monkeypatch.context() as patch:
-        patch.setattr(psycopg.Cursor, "execute", noted)
+    with noted_statements() as statements:
         hear(database, governance.VoteAnnounced(vote_id=VOTE, roll_id=ROLL, at=AT))
     assert rows(database, "SELECT count(*) FROM message") == [(5_000,)]
-    assert len(statements) <= 9
+    assert 0 < len(statements) <= 9
