@@ -9,7 +9,7 @@ import os
 import signal
 import threading
 import time
-from collections import defaultdict
+from collections import Counter, defaultdict
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -28,6 +28,7 @@ from chassis.config import Settings
 from chassis.data.engine import Database
 from chassis.data.outbox import Unsent, mark_sent, unsent
 from chassis.data.outbox_signal import SILENT_S, OutboxListener
+from chassis.garbage import collect_less
 from chassis.health_server import HealthServer
 from chassis.log_files import LogKeeper
 from chassis.pruning import Pruner
@@ -205,9 +206,11 @@ class DatabaseRelay(threading.Thread):
 
     def _measure(self, sent: list[Unsent], failed: list[Unsent]) -> None:
         name, now = self._database_name, datetime.now(UTC)
+        for exchange, number in Counter(row.exchange for row in sent).items():
+            metrics.RELAY_PUBLISHED.labels(name, exchange).inc(number)
+        lag = metrics.OUTBOX_LAG.labels(name)
         for row in sent:
-            metrics.RELAY_PUBLISHED.labels(name, row.exchange).inc()
-            metrics.OUTBOX_LAG.labels(name).observe(max(0.0, (now - row.created_at).total_seconds()))
+            lag.observe(max(0.0, (now - row.created_at).total_seconds()))
         for row in failed:
             metrics.RELAY_FAILED.labels(name, row.exchange).inc()
 
@@ -256,6 +259,7 @@ def main() -> int:
     keepers = [LogKeeper(Path(folder), stopping)] if folder else []
     for each in (*relays, Pruner(urls, stopping), *keepers):
         each.start()
+    collect_less()
     log.info("relay.started", databases=len(relays))
     stopping.wait()
     for thread in wait_for(relays, within_s=_STOP_S):

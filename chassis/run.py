@@ -29,6 +29,7 @@ from nameko.runners import ServiceRunner  # noqa: E402
 
 from chassis import log as logs  # noqa: E402
 from chassis.config import Settings  # noqa: E402
+from chassis.garbage import collect_less  # noqa: E402
 from chassis.health import HealthChecks  # noqa: E402
 from chassis.health_server import HealthServer  # noqa: E402
 from chassis.shutdown import exit_process  # noqa: E402
@@ -95,6 +96,7 @@ def main() -> int:
     settings = Settings.from_env()
     service_cls = load(sys.argv[1])
     logs.configure(settings.log_level, service=service_cls.name)
+    collect_less()
     return run(service_cls, settings)
 
 

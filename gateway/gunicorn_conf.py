@@ -24,6 +24,7 @@ shutil.rmtree(_FOLDER, ignore_errors=True)
 _FOLDER.mkdir(mode=0o700, parents=True)
 os.environ["PROMETHEUS_MULTIPROC_DIR"] = str(_FOLDER)
 
+from chassis.garbage import collect_less  # noqa: E402
 from gateway.app_services import app_services_of, close  # noqa: E402
 from gateway.listeners import shared_listeners  # noqa: E402
 from gateway.master import Master  # noqa: E402
@@ -57,6 +58,7 @@ worker_tmp_dir = "/dev/shm" if Path("/dev/shm").is_dir() else None  # noqa: S108
 def when_ready(_arbiter: Any) -> None:
     """Serve metrics and health once the socket is bound."""
     _master.start()
+    collect_less()
 
 
 def post_fork(_arbiter: Any, _worker: Any) -> None:

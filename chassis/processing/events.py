@@ -1,6 +1,8 @@
 """Events in batches through the inbox: each applied once and in order; events that fail are parked."""
 
+from collections import Counter
 from collections.abc import Callable, Sequence
+from datetime import datetime
 from typing import Any, NamedTuple, TypeVar
 
 import structlog
@@ -197,11 +199,14 @@ class EventProcessor:
         for fork in inbox.forks:
             log.error("event.fork", type=fork.event.type, source=fork.event.source)
             parking.park(database, fork.message, reason=parking.FORK)
-        for each in ready:
-            metrics.INBOX_APPLIED.labels(self.service, each.event.type).inc()
-            metrics.INBOX_LAG.labels(self.service).observe(
-                max(0.0, (uow.now - each.event.time).total_seconds())
-            )
+        self._measure(ready, uow.now)
+
+    def _measure(self, applied: list[Arrived], now: datetime) -> None:
+        for type_, number in Counter(each.event.type for each in applied).items():
+            metrics.INBOX_APPLIED.labels(self.service, type_).inc(number)
+        lag = metrics.INBOX_LAG.labels(self.service)
+        for each in applied:
+            lag.observe(max(0.0, (now - each.event.time).total_seconds()))
 
     def _note_rolled_back(self, rolled_back: list[Arrived]) -> None:
         """Log events that are dropped because their source has since been restored from a backup.
