@@ -1,6 +1,7 @@
 """A private RabbitMQ node of the installed package, with its own name, ports, folders and epmd."""
 
 import json
+import os
 import shutil
 import subprocess
 import time
@@ -23,6 +24,8 @@ _SCRIPTS = Path("/usr/lib/rabbitmq/bin")
 # A node that hangs is found earlier, by `check`.
 _START_S = 1800
 _MIB = 2**20
+_FEW_CORES = 2
+_ON_LOOPBACK = "-kernel inet_dist_use_interface {127,0,0,1}"
 # Above this limit the broker blocks all publishers.
 MEMORY_BYTES = 1024 * _MIB
 # Its parser refuses Chinese characters, so the file of definitions is named relative to the node's folder.
@@ -75,6 +78,15 @@ def server_script() -> Path | None:
         return script
     found = shutil.which("rabbitmq-server")
     return Path(found).resolve() if found else None
+
+
+def _schedulers() -> str:
+    """Return Erlang's options for its threads, which would spin while they are idle.
+
+    On a small machine the services need a core too, and one scheduler does the work of two with less CPU.
+    """
+    few = "+S 1:1 +SDcpu 1:1 +SDio 4" if (os.cpu_count() or 1) <= _FEW_CORES else ""
+    return f"+sbwt none +sbwtdcpu none +sbwtdio none {few}"
 
 
 class RabbitNode:
@@ -259,9 +271,7 @@ class RabbitNode:
             "RABBITMQ_NODE_IP_ADDRESS": LOOPBACK,
             "RABBITMQ_NODE_PORT": str(self._cell.ports["amqp"]),
             "RABBITMQ_DIST_PORT": str(self._cell.ports["amqp-dist"]),
-            # Idle schedulers would otherwise spin and use up a core of a small machine.
-            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": "-kernel inet_dist_use_interface {127,0,0,1} "
-            "+sbwt none +sbwtdcpu none +sbwtdio none",
+            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": f"{_ON_LOOPBACK} {_schedulers()}",
             "RABBITMQ_CONF_ENV_FILE": f"{home}/rabbitmq-env.conf",
             "RABBITMQ_CONFIG_FILE": f"{home}/rabbitmq.conf",
             "RABBITMQ_ADVANCED_CONFIG_FILE": f"{home}/advanced.config",
