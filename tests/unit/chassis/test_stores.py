@@ -144,7 +144,7 @@ class Early(Spy):
 def uow(monkeypatch: pytest.MonkeyPatch) -> UnitOfWork:
     monkeypatch.setattr("chassis.data.direct.rows_of_each", lambda _connection, _queries: [[(None, 1)]])
     Spy.order.clear()
-    driver = SimpleNamespace(pipeline=nullcontext)
+    driver = SimpleNamespace(deferring=nullcontext)
     connection: Any = SimpleNamespace(connection=SimpleNamespace(dbapi_connection=driver))
     return UnitOfWork(connection, source="toy", context=None)  # type: ignore[arg-type]
 
