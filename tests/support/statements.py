@@ -9,10 +9,13 @@ import pytest
 
 from chassis.data.pipelining import PipeliningConnection, Statement
 
+# Whether a transaction wakes the relay depends on the time since the last one.
+LEFT_OUT = ("BEGIN", "NOTIFY")
+
 
 @contextmanager
 def noted_statements() -> Iterator[list[str]]:
-    """Give a list that gets every statement of the block, except those that begin and end transactions."""
+    """Give a list that gets every statement of the block, except BEGIN, COMMIT and NOTIFY."""
     noted: list[str] = []
     execute, send = psycopg.Cursor.execute, PipeliningConnection._send
 
@@ -21,7 +24,7 @@ def noted_statements() -> Iterator[list[str]]:
         return execute(cursor, statement, *given, **more)
 
     def sent(connection: PipeliningConnection, statements: Sequence[Statement]) -> Any:
-        noted.extend(sql for each in statements if not (sql := each.bound.sql.decode()).startswith("BEGIN"))
+        noted.extend(sql for each in statements if not (sql := each.bound.sql.decode()).startswith(LEFT_OUT))
         return send(connection, statements)
 
     with pytest.MonkeyPatch.context() as patch:
