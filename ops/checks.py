@@ -129,7 +129,8 @@ def _parts(*, everything: bool) -> dict[str, Callable[[], int]]:
     marked = () if everything else NOT_SLOW
     quick: dict[str, Callable[[], int]] = {
         "contract and integration tests": _part(WORKERS, *marked, *INTEGRATION),
-        "end-to-end tests": _part(WORKERS, *marked, *END_TO_END),
+        # Each process starts a cell, which takes longer than its share of the quick tests.
+        "end-to-end tests": _part(WORKERS if everything else 1, *marked, *END_TO_END),
     }
     if not everything:
         return quick

@@ -18,6 +18,8 @@ from tests.e2e.bureau import Bureau
 from tests.e2e.district import CLERK, WORKER, Person, a_report, eventually
 from tests.support import clock
 
+pytestmark = pytest.mark.slow
+
 BEIJING = timezone(timedelta(hours=8))
 LAMP, BENCHES, LAWN = "0202", "0206", "0106"  # three, five and three working days
 ON_MONDAY_MORNING = "09-24 09:00"
@@ -119,7 +121,6 @@ def week(district: Any, tmp_path: Path) -> Iterator[Week]:
         yield lived
 
 
-@pytest.mark.slow
 @pytest.mark.timeout(900)
 def test_a_week_of_urban_management(week: Week) -> None:
     on_monday_a_lamp_is_returned_and_goes_to_the_power_utility(week)

@@ -12,6 +12,8 @@ from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk, picture, sign_in_again
 from tests.e2e.district import CLERK, WORKER, a_report, eventually
 
+pytestmark = pytest.mark.slow
+
 TOUR = Path(__file__).parents[2] / "docs" / "tour"
 TEXT = "三号楼门口的路灯两晚不亮，老人看不清台阶。昨晚有人差点摔倒，灯杆编号是0317。"
 NOTE = "上报人上午不在家，请下午六点后联系。"

@@ -12,6 +12,8 @@ from ops.cli import main
 from tests.e2e.district import CLERK, WORKER, a_report
 from tests.support import clock
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def movable(district: Any) -> Iterator[Any]:

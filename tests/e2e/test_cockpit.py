@@ -26,6 +26,8 @@ from tests.e2e.desk import check, open_desk
 from tests.e2e.desk import picture as desk_picture
 from tests.e2e.district import CLERK, GRID, WORKER, a_report, eventually
 
+pytestmark = pytest.mark.slow
+
 PAGE, WALL = "/cockpit", "/cockpit/wall"
 PHONE = {"width": 390, "height": 844}
 DESK = {"width": 1440, "height": 900}

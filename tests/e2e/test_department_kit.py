@@ -20,6 +20,8 @@ from qiaotou_department import ApiProblem, Department, Order, Refused, Settings,
 from ops.ports import pick_free
 from tests.e2e.district import WORKER, a_photo, a_report, eventually
 
+pytestmark = pytest.mark.slow
+
 WATER, HEATING = "GSS", "GRS"
 BURST_MAIN, COLD_FLAT = "0204", "0303"  # a component wants a photo, a service a paper
 KIT = (sys.executable, "-m", "qiaotou_department")

@@ -17,6 +17,8 @@ from ops.errors import OperatorError
 from tests.e2e.district import PASSWORD, WORKER, a_report
 from tests.support import clock
 
+pytestmark = pytest.mark.slow
+
 CODE, ZH, EN = "LYJ", "林业局", "Forestry"
 OFFICER = "officer-lyj"
 
@@ -65,7 +67,6 @@ def test_after_a_rotation_only_the_new_settings_are_good_for_anything(
     assert settings_path(added.cell, CODE).stat().st_mode & 0o777 == 0o600
 
 
-@pytest.mark.slow
 def test_after_removal_nobody_of_it_gets_in_and_what_waited_is_there_when_it_comes_back(
     added: Any, enrolment: DepartmentAdmin
 ) -> None:

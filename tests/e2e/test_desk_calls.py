@@ -11,6 +11,8 @@ from tests.e2e.district import CLERK
 from tests.e2e.phone import SIZE, show_as
 from tests.e2e.walking import Trail
 
+pytestmark = pytest.mark.slow
+
 STRANGER, RESIDENT = "120-8765 0003", "12000000000"
 GRID = "c01-g01"
 

@@ -11,6 +11,8 @@ from tests.e2e.district import CLERK
 from tests.e2e.sorting import a_colleague
 from tests.e2e.walking import Trail
 
+pytestmark = pytest.mark.slow
+
 SAYS_SO = "正在办理这一件"
 
 

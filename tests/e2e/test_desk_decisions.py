@@ -1,11 +1,14 @@
 """What a dispatcher decides about several reports at once, and what the system refuses."""
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.e2e.conftest import District
 from tests.e2e.desk import check
 from tests.e2e.district import eventually
 from tests.e2e.sorting import GRIDS, choose, report
+
+pytestmark = pytest.mark.slow
 
 
 def select(district: District, triage: Page, ids: list[str]) -> None:

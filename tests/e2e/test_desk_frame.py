@@ -9,6 +9,8 @@ from tests.e2e.conftest import District
 from tests.e2e.desk import DESK, check, open_desk, sign_in_again
 from tests.e2e.phone import SIZE, Phone
 
+pytestmark = pytest.mark.slow
+
 # The first desk of each role, in the order of the tabs.
 FIRST = {
     "clerk-c02": "/desk/visits",

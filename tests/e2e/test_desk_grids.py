@@ -10,6 +10,8 @@ from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk, picture
 from tests.e2e.phone import show_as
 
+pytestmark = pytest.mark.slow
+
 OWN, COVERED = "c03-g08", "c03-g09"
 
 

@@ -12,6 +12,8 @@ from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
 from tests.e2e.phone import show_as
 
+pytestmark = pytest.mark.slow
+
 HOME = "c02-g03-s21-d5-h502"
 # Children: no roll that another test asks for counts them. The next run in a cell brings others.
 RIGHT, WRONG = f"诸葛{uuid4().hex[:6]}", "诸葛小满"

@@ -18,6 +18,8 @@ from tests.e2e.phone import SIZE, show_as
 from tests.support.messages import an_event
 from tests.support.servers import connect
 
+pytestmark = pytest.mark.slow
+
 DEPARTMENT = "ZRZ"
 NAMES = {"zh-CN": "自然资源局", "en": "Natural resources, planning"}
 ADVICE = {"zh-CN": "请给这个部门打电话", "en": "Call the department"}

@@ -12,6 +12,8 @@ from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import DESK, LARGE, check, open_desk, picture
 from tests.e2e.phone import TABLET, show_as
 
+pytestmark = pytest.mark.slow
+
 HOME, ADDRESS = "c02-g03-s21-d5-h501", "四矿小区21号楼5单元501"
 FAMILY, BUILDING = "四矿小区1号楼1单元101", "c02-g01-s01"
 # A child: no roll that another test asks for counts her.

@@ -13,6 +13,8 @@ from tests.e2e.desk import check, open_desk
 from tests.e2e.district import eventually
 from tests.e2e.test_reference_changes import today
 
+pytestmark = pytest.mark.slow
+
 LAST_YEAR_SHOWN = 2
 
 

@@ -15,6 +15,8 @@ from tests.e2e.desk import LARGE, check, picture
 from tests.e2e.phone import TABLET
 from tests.e2e.walking import DISPATCHER, RESIDENT, Trail
 
+pytestmark = pytest.mark.slow
+
 GRID, WORKER, CLERK = "c07-g01", "worker-c07-g01", "clerk-c07"
 # What the neighbourhood has reported, by the desk at which each case waits now.
 WAITING = {

@@ -13,6 +13,8 @@ from tests.e2e.desk import LARGE, check, open_desk, picture
 from tests.e2e.district import a_report
 from tests.e2e.phone import TABLET
 
+pytestmark = pytest.mark.slow
+
 GRID = "c04-g01"
 REPORTS = 14
 SCREENS = {"triage": "/desk/triage", "search": "/desk/search"}

@@ -9,6 +9,8 @@ from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
 from tests.e2e.district import WORKER, a_report, eventually
 
+pytestmark = pytest.mark.slow
+
 
 def test_a_grid_worker_at_a_wide_screen_checks_at_the_desk_and_returns_to_reporting(
     district: District, playwright: Playwright, tmp_path_factory: pytest.TempPathFactory

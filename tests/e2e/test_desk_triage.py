@@ -11,6 +11,8 @@ from tests.e2e.district import eventually
 from tests.e2e.phone import WAIT_MS
 from tests.e2e.sorting import a_colleague, choose, left, open_case, report
 
+pytestmark = pytest.mark.slow
+
 REPORTS = 200
 LONGEST_MS = 300
 # Nobody reads a report faster.
@@ -33,7 +35,6 @@ STOPWATCH = """() => {
 }"""
 
 
-@pytest.mark.slow
 def test_two_hundred_reports_are_sorted_by_keyboard_alone_without_waiting(
     district: District, triage: Page
 ) -> None:
@@ -110,7 +111,6 @@ def test_what_was_decided_before_the_page_was_closed_is_carried_out(district: Di
     assert district.person("dispatcher").case_when(case_id, "classified")["category"] == "0101"
 
 
-@pytest.mark.slow
 def test_two_people_never_take_the_same_case_unawares(
     district: District, triage: Page, sit_down: SitDown
 ) -> None:

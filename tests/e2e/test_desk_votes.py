@@ -15,6 +15,8 @@ from tests.e2e.neighbours import heads_of, signed_in
 from tests.e2e.test_kindergarten import COMMITTEE, GRID, Neighbourhood, cast, made
 from tests.support import clock
 
+pytestmark = pytest.mark.slow
+
 ENOUGH = 26
 TOPIC = {"subject": "public_facility", "title": "兴办托儿所", "text": "建议利用闲置的锅炉房旧址。"}
 

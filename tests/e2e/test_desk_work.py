@@ -16,6 +16,8 @@ from tests.e2e.desk import check, picture
 from tests.e2e.district import CLERK, WORKER
 from tests.e2e.walking import DISPATCHER, PHONE, REASON, RESIDENT, Trail
 
+pytestmark = pytest.mark.slow
+
 TEN = 10
 LAMP = Path(__file__).parents[2] / "docs" / "tour" / "lamp-before.jpg"
 DONE = "灯泡和线路都已更换，现场试灯正常。"

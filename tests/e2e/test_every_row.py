@@ -11,6 +11,8 @@ from tests.e2e import walks_cases, walks_orders, walks_time
 from tests.e2e.walking import WALKS, Row, Trail, Walk
 from tests.support import clock
 
+pytestmark = pytest.mark.slow
+
 PLACES = (walks_cases, walks_orders, walks_time)
 
 

@@ -18,6 +18,8 @@ from tests.e2e.district import WORKER
 from tests.e2e.phone import handset, launch
 from tests.support.identity_provider import free_port, identity_provider, is_up
 
+pytestmark = pytest.mark.slow
+
 STAFF, STRANGER, CAREFUL = "248289761001", "248289761002", "248289761003"
 # Who has an authenticator app here; nobody has used this login in the cell before.
 CAREFUL_LOGIN, PASSWORD = f"wang.{uuid4().hex[:8]}", "a sentence that nobody guesses"

@@ -19,6 +19,8 @@ from tests.e2e.neighbours import heads_of
 from tests.e2e.phone import add_photos, handset, has_no_barriers
 from tests.e2e.test_kindergarten import ACTIONS, GRID, PRESCHOOL, counted, drafted, made, noticed, refused
 
+pytestmark = pytest.mark.slow
+
 HOUSEHOLDS, INTERESTED = 40, 4
 TITLE = "小区内兴办幼儿园"
 NOT_DRAWN = "这次没有抽中您"
@@ -30,7 +32,6 @@ def people(district: District, playwright: Playwright) -> Iterator[Estate]:
         yield people
 
 
-@pytest.mark.slow
 def test_forty_households_decide_on_a_kindergarten(people: Estate) -> None:
     topic = wished(people)
     heard(people, topic)

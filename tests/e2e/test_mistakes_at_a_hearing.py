@@ -10,6 +10,8 @@ from tests.e2e.neighbours import heads_of, signed_in
 from tests.e2e.test_kindergarten import GRID, Neighbourhood, made, refused
 from tests.support import clock
 
+pytestmark = pytest.mark.slow
+
 KINDERGARTEN = {"title": "兴办幼儿园", "text": "是否同意利用闲置的锅炉房旧址兴办一所幼儿园?"}
 
 

@@ -14,6 +14,8 @@ from tests.e2e.neighbours import heads_of, signed_in
 from tests.e2e.test_kindergarten import COMMITTEE, COMMUNITY, GRID, WAIT_S, Neighbourhood, made, refused
 from tests.support import clock
 
+pytestmark = pytest.mark.slow
+
 HOUSEHOLD = "c02-g02-s11-d1-h101"
 
 

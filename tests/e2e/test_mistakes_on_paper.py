@@ -17,6 +17,8 @@ from tests.e2e.test_kindergarten import GRID, WAIT_S, Neighbourhood, made, refus
 from tests.support import clock
 from tests.support.ballots import signed_again
 
+pytestmark = pytest.mark.slow
+
 FOR, MISREAD = 14, 14
 
 
@@ -38,7 +40,6 @@ def published(people: Neighbourhood, vote: str, path: Path) -> str:
     return str(people.committee.get(f"{vote}/bundle/notice").json()["key"])
 
 
-@pytest.mark.slow
 def test_a_ballot_that_both_clerks_misread_is_read_again_and_the_bundle_says_so(
     people: Neighbourhood, tmp_path: Path
 ) -> None:

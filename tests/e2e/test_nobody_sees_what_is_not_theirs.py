@@ -12,6 +12,8 @@ from tests.e2e.conftest import District
 from tests.e2e.district import a_report, eventually
 from tests.e2e.neighbours import seeded
 
+pytestmark = pytest.mark.slow
+
 THEIRS = "c02-g01"
 WORDS = f"楼道的消防栓没有水, 记号 {uuid4().hex[:8]}。"
 NOTE = f"住户希望傍晚来, 记号 {uuid4().hex[:8]}。"

@@ -13,6 +13,8 @@ from tests.e2e.neighbours import heads_of, owners_of_a_flat, signed_in
 from tests.e2e.test_kindergarten import GRID, Neighbourhood, made, refused, state_when
 from tests.support import clock
 
+pytestmark = pytest.mark.slow
+
 ELECTION = {
     "subject": "election",
     "seats": 1,

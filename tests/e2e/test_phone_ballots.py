@@ -19,6 +19,8 @@ from tests.e2e.test_kindergarten import GRID, Neighbourhood, made, state_when
 from tests.support import clock
 from tests.support.traces import Trace
 
+pytestmark = pytest.mark.slow
+
 PICTURE = Path(__file__).parents[2] / "docs/images/phone/ballot-360.png"
 
 

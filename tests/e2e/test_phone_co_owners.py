@@ -12,6 +12,8 @@ from tests.e2e.neighbours import owners_of_a_flat
 from tests.e2e.phone import has_no_barriers
 from tests.e2e.test_kindergarten import GRID
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def couple(district: District, playwright: Playwright) -> Iterator[Estate]:

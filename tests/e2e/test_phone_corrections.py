@@ -10,6 +10,8 @@ from tests.e2e.district import WORKER, a_report, eventually
 from tests.e2e.phone import Handset, found, handset, has_no_barriers, launch, show_as, write
 from tests.e2e.test_reference_changes import today
 
+pytestmark = pytest.mark.slow
+
 GROUP, NAME = "77", "临时摊点"
 TEXT = "小区西门外的临时摊点占了盲道，轮椅过不去。"
 WAITS = "等待发送"

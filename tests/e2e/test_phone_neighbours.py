@@ -10,6 +10,8 @@ from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, eventually
 from tests.e2e.phone import PLACE, Phone
 
+pytestmark = pytest.mark.slow
+
 POINT = {f"{name}_deg": degrees for name, degrees in PLACE.items()}
 
 

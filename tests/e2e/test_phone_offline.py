@@ -16,6 +16,8 @@ from tests.e2e.district import WORKER, a_report, eventually
 from tests.e2e.phone import Handset, KillablePhone, add_photos, found, handset, launch, report, write
 from tests.support.videos import a_video
 
+pytestmark = pytest.mark.slow
+
 # The server carries it out, and its answer is lost on the way.
 LOSE_THE_FIRST_ANSWER = """
 const real = window.fetch

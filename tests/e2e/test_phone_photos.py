@@ -11,6 +11,8 @@ from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, eventually
 from tests.e2e.phone import Phone, found, report
 
+pytestmark = pytest.mark.slow
+
 HEIC = Path(__file__).parents[1] / "unit" / "gateway" / "data" / "turned-with-place.heic"
 
 

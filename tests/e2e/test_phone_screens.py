@@ -16,6 +16,8 @@ from tests.e2e.phone import SIZE, TABLET, Phone, has_no_barriers, show_as
 from tests.e2e.walking import Trail
 from tests.e2e.walks_cases import SATISFIED
 
+pytestmark = pytest.mark.slow
+
 PICTURES = Path(__file__).parents[2] / "docs" / "images" / "phone"
 TOUR = PICTURES.parents[1] / "tour"
 REPORTS = {
@@ -47,12 +49,11 @@ SCREENS = {
     "cases": (DISPATCHER, "/"),
 }
 
-# Most people see the first.
 LOOKS = [
     pytest.param("zh-CN", False, id="usual"),
-    pytest.param("zh-CN", True, id="elder", marks=pytest.mark.slow),
-    pytest.param("en", False, id="english", marks=pytest.mark.slow),
-    pytest.param("en", True, id="english-elder", marks=pytest.mark.slow),
+    pytest.param("zh-CN", True, id="elder"),
+    pytest.param("en", False, id="english"),
+    pytest.param("en", True, id="english-elder"),
 ]
 
 

@@ -9,6 +9,8 @@ from playwright.sync_api import Browser, Playwright
 from tests.e2e.conftest import District
 from tests.e2e.phone import check_by_axe, launch
 
+pytestmark = pytest.mark.slow
+
 SIZES = ({"width": 390, "height": 844}, {"width": 1440, "height": 900})
 PAGES = ("/", "/figures", "/decisions", "/notices", "/data")
 

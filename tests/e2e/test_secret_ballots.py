@@ -22,6 +22,8 @@ from tests.support import clock
 from tests.support.released import verify
 from tests.support.traces import Trace, any_in, files_of, files_with, tables_with
 
+pytestmark = pytest.mark.slow
+
 GRID = "c02-g02"
 VOTERS = 4
 WAIT_S = 120
@@ -87,7 +89,6 @@ def state_when(who: Person, vote: str, state: str) -> None:
     eventually(lambda: who.get(vote).json()["state"], lambda seen: seen == state, WAIT_S)
 
 
-@pytest.mark.slow
 def test_a_secret_ballot_is_counted_and_found_nowhere_but_among_the_ballots(
     moved: District, tmp_path: Path
 ) -> None:

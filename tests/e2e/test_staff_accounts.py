@@ -14,6 +14,8 @@ from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
 from tests.e2e.phone import Phone
 
+pytestmark = pytest.mark.slow
+
 NEW_PASSWORD = "a sentence that nobody guesses"
 GRID = "c01-g02"
 

@@ -10,6 +10,8 @@ from tests.support.toy.cell import ToyCell, a_thing, to
 from tests.support.toy.process import Process, eventually
 from tests.support.toy.service import Slow
 
+pytestmark = pytest.mark.slow
+
 ASKED = Context(correlation_id="a test")
 CHANNEL_OPEN = b"\x00\x14\x00\x0a"
 # What is promised of every link that can be used again.
@@ -81,7 +83,6 @@ def test_a_process_starts_before_its_broker_does(own_toy: ToyCell, amqp_proxy: P
     heard_again(own_toy, process)
 
 
-@pytest.mark.slow
 def test_a_broker_that_goes_silent_while_a_channel_is_opened_is_given_up(
     own_toy: ToyCell, amqp_proxy: Proxy
 ) -> None:
@@ -105,7 +106,6 @@ def test_half_a_message_on_a_dead_link_stops_nothing_else_of_the_process(
     own_toy.wait_until_heard(thing, [1])
 
 
-@pytest.mark.slow
 def test_a_black_hole_is_noticed_and_left_behind(own_toy: ToyCell, amqp_proxy: Proxy) -> None:
     """Seen failing: with `SILENCE_S` of a million: nobody notices that nothing comes."""
     process = own_toy.start(amqp_url=amqp_proxy.url).wait_until_healthy()
@@ -122,7 +122,6 @@ def test_a_black_hole_is_noticed_and_left_behind(own_toy: ToyCell, amqp_proxy: P
     assert own_toy.parked() == {}
 
 
-@pytest.mark.slow
 def test_a_link_with_2_s_latency_is_slow_and_is_made_again(own_toy: ToyCell, amqp_proxy: Proxy) -> None:
     """Two seconds there and back. With four no connection is ever made: every step of it has four seconds.
 

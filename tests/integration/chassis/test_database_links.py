@@ -15,6 +15,8 @@ from fault.proxy import Proxy, proxied
 from tests.support.toy.cell import ToyCell, a_thing
 from tests.support.toy.process import Process, eventually
 
+pytestmark = pytest.mark.slow
+
 LONGEST_S = 10.0
 ASLEEP = sa.text("SELECT pg_sleep(:seconds)::text")
 
@@ -39,7 +41,6 @@ def asked(process: Process) -> tuple[int, float]:
     return status, time.monotonic() - began
 
 
-@pytest.mark.slow
 def test_a_database_in_a_black_hole_keeps_nobody_for_long(own_toy: ToyCell, database_proxy: Proxy) -> None:
     process = own_toy.start(database_url=database_proxy.url).wait_until_healthy()
     thing = a_thing()
@@ -59,7 +60,6 @@ def test_a_database_in_a_black_hole_keeps_nobody_for_long(own_toy: ToyCell, data
     assert own_toy.parked() == {}
 
 
-@pytest.mark.slow
 def test_a_relay_whose_database_falls_silent_says_so_and_goes_on_afterwards(
     own_toy: ToyCell, database_proxy: Proxy
 ) -> None:

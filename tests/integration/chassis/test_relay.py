@@ -21,6 +21,8 @@ from tests.support.toy.cell import ToyCell, a_thing, to
 from tests.support.toy.process import Process, eventually
 from tests.support.toy.service import Bump
 
+pytestmark = pytest.mark.slow
+
 ASKED = Context(correlation_id="a test")
 NO_TAG = 10**9
 COUNTED = (

@@ -14,10 +14,11 @@ from tests.support.toy.load import Load
 from tests.support.toy.process import eventually
 from tests.support.toy.service import Bump, Slow, Thing
 
+pytestmark = pytest.mark.slow
+
 ASKED = Context(correlation_id="a test")
 
 
-@pytest.mark.slow
 def test_rolling_restarts_under_load_execute_nothing_twice_and_redeliver_nothing(own_toy: ToyCell) -> None:
     """Seen failing: with `runner.stop()` left out of `chassis/run.py`: messages are given twice."""
     process = own_toy.start().wait_until_healthy()
@@ -91,7 +92,6 @@ def wait_until_caught_up(toy: ToyCell) -> None:
         toy.wait_until_heard(thing, [1])
 
 
-@pytest.mark.slow
 def test_a_killed_process_costs_neither_order_nor_an_event(own_toy: ToyCell) -> None:
     """Seen failing: with batches acknowledged before they are handled: events are lost."""
     with Load(own_toy) as load:

@@ -32,6 +32,8 @@ from tests.integration.department.standing_in import CODE, QUEUE, Dispatch, Prox
 from tests.support.servers import connect
 from tests.unit.department.fake_cell import a_change, an_offer
 
+pytestmark = pytest.mark.slow
+
 TIMES = ("consumer_timeout", "channel_tick_interval")
 
 
@@ -148,7 +150,6 @@ def test_a_queue_that_was_taken_away_is_consumed_again_when_it_is_back(
     eventually(lambda: dispatch.cell.states[second] == "signed")
 
 
-@pytest.mark.slow
 def test_a_broker_that_falls_silent_is_noticed(
     settings: Settings, dispatch: Dispatch, caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -169,7 +170,6 @@ def test_a_broker_that_falls_silent_is_noticed(
         thread.join(20)
 
 
-@pytest.mark.slow
 def test_a_handler_may_work_longer_than_any_heartbeat(dispatch: Dispatch, running: Any) -> None:
     tries: list[UUID] = []
 

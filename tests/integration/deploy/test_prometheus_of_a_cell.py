@@ -14,6 +14,8 @@ from ops.program import RunningProgram
 from ops.servers import Servers
 from tests.support.toy.process import eventually
 
+pytestmark = pytest.mark.slow
+
 
 def test_prometheus_knows_every_process_and_every_alert(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch

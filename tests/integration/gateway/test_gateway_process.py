@@ -16,6 +16,8 @@ from ops.databases import Databases
 from ops.rabbitmq import RabbitNode
 from tests.integration.gateway.running import Gateway
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def gateway(

@@ -15,6 +15,8 @@ from tests.e2e.phone import SIZE, TABLET, handset
 from tests.support.identity_provider import identity_provider
 from tests.unit.gateway.cell import Cell, an_account
 
+pytestmark = pytest.mark.slow
+
 SUBJECT = "248289761001"
 BUTTON = "用统一身份认证登录"
 ACCOUNT = an_account("grid_worker", community="c01", grid="c01-g01", name="张三")

@@ -23,6 +23,8 @@ from tests.support.identity_provider import CLIENT, Provider, identity_provider
 from tests.support.token_issuer import Issuer, issuing
 from tests.unit.gateway.cell import Cell, code_of
 
+pytestmark = pytest.mark.slow
+
 ZHANG = {"sub": "248289761001", "preferred_username": "zhang.san", "amr": ["pwd", "otp"]}
 THREADS = 8
 FOUND = AccountView(

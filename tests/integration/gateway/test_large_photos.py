@@ -7,6 +7,8 @@ from pathlib import Path
 import pytest
 from PIL import Image
 
+pytestmark = pytest.mark.slow
+
 MOST_MEMORY_KB = 200 * 1024
 # One thread for each request. `ru_maxrss` would begin with the memory of the parent.
 RENDERING = """

@@ -22,6 +22,8 @@ from ops.rabbitmq import RabbitNode
 from tests.integration.gateway.running import Gateway
 from tests.unit.gateway.pictures import PDF
 
+pytestmark = pytest.mark.slow
+
 NAME = "test_slow_clients"
 THREADS = 8
 # Without patience they hold all threads three times over.
@@ -119,7 +121,7 @@ JSON = {"Content_Type": "application/json"}
 @pytest.mark.parametrize(
     "sent",
     [
-        pytest.param(b"G", id="a request line without end", marks=pytest.mark.slow),
+        pytest.param(b"G", id="a request line without end"),
         pytest.param(b"GET /api/v1/healthz HTTP/1.1\r\nHost: x\r\nX-A: ", id="a head without end"),
         pytest.param(a_head("POST", "sessions", Content_Length="900", **JSON), id="a short body"),
         pytest.param(a_head("POST", "sessions", Content_Length="90000", **JSON), id="a long body"),
@@ -127,18 +129,10 @@ JSON = {"Content_Type": "application/json"}
         pytest.param(
             a_head("POST", "sessions", Content_Length="900", Expect="100-continue", **JSON), id="asked for"
         ),
-        pytest.param(
-            a_head("POST", "sessions", Content_Length="9000000", **JSON),
-            id="a refused body",
-            marks=pytest.mark.slow,
-        ),
+        pytest.param(a_head("POST", "sessions", Content_Length="9000000", **JSON), id="a refused body"),
         pytest.param(a_head("POST", "media", Content_Length="9000000"), id="a file of nobody"),
-        pytest.param(
-            a_head("POST", "nothing", Content_Length="9000000"),
-            id="a body for no address",
-            marks=pytest.mark.slow,
-        ),
-        pytest.param(b"GARBAGE\r\n\r\n", id="no request", marks=pytest.mark.slow),
+        pytest.param(a_head("POST", "nothing", Content_Length="9000000"), id="a body for no address"),
+        pytest.param(b"GARBAGE\r\n\r\n", id="no request"),
     ],
 )
 def test_who_trickles_holds_nobody_up(gateway: Gateway, sent: bytes) -> None:
@@ -153,7 +147,6 @@ def test_who_says_nothing_holds_nobody_up(gateway: Gateway) -> None:
         somebody_is_answered(gateway)
 
 
-@pytest.mark.slow
 def test_phones_for_which_there_is_no_upload_slot_are_told_and_hold_no_thread(
     gateway: Gateway, signed_in: dict[str, str]
 ) -> None:
@@ -209,7 +202,6 @@ def test_two_requests_at_once_and_what_follows_in_pieces_are_answered_in_turn(ga
     assert heard.count(b"HTTP/1.1 404") == 1, heard
 
 
-@pytest.mark.slow
 def test_patience_ends(gateway: Gateway, signed_in: dict[str, str]) -> None:
     """Each kind is let go of when its time is over, however it trickles, and is told where it can be."""
     path = begun(gateway, signed_in, len(PAPER))

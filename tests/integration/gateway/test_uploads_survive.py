@@ -25,6 +25,8 @@ from tests.integration.gateway.running import Gateway
 from tests.support.videos import a_video_with_location
 from tests.unit.gateway.pictures import PDF
 
+pytestmark = pytest.mark.slow
+
 MIB = 1024 * 1024
 NAME = "test_uploads_survive"
 # Random bytes: a piece that stands at another place is seen.
@@ -187,7 +189,6 @@ def test_a_gateway_that_starts_anew_goes_on_where_the_one_before_has_stopped(
     assert client.shown(media_id) == PAPER
 
 
-@pytest.mark.slow
 def test_ten_kills_at_any_moment_lose_and_double_nothing(
     gateway: Gateway, client: Uploader, path: str
 ) -> None:

@@ -22,6 +22,8 @@ from gateway.media.video import RenderedVideo, Videos
 from gateway.refusals import MediaTypeRefused, ResolutionTooHigh, VideoTooLong
 from tests.support.videos import a_video, a_video_with_location, an_iphone_video
 
+pytestmark = pytest.mark.slow
+
 MP4 = FileType(MediaKind.VIDEO, "video/mp4")
 H264 = ("libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p")
 FORMS: list[tuple[str, dict[str, Any], str]] = [

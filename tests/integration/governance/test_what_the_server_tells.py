@@ -21,6 +21,8 @@ from tests.support.traces import Trace, files_of, files_with, tables_with
 from tests.support.voting import ask, count, open_vote
 from tests.unit.governance.a_vote import VOTE, a_ballot, elector, entitlement
 
+pytestmark = pytest.mark.slow
+
 VOTERS = 12
 CAST = [a_ballot(number, "yes" if number % 3 else "no") for number in range(VOTERS)]
 

@@ -19,6 +19,8 @@ from ops.rabbitmq import RabbitNode
 from ops.servers import Broker
 from tests.support.servers import connect, remove, temporary_cell
 
+pytestmark = pytest.mark.slow
+
 OURS, NEW = ("CGJ", "GAF"), "LHJ"
 ALL = (*OURS, NEW)
 USER = topology.department_user(NEW)
@@ -93,7 +95,7 @@ def foreign(station: Station, monkeypatch: pytest.MonkeyPatch) -> Iterator[Known
     DepartmentQueues(station.url("operator")).remove(NEW, drop=True)
 
 
-@pytest.fixture(params=[pytest.param("rabbitmqctl", marks=pytest.mark.slow), "management"])
+@pytest.fixture(params=["rabbitmqctl", "management"])
 def known(request: pytest.FixtureRequest, station: Station, foreign: Known) -> Known:
     """The same in both ways."""
     return station.node if request.param == "rabbitmqctl" else foreign
@@ -148,7 +150,6 @@ def test_nobody_comes_in_after_removal(station: Station, known: Known) -> None:
     open_still.collect()
 
 
-@pytest.mark.slow
 def test_a_restarted_broker_brings_back_neither_an_old_password_nor_who_was_removed(
     station: Station, foreign: Known
 ) -> None:

@@ -27,6 +27,8 @@ from ops.rabbitmq import RabbitNode
 from tests.support.messages import an_event
 from tests.support.tables import empty
 
+pytestmark = pytest.mark.slow
+
 DAY = timedelta(days=1)
 SOON = 0.3
 FOLLOWERS = ("dispatch", "governance", "notify")

@@ -24,6 +24,8 @@ from ops.unhandled_messages import UnhandledMessages
 from tests.support.servers import connect
 from tests.support.toy.process import eventually
 
+pytestmark = pytest.mark.slow
+
 CODE = "CGJ"
 QUEUE = department_queue(CODE)
 

@@ -8,6 +8,8 @@ from ops.errors import OperatorError
 from ops.parking_lot import ParkingLot
 from tests.integration.ops.works import SERVICE, Works, a_lamp
 
+pytestmark = pytest.mark.slow
+
 
 def test_what_is_parked_is_listed_with_what_it_holds_back(works: Works, lot: ParkingLot) -> None:
     works.take(a_lamp(1), a_lamp(2), a_lamp(3))

@@ -19,6 +19,8 @@ from ops.rabbitmq import RabbitNode
 from ops.waiting import wait_until
 from tests.support.servers import connect, end, remove, temporary_cell
 
+pytestmark = pytest.mark.slow
+
 
 def test_a_role_enters_its_own_database_and_no_other(databases: Databases) -> None:
     own = databases.url("intake")
@@ -98,7 +100,6 @@ def test_each_database_of_a_test_is_its_own(database: Callable[[str], str]) -> N
     assert ahead == (True,)
 
 
-@pytest.mark.slow
 def test_a_broker_whose_first_start_was_interrupted_begins_again() -> None:
     """Killed while it enabled its features, it went without user limits or never got ready."""
     folder, cell = temporary_cell("我的 小区")

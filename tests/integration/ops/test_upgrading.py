@@ -15,6 +15,8 @@ from ops.program import RunningProgram
 from ops.rehearsal import try_on_a_copy
 from tests.support.servers import remove, temporary_cell
 
+pytestmark = pytest.mark.slow
+
 SERVICE = "gateway"
 
 

@@ -40,6 +40,8 @@ from services.registry.roll.repository import metadata as roll_tables
 from services.registry.seed import Seeded, WrongCellError
 from tests.support.messages import rows, sent
 
+pytestmark = pytest.mark.slow
+
 DISTRICT = "140303"
 
 

@@ -16,6 +16,8 @@ from tests.e2e.phone import SIZE, handset, has_no_barriers, show_as
 from tests.support.ballots import Object
 from tests.support.tampering import AN_ID, a_secret_bundle, an_open_bundle, flip
 
+pytestmark = pytest.mark.slow
+
 PICTURES = Path(__file__).parents[3] / "docs" / "images" / "recount"
 WIDTHS = {390: 844, 1440: 900}
 

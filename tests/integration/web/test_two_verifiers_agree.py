@@ -34,6 +34,8 @@ from tests.support.tampering import (
     corrected,
 )
 
+pytestmark = pytest.mark.slow
+
 RECOUNT = """([script, text, known]) => new Promise((resolve, reject) => {
   const worker = new Worker(script)
   worker.onerror = ({ message }) => reject(new Error(message))
