@@ -2,22 +2,24 @@
 
 from collections.abc import Sequence
 from datetime import timedelta
+from typing import Any
 
 import msgspec
 import sqlalchemy as sa
 from sqlalchemy.dialects.postgresql import insert
 
-from chassis.data import direct
 from chassis.data.engine import Database
 from contracts.appointments import Appointment
 from gateway.filters import MOST, SavedFilter
 from gateway.models import saved_filters, sessions
 from gateway.sessions import STAFF, Session
 
-_SESSION = ", ".join(Session.__struct_fields__)
-_OPEN = f"SELECT {_SESSION} FROM sessions WHERE revoked_at IS NULL AND expires_at > clock_timestamp()"  # noqa: S608
-_FIND_SESSION = f"{_OPEN} AND token_hash = %(token_hash)s"
-_SESSIONS_OF = f"{_OPEN} AND account_id = %(account_id)s AND kind = %(kind)s"
+_SESSION = [sessions.c[name] for name in Session.__struct_fields__]
+_OPEN = sa.select(*_SESSION).where(
+    sessions.c.revoked_at.is_(None), sessions.c.expires_at > sa.func.clock_timestamp()
+)
+_FIND_SESSION = _OPEN.where(sessions.c.token_hash == sa.bindparam("token_hash"))
+_SESSIONS_OF = _OPEN.where(sessions.c.account_id == sa.bindparam("account_id"), sessions.c.kind == STAFF)
 _RECORD_USE = sa.text(
     "UPDATE sessions SET used_at = :used_at, expires_at = :expires_at"
     " WHERE token_hash = :token_hash AND revoked_at IS NULL"
@@ -62,14 +64,13 @@ class SqlSessions:
     def find(self, token_hash: bytes) -> Session | None:
         """Return a session that is neither revoked nor expired."""
         with self._database.reading() as connection:
-            return next(
-                iter(direct.values(connection, Session, _FIND_SESSION, {"token_hash": token_hash})), None
-            )
+            row = connection.execute(_FIND_SESSION, {"token_hash": token_hash}).one_or_none()
+        return None if row is None else _session(row)
 
     def of_account(self, account_id: str) -> Sequence[Session]:
         """Return the open sessions of a person; a department's tokens are none."""
         with self._database.reading() as connection:
-            return direct.values(connection, Session, _SESSIONS_OF, {"account_id": account_id, "kind": STAFF})
+            return [_session(row) for row in connection.execute(_SESSIONS_OF, {"account_id": account_id})]
 
     def record_use(self, session: Session) -> None:
         """Store when a session was last used, and until when it lasts now."""
@@ -114,6 +115,12 @@ class SqlSessions:
         """Delete the sessions that ended so long ago; return their number."""
         with self._database.engine.begin() as connection:
             return connection.execute(_FORGET_SESSIONS, {"kept": after}).rowcount
+
+
+def _session(row: sa.Row[Any]) -> Session:
+    # msgspec takes plain strings as names only; SQLAlchemy's are of a class of their own.
+    found = dict(zip(Session.__struct_fields__, row, strict=True))
+    return msgspec.convert(found | {"token_hash": bytes(found["token_hash"])}, Session)
 
 
 class SqlFilters:

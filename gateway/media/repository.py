@@ -8,7 +8,6 @@ import msgspec
 import sqlalchemy as sa
 from sqlalchemy.dialects.postgresql import insert
 
-from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.refusal import NotFound
 from gateway.media.capture import Capture
@@ -19,7 +18,6 @@ from gateway.models import transfers, uploads
 # The capture data is restricted and has a query of its own.
 _UPLOAD = [uploads.c[name] for name in Upload.__struct_fields__]
 _CAPTURE = [uploads.c[name] for name in Capture.__struct_fields__]
-_PREVIEWS = "SELECT media_id, preview FROM uploads WHERE media_id = ANY(%(media_ids)s)"
 _KEEP_PREVIEW = (
     sa.update(uploads)
     .where(uploads.c.media_id == sa.bindparam("id"), uploads.c.preview.is_(None))
@@ -69,8 +67,9 @@ class SqlUploads:
 
     def previews(self, media_ids: Sequence[UUID]) -> dict[UUID, bytes | None]:
         """Return the previews of the uploads that exist, None for those without one yet."""
+        wanted = sa.select(uploads.c.media_id, uploads.c.preview).where(uploads.c.media_id.in_(media_ids))
         with self._database.reading() as connection:
-            return dict(direct.rows(connection, _PREVIEWS, {"media_ids": list(media_ids)}))
+            return {row.media_id: row.preview for row in connection.execute(wanted)}
 
     def keep_previews(self, made: Mapping[UUID, bytes]) -> None:
         """Store previews that were made later."""
