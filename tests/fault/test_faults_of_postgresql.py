@@ -99,6 +99,8 @@ class Load:
         self._toy = toy
         self._things = [a_thing() for _ in range(CLIENTS)]
         self._notified = a_thing()
+        self._done: Counter[UUID] = Counter()
+        self._is_healed = False
         self.answers: Counter[str] = Counter()
         self.slowest_s = 0.0
 
@@ -107,24 +109,28 @@ class Load:
         threads.append(threading.Thread(target=self._publish_events))
         for thread in threads:
             thread.start()
-        fault()
+        try:
+            fault()
+        finally:
+            self._is_healed = True
         for thread in threads:
             thread.join()
 
     def check(self, running: Process) -> None:
         """Check that every command and event was applied once and in order, and that the process survived."""
         assert self.answers.keys() <= {"ok", "unavailable", "no answer"}, self.answers
-        assert [self._toy.bumps(thing) for thing in self._things] == [COMMANDS] * CLIENTS
+        assert {thing: self._toy.bumps(thing) for thing in self._things} == self._done
         self._toy.wait_until_heard(self._notified, list(range(1, EVENTS + 1)), within_s=120)
         assert self._toy.parked() == {}
         assert running.is_running()
         eventually(lambda: self._toy.rows("SELECT FROM outbox WHERE sent_at IS NULL") == [], within_s=120)
 
     def _send_commands(self, thing: UUID) -> None:
-        for _ in range(COMMANDS):
+        while self._done[thing] < COMMANDS or not self._is_healed:
             command = Bump(command_id=uuid4(), id=thing)
             while self._once(command) != "ok":
                 time.sleep(0.1)
+            self._done[thing] += 1
             time.sleep(0.05)
 
     def _once(self, command: Bump) -> str:
