@@ -9,6 +9,7 @@ from queue import Empty, SimpleQueue
 from typing import Any
 
 from bench import steps
+from bench.client import LoadClient
 from bench.department import Department
 from bench.participants import Participants
 from ops.http_client import Client, RefusedError
@@ -97,7 +98,7 @@ class Loops:
             self._tasks.put(lambda client, grid=grid: self._report(client, grid))  # type: ignore[misc]
 
     def _work(self) -> None:
-        with closing(Client(*self._address, retry_for_s=self._retry_for_s)) as client:
+        with closing(LoadClient(*self._address, retry_for_s=self._retry_for_s)) as client:
             while not self._stopped.is_set():
                 with suppress(Empty):
                     self._do(self._tasks.get(timeout=0.2), client)
@@ -113,7 +114,7 @@ class Loops:
     def _list(self, grid: str) -> None:
         """Poll the list of cases that wait for a grid worker's check."""
         token = self._participants.workers[grid]
-        with closing(Client(*self._address, token=token, retry_for_s=self._retry_for_s)) as client:
+        with closing(LoadClient(*self._address, token=token, retry_for_s=self._retry_for_s)) as client:
             while not self._stopped.wait(LIST_EVERY_S):
                 try:
                     page = client.get(f"/api/v1/cases?state=answered&grid={grid}&limit=100")

@@ -76,7 +76,7 @@ class Client:
             try:
                 return self._once(method, path, body, sent)
             except (RefusedError, OSError) as error:
-                self._connection.close()
+                self.close()
                 final = (
                     isinstance(error, RefusedError) and error.status < http.HTTPStatus.INTERNAL_SERVER_ERROR
                 )
@@ -85,15 +85,18 @@ class Client:
                 time.sleep(_PAUSE_S)
 
     def _once(self, method: str, path: str, body: bytes | None, sent: dict[str, str]) -> dict[str, Any]:
+        self.status, content = self._exchange(method, path, body or b"", sent)
+        answer: dict[str, Any] = json.loads(content) if content else {}
+        if self.status >= http.HTTPStatus.BAD_REQUEST:
+            raise RefusedError(path, self.status, answer)
+        return answer
+
+    def _exchange(self, method: str, path: str, body: bytes, sent: dict[str, str]) -> tuple[int, bytes]:
+        """Send a request; return the status and the body of its answer."""
         try:
-            self._connection.request(method, path, body, sent)
+            self._connection.request(method, path, body or None, sent)
             response = self._connection.getresponse()
-            content = response.read()
+            return response.status, response.read()
         except http.client.HTTPException as error:
             # For example a response that ends early, which http.client does not report as an OSError.
             raise ConnectionResetError(f"{path}: incomplete response: {error!r}") from error
-        self.status = response.status
-        answer: dict[str, Any] = json.loads(content) if content else {}
-        if response.status >= http.HTTPStatus.BAD_REQUEST:
-            raise RefusedError(path, response.status, answer)
-        return answer

@@ -5,6 +5,7 @@ from contextlib import ExitStack, closing
 
 import pytest
 
+from bench.client import LoadClient
 from ops import http_client
 from ops.http_client import Client, RefusedError
 from tests.support.answers import Answers
@@ -19,14 +20,14 @@ REFUSED = b'HTTP/1.1 409 Conflict\r\nContent-Length: 16\r\n\r\n{"code": "late"}'
 Asking = Callable[..., tuple[Client, Answers]]
 
 
-@pytest.fixture
-def asking() -> Iterator[Asking]:
+@pytest.fixture(params=[Client, LoadClient])
+def asking(request: pytest.FixtureRequest) -> Iterator[Asking]:
     with ExitStack() as ended:
 
         def ask(*answers: bytes, retry_for_s: float = 0.0) -> tuple[Client, Answers]:
             server = ended.enter_context(closing(Answers(*answers)))
             return ended.enter_context(
-                closing(Client("127.0.0.1", server.port, retry_for_s=retry_for_s))
+                closing(request.param("127.0.0.1", server.port, retry_for_s=retry_for_s))
             ), server
 
         yield ask
