@@ -1,8 +1,14 @@
-"""`python -m bench.storage`: how much each closed case adds to the databases, after pruning."""
+"""`python -m bench.storage`: the size of the databases after pruning, and what stays fast as they grow."""
 
+import statistics
+import time
+from collections.abc import Callable, Sequence
 from contextlib import closing
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
+from functools import partial
+from itertools import pairwise
 from pathlib import Path
+from typing import NamedTuple
 
 import click
 import psycopg
@@ -10,73 +16,147 @@ from rich.console import Console
 from rich.table import Table
 
 from bench.loop import Loops
-from bench.participants import DEPARTMENT, sign_in_participants
+from bench.participants import DEPARTMENT, GRIDS, Participants, sign_in_participants
 from chassis.data.engine import Database
 from chassis.pruning import prune
 from contracts.streams import STREAMS
 from ops.cell import DEFAULT_FOLDER, Cell
 from ops.department_settings import settings
+from ops.http_client import Client
 from ops.mode import refuse_production
 from ops.ports import LOOPBACK
 from ops.servers import Servers
 from services.registry.demo import PASSWORD
+from services.retention import delete_old
 
 _SIZES = """
 SELECT relname, pg_total_relation_size(oid) FROM pg_class
 WHERE relkind = 'r' AND relnamespace = 'public'::regnamespace
 """
-_WITHIN_S = 36_000.0
+_CLOSED = "SELECT count(*) FROM cases WHERE state = 'archived'"
+_AT_A_TIME, _IN_FLIGHT = 5000, 384
+_WITHIN_S, _RETRY_FOR_S = 36_000.0, 3600.0
+# Notify and governance take their events up to four seconds later.
+_SETTLED_AFTER_S = 10.0
+_REPEATS = 21
 _SHOWN_KB = 0.1
-Sizes = dict[tuple[str, str], int]
+_PATHS = {
+    "newest cases": "/api/v1/cases",
+    "cases to check": f"/api/v1/cases?state=answered&grid={GRIDS[0]}",
+    "figures": "/api/v1/figures",
+}
+
+
+class Reading(NamedTuple):
+    """A cell with so many closed cases: the KB of each table with its indexes, and times in milliseconds."""
+
+    cases: int
+    sizes: dict[str, float]
+    times: dict[str, float]
 
 
 @click.command()
 @click.option("--cell", "folder", default=DEFAULT_FOLDER, type=click.Path(path_type=Path), help="Its folder.")
-@click.option("--cases", default=3000, show_default=True, help="How many to close for each line.")
 @click.option(
-    "--times", default=2, show_default=True, help="How many lines, to see whether the figure grows."
+    "--cases",
+    "marks",
+    type=int,
+    multiple=True,
+    default=(3000, 6000),
+    show_default=True,
+    help="Measure when the cell has so many closed cases; give it several times.",
 )
-def main(folder: Path, cases: int, times: int) -> None:
+def main(folder: Path, marks: Sequence[int]) -> None:
     """Close cases in a running cell, prune, and measure what stays."""
     cell = Cell(folder)
     refuse_production(cell, "benchmarks, which fill it with invented cases")
-    console = Console(highlight=False)
-    before = _pruned(cell)
-    for _ in range(times):
-        _close(cell, cases)
-        after = _pruned(cell)
-        grown = {place: (size - before.get(place, 0)) / cases / 1024 for place, size in after.items()}
-        table = Table("table", "KB a case")
-        for (service, name), size in sorted(grown.items(), key=lambda each: -each[1]):
-            if size >= _SHOWN_KB:
-                table.add_row(f"{service}.{name}", f"{size:.1f}")
-        table.add_row("all", f"{sum(grown.values()):.1f}", style="bold")
-        console.print(table)
-        before = after
-
-
-def _close(cell: Cell, cases: int) -> None:
+    urls = {service: Servers(cell).databases.url(service) for service in STREAMS}
     port = cell.ports["gateway"]
     participants = sign_in_participants(LOOPBACK, port, PASSWORD, settings(cell, DEPARTMENT))
-    tally = Loops(LOOPBACK, port, participants, total=cases, in_flight=192).run(within_s=_WITHIN_S)
-    if len(tally.ended) < cases:
-        raise click.ClickException(f"{cases - len(tally.ended)} cases were not closed: {tally.errors[:3]}")
+    readings: list[Reading] = []
+    for mark in sorted(set(marks)):
+        while (missing := mark - _closed(urls["intake"])) > 0:
+            _close(port, participants, min(missing, _AT_A_TIME))
+        time.sleep(_SETTLED_AFTER_S)
+        times = _pruned(urls) | _requests(port, participants)
+        readings.append(Reading(_closed(urls["intake"]), _sizes(urls), times))
+        Console(highlight=False).print(table(readings))
 
 
-def _pruned(cell: Cell) -> Sizes:
-    """Delete what ages away, give free space back, and return the size of each table with its indexes."""
-    urls = {service: Servers(cell).databases.url(service) for service in STREAMS}
-    databases = {service: Database(url, pool_size=1) for service, url in urls.items()}
-    at_once = timedelta()
-    for service in databases:
-        prune(service, databases, events_kept=at_once, department_messages_kept=at_once)
+def table(readings: Sequence[Reading]) -> Table:
+    """Return a column for each reading. The slope is what each case has added since the one before."""
+    shown = Table("closed cases", *(f"{each.cases:,}" for each in readings))
+    last = readings[-1]
+    for name, size in sorted(last.sizes.items(), key=lambda each: -each[1]):
+        if size / last.cases >= _SHOWN_KB:
+            shown.add_row(name, *(f"{each.sizes[name] / each.cases:.1f}" for each in readings))
+    totals = [(each.cases, sum(each.sizes.values())) for each in readings]
+    shown.add_row("KB a case", *(f"{size / cases:.1f}" for cases, size in totals), style="bold")
+    slopes = [
+        f"{(size - earlier) / (cases - fewer):.1f}" if cases > fewer else ""
+        for (fewer, earlier), (cases, size) in pairwise(totals)
+    ]
+    shown.add_row("slope", "", *slopes, style="bold")
+    for name in last.times:
+        shown.add_row(f"{name}, ms", *(f"{each.times[name]:.1f}" for each in readings))
+    return shown
+
+
+def _closed(url: str) -> int:
+    with closing(psycopg.connect(url, autocommit=True)) as connection:
+        ((count,),) = connection.execute(_CLOSED)
+    return int(count)
+
+
+def _close(port: int, participants: Participants, cases: int) -> None:
+    loops = Loops(LOOPBACK, port, participants, total=cases, in_flight=_IN_FLIGHT, retry_for_s=_RETRY_FOR_S)
+    tally = loops.run(within_s=_WITHIN_S)
+    if not tally.ended:
+        raise click.ClickException(f"No case was closed: {tally.errors[:3]}")
+
+
+def _pruned(urls: dict[str, str]) -> dict[str, float]:
+    """Delete what ages away; return how long the hourly and the nightly job take after that."""
+    databases = {service: Database(url, source=service, pool_size=1) for service, url in urls.items()}
+
+    def hourly(kept: timedelta) -> None:
+        for service in databases:
+            prune(service, databases, events_kept=kept, department_messages_kept=kept)
+
+    def nightly() -> None:
+        for database in databases.values():
+            delete_old(database, now=datetime.now(UTC))
+
+    hourly(timedelta())
+    for url in urls.values():
+        with closing(psycopg.connect(url, autocommit=True)) as connection:
+            # Gives the free space back, which a running cell would fill again.
+            connection.execute("VACUUM (FULL, ANALYZE)")
+    times = {"pruning": _median_ms(partial(hourly, timedelta(days=1))), "nightly jobs": _median_ms(nightly)}
     for database in databases.values():
         database.close()
-    sizes: Sizes = {}
+    return times
+
+
+def _requests(port: int, participants: Participants) -> dict[str, float]:
+    with closing(Client(LOOPBACK, port, participants.archivist, retry_for_s=_RETRY_FOR_S)) as client:
+        return {name: _median_ms(partial(client.get, path)) for name, path in _PATHS.items()}
+
+
+def _median_ms(work: Callable[[], object]) -> float:
+    taken = []
+    for _ in range(_REPEATS):
+        began = time.perf_counter()
+        work()
+        taken.append(1000 * (time.perf_counter() - began))
+    return statistics.median(taken)
+
+
+def _sizes(urls: dict[str, str]) -> dict[str, float]:
+    sizes: dict[str, float] = {}
     for service, url in urls.items():
         with closing(psycopg.connect(url, autocommit=True)) as connection:
-            connection.execute("VACUUM (FULL, ANALYZE)")
-            sizes.update({(service, name): size for name, size in connection.execute(_SIZES)})
+            sizes.update({f"{service}.{name}": size / 1024 for name, size in connection.execute(_SIZES)})
     return sizes
 
 
