@@ -42,7 +42,7 @@ class Plan(NamedTuple):
     loops: int
 
 
-FULL = Plan(in_flight=(64, 192), pairs=4, loops=600)
+FULL = Plan(in_flight=(64, 192), pairs=6, loops=500)
 # On a busy machine, many short turns tell more than a few long ones.
 SHORT = Plan(in_flight=(64,), pairs=6, loops=150)
 
