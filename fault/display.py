@@ -106,7 +106,7 @@ def print_figures(console: Console, figures: Figures) -> None:
     for kind, examples in figures.violations.items():
         for words in examples:
             console.print(f"[red]✗[/red] {kind}: {escape(words)}")
-    console.print(f"LongestWait block: {escape(figures.longest_block)}")
+    console.print(f"Longest block: {escape(figures.longest_block)}")
 
 
 def _number(measured: float) -> str:

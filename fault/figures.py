@@ -35,6 +35,7 @@ class Figures(msgspec.Struct, frozen=True, kw_only=True):
     exits: int
     exits_too_many: int
     outbox_lag_p99_s: float
+    pruned: int
     backlog: int
     drain_10000_s: float
     first_delivery_s: float
@@ -85,6 +86,7 @@ _BOTH = (
     exactly("left_standing", 0),
     exactly("never_heard", 0),
     exactly("unlogged", 0),
+    at_least("pruned", 1),
     exactly("parked", 1.0),
     at_most("exits", 2),
     exactly("exits_too_many", 0),

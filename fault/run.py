@@ -12,6 +12,7 @@ from fault.figures import NEVER
 from fault.history import FAULTS, InjectedFault, Log, received_messages
 from fault.inconsistencies import Inconsistencies, find_inconsistencies
 from fault.load.loops import REST, Loops, Pace
+from fault.pruning import prune_checked
 from fault.restarts import Restarts
 from fault.scale import Scale
 from fault.target import Target
@@ -44,6 +45,7 @@ class Results:
     faults: list[InjectedFault] = field(default_factory=list)
     troubles: list[str] = field(default_factory=list)
     outbox_lag_p99_s: float = NEVER
+    pruned: int = 0
     backlog: int = 0
     drained_s: float = NEVER
     restarts: int = 0
@@ -89,6 +91,20 @@ class Run:
         self.results.outbox_lag_p99_s = percentile(lags, 0.99)
         took = f"p99 {self.results.outbox_lag_p99_s:.3f} s of {len(lags):,} messages"
         self._line.done("outbox lag 发件延迟", took)
+
+    def prune(self) -> None:
+        """Pause the load until no message is in flight, and prune the outboxes and inboxes."""
+        self._loops.set_pace(REST)
+        with self._loops.paused():
+            time.sleep(2.0)
+            self._drain()
+            try:
+                pruned = prune_checked(self.target.servers.databases.url)
+            except OperatorError as error:
+                self._trouble(str(error))
+                return
+        self.results.pruned += pruned
+        self._line.done("pruned 清理", f"{pruned:,} events")
 
     def storm(self, faults: list[Fault]) -> None:
         """Inject and heal one fault after the other."""
@@ -143,11 +159,6 @@ class Run:
     def rolling(self) -> None:
         """Restart all services, the relay and the gateway by SIGTERM, several rounds under load."""
         self._line.phase("rolling restarts 滚动重启")
-        # Repeats that the last fault caused must not be counted as those of the restarts.
-        self._loops.set_pace(REST)
-        with self._loops.paused():
-            time.sleep(2.0)
-            self._drain()
         self._loops.set_pace(self._scale.storm)
         restarts = Restarts(self.target, self._traffic)
         names = [name for _ in range(self._scale.rounds) for name in PROCESSES]

@@ -84,7 +84,10 @@ def _delete_earlier_run(folder: Path) -> None:
 
 def _phases(run: Run, options: Options, departments: Iterable[str]) -> None:
     run.calm()
+    run.prune()
     run.storm(plan(run.target.random, short=options.short))
+    # This also waits for the repeats that the last fault has caused, which the restarts must not count.
+    run.prune()
     run.rolling()
     run.top_up()
     run.backlog()
@@ -127,6 +130,7 @@ def _figures(
         exits=int(_maximum(results.faults, "exits", otherwise=-1)),
         exits_too_many=sum(map(exits_too_many, results.faults)),
         outbox_lag_p99_s=round(results.outbox_lag_p99_s, 3),
+        pruned=results.pruned,
         backlog=results.backlog,
         drain_10000_s=results.drained_s,
         first_delivery_s=max(map(first_delivery_of, results.faults), default=NEVER),

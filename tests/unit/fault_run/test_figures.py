@@ -54,6 +54,7 @@ def good_figures(**others: Any) -> Figures:
         exits=2,
         exits_too_many=0,
         outbox_lag_p99_s=0.2,
+        pruned=50_000,
         backlog=10_000,
         drain_10000_s=30.0,
         first_delivery_s=11.0,

@@ -1,0 +1,32 @@
+"""Prunes the cell in the middle of a run, so that the faults that follow meet a pruned cell."""
+
+from datetime import timedelta
+
+from chassis.data.engine import Database
+from chassis.pruning import prune
+from fault.inconsistencies import Url, find_inconsistencies
+from ops.cell import SERVICES
+from ops.errors import OperatorError
+from ops.waiting import wait_until
+
+_APPLIED_S = 60.0
+
+
+def prune_checked(url: Url) -> int:
+    """Delete every event that was applied, however young; return their number.
+
+    The rows that prove it are deleted too, so they are checked first. Raises: OperatorError.
+    """
+
+    def is_applied() -> bool:
+        found = find_inconsistencies(url, received=(), departments=())
+        return not (found.never_applied or found.applied_out_of_order)
+
+    if not wait_until(is_applied, seconds=_APPLIED_S, pause_s=1.0):
+        raise OperatorError("Before pruning, events were not applied or out of order.")
+    databases = {service: Database(url(service), pool_size=1) for service in SERVICES}
+    try:
+        return sum(prune(service, databases, events_kept=timedelta()) for service in databases)
+    finally:
+        for each in databases.values():
+            each.close()
