@@ -5,6 +5,9 @@ database or destination does not delay the others. If several relays run, the lo
 publishes.
 """
 
+import chassis.without_rich  # noqa: F401
+
+# isort: split
 import os
 import signal
 import threading

@@ -17,6 +17,9 @@ import eventlet  # noqa: E402
 
 eventlet.monkey_patch()
 
+import chassis.without_rich  # noqa: E402, F401
+
+# isort: split
 import importlib  # noqa: E402
 import signal  # noqa: E402
 import sys  # noqa: E402

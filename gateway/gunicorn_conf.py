@@ -12,6 +12,7 @@ from typing import Any
 # Gunicorn loads this file by its path; the packages are in the folder above.
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 
+import chassis.without_rich  # noqa: F401
 from gateway.settings import GatewaySettings
 
 _settings = GatewaySettings.from_env()

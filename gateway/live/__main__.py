@@ -1,5 +1,8 @@
 """The process for live changes: `python -m gateway.live`."""
 
+import chassis.without_rich  # noqa: F401
+
+# isort: split
 import os
 import signal
 import threading

@@ -4,11 +4,7 @@ import csv
 import io
 from collections.abc import Sequence
 from importlib import resources
-
-from openpyxl import Workbook
-from openpyxl.styles import Alignment, Font
-from openpyxl.utils import get_column_letter
-from openpyxl.worksheet.worksheet import Worksheet
+from typing import TYPE_CHECKING
 
 from chassis.data.engine import Database
 from chassis.principal import Principal
@@ -17,6 +13,10 @@ from contracts.commands.imports import ImportSample
 from contracts.commands.people import ImportKind
 from contracts.queries.imports import GetImportSample
 from services.registry.importing.layouts import LAYOUTS
+
+# openpyxl takes 8 MB, and few processes ever write a workbook.
+if TYPE_CHECKING:
+    from openpyxl.worksheet.worksheet import Worksheet
 
 _TITLES = {ImportKind.PERSONS: "居民", ImportKind.UNITS: "房屋"}
 _EXPLAINED = ("列 Column", "怎样填写", "How to fill it in", "示例一 Example 1", "示例二 Example 2")
@@ -31,6 +31,8 @@ def sample(kind: ImportKind) -> bytes:
 
     The examples stand in columns on the second sheet, so that nobody imports them by mistake.
     """
+    from openpyxl import Workbook  # noqa: PLC0415
+
     book, stream = Workbook(), io.BytesIO()
     table = book.worksheets[0]
     table.title = _TITLES[kind]
@@ -51,7 +53,10 @@ def _rows() -> list[dict[str, str]]:
     return list(csv.DictReader(io.StringIO(text)))
 
 
-def _fill(sheet: Worksheet, rows: Sequence[Sequence[str]], widths: Sequence[int]) -> None:
+def _fill(sheet: "Worksheet", rows: Sequence[Sequence[str]], widths: Sequence[int]) -> None:
+    from openpyxl.styles import Alignment, Font  # noqa: PLC0415
+    from openpyxl.utils import get_column_letter  # noqa: PLC0415
+
     for number, width in enumerate(widths, start=1):
         column = sheet.column_dimensions[get_column_letter(number)]
         column.width, column.number_format = width, _TEXT
