@@ -17,6 +17,7 @@ from ops.errors import OperatorError
 from ops.files import replace_private
 from ops.process_counts import kind_of
 from ops.program import CELL_VARIABLE, Program, base_environment, end_processes, processes_of
+from ops.scheduling import schedule_as_batch
 from ops.waiting import wait_until
 
 _START_S, _STOP_S = 60, 60
@@ -96,6 +97,7 @@ class Supervisor:
             reason = (started.stderr or started.stdout).strip()
             log = self._cell.logs / "supervisor.log"
             raise OperatorError(f"supervisor did not start: {reason}; see {log}.")
+        schedule_as_batch(self._ask("getPID"))
 
     def launch(self, names: Iterable[str]) -> None:
         """Start processes without waiting until they are ready. Raises: OperatorError."""
