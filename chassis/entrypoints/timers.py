@@ -3,6 +3,7 @@
 import math
 import time
 from collections.abc import Callable
+from itertools import count
 from typing import Any
 
 from eventlet import Timeout
@@ -11,6 +12,10 @@ from nameko.timer import Timer
 from chassis.entrypoints.container import database_of, settings_of
 
 RESTS_AFTER_S, RESTING_INTERVAL_S = 15.0, 15.0
+INTERVAL_PER_RUN = 25
+# Timers that run at the same moment each need a database connection, which the pool then keeps.
+_APART_S, _WITHIN_S = 0.037, 1.0
+_numbers = count()
 
 
 class _SteadyTimer(Timer):  # type: ignore[misc]
@@ -21,13 +26,19 @@ class _SteadyTimer(Timer):  # type: ignore[misc]
     """
 
     def _run(self) -> None:
-        due = time.monotonic() + (0.0 if self.eager else self.interval)
+        shift_s = next(_numbers) * _APART_S % min(self.interval, _WITHIN_S)
+        due = time.monotonic() + shift_s + (0.0 if self.eager else self.interval)
         while not self._is_stopped_within(due - time.monotonic()):
+            began = time.monotonic()
             if self._is_needed():
                 self.handle_timer_tick()
                 self.worker_complete.wait()
                 self.worker_complete.reset()
-            due = max(due + self.interval, time.monotonic())
+            now = time.monotonic()
+            due = max(due + self._interval_after(now - began), now)
+
+    def _interval_after(self, took_s: float) -> float:  # noqa: ARG002 - for subclasses
+        return float(self.interval)
 
     def _is_needed(self) -> bool:
         return True
@@ -68,12 +79,17 @@ class Every(_SteadyTimer):
 class AfterChanges(_SteadyTimer):
     """Run a method every `seconds` that only has work after the service has handled or sent a message.
 
-    In a process at rest it runs every 15 seconds, for what a killed process has left.
+    In a process at rest it runs every 15 seconds, for what a killed process has left. With `longest_s` the
+    interval grows up to that while the method takes long, so that it does more at once under load.
     """
 
-    def __init__(self, seconds: float, *, eager: bool = False, **kwargs: Any) -> None:
+    def __init__(self, seconds: float, *, eager: bool = False, longest_s: float = 0.0, **kwargs: Any) -> None:
         super().__init__(interval=seconds, eager=eager, **kwargs)
+        self._longest_s = longest_s
         self._began_at = -math.inf
+
+    def _interval_after(self, took_s: float) -> float:
+        return max(super()._interval_after(took_s), min(took_s * INTERVAL_PER_RUN, self._longest_s))
 
     def _is_needed(self) -> bool:
         now, changed_at = time.monotonic(), database_of(self.container).changed_at

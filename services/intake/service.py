@@ -128,7 +128,7 @@ class IntakeService:
         """Put new seals into the archive's log and sign its head."""
         append_all_seals(self.database, self.signing_key)
 
-    @after_changes(seconds=1.0)
+    @after_changes(seconds=1.0, longest_s=5.0)
     def project_figures(self) -> None:
         """Bring the figures up to date with the timelines of cases."""
         project_all(self.database)
