@@ -13,6 +13,7 @@ from ops.cell import DEFAULT_FOLDER, Cell
 from ops.status import components
 
 _MIB = 2**20
+_AT_REST_AFTER_S = 20.0
 
 
 @click.command()
@@ -21,6 +22,8 @@ _MIB = 2**20
 def main(folder: Path, seconds: float) -> None:
     """Measure every process of a cell that is running."""
     pids = {each.name: each.pid for each in components(Cell(folder)) if each.pid}
+    # Timers slow down some time after the last change.
+    time.sleep(_AT_REST_AFTER_S)
     before = cpu.seconds(pids)
     time.sleep(seconds)
     after = cpu.seconds(pids)

@@ -4,6 +4,7 @@ import json
 import threading
 import time
 from collections.abc import Callable, Iterable, Mapping
+from functools import partial
 from socketserver import ThreadingMixIn
 from types import MappingProxyType
 from typing import Any
@@ -17,6 +18,8 @@ Check = Callable[[], bool]
 # Returns a JSON document.
 Page = Callable[[], bytes]
 _JSON = "application/json"
+# The server wakes so often to see whether it should stop, but it ends with its process.
+_POLL_S = 5.0
 
 
 class _Server(ThreadingMixIn, WSGIServer):
@@ -52,7 +55,8 @@ class HealthServer:
         """Start to listen. Raises: OSError if the port is in use."""
         if self._port:
             self._server = make_server(self._host, self._port, self._app, _Server, _Silent)
-            threading.Thread(target=self._server.serve_forever, name="observer", daemon=True).start()
+            serve = partial(self._server.serve_forever, poll_interval=_POLL_S)
+            threading.Thread(target=serve, name="observer", daemon=True).start()
 
     def stop(self) -> None:
         """Stop listening."""

@@ -26,6 +26,10 @@ _START_S = 1800
 _MIB = 2**20
 _FEW_CORES = 2
 _ON_LOOPBACK = "-kernel inet_dist_use_interface {127,0,0,1}"
+# Erlang allocates its table of processes at the start; RabbitMQ asks for a million, a district has 2,000.
+_TABLES = "+P 131072"
+# A single node has no other one whose failure it would have to notice within a tenth of a second.
+_ALONE = "-aten heartbeat_interval 2000"
 # Above this limit the broker blocks all publishers.
 MEMORY_BYTES = 1024 * _MIB
 # Its parser refuses Chinese characters, so the file of definitions is named relative to the node's folder.
@@ -271,7 +275,7 @@ class RabbitNode:
             "RABBITMQ_NODE_IP_ADDRESS": LOOPBACK,
             "RABBITMQ_NODE_PORT": str(self._cell.ports["amqp"]),
             "RABBITMQ_DIST_PORT": str(self._cell.ports["amqp-dist"]),
-            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": f"{_ON_LOOPBACK} {_schedulers()}",
+            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": f"{_ON_LOOPBACK} {_ALONE} {_TABLES} {_schedulers()}",
             "RABBITMQ_CONF_ENV_FILE": f"{home}/rabbitmq-env.conf",
             "RABBITMQ_CONFIG_FILE": f"{home}/rabbitmq.conf",
             "RABBITMQ_ADVANCED_CONFIG_FILE": f"{home}/advanced.config",

@@ -29,7 +29,7 @@ QUIET_PART = 0.25
 # As many messages within this time, or within the wait if that is longer, are load.
 BUSY_MESSAGES, BUSY_WITHIN_S = 4, 0.1
 QUIET_BEFORE_CLOSE_S = 0.3
-IDLE_READ_S = 0.5
+IDLE_READ_S = 1.0
 FIRST_PAUSE_S, LONGEST_PAUSE_S = 0.2, 5.0
 
 

@@ -13,7 +13,7 @@ from sqlalchemy import Connection
 from chassis.data import direct
 
 SILENT_S = 1.0
-_STOP_NOTICED_S = 0.5
+_STOP_NOTICED_S = 1.0
 
 
 class OutboxSignal:
