@@ -22,7 +22,7 @@ from ops.supervision import Supervisor
 
 _PYTHON = (sys.executable, "-m")
 _BIN = os.path.dirname(sys.executable)  # noqa: PTH120 - the links of a virtual environment must not be followed
-UNIT = "tests/unit"
+UNIT, COMPONENT = "tests/unit", "tests/component"
 # Several files run at a time, each in a process with servers of its own.
 BY_FILE = ("--dist", "loadfile")
 # Most tests wait part of the time. Those that keep a cell under load take longer with a third process.
@@ -50,10 +50,8 @@ CHECKS: tuple[tuple[str, tuple[str, ...]], ...] = (
 )
 AT_A_TIME = 2
 _BY_TWO = 2
-# Their tests start applications and other processes.
-_SLOWER = ("gateway", "registry")
 # Tests that try more examples when there is time.
-WHOLE = ("-m", "hypothesis or whole or slow", UNIT)
+WHOLE = ("-m", "hypothesis or whole or slow", UNIT, COMPONENT)
 
 
 class Outcome(msgspec.Struct, frozen=True, kw_only=True):
@@ -105,8 +103,7 @@ def _halves(folder: Path) -> list[list[str]]:
 
 def weight(folder: Path) -> int:
     """Return a number that is proportional to the time that the tests of a folder take."""
-    size = sum(each.stat().st_size for each in folder.rglob("test_*.py"))
-    return 2 * size if folder.name in _SLOWER else size
+    return sum(each.stat().st_size for each in folder.rglob("test_*.py"))
 
 
 def test(display: Display, *, arguments: Sequence[str], everything: bool) -> int:
@@ -128,6 +125,7 @@ def _parts(*, everything: bool) -> dict[str, Callable[[], int]]:
     """Return the parts of a whole run by name; each returns pytest's exit code."""
     marked = () if everything else NOT_SLOW
     quick: dict[str, Callable[[], int]] = {
+        "component tests": _part(AT_A_TIME, *NOT_SLOW, COMPONENT),
         "contract and integration tests": _part(WORKERS, *marked, *INTEGRATION),
         # Each process starts a cell, which takes longer than its share of the quick tests.
         "end-to-end tests": _part(WORKERS if everything else 1, *marked, *END_TO_END),
@@ -135,7 +133,7 @@ def _parts(*, everything: bool) -> dict[str, Callable[[], int]]:
     if not everything:
         return quick
     return quick | {
-        "whole unit tests": _part(AT_A_TIME, *WHOLE, QIAOTOU_WHOLE_TEST="1"),
+        "whole unit and component tests": _part(AT_A_TIME, *WHOLE, QIAOTOU_WHOLE_TEST="1"),
         # By default a file with one long test would come last.
         "fault tests": _part(
             WORKERS_UNDER_LOAD, "--no-loadscope-reorder", *SLOW, *(f"--ignore={each}" for each in TIMED)

@@ -19,9 +19,9 @@ from gateway.identity.settings import provider_settings
 from gateway.limits import limiter
 from gateway.refusals import IdentityNotVerified
 from gateway.settings import GatewaySettings
+from tests.component.gateway.cell import Cell, code_of
 from tests.support.identity_provider import CLIENT, Provider, identity_provider
 from tests.support.token_issuer import Issuer, issuing
-from tests.unit.gateway.cell import Cell, code_of
 
 pytestmark = pytest.mark.slow
 

@@ -19,8 +19,8 @@ from gateway.requests import BODY_S
 from gateway.worker import HEAD_S, LINGER_S
 from ops.databases import Databases
 from ops.rabbitmq import RabbitNode
+from tests.component.gateway.pictures import PDF
 from tests.integration.gateway.running import Gateway
-from tests.unit.gateway.pictures import PDF
 
 pytestmark = pytest.mark.slow
 

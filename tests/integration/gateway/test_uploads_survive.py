@@ -21,9 +21,9 @@ from gateway import tokens
 from gateway.repository import SqlSessions
 from ops.databases import Databases
 from ops.rabbitmq import RabbitNode
+from tests.component.gateway.pictures import PDF
 from tests.integration.gateway.running import Gateway
 from tests.support.videos import a_video_with_location
-from tests.unit.gateway.pictures import PDF
 
 pytestmark = pytest.mark.slow
 

@@ -1,0 +1,38 @@
+import gzip
+from datetime import date
+
+import msgspec
+
+from contracts.commands.overview import Overview, StepCount
+from tests.component.gateway.cell import THEN, Cell
+
+NOW = Overview(
+    at=THEN,
+    steps=(StepCount(step=1, cases=31, late=15, today=16),),
+    communities=(),
+    departments=(),
+    grids=(),
+    since=date(2026, 1, 1),
+    until=date(2026, 7, 1),
+    completion=(),
+    on_time=(),
+    days=(),
+    months=(),
+    moved=(),
+)
+
+
+def test_everybody_who_looks_at_the_same_moment_gets_one_answer(cell: Cell) -> None:
+    cell.rpc.tell("intake", "overview", NOW)
+    plain = cell.get("/figures/overview", token=cell.token("inspector"))
+    small = cell.get("/figures/overview", token=cell.token("dispatcher"), headers={"Accept-Encoding": "gzip"})
+    assert (plain.content_encoding, small.content_encoding) == (None, "gzip")
+    assert plain.data == gzip.decompress(small.data) == msgspec.json.encode(NOW)
+    assert [each.service for each in cell.rpc.asked] == ["intake"]
+
+
+def test_a_shared_answer_is_not_for_those_who_may_not_ask(cell: Cell) -> None:
+    cell.rpc.tell("intake", "overview", NOW)
+    assert cell.get("/figures/overview", token=cell.token("inspector")).status_code == 200
+    assert cell.get("/figures/overview", token=cell.token("clerk", community="c01")).status_code == 403
+    assert cell.get("/figures/overview").status_code == 401

@@ -1,0 +1,118 @@
+import json
+import re
+from typing import Any
+from uuid import UUID
+
+import msgspec
+import pytest
+
+from chassis.rpc_client import RemoteRefusal
+from contracts.commands.notify import MessagePage, MessageView
+from contracts.commands.own_data import OwnReports
+from tests.component.gateway.cell import Cell, code_of
+from tests.component.gateway.fakes import Asked
+from tests.contract.samples import own_data
+from tests.contract.samples.common import AT, CASE, MESSAGE, NUMBER, ORDER, PERSON
+
+TAKEN = {"request_id": str(ORDER), "kind": "deletion"}
+TOLD = MessageView(
+    message_id=MESSAGE,
+    template="case.closed",
+    text_zh="已结案",
+    text_en="It is closed",
+    case_id=CASE,
+    number=NUMBER,
+    at=AT,
+    read=False,
+)
+
+
+def reports(asked: Asked) -> OwnReports:
+    """Two pages."""
+    return msgspec.structs.replace(own_data.REPORTS, next_cursor=None if asked.said else "WzFd")
+
+
+@pytest.fixture
+def known(cell: Cell) -> Cell:
+    cell.rpc.tell("registry", "own_record", own_data.RECORD)
+    cell.rpc.tell("registry", "hand_out_record", own_data.RECORD)
+    cell.rpc.tell("intake", "own_reports", reports)
+    cell.rpc.tell("governance", "own_votes", own_data.VOTES)
+    cell.rpc.tell("governance", "own_statements", own_data.STATEMENTS)
+    cell.rpc.tell("notify", "list_messages", MessagePage(items=(TOLD,), next_cursor=None, unread=1))
+    return cell
+
+
+def inside(html: str) -> Any:
+    (found,) = re.findall(r'<script type="application/json" id="data">(.*?)</script>', html, re.DOTALL)
+    return json.loads(found)
+
+
+def test_somebody_sees_all_that_the_services_know_of_them_and_who_has_looked(known: Cell) -> None:
+    response = known.get("/me/data", token=known.token("resident"))
+    assert response.headers["Cache-Control"] == "private, no-store"
+    data = response.get_json()
+    assert data["record"]["person"]["id_number"] == "990303197001010012"
+    assert [each["reason"] for each in data["record"]["seen_by"]] == ["电话回访, 核实漏水情况"]
+    assert (len(data["reports"]), len(data["votes"]), len(data["messages"])) == (2, 1, 1)
+
+
+def test_the_file_can_be_read_by_people_and_by_programs(known: Cell) -> None:
+    token = known.token("resident")
+    data = known.get("/me/data", token=token).get_json()
+    for language, heading in (("zh-CN", "谁看过原文"), ("en", "Who has seen it without masks")):
+        response = known.get("/me/data/file", token=token, headers={"Accept-Language": language})
+        assert response.headers["Content-Disposition"] == 'attachment; filename="qiaotou-2026-03-02.html"'
+        html = response.get_data(as_text=True)
+        assert {**inside(html), "at": data["at"]} == data
+        shown = html.partition("<script")[0]
+        # What people wrote is text, whatever it looks like.
+        assert "路灯不亮 &lt;b&gt;两盏&lt;/b&gt;" in shown
+        assert "先修&lt;b&gt;再换&lt;/b&gt;" in shown
+        assert heading in shown
+        assert "段南沟社区服务中心" in shown
+
+
+def test_a_clerk_gets_the_file_once_the_reason_is_on_record(known: Cell) -> None:
+    clerk, path = known.token("clerk", community="c02"), f"/people/{PERSON}/data"
+    response = known.post(path, {"reason": "本人到窗口申请"}, token=clerk, key=None)
+    assert inside(response.get_data(as_text=True))["record"]["person"]["name"] == "王小花"
+    first, *others = known.rpc.asked
+    assert (first.method, first.said["reason"]) == ("hand_out_record", "本人到窗口申请")
+    # The others answer as they would answer that person.
+    askers = [each.context.principal for each in others if each.service != "registry"]
+    assert {UUID(each.subject) for each in askers if each} == {PERSON}
+    assert len(askers) == 5
+
+
+def test_nobody_else_is_asked_where_registry_refuses(known: Cell) -> None:
+    known.rpc.tell("registry", "hand_out_record", RemoteRefusal("not_found"))
+    clerk = known.token("clerk", community="c01")
+    refused = known.post(f"/people/{PERSON}/data", {"reason": "本人到窗口申请"}, token=clerk, key=None)
+    assert code_of(refused) == "not_found"
+    assert [each.method for each in known.rpc.asked] == ["hand_out_record"]
+
+
+@pytest.mark.parametrize(("state", "left"), [("checked", 200), ("done", 401)])
+def test_a_deletion_ends_the_sessions_of_the_person_once_it_is_carried_out(
+    known: Cell, state: str, left: int
+) -> None:
+    known.rpc.tell("registry", "answer_data_request", {**TAKEN, "state": state})
+    theirs = known.token("resident")
+    person_id = known.get("/me", token=theirs).get_json()["account"]["account_id"]
+    path = f"/people/{person_id}/data-requests/{ORDER}/answer"
+    answered = known.post(path, {"agreed": True}, token=known.token("clerk", community="c02"))
+    assert answered.get_json()["state"] == state
+    # Both pages have the same report, which is settled.
+    assert known.rpc.last().command.open_cases == 0
+    assert known.get("/me", token=theirs).status_code == left
+
+
+def test_registry_learns_how_many_reports_of_the_person_are_not_settled(known: Cell) -> None:
+    known.rpc.tell("registry", "answer_data_request", {**TAKEN, "state": "checked"})
+    waits = (msgspec.structs.replace(own_data.REPORTS.items[0], state="in_progress"),)
+    unsettled = msgspec.structs.replace(own_data.REPORTS, items=waits, next_cursor=None)
+    known.rpc.tell("intake", "own_reports", unsettled)
+    path = f"/people/{PERSON}/data-requests/{ORDER}/answer"
+    known.post(path, {"agreed": True}, token=known.token("clerk", community="c02"))
+    assert known.rpc.last().command.open_cases == 1

@@ -1,0 +1,72 @@
+"""Files of reference data, handed in by an operator."""
+
+from datetime import date
+
+import pytest
+from werkzeug.test import TestResponse
+
+from contracts.commands.reference import ReferenceChanges, ReferenceTable
+from contracts.commands.registry import CalendarView
+from tests.component.gateway.cell import Cell, code_of
+
+YEAR = CalendarView(
+    year=2027, version="1", provisional=False, holidays=(), working_weekends=(), working_days=261
+)
+FILE = "编码,责任部门\n0101,CGJ\n".encode("gb18030")
+
+
+@pytest.fixture
+def operator(cell: Cell) -> str:
+    for method in ("load_reference", "check_reference"):
+        cell.rpc.tell("registry", method, ReferenceChanges(version=7, items=()))
+    return cell.token("operator")
+
+
+def hand_in(cell: Cell, token: str, to: str = "/reference/changes", **form: str) -> TestResponse:
+    parts = [(f'name="{name}"', text.encode()) for name, text in form.items()]
+    said = [
+        b"--x\r\nContent-Disposition: form-data; %s\r\n\r\n%s\r\n" % (head.encode(), body)
+        for head, body in (*parts, ('name="file"; filename="categories.csv"', FILE))
+    ]
+    return cell.ask(
+        "POST",
+        to,
+        token=token,
+        data=b"".join(said) + b"--x--\r\n",
+        content_type="multipart/form-data; boundary=x",
+    )
+
+
+def test_a_file_is_handed_over_as_it_is_with_its_first_day(cell: Cell, operator: str) -> None:
+    assert hand_in(cell, operator, on="2027-01-01").get_json() == {"version": 7, "items": []}
+    asked = cell.rpc.last()
+    assert (asked.command.content, asked.command.on) == (FILE, date(2027, 1, 1))
+    hand_in(cell, operator)
+    assert cell.rpc.last().command.on is None
+
+
+def test_a_file_that_is_only_checked_is_no_command(cell: Cell, operator: str) -> None:
+    assert hand_in(cell, operator, dry_run="true").status_code == 200
+    assert (cell.rpc.last().method, cell.rpc.last().command) == ("check_reference", None)
+
+
+def test_the_file_of_a_year_is_only_checked_or_published(cell: Cell, operator: str) -> None:
+    for method in ("load_year", "check_year"):
+        cell.rpc.tell("registry", method, YEAR)
+    assert hand_in(cell, operator, "/calendar", dry_run="true").get_json()["year"] == YEAR.year
+    assert (cell.rpc.last().method, cell.rpc.last().command) == ("check_year", None)
+    hand_in(cell, operator, "/calendar")
+    assert cell.rpc.last().command.content == FILE
+
+
+def test_a_table_is_a_file_that_spreadsheets_open(cell: Cell, operator: str) -> None:
+    cell.rpc.tell("registry", "export_reference", ReferenceTable(content="code,zh\r\n0101,垃圾\r\n"))
+    answer = cell.ask("GET", "/reference/tables/categories", token=operator)
+    assert answer.data.decode("utf-8-sig") == "code,zh\r\n0101,垃圾\r\n"
+    assert answer.headers["Content-Disposition"] == 'attachment; filename="categories.csv"'
+    assert code_of(cell.ask("GET", "/reference/tables/people", token=operator)) == "not_found"
+
+
+def test_only_operators_change_reference_data(cell: Cell) -> None:
+    assert code_of(hand_in(cell, cell.token("clerk", community="c02"))) == "forbidden"
+    assert cell.rpc.asked == []

@@ -1,0 +1,83 @@
+from typing import Any
+
+import pytest
+
+from chassis.rpc_client import ServiceUnavailable
+from contracts.commands.registry import GridFound
+from tests.component.gateway.cell import Cell, a_receipt, a_report, code_of
+from tests.component.gateway.pictures import a_photo, a_photo_that_knows_where
+
+POINT = {"longitude_deg": 113.57, "latitude_deg": 37.87}
+
+
+@pytest.fixture
+def district(cell: Cell) -> Cell:
+    cell.rpc.tell("intake", "report_case", a_receipt())
+    cell.rpc.tell("registry", "find_grid", GridFound(grid="c01-g03"))
+    return cell
+
+
+def report(cell: Cell, token: str, **said: Any) -> None:
+    body = {name: value for name, value in a_report(**said).items() if value is not None}
+    assert cell.post("/cases", body, token=token).status_code == 201
+
+
+def asked_of_registry(cell: Cell) -> dict[str, Any]:
+    (asked,) = (each for each in cell.rpc.asked if each.service == "registry")
+    return asked.said
+
+
+def test_the_grid_follows_from_the_reported_position_then_from_that_of_a_photo(district: Cell) -> None:
+    token = district.token("resident")
+    photos = [
+        district.upload(content, token=token).get_json()["media_id"]
+        for content in (a_photo(), a_photo_that_knows_where())
+    ]
+    report(district, token, grid=None, point=POINT, evidence=photos)
+    first, second = asked_of_registry(district)["points"]
+    assert first == POINT
+    assert second["latitude_deg"] == pytest.approx(37.870139, abs=1e-6)
+    command = district.rpc.last().command
+    assert (command.found_grid, command.grid_code) == ("c01-g03", "c01-g03")
+
+
+def test_a_building_can_be_named_instead(district: Cell) -> None:
+    report(district, district.token("resident"), grid=None, building="c01-g03-b01")
+    assert asked_of_registry(district) == {"building": "c01-g03-b01"}
+    assert district.rpc.last().command.building == "c01-g03-b01"
+
+
+def test_a_grid_worker_reports_in_the_own_grid(district: Cell) -> None:
+    report(district, district.worker(), grid=None, point=POINT)
+    assert [each.service for each in district.rpc.asked] == ["intake"]
+    assert district.rpc.last().command.grid_code == "c01-g01"
+
+
+@pytest.mark.parametrize(("found", "reported"), [("c01-g03", "c01-g03"), ("c02-g01", "c01-g01")])
+def test_of_several_own_grids_it_is_the_one_where_the_worker_stands(
+    district: Cell, found: str, reported: str
+) -> None:
+    district.rpc.tell("registry", "find_grid", GridFound(grid=found))
+    report(district, district.worker_of("c01-g01", "c01-g03"), grid=None, point=POINT)
+    assert district.rpc.last().command.grid_code == reported
+
+
+def test_a_report_that_names_its_grid_is_sent_as_it_always_was(district: Cell) -> None:
+    report(district, district.token("resident"), point=POINT)
+    assert [each.service for each in district.rpc.asked] == ["intake"]
+    command = district.rpc.last().command
+    assert (command.grid, bool(command.building), bool(command.found_grid)) == ("c01-g01", False, False)
+
+
+def test_a_report_waits_for_registry_and_is_not_refused_without_it(district: Cell) -> None:
+    district.rpc.tell("registry", "find_grid", ServiceUnavailable())
+    response = district.post("/cases", a_report(grid=None), token=district.token("resident"))
+    assert code_of(response) == "unavailable"
+    assert "Retry-After" in response.headers
+
+
+def test_intake_decides_on_a_report_that_leads_to_no_grid(district: Cell) -> None:
+    """So that the repeat of a report which it has accepted gets the same answer."""
+    district.rpc.tell("registry", "find_grid", GridFound(grid=None))
+    report(district, district.token("resident"), grid=None)
+    assert district.rpc.last().command.grid_code is None

@@ -1,0 +1,223 @@
+"""The public site: what a page shows, in which language, and what it says when something is missing."""
+
+import re
+from datetime import UTC, date, datetime, timedelta
+from typing import Any
+from uuid import UUID
+from xml.etree import ElementTree as ET
+
+import msgspec
+import pytest
+from werkzeug.test import TestResponse
+
+from chassis.rpc_client import RemoteRefusal
+from contracts.commands.assemblies import AssemblyPage, AssemblyState, AssemblySummary, WorkPage, WorkView
+from contracts.commands.figures import Figures, FigureView, GroupFigures
+from contracts.commands.hearing_views import HearingPage, HearingSummary
+from contracts.commands.hearings import HearingState
+from contracts.commands.topics import TopicPage, TopicState, TopicView
+from contracts.commands.vote_views import VotePage
+from gateway.site.rates import FIGURES, written
+from gateway.site.words import TEXTS
+from tests.component.gateway.cell import CASE_ID, THEN, Cell
+
+TOPIC = TopicView(
+    topic_id=UUID("33333333-3333-5333-8333-333333333333"),
+    community="c01",
+    subject="common_space",
+    title="<script>alert(1)</script> 健身器材",
+    text="第一行\n第二行 & 更多",
+    state=TopicState.ADMITTED,
+    raised_by="resident",
+    raised_at=THEN,
+    supporters=23,
+    hearing_required=True,
+    may_be_decided=False,
+)
+
+
+def a_figure(figure: str, numerator: int, denominator: int) -> FigureView:
+    return FigureView(figure=figure, numerator=numerator, denominator=denominator, value=None)
+
+
+def figures(asked: Any) -> Figures:
+    """Half a year as in the article; a month has a tenth of it."""
+    since = asked.query.since or date(2012, 6, 1)
+    part = 10 if asked.query.since else 1
+    found = (a_figure("completion", 1116 // part, 1151 // part), a_figure("on_time", 0, 0))
+    return Figures(
+        scope=asked.query.scope,
+        since=since,
+        until=asked.query.until or date(2012, 12, 1),
+        at=datetime(2012, 12, 1, tzinfo=UTC),
+        working_days=126,
+        provisional=False,
+        groups=(GroupFigures(group="*", figures=found),),
+    )
+
+
+def test_the_first_page_is_found_without_its_last_slash(cell: Cell) -> None:
+    response = cell.client.get("/public")
+    assert (response.status_code, response.location) == (308, "http://localhost/public/")
+
+
+@pytest.fixture
+def public(cell: Cell) -> Cell:
+    cell.rpc.answers["intake", "figures"] = figures
+    cell.rpc.tell("governance", "decided_work", WorkPage(items=(), next_cursor=None))
+    cell.rpc.tell("governance", "topics", TopicPage(items=(TOPIC,), next_cursor="next"))
+    cell.rpc.tell("governance", "hearings", HearingPage(items=(), next_cursor=None))
+    cell.rpc.tell("governance", "assemblies", AssemblyPage(items=(), next_cursor=None))
+    cell.rpc.tell("governance", "list_votes", VotePage(items=(), next_cursor=None))
+    return cell
+
+
+def opened(cell: Cell, path: str, language: str = "zh-CN") -> TestResponse:
+    headers = {"Accept": "text/html", "Accept-Language": language}
+    return cell.client.get(f"/public{path}", headers=headers, buffered=True)
+
+
+def test_the_first_page_says_how_the_district_does(public: Cell) -> None:
+    page = opened(public, "/")
+    assert page.status_code == 200
+    assert "半年里上报1,151件事，办好了1,116件。" in page.text
+    assert (page.text.count("<circle"), page.text.count('class="open"')) == (1151, 35)
+    assert (
+        "In half a year, 1,151 matters were reported and 1,116 of them settled."
+        in opened(public, "/", "en").text
+    )
+
+
+@pytest.mark.parametrize(
+    ("origin", "path"),
+    [
+        ("vote", "/votes/{}"),
+        ("hearing", "/hearings/{}"),
+        ("assembly", "/assemblies"),
+        ("conference", "/decisions"),
+    ],
+)
+def test_work_leads_to_what_decided_it(public: Cell, origin: str, path: str) -> None:
+    work = WorkView(
+        case_id=CASE_ID,
+        resolution_id=CASE_ID,
+        origin=origin,
+        origin_id=TOPIC.topic_id,
+        community="c01",
+        grid="c01-g01",
+        category="0202",
+        text="加装路灯",
+        due_on=None,
+        certified_at=THEN,
+        number=None,
+        case_state=None,
+        moved_at=None,
+        done=False,
+    )
+    public.rpc.tell("governance", "decided_work", WorkPage(items=(work,), next_cursor=None))
+    assert f'<a href="/public{path.format(TOPIC.topic_id)}">加装路灯</a>' in opened(public, "/").text
+
+
+def test_what_is_to_come_is_listed_by_its_day(public: Cell) -> None:
+    common = {"community": "c01", "sitting": 1, "venue": "社区活动室", "present": 0}
+    hearing = HearingSummary(
+        hearing_id=CASE_ID,
+        topic_id=CASE_ID,
+        title="幼儿园听证会",
+        state=HearingState.REGISTRATION,
+        seats=15,
+        registered=0,
+        noticed_at=THEN,
+        held_at=THEN + timedelta(days=9),
+        registration_until=None,
+        **common,
+    )
+    assembly = AssemblySummary(
+        assembly_id=CASE_ID,
+        title="居民会议",
+        state=AssemblyState.CONVENED,
+        rule="CN-2026.residents",
+        rule_hash="",
+        convened_at=THEN,
+        held_at=THEN + timedelta(days=3),
+        published_at=None,
+        certifiable_from=None,
+        **common,
+    )
+    held = msgspec.structs.replace(hearing, title="已经开过", state=HearingState.ARCHIVED)
+    public.rpc.tell("governance", "hearings", HearingPage(items=(hearing, held), next_cursor=None))
+    public.rpc.tell("governance", "assemblies", AssemblyPage(items=(assembly,), next_cursor=None))
+    found = re.findall(r'<a href="/public/(\w+)/[^"]+">([^<]+)</a>', opened(public, "/").text)
+    assert found == [("assemblies", "居民会议"), ("hearings", "幼儿园听证会")]
+
+
+def test_a_chosen_language_stays_on_every_link(public: Cell) -> None:
+    page = opened(public, "/figures?lang=en").text
+    links = re.findall(r'href="(/public/[^"]*)"', page)
+    assert all("lang=" in link for link in links if not link.endswith((".css", "/feed")))
+
+
+def test_a_month_has_its_own_figures(public: Cell) -> None:
+    assert "1,116" in opened(public, "/figures").text
+    month = opened(public, "/figures?month=2012-09").text
+    assert "2012年9月1日至2012年9月30日" in month
+    assert "115件中的111件" in month
+
+
+def test_what_people_wrote_stays_text(public: Cell) -> None:
+    public.rpc.tell("governance", "topic", TOPIC)
+    for path in ("/topics", f"/topics/{TOPIC.topic_id}"):
+        page = opened(public, path).text
+        assert "<script" not in page
+        assert "&lt;script&gt;alert(1)&lt;/script&gt; 健身器材" in page
+
+
+def test_the_link_to_earlier_ones_leads_to_them(public: Cell) -> None:
+    cursor = "c" * 180 + "+/="
+    public.rpc.tell("governance", "topics", TopicPage(items=(TOPIC,), next_cursor=cursor))
+    (link,) = re.findall(r'href="/public(/topics\?cursor=[^"]*)"', opened(public, "/topics?lang=en").text)
+    assert opened(public, link.replace("&amp;", "&")).status_code == 200
+    assert public.rpc.last().query.cursor == cursor
+    assert opened(public, f"/topics?cursor={'c' * 600}").status_code == 404
+
+
+def test_the_feed_is_atom_with_absolute_addresses(public: Cell) -> None:
+    root = ET.fromstring(opened(public, "/feed").data)  # noqa: S314 - our own feed
+    atom = {"a": "http://www.w3.org/2005/Atom"}
+    assert [each.text for each in root.findall("a:entry/a:title", atom)] == [f"议题：{TOPIC.title}"]
+    link = root.find("a:entry/a:link", atom)
+    assert link is not None
+    assert link.get("href") == f"http://localhost/public/topics/{TOPIC.topic_id}"
+
+
+@pytest.mark.parametrize("path", ["/nowhere", f"/topics/{TOPIC.topic_id}"])
+def test_what_is_not_public_is_a_page_that_says_so(public: Cell, path: str) -> None:
+    public.rpc.tell("governance", "topic", RemoteRefusal("not_found"))
+    page = opened(public, path)
+    assert (page.status_code, page.mimetype) == (404, "text/html")
+    assert "没有这个页面" in page.text
+
+
+def test_a_service_that_is_away_is_a_page_that_says_so(public: Cell) -> None:
+    public.rpc.is_away = True
+    page = opened(public, "/decisions")
+    assert page.status_code == 503
+    assert "请过一会儿再试" in page.text
+
+
+def test_a_page_is_made_once_for_all_who_ask_at_the_same_time(public: Cell) -> None:
+    first = opened(public, "/decisions").text
+    asked = len(public.rpc.asked)
+    assert opened(public, "/decisions?anything=else").text == first
+    assert len(public.rpc.asked) == asked
+
+
+def test_a_rate_is_rounded_down_and_never_divided_by_nothing() -> None:
+    assert written(a_figure("completion", 9996, 10_000)) == "99.9%"
+    assert written(a_figure("completion", 0, 0)) is None
+    assert written(a_figure("intensity", 1151, 6300)) == "0.18"
+
+
+def test_every_figure_and_every_text_has_both_languages() -> None:
+    names = [*TEXTS.values(), *(each.name for each in FIGURES.values())]
+    assert all(each.zh and each.en for each in names)
