@@ -17,6 +17,8 @@ from ops.http_client import Client, RefusedError
 THREADS = 32
 LIST_EVERY_S = 0.5
 REPEAT_AFTER_S = 3.0
+# With more, the repeats would keep the department's queue of replies full.
+_MOST_REPEATS_PER_S = 10
 
 
 @dataclass
@@ -45,6 +47,7 @@ class Loops:
         self._retry_for_s = retry_for_s
         self._participants = participants
         self._total = total
+        self._repeat_after_s = max(REPEAT_AFTER_S, in_flight / _MOST_REPEATS_PER_S)
         self._slots = threading.Semaphore(in_flight)
         self._tasks: SimpleQueue[Callable[[Client], None]] = SimpleQueue()
         self._stopped = threading.Event()
@@ -85,7 +88,7 @@ class Loops:
         while not self._stopped.wait(REPEAT_AFTER_S):
             now = time.monotonic()
             for case_id, (sent_at, order_id, receipt) in list(self._handed_in.items()):
-                if now - sent_at > REPEAT_AFTER_S:
+                if now - sent_at > self._repeat_after_s:
                     self._handed_in[case_id] = (now, order_id, receipt)
                     self._department.repeat(order_id, receipt)
 
