@@ -25,6 +25,7 @@ _SCRIPTS = Path("/usr/lib/rabbitmq/bin")
 _START_S = 1800
 _MIB = 2**20
 _FEW_CORES = 2
+_NOT_RUNNING = "requires the 'rabbit' app to be running"
 _ON_LOOPBACK = "-kernel inet_dist_use_interface {127,0,0,1}"
 # Erlang allocates its table of processes at the start; RabbitMQ asks for a million, a district has 2,000.
 _TABLES = "+P 131072"
@@ -150,7 +151,20 @@ class RabbitNode:
 
     def ctl(self, *arguments: str, timeout_s: float = 60) -> str:
         """Run rabbitmqctl for this node and return its output. Raises: OperatorError."""
-        done = subprocess.run(
+        until = time.monotonic() + timeout_s
+        done = self._run_ctl(arguments, timeout_s)
+        while done.returncode and self._is_still_starting(done.stderr) and time.monotonic() < until:
+            done = self._run_ctl(arguments, timeout_s)
+        if done.returncode != 0:
+            raise OperatorError(f"rabbitmqctl {arguments[0]}: {done.stderr.strip() or done.stdout.strip()}")
+        return done.stdout
+
+    def _is_still_starting(self, refusal: str) -> bool:
+        """Return whether the node refuses commands although it accepts clients, which it does first."""
+        return _NOT_RUNNING in refusal and is_listening(self._cell.ports["amqp"])
+
+    def _run_ctl(self, arguments: tuple[str, ...], timeout_s: float) -> subprocess.CompletedProcess[str]:
+        return subprocess.run(  # type: ignore[no-any-return]
             [self._script.parent / "rabbitmqctl", "-q", *arguments],
             capture_output=True,
             text=True,
@@ -160,9 +174,6 @@ class RabbitNode:
             env=base_environment() | self._environment(),
             **as_user(self._user),  # type: ignore[call-overload]
         )
-        if done.returncode != 0:
-            raise OperatorError(f"rabbitmqctl {arguments[0]}: {done.stderr.strip() or done.stdout.strip()}")
-        return str(done.stdout)
 
     def import_definitions(self) -> None:
         """Import the cell's current definitions, which its next start also uses."""
