@@ -13,7 +13,7 @@ from tests.e2e.phone import Phone, found, report
 
 pytestmark = pytest.mark.slow
 
-HEIC = Path(__file__).parents[1] / "unit" / "gateway" / "data" / "turned-with-place.heic"
+HEIC = Path(__file__).parents[1] / "component" / "gateway" / "data" / "turned-with-place.heic"
 
 
 @pytest.fixture
