@@ -1,7 +1,6 @@
 """A private RabbitMQ node of the installed package, with its own name, ports, folders and epmd."""
 
 import json
-import os
 import shutil
 import subprocess
 import time
@@ -12,7 +11,7 @@ from pathlib import Path
 import amqp
 
 from contracts import topology
-from ops import definitions, system_user
+from ops import definitions, erlang, system_user
 from ops.broker_version import check_version
 from ops.cell import Cell
 from ops.errors import OperatorError
@@ -24,13 +23,7 @@ _SCRIPTS = Path("/usr/lib/rabbitmq/bin")
 # A node that hangs is found earlier, by `check`.
 _START_S = 1800
 _MIB = 2**20
-_FEW_CORES = 2
 _NOT_RUNNING = "requires the 'rabbit' app to be running"
-_ON_LOOPBACK = "-kernel inet_dist_use_interface {127,0,0,1}"
-# Erlang allocates its table of processes at the start; RabbitMQ asks for a million, a district has 2,000.
-_TABLES = "+P 131072"
-# A single node has no other one whose failure it would have to notice within a tenth of a second.
-_ALONE = "-aten heartbeat_interval 2000"
 # Above this limit the broker blocks all publishers.
 MEMORY_BYTES = 1024 * _MIB
 # Its parser refuses Chinese characters, so the file of definitions is named relative to the node's folder.
@@ -53,25 +46,6 @@ log.file = false
 """
 _PLUGINS = ("rabbitmq_consistent_hash_exchange", "rabbitmq_prometheus")
 
-# The node loads every module of these applications at its start, one by one. Loading 25 at a time saves a
-# quarter of the start's CPU; more at a time cost memory. Programs that the node runs must not do it again.
-_PRELOAD = """
-os:unsetenv("ERL_AFLAGS"),
-Modules = [
-    list_to_atom(filename:rootname(File))
-    || App <- [
-        kernel, stdlib, sasl, os_mon, inets, compiler, public_key, crypto, ssl, asn1, syntax_tools, xmerl,
-        mnesia, ranch, rabbit_common, rabbit, ra, osiris, cowboy, cowlib, prometheus
-    ],
-    Folder <- [code:lib_dir(App)], is_list(Folder),
-    File <- filelib:wildcard("*.beam", filename:join(Folder, "ebin"))
-],
-[
-    {code:ensure_modules_loaded(lists:sublist(Modules, First, 25)), garbage_collect()}
-    || First <- lists:seq(1, length(Modules), 25)
-].
-"""
-
 
 def server_script() -> Path | None:
     """Return the server's start script, None if the package is not installed.
@@ -83,15 +57,6 @@ def server_script() -> Path | None:
         return script
     found = shutil.which("rabbitmq-server")
     return Path(found).resolve() if found else None
-
-
-def _schedulers() -> str:
-    """Return Erlang's options for its threads, which would spin while they are idle.
-
-    On a small machine the services need a core too, and one scheduler does the work of two with less CPU.
-    """
-    few = "+S 1:1 +SDcpu 1:1 +SDio 4" if (os.cpu_count() or 1) <= _FEW_CORES else ""
-    return f"+sbwt none +sbwtdcpu none +sbwtdio none {few}"
 
 
 class RabbitNode:
@@ -129,7 +94,7 @@ class RabbitNode:
         self._write("rabbitmq-env.conf", "")
         self._write_definitions()
         self._write("rabbitmq.conf", configuration)
-        self._write("preload", _PRELOAD)
+        self._write("preload", erlang.PRELOAD)
         node = self._program("rabbitmq", str(self._script))
         node.environment["ERL_AFLAGS"] = "-eval file:eval(preload)"
         node.environment[CONFIGURATION_VARIABLE] = sha256(f"{plugins}{configuration}".encode()).hexdigest()
@@ -286,7 +251,7 @@ class RabbitNode:
             "RABBITMQ_NODE_IP_ADDRESS": LOOPBACK,
             "RABBITMQ_NODE_PORT": str(self._cell.ports["amqp"]),
             "RABBITMQ_DIST_PORT": str(self._cell.ports["amqp-dist"]),
-            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": f"{_ON_LOOPBACK} {_ALONE} {_TABLES} {_schedulers()}",
+            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": erlang.options(),
             "RABBITMQ_CONF_ENV_FILE": f"{home}/rabbitmq-env.conf",
             "RABBITMQ_CONFIG_FILE": f"{home}/rabbitmq.conf",
             "RABBITMQ_ADVANCED_CONFIG_FILE": f"{home}/advanced.config",

@@ -1,0 +1,39 @@
+"""How Erlang runs the private RabbitMQ node: its options, and the code that it loads first."""
+
+import os
+
+_FEW_CORES = 2
+_ON_LOOPBACK = "-kernel inet_dist_use_interface {127,0,0,1}"
+# Erlang allocates its table of processes at the start, and RabbitMQ asks for a million.
+_TABLES = "+P 131072"
+# A single node has no other one whose failure it would have to notice within a tenth of a second.
+_ALONE = "-aten heartbeat_interval 2000"
+# Erlang's threads would spin while they are idle.
+_NO_SPINNING = "+sbwt none +sbwtdcpu none +sbwtdio none"
+# On a small machine the services need a core too, and one scheduler does the work of two with less CPU.
+_ONE_SCHEDULER = "+S 1:1 +SDcpu 1:1 +SDio 4"
+
+# The node loads every module of these applications at its start, one by one. Loading 25 at a time saves a
+# quarter of the start's CPU; more at a time cost memory. Programs that the node runs must not do it again.
+PRELOAD = """
+os:unsetenv("ERL_AFLAGS"),
+Modules = [
+    list_to_atom(filename:rootname(File))
+    || App <- [
+        kernel, stdlib, sasl, os_mon, inets, compiler, public_key, crypto, ssl, asn1, syntax_tools, xmerl,
+        mnesia, ranch, rabbit_common, rabbit, ra, osiris, cowboy, cowlib, prometheus
+    ],
+    Folder <- [code:lib_dir(App)], is_list(Folder),
+    File <- filelib:wildcard("*.beam", filename:join(Folder, "ebin"))
+],
+[
+    {code:ensure_modules_loaded(lists:sublist(Modules, First, 25)), garbage_collect()}
+    || First <- lists:seq(1, length(Modules), 25)
+].
+"""
+
+
+def options() -> str:
+    """Return the options for this machine."""
+    few = _ONE_SCHEDULER if (os.cpu_count() or 1) <= _FEW_CORES else ""
+    return f"{_ON_LOOPBACK} {_ALONE} {_TABLES} {_NO_SPINNING} {few}"
