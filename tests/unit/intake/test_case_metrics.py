@@ -11,7 +11,8 @@ from tests.unit.intake.builders import NOW, a_case, reported
 
 
 def value(name: str, **labels: str) -> float:
-    return REGISTRY.get_sample_value(name, labels) or 0.0
+    samples = (each for family in REGISTRY.restricted_registry([name]).collect() for each in family.samples)
+    return next((each.value for each in samples if each.labels == labels), 0.0)
 
 
 def test_each_step_is_counted_once_under_its_event_and_community() -> None:
