@@ -51,7 +51,7 @@ _SLOWER = 1.05
 _RESTS_AFTER_S, _RESTING_POLL_S = 2 * SILENT_S, 2.0
 # The more rows at a time, the longer the wait for the next ones: larger messages save more CPU than anything
 # else, in every process that handles them.
-_POLL_PER_ROW_S, _LONGEST_POLL_S = 0.015, 0.2
+_POLL_PER_ROW_S, _LONGEST_POLL_S = 0.002, 0.2
 _FIRST_HOLD_S, _LONGEST_HOLD_S = 1.0, 60.0
 _COUNT_EVERY_S = 1.0
 _STOP_S = 10.0

@@ -22,8 +22,8 @@ MAX_BATCH = 200
 PREFETCH = 2 * MAX_BATCH
 # Under load, waiting this long for more messages saves CPU; an idle consumer does not wait.
 LINGER_S = 0.025
-# On a busy machine a batch takes long. Waiting twice as long for the next one makes it larger, up to a limit.
-LINGER_PER_HANDLED_S, MOST_LINGERS = 2.0, 4.0
+# On a busy machine a batch takes long. Waiting as long for the next one makes it larger, up to a limit.
+LINGER_PER_HANDLED_S, MOST_LINGERS = 1.0, 4.0
 # If nothing arrives for this part of the wait, the burst is over: do not keep its last messages waiting.
 QUIET_PART = 0.25
 # As many messages within this time, or within the wait if that is longer, are load.
@@ -144,7 +144,7 @@ class Consumer:
         longest_s = self._linger_s * MOST_LINGERS
         linger_s = min(max(self._linger_s, self._handled_s * LINGER_PER_HANDLED_S), longest_s)
         until = time.monotonic() + linger_s
-        quiet_s = max(LINGER_S, linger_s * QUIET_PART)
+        quiet_s = linger_s * QUIET_PART
         while len(self._pending) < MAX_BATCH and (left := until - time.monotonic()) > 0:
             if not link.drain(min(left, quiet_s)):
                 break

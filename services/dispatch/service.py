@@ -57,7 +57,7 @@ class DispatchService:
         """Carry out commands."""
         return COMMANDS.process(self.database, batch)
 
-    @event_batch(linger_s=0.1)
+    @event_batch(linger_s=0.04)
     def receive(self, batch: Sequence[Inbound]) -> None:
         """Apply the events of intake and registry."""
         EVENTS.process(self.database, batch)
@@ -67,7 +67,7 @@ class DispatchService:
         """Apply events that were parked because an older build could not read their version."""
         EVENTS.replay_unknown_versions(self.database)
 
-    @reply_batch(find=reference.reply_queues, window=REPLIES_AT_A_TIME, linger_s=0.1)
+    @reply_batch(find=reference.reply_queues, window=REPLIES_AT_A_TIME, linger_s=0.04)
     def departments(self, batch: Sequence[Inbound]) -> None:
         """Carry out the messages of departments and answer them."""
         REPLIES.process(self.database, batch)

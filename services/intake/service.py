@@ -93,7 +93,7 @@ class IntakeService:
         """Carry out commands."""
         return COMMANDS.process(self.database, batch)
 
-    @event_batch(linger_s=0.1)
+    @event_batch(linger_s=0.04)
     def receive(self, batch: Sequence[Inbound]) -> None:
         """Apply the events of registry, dispatch and governance."""
         EVENTS.process(self.database, batch)

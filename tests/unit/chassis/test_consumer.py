@@ -8,7 +8,7 @@ import pytest
 from amqp.exceptions import ConnectionForced
 
 from chassis.bus import consumer as module
-from chassis.bus.consumer import LINGER_S, MAX_BATCH, Acks, Consumer
+from chassis.bus.consumer import LINGER_S, MAX_BATCH, QUIET_PART, Acks, Consumer
 from chassis.bus.inbound import Inbound
 from tests.unit.chassis.fake_links import Arrival, Clock, ScriptedLink
 
@@ -101,8 +101,8 @@ def test_a_lonely_message_waits_for_nobody(monkeypatch: pytest.MonkeyPatch) -> N
 
 
 def test_under_load_a_batch_waits_a_little_for_company(monkeypatch: pytest.MonkeyPatch) -> None:
-    stage = Stage(monkeypatch, [Arrival(0.2, 4), Arrival(0.21), Arrival(0.22)]).run()
-    assert stage.batches == [[1, 2, 3, 4, 5, 6]]
+    stage = Stage(monkeypatch, [Arrival(0.2, 4), *(Arrival(at / 1000) for at in range(204, 224, 4))]).run()
+    assert stage.batches == [[1, 2, 3, 4, 5, 6, 7, 8, 9]]
     assert stage.handed_over_at == [pytest.approx(0.2 + LINGER_S)]
 
 
@@ -124,9 +124,9 @@ def test_where_batches_take_long_the_next_one_waits_longer(monkeypatch: pytest.M
 
     stage.during = during
     stage.run()
-    # The first waits as long as the others would if they took no time; then twice as long as a batch takes.
-    assert stage.handed_over_at[0] == pytest.approx(0.2 + LINGER_S)
-    assert stage.handed_over_at[2] - stage.handed_over_at[1] == pytest.approx(0.07 + 0.14, abs=0.011)
+    # The first waits as long as the others would if they took no time; then as long as a batch takes.
+    assert stage.handed_over_at[0] == pytest.approx(0.2 + 0.05 * QUIET_PART)
+    assert stage.handed_over_at[2] - stage.handed_over_at[1] == pytest.approx(0.07 + 0.07, abs=0.011)
 
 
 def test_four_messages_in_a_long_time_are_no_load(monkeypatch: pytest.MonkeyPatch) -> None:
