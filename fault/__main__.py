@@ -16,7 +16,7 @@ from ops.errors import OperatorError
 
 
 @click.command()
-@click.option("--short", is_flag=True, help="One fault for each component; takes four minutes.")
+@click.option("--short", is_flag=True, help="One fault for each component; takes three minutes.")
 @click.option("--seed", type=int, default=1, show_default=True, help="Chooses the faults and their order.")
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON object.")
 def main(seed: int, *, short: bool, as_json: bool) -> None:
