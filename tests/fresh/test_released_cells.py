@@ -172,5 +172,6 @@ def test_the_cell_goes_on_elsewhere_from_a_backup(district: District, tmp_path: 
         Restore(cell, QUIET).run(tmp_path / "out", tmp_path / "keys")
         start(cell, mode=cell.mode)
         elsewhere = District(cell, tmp_path)
-        assert cases(elsewhere) == cases(district)
+        # The clock was moved, so both cells make cases of the watches that have had no sign since.
+        eventually(lambda: (cases(elsewhere), cases(district)), lambda both: both[0] == both[1], 60)
         test_a_new_case_is_reported_and_archived(elsewhere)
