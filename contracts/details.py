@@ -234,8 +234,11 @@ SENTENCES = {
     "the video is incomplete; send it again": "视频不完整，请重新上传",
     "what exists can only change from today on": "已有的内容只能从今天起变更",
     "up to 40 letters, digits, hyphens and inner spaces": "名称最多40个字，只用文字、数字、连字符和空格",
+    "write a few words": "这一项还没有填，请写几个字",
+    "write a few words, or add a photo": "请写几个字，或添加一张照片",
+    "write a few words, or add a photo and choose a category": "请写几个字，或添加照片并选择类别",
     "addresses end with the format, xml or json": "地址须以格式结尾：xml 或 json",
-    "description and media_url have at most 2,000 characters": "description 和 media_url 合计最多2000字",
+    "description and media_url have at most 5,000 characters": "description 和 media_url 合计最多5000字",
     "end_date is after start_date, by at most 90 days": "end_date 须晚于 start_date，相隔最多90天",
     "files cannot be sent here; name their address in media_url": (
         "这里不能上传文件，请在 media_url 中填写文件地址"

@@ -31,6 +31,8 @@ def one_of(*values: str) -> Meta:
     return Meta(extra={"values": values})
 
 
+# Of a report, an answer, a reason or a result.
+LONGEST_TEXT = 5_000
 LONGEST_ADDRESS = 254
 # The servers of China's providers rarely accept SMTPUTF8, so addresses are ASCII. Source: RFC 5321, 4.1.2.
 EMAIL_ADDRESS = re.compile(

@@ -151,7 +151,7 @@ class Attempt(msgspec.Struct, frozen=True, kw_only=True):
 class CaseAction(msgspec.Struct, frozen=True, kw_only=True):
     """A step that the caller may take now, as `/reference/terms` names it, and what it needs.
 
-    `needs` can have `text` (10 to 2,000 characters), `photo`, `file`, `point`, `place`, `category`, `score`,
+    `needs` can have `text` (1 to 5,000 characters), `photo`, `file`, `point`, `place`, `category`, `score`,
     `master` and `at`. A reason can replace the `point`, and a file the `text` of an answer.
     """
 

@@ -11,7 +11,7 @@ from uuid import UUID
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from contracts.limits import Code, DoneAt, Version, described, limited, one_of, words
+from contracts.limits import LONGEST_TEXT, Code, DoneAt, Version, described, limited, one_of, words
 from contracts.rpc import A, Command
 from contracts.vocabulary import Evidence, LawfulChannel, Point, RefusalReason
 
@@ -50,12 +50,9 @@ class CaseReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 _PersonsChannel = Annotated[Channel, one_of(*(each for each in Channel if each is not Channel.MEETING))]
-_Words = Annotated[str, words(10, 2_000)]
+_Words = Annotated[str, words(1, LONGEST_TEXT)]
 _AfarReason = Annotated[
-    str,
-    described(
-        "Why you check from afar or without a position: 10 to 2,000 characters, shown on the timeline."
-    ),
+    str, words(1, LONGEST_TEXT, more=", shown on the timeline: why you check from afar or without a position")
 ]
 
 
@@ -82,7 +79,9 @@ class ReportCase(CaseCommand):
     method: ClassVar[str] = "report_case"
     worked_out: ClassVar[tuple[str, ...]] = ("found_grid",)
     grid: Code | UnsetType | None = UNSET
-    text: _Words
+    text: Annotated[
+        str, words(0, LONGEST_TEXT, more="; a danger needs none, nor does a photo or video with a category")
+    ] = ""
     occurred_at: datetime
     channel: _PersonsChannel
     category: Code | None = None
@@ -131,7 +130,7 @@ class SettleOnSpot(CaseCommand):
     method: ClassVar[str] = "settle_on_spot"
     grid: Code
     category: Code
-    text: _Words
+    text: Annotated[str, words(0, LONGEST_TEXT, more="; with a photo, none are needed")] = ""
     occurred_at: datetime
     before: tuple[Evidence, ...]
     after: tuple[Evidence, ...]
@@ -159,7 +158,7 @@ class AnswerQuestion(CaseCommand):
     """Answer the question that you were asked, with words, photos or both."""
 
     method: ClassVar[str] = "answer_question"
-    text: Annotated[str, words(10, 2_000, more=", or none")] = ""
+    text: Annotated[str, words(0, LONGEST_TEXT, more="; with an attachment, none are needed")] = ""
     evidence: tuple[Evidence, ...] = ()
     expected_version: Version | None = None
 
@@ -214,7 +213,9 @@ class SplitCase(CaseCommand):
 
     method: ClassVar[str] = "split_case"
     second_id: UUID
-    text: Annotated[str, words(10, 2_000, more=": what the second case is about, in the reporter's words")]
+    text: Annotated[
+        str, words(1, LONGEST_TEXT, more=": what the second case is about, in the reporter's words")
+    ]
     expected_version: Version | None = None
 
 

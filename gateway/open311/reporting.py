@@ -13,6 +13,7 @@ from contracts.commands.callers import NoteCaller
 from contracts.commands.intake import Channel, ReportCase
 from contracts.commands.registry import CategoryView
 from contracts.events.registry import Tier
+from contracts.limits import LONGEST_TEXT
 from contracts.queries.published import ListPublishedCases
 from contracts.queries.registry import FindGrid, ListPlaces
 from contracts.vocabulary import Point
@@ -21,7 +22,6 @@ from gateway.headers import made_by
 from gateway.parsing import is_code
 from gateway.sessions import PROGRAM, Caller
 
-TEXT_MIN, TEXT_MAX = 10, 2_000
 # A repeat of the same report within this time makes no second case.
 _SAME_WITHIN = timedelta(hours=1)
 # The namespace of command ids. It must never change: see gateway/headers.py.
@@ -98,13 +98,11 @@ def _noted(form: Form, command_id: UUID) -> UUID:
 
 def _text(form: Form, category: CategoryView) -> str:
     """Return the words of the report, with the address of a picture, which nobody has opened."""
-    text = form["description"]
-    if len(text) < TEXT_MIN:
-        text = f"Open311: {category.name_zh} {category.name_en}\n{text}".strip()
+    text = form["description"] or f"Open311: {category.name_zh} {category.name_en}"
     if form["media_url"]:
         text += f"\n图片地址（未经核对） Address of a picture, not checked: {form['media_url']}"
-    if len(text) > TEXT_MAX:
-        raise Invalid("description and media_url have at most 2,000 characters")
+    if len(text) > LONGEST_TEXT:
+        raise Invalid("description and media_url have at most 5,000 characters")
     return text
 
 

@@ -8,6 +8,7 @@ import msgspec
 from chassis.local_time import local_day
 from chassis.refusal import Invalid
 from contracts.events.intake import Closure
+from contracts.limits import LONGEST_TEXT
 from contracts.vocabulary import Evidence, Kind, MediaKind, Point, Role, Urgency
 from services.intake.case.errors import (
     HandlerMayNotCheck,
@@ -31,7 +32,6 @@ from services.refusals import (
     UnknownGrid,
 )
 
-TEXT_MIN, TEXT_MAX = 10, 2000
 SCORE_MIN, SCORE_MAX = 1, 5
 FILES_MAX = 100
 DISSATISFACTIONS_BEFORE_CONFERENCE = 2
@@ -65,6 +65,7 @@ class Facts(msgspec.Struct, frozen=True, kw_only=True):
     unknown_departments: tuple[str, ...] = ()
     occurred_at: datetime | None = None
     text: str = ""
+    danger: bool = False
     evidence: tuple[Evidence, ...] = ()
     files: int = 0
     before: tuple[Evidence, ...] = ()
@@ -136,30 +137,40 @@ def not_in_future(facts: Facts) -> None:
         raise OccurredInFuture
 
 
-def check_length(text: str) -> None:
-    """Check that a text has 10 to 2,000 characters. Raises: TextTooShort, TextTooLong."""
-    if len(text) < TEXT_MIN:
-        raise TextTooShort(minimum=TEXT_MIN)
-    if len(text) > TEXT_MAX:
-        raise TextTooLong(maximum=TEXT_MAX)
+def check_length(text: str, *, if_empty: str = "write a few words") -> None:
+    """Check that a text has 1 to 5,000 characters. Raises: TextTooShort, TextTooLong."""
+    if not text:
+        raise TextTooShort(if_empty, minimum=1)
+    if len(text) > LONGEST_TEXT:
+        raise TextTooLong(maximum=LONGEST_TEXT)
 
 
 def text_length(facts: Facts) -> None:
-    """A text of 10 to 2,000 characters. Raises: TextTooShort, TextTooLong."""
+    """A text of 1 to 5,000 characters. Raises: TextTooShort, TextTooLong."""
     check_length(facts.text)
 
 
 def text_or_evidence(facts: Facts) -> None:
-    """An attachment or a text of 10 characters, 2,000 at most. Raises: TextTooShort, TextTooLong."""
-    if not facts.evidence or len(facts.text) > TEXT_MAX:
-        text_length(facts)
+    """A text of 1 to 5,000 characters, or an attachment. Raises: TextTooShort, TextTooLong."""
+    if facts.text or not facts.evidence:
+        check_length(facts.text, if_empty="write a few words, or add a photo")
+
+
+def matter_described(facts: Facts) -> None:
+    """A text of 1 to 5,000 characters, a photo or video with a category, or a danger.
+
+    Raises: TextTooShort, TextTooLong.
+    """
+    is_shown = facts.kind is not None and _has_picture(facts.evidence)
+    if facts.text or not (is_shown or facts.danger):
+        check_length(facts.text, if_empty="write a few words, or add a photo and choose a category")
 
 
 def shown_where_visible(facts: Facts) -> None:
     """A grid worker shows what is visible and not urgent in a photo or video. Raises: EvidenceMissing."""
     if facts.by != Role.GRID_WORKER or facts.kind not in VISIBLE_KINDS or facts.urgency is Urgency.URGENT:
         return
-    if not any(each.kind in {MediaKind.PHOTO, MediaKind.VIDEO} for each in facts.evidence):
+    if not _has_picture(facts.evidence):
         raise EvidenceMissing(missing="photo_or_video")
 
 
@@ -279,3 +290,7 @@ def all_documents(facts: Facts) -> None:
 
 def _has_photo(evidence: tuple[Evidence, ...]) -> bool:
     return any(each.kind is MediaKind.PHOTO for each in evidence)
+
+
+def _has_picture(evidence: tuple[Evidence, ...]) -> bool:
+    return any(each.kind in {MediaKind.PHOTO, MediaKind.VIDEO} for each in evidence)

@@ -129,10 +129,10 @@ TABLE: tuple[Row, ...] = (
     # 1 上报 report
     command(None, Step.REPORT, State.REPORTED, _REPORTERS | _SYSTEM,
             guard=(guards.place_known, guards.not_in_future),
-            evidence=(guards.text_length, guards.shown_where_visible), emits=events.CaseReported),
+            evidence=(guards.matter_described, guards.shown_where_visible), emits=events.CaseReported),
     command(None, Step.SETTLE_ON_SPOT, State.CLOSED, _GRID_WORKER,
             guard=(guards.place_known, guards.not_in_future, guards.category_known, guards.small),
-            evidence=(guards.text_length, guards.shown_before_and_after, guards.confirmed),
+            evidence=(guards.matter_described, guards.shown_before_and_after, guards.confirmed),
             emits=events.CaseSettled),
     fact(None, Step.RESOLUTION_CERTIFIED, State.REPORTED, _GOVERNANCE, emits=events.CaseReported),
     command(State.REPORTED, Step.WITHDRAW, State.CANCELLED, _REPORTER, emits=events.CaseCancelled),

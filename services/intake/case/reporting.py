@@ -73,6 +73,7 @@ def report(asked: ReportCase, principal: Principal, named: ReportContext, *, now
         place_named=bool(asked.grid_code or asked.building),
         occurred_at=validation.checked_instant(asked.occurred_at, "occurred_at", now=now),
         text=validation.cleaned(asked.text, _TEXT),
+        danger=asked.danger is True,
         evidence=evidence,
         kind=None if category is None else category.kind,
         urgency=None if category is None else category.urgency,

@@ -316,7 +316,7 @@ def test_a_repeat_within_an_hour_makes_no_second_case(district: Cell) -> None:
         ({"lat": None, "long": None, "address_string": None}, 400, "say where it is"),
         ({"lat": None, "long": None, "address_string": "Elsewhere"}, 400, "not found in the district"),
         ({"lat": None, "long": None, "address_string": "C01-G02-B112"}, 400, "not found in the district"),
-        ({"description": "x" * 1_950}, 400, "2,000 characters"),
+        ({"description": "x" * 4_950}, 400, "5,000 characters"),
     ],
 )
 def test_a_report_that_cannot_be_used_is_refused_before_anything_is_stored(

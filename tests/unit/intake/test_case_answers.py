@@ -129,8 +129,7 @@ def test_who_says_why_checks_from_afar_and_the_timeline_marks_it(
     detail = decided.entries[0].detail
     assert (detail["afar"], detail["afar_reason"]) == ("true", "地图上的位置偏了五百多米，我就在路灯下。")
     assert detail.get("distance_m") == distance
-    with pytest.raises(TextTooShort):
-        decide(point=point, afar_reason=" 位置偏了 ")
+    assert decide(point=point, afar_reason=" 位置偏了 ").entries[0].detail["afar_reason"] == "位置偏了"
 
 
 def test_who_stands_there_need_not_say_why() -> None:
@@ -211,7 +210,7 @@ def test_what_fails_is_shown_by_a_photo_whatever_it_is(kind: Kind) -> None:
         fail(a_case(state=State.ANSWERED, documents=known), evidence=(a_photo("before"),))
 
 
-@pytest.mark.parametrize(("reason", "refusal"), [("不行", TextTooShort), ("坏" * 2001, TextTooLong)])
+@pytest.mark.parametrize(("reason", "refusal"), [(" ", TextTooShort), ("坏" * 5001, TextTooLong)])
 def test_what_fails_has_a_reason(reason: str, refusal: type[Refusal]) -> None:
     with pytest.raises(refusal):
         fail(reason=reason)
@@ -280,7 +279,7 @@ def test_the_third_dissatisfaction_goes_before_the_conference(escalation: int) -
 
 
 def test_a_dissatisfaction_has_a_reason_and_no_event_tells_it() -> None:
-    for reason, refusal in (("不好", TextTooShort), ("不" * 2001, TextTooLong), ("x" * 20 + "\0", Invalid)):
+    for reason, refusal in ((" ", TextTooShort), ("不" * 5001, TextTooLong), ("x" * 20 + "\0", Invalid)):
         with pytest.raises(refusal):
             dissatisfied(reason=reason)
     decided = dissatisfied()

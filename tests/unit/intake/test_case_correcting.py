@@ -76,7 +76,7 @@ def test_only_who_works_at_the_place_and_the_dispatcher_correct_it(
         ({"address": "桥头街 8 号", "point": LAMP_POST, "grid": "c01-g01"}, EvidenceMissing),
         ({"address": None, "point": Point(longitude_deg=0, latitude_deg=0)}, EvidenceMissing),
         ({"grid": "c09-g99"}, UnknownGrid),
-        ({"reason": "写错了"}, TextTooShort),
+        ({"reason": " "}, TextTooShort),
     ],
 )
 def test_a_correction_says_what_is_different_and_why(fields: dict[str, Any], refusal: type[Refusal]) -> None:

@@ -191,20 +191,43 @@ def test_a_time_of_another_zone_is_the_same_instant() -> None:
         report(occurred_at=(NOW + timedelta(hours=1)).astimezone(SHANGHAI))
 
 
-@pytest.mark.parametrize(("length", "refusal"), [(9, TextTooShort), (2001, TextTooLong)])
-def test_a_text_has_10_to_2000_characters(length: int, refusal: type[Refusal]) -> None:
+@pytest.mark.parametrize(("length", "refusal"), [(0, TextTooShort), (5001, TextTooLong)])
+def test_a_text_has_1_to_5000_characters(length: int, refusal: type[Refusal]) -> None:
     with pytest.raises(refusal):
         report(text="灯" * length)
 
 
-@pytest.mark.parametrize("length", [10, 2000])
+@pytest.mark.parametrize("length", [1, 4, 5000])
 def test_a_text_may_be_as_short_and_as_long_as_said(length: int) -> None:
     assert len(report(text="灯" * length).case.text) == length
 
 
 def test_blanks_do_not_make_a_text() -> None:
     with pytest.raises(TextTooShort):
-        report(text=" " * 50 + "灯不亮" + "\n" * 50)
+        report(text=" " * 50 + "\u3000" + "\n" * 50)
+
+
+@pytest.mark.parametrize("by", [RESIDENT, WORKER, HOTLINE])
+def test_a_photo_with_a_category_needs_no_words(by: Principal) -> None:
+    case = reported(by=by, text="", evidence=(a_photo(),)).case
+    assert (case.state, case.text) == (State.CLASSIFIED, "")
+
+
+@pytest.mark.parametrize("given", [{"category": None, "evidence": (a_photo(),)}, {"evidence": ()}])
+def test_a_photo_or_a_category_alone_is_told_what_to_add(given: dict[str, Any]) -> None:
+    with pytest.raises(TextTooShort, match="write a few words, or add a photo and choose a category"):
+        reported(text="", **given)
+
+
+@pytest.mark.parametrize("by", [RESIDENT, WORKER, HOTLINE])
+@pytest.mark.parametrize("text", ["", "着火了"])
+@pytest.mark.parametrize("category", [None, LAMP])
+def test_a_danger_is_never_refused_for_lack_of_words(
+    by: Principal, text: str, category: Category | None
+) -> None:
+    named = ReportContext("n", GRID, category)
+    case = report(by, named, text=text, danger=True, category=category and category.code).case
+    assert (case.danger, case.text) == (True, text)
 
 
 @pytest.mark.parametrize("field", ["text", "address"])

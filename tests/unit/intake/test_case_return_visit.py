@@ -224,7 +224,7 @@ def test_a_case_is_reopened_within_fifteen_days_of_closing() -> None:
         assert refused.value.code == "too_late_to_reopen"
 
 
-@pytest.mark.parametrize(("reason", "refusal"), [("还坏", TextTooShort), ("坏" * 2001, TextTooLong)])
+@pytest.mark.parametrize(("reason", "refusal"), [(" ", TextTooShort), ("坏" * 5001, TextTooLong)])
 def test_a_reopening_has_a_reason(reason: str, refusal: type[Refusal]) -> None:
     with pytest.raises(refusal):
         reopen(reason=reason)

@@ -14,7 +14,6 @@ from contracts.vocabulary import MediaKind, Urgency
 from services.intake.case import archiving, reporting
 from services.intake.case.case import Decided
 from services.intake.case.errors import ForeignGrid, NotConfirmed, NotSmall
-from services.intake.case.guards import TEXT_MIN
 from services.intake.case.lifecycle import State
 from services.intake.case.reporting import ReportContext
 from services.refusals import EvidenceMissing, OccurredInFuture, TextTooShort, UnknownCategory, UnknownGrid
@@ -75,7 +74,7 @@ def test_a_small_matter_is_reported_and_closed_in_one_step() -> None:
         ({"after": ()}, EvidenceMissing, "evidence_missing"),
         ({"after": (a_photo("film", MediaKind.VIDEO),)}, EvidenceMissing, "evidence_missing"),
         ({"after": (a_photo("before"),)}, Invalid, "invalid"),
-        ({"text": "已清理"}, TextTooShort, "text_too_short"),
+        ({"text": " ", "after": ()}, TextTooShort, "text_too_short"),
         ({"occurred_at": NOW + timedelta(hours=1)}, OccurredInFuture, "occurred_in_future"),
     ],
 )
@@ -85,6 +84,10 @@ def test_a_settlement_is_shown_and_confirmed(
     with pytest.raises(refusal) as refused:
         settle(**fields)
     assert refused.value.code == code
+
+
+def test_a_settlement_with_photos_needs_no_words() -> None:
+    assert settle(text="").case.state is State.CLOSED
 
 
 def test_what_was_settled_without_mending_anything_public_needs_no_photos() -> None:
@@ -146,10 +149,9 @@ def test_a_certified_resolution_becomes_a_case_that_is_classified_by_rule() -> N
     assert [entry.role for entry in decided.entries] == ["governance", "rule"]
 
 
-def test_its_text_says_where_the_resolution_stands_and_is_long_enough_for_a_report() -> None:
+def test_its_text_says_where_the_resolution_stands() -> None:
     text = certify().case.text
     assert text.count(str(an_id("resolution"))) == 2
-    assert len(text) >= TEXT_MIN
 
 
 def test_no_person_reports_by_the_channel_of_meetings() -> None:

@@ -87,7 +87,7 @@ def test_what_does_not_fit_is_refused() -> None:
         with pytest.raises(Forbidden):
             split(case, by)
     with pytest.raises(TextTooShort):
-        split(case, text="井盖")
+        split(case, text=" ")
     with pytest.raises(StaleVersion):
         split(case, expected_version=7)
     with pytest.raises(IllegalTransition):

@@ -125,7 +125,7 @@ def test_nobody_can_be_asked_about_an_anonymous_case() -> None:
 
 
 @pytest.mark.parametrize(
-    ("question", "refusal"), [("哪一盏？", TextTooShort), ("灯" * 2001, TextTooLong), ("\0" * 20, Invalid)]
+    ("question", "refusal"), [(" ", TextTooShort), ("灯" * 5001, TextTooLong), ("\0" * 20, Invalid)]
 )
 def test_a_question_has_10_to_2000_characters(question: str, refusal: type[Refusal]) -> None:
     with pytest.raises(refusal):
@@ -146,15 +146,15 @@ def test_an_answer_takes_the_case_back_to_be_classified() -> None:
     assert ANSWER not in repr(decided.events)
 
 
-@pytest.mark.parametrize(("text", "shown"), [("", 1), ("东侧", 1), ("灯" * 10, 0), ("灯" * 2000, 1)])
-def test_an_answer_is_10_characters_or_an_attachment(text: str, shown: int) -> None:
+@pytest.mark.parametrize(("text", "shown"), [("", 1), ("东侧", 1), ("1号楼", 0), ("灯" * 5000, 1)])
+def test_an_answer_is_a_text_or_an_attachment(text: str, shown: int) -> None:
     evidence = tuple(a_photo(f"photo {number}") for number in range(shown))
     assert answer(text=text, evidence=evidence).case.state is State.REPORTED
 
 
 @pytest.mark.parametrize(
     ("text", "shown", "refusal"),
-    [("", 0, TextTooShort), ("灯" * 9, 0, TextTooShort), ("灯" * 2001, 1, TextTooLong)],
+    [("", 0, TextTooShort), (" ", 0, TextTooShort), ("灯" * 5001, 1, TextTooLong)],
 )
 def test_less_is_no_answer_and_more_is_too_much(text: str, shown: int, refusal: type[Refusal]) -> None:
     evidence = tuple(a_photo(f"photo {number}") for number in range(shown))

@@ -3304,7 +3304,7 @@ export type ReportCase = {
   grid?: string | null
   occurred_at: string
   point?: Position | null
-  text: string
+  text?: string
 }
 
 export type RequestRoll = {
@@ -3564,7 +3564,7 @@ export type SettleOnSpot = {
   grid: string
   occurred_at: string
   point?: Position | null
-  text: string
+  text?: string
 }
 
 export type SettlePledge = {
