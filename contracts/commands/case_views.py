@@ -148,6 +148,17 @@ class Attempt(msgspec.Struct, frozen=True, kw_only=True):
     at: datetime
 
 
+class Redaction(msgspec.Struct, frozen=True, kw_only=True):
+    """转办稿: what departments and local staff get in place of a confidential report.
+
+    With `place` they get its address and point too. `files` are those of the report that they may see.
+    """
+
+    text: str
+    place: bool = False
+    files: tuple[UUID, ...] = ()
+
+
 class CaseAction(msgspec.Struct, frozen=True, kw_only=True):
     """A step that the caller may take now, as `/reference/terms` names it, and what it needs.
 

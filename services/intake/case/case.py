@@ -12,7 +12,7 @@ from msgspec import UnsetType
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from chassis.refusal import StaleVersion
-from contracts.commands.case_views import Attempt, TimelineEntry
+from contracts.commands.case_views import Attempt, Redaction, TimelineEntry
 from contracts.commands.intake import CaseReceipt, Channel
 from contracts.envelope import Payload
 from contracts.events.intake import CancelCause, CaseEvent, Closure
@@ -23,6 +23,8 @@ from services.intake.case.seal import Seal
 from services.offline import counted_at
 
 CaseId = NewType("CaseId", UUID)
+# 检举控告: its cases are always confidential.
+WRONGDOING = "0702"
 
 
 class Stage(StrEnum):
@@ -49,7 +51,8 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     `lead`, `order_id`, `handler_id`, `attempts` and `due_at` are the current cycle's, and `due_at` is
     the department's; `conferences` counts how often it came before the joint conference. `split_with`
     are the other cases out of the same report, `former_places` its communities and grids before
-    reorganisations.
+    reorganisations. `confidential_by` is who has marked it confidential, and `redaction` what the
+    dispatcher has written for those who may not read it then.
     """
 
     case_id: CaseId
@@ -99,6 +102,8 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     danger: bool = False
     split_with: tuple[UUID, ...] = ()
     former_places: tuple[str, ...] = ()
+    confidential_by: By | None = None
+    redaction: Redaction | None = None
 
     @property
     def longitude_deg(self) -> float | None:
@@ -114,6 +119,11 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     def anonymous(self) -> bool:
         """Whether the reporter is unknown."""
         return self.reporter_id is None
+
+    @property
+    def confidential(self) -> bool:
+        """保密: whether only its reporter, dispatchers and inspectors read the report."""
+        return self.confidential_by is not None or self.category == WRONGDOING
 
     @property
     def access_scope(self) -> AccessScope:

@@ -70,6 +70,8 @@ cases = sa.Table(
     sa.Column("danger", sa.Boolean, nullable=False),
     sa.Column("split_with", JSONB, nullable=False),
     sa.Column("former_places", JSONB, nullable=False),
+    sa.Column("confidential_by", sa.Text),
+    sa.Column("redaction", JSONB),
 )
 
 # Search keys, stored apart from the case so that steps neither copy them nor update their index.
