@@ -158,3 +158,22 @@ groups:
           summary: "More than one request in twenty fails / 请求失败率过高"
           description: "503: a service or the broker is away. 504: it is too slow. 500: a fault of ours."
           runbook_url: docs/runbook/requests-fail.md
+
+      - alert: UrgentDeliveryFails
+        expr: sum by (channel) (qiaotou_urgent_deliveries_failing) > 0
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $labels.channel }} has not accepted {{ $value }} urgent messages / 紧急消息未发出"
+          description: "The next channel is tried if the recipient has one. Phone the dispatcher, then ./qiaotou doctor"
+          runbook_url: docs/runbook/deliveries-fail.md
+
+      - alert: DeliveriesFail
+        expr: |
+          sum by (channel) (qiaotou_deliveries_failing) > 2
+            or sum by (channel) (qiaotou_deliveries_failing{state="waiting"}) > 0
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $labels.channel }} accepts no messages / 消息发不出去"
+          description: "The page of operators and ./qiaotou doctor show the vendor's reason."
+          runbook_url: docs/runbook/deliveries-fail.md

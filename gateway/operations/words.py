@@ -63,6 +63,11 @@ PARTS: Mapping[str, Name] = {
     "rabbitmq": _name("消息总线", "Message bus"),
     "postgres": _name("数据库", "Database"),
     "media": _name("照片和视频", "Photos and videos"),
+    "wecom": _name("企业微信", "WeCom"),
+    "wechat": _name("微信", "WeChat"),
+    "sms": _name("短信", "Text messages"),
+    "email": _name("邮件", "E-mail"),
+    "webhook": _name("其他渠道", "Other channels"),
 }
 
 

@@ -147,6 +147,24 @@ RequestsFail:
     zh: "多半是另一个程序或数据库停了：先处理本页上的其他问题。"
     en: "Most likely another process or the database is down: see to the other problems on this page first."
 
+UrgentDeliveryFails:
+  figure: messages
+  title:
+    zh: "有紧急消息没发出去"
+    en: "An urgent message was not sent"
+  advice:
+    zh: "系统会改用收件人的下一个渠道，但收件人可能没有别的渠道。请先给调度员打电话，再按本页列出的未送达原因处理。"
+    en: "The recipient’s next channel is tried, but they may have none. Phone the dispatcher first, then see the reason among the undelivered messages on this page."
+
+DeliveriesFail:
+  figure: messages
+  title:
+    zh: "有渠道发不出消息"
+    en: "A channel accepts no messages"
+  advice:
+    zh: "本页列出了未送达的原因。在服务器上运行 ./qiaotou doctor，检查账号、余额和 IP 白名单。"
+    en: "This page lists the vendor’s reason. Run ./qiaotou doctor on the server, and check the account, its balance and its list of allowed addresses."
+
 DatabaseAway:
   title:
     zh: "数据库没有响应"

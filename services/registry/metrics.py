@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from prometheus_client import Counter
+from prometheus_client import Counter, Gauge
 
 from chassis.refusal import Refusal
 
@@ -18,6 +18,16 @@ DELIVERIES = Counter(
     "qiaotou_deliveries_total",
     "Text messages and e-mails: accepted, delivered, unknown, failed or expired",
     ["channel", "outcome"],
+)
+FAILING = Gauge(
+    "qiaotou_deliveries_failing",
+    "Messages of the last half hour that are waiting or lost since their channel last accepted one",
+    ["channel", "state"],
+)
+URGENT_FAILING = Gauge(
+    "qiaotou_urgent_deliveries_failing",
+    "Urgent messages of the last half hour that a channel has refused or left unaccepted for over a minute",
+    ["channel"],
 )
 IMPORTED = Counter("qiaotou_imported_rows_total", "Rows that were taken from files", ["kind"])
 

@@ -43,7 +43,7 @@ from services.registry.data_requests import queries as data_request_queries
 from services.registry.delivery import handlers as delivery
 from services.registry.delivery.dependency import DeliverySettingsDependency
 from services.registry.delivery.message import Channel
-from services.registry.delivery.settings import configured
+from services.registry.delivery.settings import any_configured, configured
 from services.registry.importing import background as imports
 from services.registry.importing import handlers as importing
 from services.registry.importing import sample as import_samples
@@ -257,6 +257,16 @@ class RegistryService:
     def forward_messages(self) -> None:
         """Send the messages that are due to the district's own channels."""
         delivery.send_due(self.database, Channel.WEBHOOK, every_s=2.0)
+
+    @every(seconds=2.0, first_only=True, only_if=any_configured)
+    def fall_back_deliveries(self) -> None:
+        """Try the next channel for urgent messages that were not accepted in time."""
+        delivery.fall_back(self.database)
+
+    @every(seconds=10.0, eager=True, first_only=True)
+    def measure_delivery_failures(self) -> None:
+        """Count what fails on each channel."""
+        delivery.measure_failures(self.database)
 
     @every(seconds=20.0, eager=True)
     def tell_reach(self) -> None:

@@ -19,7 +19,7 @@ class TencentServer(ThreadingHTTPServer):
     """`sent` are the messages that it has accepted.
 
     `behaviour` is `accept`, `lose the answer` (after accepting), `hang up` (before accepting) or an error
-    code.
+    code. With a `token_error` it gives out no token.
     """
 
     daemon_threads = True
@@ -30,6 +30,7 @@ class TencentServer(ThreadingHTTPServer):
         self.sent: list[dict[str, Any]] = []
         self.tokens = 0
         self.behaviour = "accept"
+        self.token_error = 0
 
     @property
     def variables(self) -> dict[str, str]:
@@ -67,6 +68,8 @@ class TencentServer(ThreadingHTTPServer):
     def _token(self, query: dict[str, str]) -> dict[str, Any]:
         if SECRET not in query.values():
             return {"errcode": 40001, "errmsg": "invalid credential"}
+        if self.token_error:
+            return {"errcode": self.token_error}
         # Long enough for other requests to come meanwhile.
         time.sleep(0.05)
         self.tokens += 1

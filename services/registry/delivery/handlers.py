@@ -2,7 +2,7 @@
 
 Each step is recorded before it is taken and again afterwards, in transactions of their own. A process that
 is killed in between leaves `sending` behind, which counts as unknown: nothing that may have arrived is sent
-again.
+again by the same channel, unless it is urgent and the vendor drops repeats.
 """
 
 import math
@@ -39,14 +39,15 @@ from services.registry.delivery.message import (
     TemplateMessage,
     TextMessage,
     pause_before,
+    urgent_outcome,
 )
-from services.registry.delivery.repository import Result, Taken
+from services.registry.delivery.repository import Failures, Result, Taken
 from services.registry.delivery.settings import DeliverySettings, configured, delivery_settings
 from services.registry.delivery.webhook import Webhook
 from services.registry.delivery.wechat import Wechat
 from services.registry.delivery.wecom import Wecom
 from services.registry.notices import contact_store
-from services.registry.notices.handlers import send_otherwise
+from services.registry.notices.handlers import delivery_ids, send_otherwise
 
 log = structlog.get_logger()
 
@@ -56,6 +57,7 @@ AT_ONCE = 50
 # A process that is told to stop finishes its turn first.
 _LONGEST_TURN_S = 3.0
 FOLLOW_UP_S = 10.0
+_FALLBACKS_AT_ONCE = 500
 _NOT_CONFIGURED = Outcome(State.WAITING, reason="not_configured")
 
 
@@ -75,6 +77,30 @@ def follow_up(database: Database) -> int:
     turn = partial(_turn, database, every_s=FOLLOW_UP_S)
     expired = sum(turn(each, unsent=True) for each in channels if not configured(each))
     return expired + sum(turn(each, unsent=False) for each, waiting in channels.items() if waiting < AT_ONCE)
+
+
+def fall_back(database: Database) -> None:
+    """Give the urgent messages that a channel has not accepted in time to the next one.
+
+    It asks no vendor, so none can hold it up. The first channel keeps trying: the next may fail too.
+    """
+    while True:
+        with database.writing(_context()) as uow:
+            due = repository.take_overdue(uow.connection, limit=_FALLBACKS_AT_ONCE)
+            send_otherwise([each for each in due if each is not None], uow)
+        if len(due) < _FALLBACKS_AT_ONCE:
+            return
+
+
+def measure_failures(database: Database) -> None:
+    """Set the gauges of what fails on each channel."""
+    with database.reading() as connection:
+        found = repository.failures(connection, of_one_recipient=OF_ONE_PHONE)
+    for channel in Channel:
+        failures = found.get(channel, Failures())
+        metrics.FAILING.labels(channel.value, "waiting").set(failures.waiting)
+        metrics.FAILING.labels(channel.value, "lost").set(failures.lost)
+        metrics.URGENT_FAILING.labels(channel.value).set(failures.urgent)
 
 
 def forget_old(database: Database) -> None:
@@ -141,11 +167,7 @@ def _inquired(taken: Taken) -> Outcome:
 
 
 def _record(database: Database, channel: Channel, outcomes: Iterable[tuple[Taken, Outcome]]) -> None:
-    pause = partial(pause_before, confirmed=channel is Channel.SMS)
-    results = [
-        Result(taken, outcome, pause(outcome, attempts=taken.attempts, inquiries=taken.inquiries))
-        for taken, outcome in outcomes
-    ]
+    results = [_result(channel, taken, outcome) for taken, outcome in outcomes]
     failed = [
         taken.notice
         for taken, outcome, _ in results
@@ -159,8 +181,36 @@ def _record(database: Database, channel: Channel, outcomes: Iterable[tuple[Taken
         # A statement by itself takes one round trip, a unit of work four.
         with database.autocommitting() as connection:
             repository.record(connection, results)
+    _supersede(database, channel, results)
     for taken, outcome, _ in results:
         _report(channel, taken, outcome)
+
+
+def _result(channel: Channel, taken: Taken, outcome: Outcome) -> Result:
+    if taken.is_urgent:
+        outcome = urgent_outcome(outcome, channel, attempts=taken.attempts)
+    pause = pause_before(
+        outcome,
+        attempts=taken.attempts,
+        inquiries=taken.inquiries,
+        confirmed=channel is Channel.SMS,
+        urgent=taken.is_urgent,
+    )
+    return Result(taken, outcome, pause)
+
+
+def _supersede(database: Database, channel: Channel, results: Iterable[Result]) -> None:
+    """Stop trying other channels for an alarm that has arrived: hours later it would read as a new one."""
+    arrived = State.DELIVERED if channel is Channel.SMS else State.ACCEPTED
+    others = [
+        each
+        for taken, outcome, _ in results
+        if taken.notice and taken.is_urgent and outcome.state is arrived
+        for each in delivery_ids(taken.notice)
+    ]
+    if others:
+        with database.autocommitting() as connection:
+            repository.supersede(connection, others)
 
 
 def _report(channel: Channel, taken: Taken, outcome: Outcome) -> None:

@@ -11,6 +11,8 @@ from contracts.events.notify import Notice
 from contracts.vocabulary import DeliveryChannel
 
 Channel = DeliveryChannel
+# How long a channel has to accept an urgent message before the next one is tried.
+FALLBACK_AFTER = timedelta(seconds=60)
 
 
 class Template(StrEnum):
@@ -87,6 +89,11 @@ class Delivery(msgspec.Struct, frozen=True, kw_only=True):
         return self.notice is not None and not self.notice.urgent
 
     @property
+    def is_urgent(self) -> bool:
+        """Whether it warns of a danger to life."""
+        return self.notice is not None and self.notice.urgent
+
+    @property
     def channel(self) -> Channel:
         """The channel that it is sent by."""
         return Channel(str(self.content.__struct_config__.tag))
@@ -120,17 +127,29 @@ class Outcome(NamedTuple):
 NO_TEMPLATE = Outcome(State.FAILED, reason="no_template")
 
 _FIRST_PAUSE_S, _LONGEST_PAUSE_S, _DOUBLINGS = 5, 900, 8
+_LONGEST_URGENT_PAUSE_S = 60
 _INQUIRIES_S = (20, 60, 300, 1800)
+# These vendors drop a repeat. WeChat remembers a message for ten minutes, and five attempts take less.
+_DEDUPLICATING, _MOST_UNANSWERED = (Channel.WECHAT, Channel.WECOM), 5
 
 
-def pause_before(outcome: Outcome, *, attempts: int, inquiries: int, confirmed: bool) -> timedelta | None:
+def urgent_outcome(outcome: Outcome, channel: Channel, *, attempts: int) -> Outcome:
+    """Return the outcome for an urgent message: it is retried without an answer if repeats are dropped."""
+    if outcome.state is State.UNKNOWN and channel in _DEDUPLICATING and attempts < _MOST_UNANSWERED:
+        return outcome._replace(state=State.WAITING)
+    return outcome
+
+
+def pause_before(
+    outcome: Outcome, *, attempts: int, inquiries: int, confirmed: bool, urgent: bool = False
+) -> timedelta | None:
     """Return when to continue with a delivery, or None if nothing remains to be done.
 
     `attempts` and `inquiries` count those already made; `confirmed` channels can be asked for a receipt.
     """
     if outcome.state is State.WAITING:
         pause_s = _FIRST_PAUSE_S * 2 ** min(attempts - 1, _DOUBLINGS)
-        return timedelta(seconds=min(pause_s, _LONGEST_PAUSE_S))
+        return timedelta(seconds=min(pause_s, _LONGEST_URGENT_PAUSE_S if urgent else _LONGEST_PAUSE_S))
     if outcome.state in {State.ACCEPTED, State.UNKNOWN} and confirmed and inquiries < len(_INQUIRIES_S):
         return timedelta(seconds=_INQUIRIES_S[inquiries])
     return None

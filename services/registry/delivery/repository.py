@@ -15,14 +15,15 @@ from chassis.data.store import Journal
 from chassis.sealing import Spot
 from contracts.commands.contacts import Undelivered
 from contracts.events.notify import Notice, NoticesChosen
-from services.registry.delivery.message import Channel, Content, Delivery, Outcome, State
+from services.registry.delivery.message import FALLBACK_AFTER, Channel, Content, Delivery, Outcome, State
 from services.registry.people.settings import person_settings
 
 metadata = sa.MetaData()
 _TIME = TIMESTAMP(timezone=True)
 
 # `next_at` is when to continue: to send, to ask for a receipt, or to find out what a killed process has left.
-# Recipient and text are deleted once nothing remains to be done.
+# Recipient and text are deleted once nothing remains to be done. At `fallback_at` an urgent message goes to
+# the next channel, unless this one has accepted it.
 deliveries = sa.Table(
     "delivery",
     metadata,
@@ -40,15 +41,17 @@ deliveries = sa.Table(
     sa.Column("changed_at", _TIME, nullable=False),
     sa.Column("notice", JSONB),
     sa.Column("can_wait", sa.Boolean, nullable=False),
+    sa.Column("fallback_at", _TIME),
 )
 
 _CONTENT = msgspec.json.Decoder(Content)
 _ADD = """
-INSERT INTO delivery (delivery_id, channel, sealed, expires_at, next_at, notice, can_wait)
+INSERT INTO delivery (delivery_id, channel, sealed, expires_at, next_at, notice, can_wait, fallback_at)
 SELECT delivery_id, channel, decode(sealed, 'base64'), clock_timestamp() + lifetime_s * interval '1 s',
-    clock_timestamp(), notice, can_wait
+    clock_timestamp(), notice, can_wait, clock_timestamp() + fallback_s * interval '1 s'
 FROM json_to_recordset(%(rows)s::json) AS given (
-    delivery_id uuid, channel text, sealed text, lifetime_s double precision, notice jsonb, can_wait boolean
+    delivery_id uuid, channel text, sealed text, lifetime_s double precision, notice jsonb, can_wait boolean,
+    fallback_s double precision
 )
 ON CONFLICT DO NOTHING
 """
@@ -81,6 +84,21 @@ FROM json_to_recordset(%(rows)s::json) AS given (
 )
 WHERE (d.delivery_id, d.attempts, d.inquiries) = (given.delivery_id, given.attempts, given.inquiries)
 """
+# Without a reason from the vendor, it still waits in the queue or for the vendor's answer.
+_TAKE_OVERDUE = """
+WITH due AS (
+    SELECT delivery_id, state IN ('waiting', 'sending', 'unknown') AS is_overdue FROM delivery
+    WHERE fallback_at <= statement_timestamp() ORDER BY fallback_at LIMIT %(limit)s FOR UPDATE SKIP LOCKED
+)
+UPDATE delivery d SET fallback_at = NULL, changed_at = clock_timestamp(),
+    reason = CASE WHEN is_overdue AND reason = '' THEN 'not_accepted_in_time' ELSE reason END
+FROM due WHERE d.delivery_id = due.delivery_id
+RETURNING is_overdue, d.notice
+"""
+_SUPERSEDE = """
+UPDATE delivery SET state = 'expired', sealed = NULL, next_at = NULL
+WHERE state = 'waiting' AND delivery_id = ANY(%(ids)s::uuid[])
+"""
 _DECLINE = """
 UPDATE delivery SET state = 'expired', reason = '', sealed = NULL, next_at = NULL
 WHERE state = 'waiting' AND notice->>'person_id' = %(person_id)s AND notice->>'mandatory' = 'false'
@@ -112,6 +130,24 @@ WHERE reason <> '' AND state IN ('waiting', 'unknown', 'failed', 'expired')
     AND changed_at > clock_timestamp() - interval '7 days'
 GROUP BY channel, state, reason ORDER BY count DESC, last_at DESC LIMIT 50
 """
+# An urgent message counts once its minute is over, or it is refused.
+_FAILING = """
+WITH recent AS (
+    SELECT channel, state, reason, attempted_at, fallback_at, notice->>'urgent' = 'true' AS is_urgent,
+        max(attempted_at) FILTER (WHERE state IN ('accepted', 'delivered'))
+            OVER (PARTITION BY channel) AS accepted_at
+    FROM delivery WHERE changed_at > statement_timestamp() - interval '30 minutes'
+), failing AS (
+    SELECT *, reason <> ALL(%(of_one_recipient)s)
+        AND attempted_at > coalesce(accepted_at, '-infinity') AS is_new
+    FROM recent WHERE reason <> '' AND state NOT IN ('accepted', 'delivered')
+)
+SELECT channel,
+    count(*) FILTER (WHERE is_new AND state IN ('waiting', 'sending')),
+    count(*) FILTER (WHERE is_new AND state NOT IN ('waiting', 'sending')),
+    count(*) FILTER (WHERE is_urgent AND (fallback_at IS NULL OR state = 'failed'))
+FROM failing GROUP BY channel
+"""
 _FORGET = sa.text("DELETE FROM delivery WHERE next_at IS NULL AND changed_at <= clock_timestamp() - :window")
 
 
@@ -128,6 +164,19 @@ class Taken(NamedTuple):
     inquiries: int
     attempted_at: datetime
     notice: Notice | None
+
+    @property
+    def is_urgent(self) -> bool:
+        """Whether it warns of a danger to life."""
+        return self.notice is not None and self.notice.urgent
+
+
+class Failures(NamedTuple):
+    """A channel's failures in the last half hour; `waiting` and `lost` since it last accepted a message."""
+
+    waiting: int = 0
+    lost: int = 0
+    urgent: int = 0
 
 
 class Deliveries(Journal[Delivery]):
@@ -146,6 +195,7 @@ class Deliveries(Journal[Delivery]):
                 "can_wait": each.can_wait,
                 "lifetime_s": each.lifetime.total_seconds(),
                 "notice": each.notice,
+                "fallback_s": FALLBACK_AFTER.total_seconds() if each.is_urgent else None,
             }
             for each in rows
         ]
@@ -212,6 +262,23 @@ def record(connection: Connection, results: Sequence[Result]) -> None:
         for taken, outcome, pause in results
     ]
     direct.execute(connection, _RECORD, {"rows": msgspec.json.encode(given).decode()})
+
+
+def take_overdue(connection: Connection, *, limit: int) -> list[Notice | None]:
+    """Take the urgent deliveries whose time is up, each once: its notice, or None if it is settled."""
+    rows = direct.rows(connection, _TAKE_OVERDUE, {"limit": limit})
+    return [msgspec.convert(notice, Notice) if is_overdue else None for is_overdue, notice in rows]
+
+
+def supersede(connection: Connection, delivery_ids: Collection[UUID]) -> None:
+    """Let these deliveries expire if they still wait."""
+    direct.execute(connection, _SUPERSEDE, {"ids": [str(each) for each in delivery_ids]})
+
+
+def failures(connection: Connection, *, of_one_recipient: Collection[str]) -> dict[Channel, Failures]:
+    """Return what fails on each channel. Reasons `of_one_recipient` count only for urgent messages."""
+    rows = direct.rows(connection, _FAILING, {"of_one_recipient": list(of_one_recipient)})
+    return {Channel(name): Failures(*counts) for name, *counts in rows}
 
 
 def channels_due(connection: Connection, *, is_day: bool, most: int) -> dict[Channel, int]:

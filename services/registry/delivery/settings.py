@@ -128,6 +128,11 @@ def configured(channel: Channel) -> bool:
     return channel in delivery_settings().channels
 
 
+def any_configured() -> bool:
+    """Return whether messages can be sent at all."""
+    return bool(delivery_settings().channels)
+
+
 def _sms(environ: Mapping[str, str]) -> SmsSettings | None:
     given = {name: environ.get(f"QIAOTOU_SMS_{name}", "").strip() for name in _SMS}
     if not any(given.values()):

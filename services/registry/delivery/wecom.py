@@ -1,7 +1,9 @@
 """Messages of an app in WeCom 企业微信, which staff have on their phones.
 
-Within the time of a duplicate check WeCom delivers the same content once. It tells by `invaliduser` whom it
-does not know. Source: developer.work.weixin.qq.com, document 90236.
+Within the time of a duplicate check WeCom delivers the same content once, and reports success each time. So
+each text carries a reference to its delivery: a retry arrives once, and a second alarm in the same words
+arrives too. `invaliduser` names whom WeCom does not know. Source: developer.work.weixin.qq.com,
+document 90236.
 """
 
 from uuid import UUID
@@ -12,6 +14,7 @@ from services.registry.delivery.tencent_settings import WecomSettings
 
 _SEND = "/cgi-bin/message/send"
 _DUPLICATES_S = 4 * 3600
+_REFERENCE_DIGITS = 8
 
 
 class Wecom:
@@ -25,9 +28,10 @@ class Wecom:
         query = {"corpid": settings.corp_id, "corpsecret": settings.secret}
         self._tencent = Tencent(Account(settings.endpoint, "/cgi-bin/gettoken", query))
 
-    def send(self, delivery_id: UUID, message: StaffMessage) -> Outcome:  # noqa: ARG002 - as for every channel
+    def send(self, delivery_id: UUID, message: StaffMessage) -> Outcome:
         """Send a message."""
-        content = f"{message.text}\n{message.link}" if message.link else message.text
+        reference = f"消息编号 {delivery_id.hex[-_REFERENCE_DIGITS:]}"
+        content = "\n".join(line for line in (message.text, reference, message.link) if line)
         body = {
             "touser": message.user_id,
             "msgtype": "text",

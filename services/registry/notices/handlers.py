@@ -59,6 +59,11 @@ def _send(notices: Sequence[Notice], uow: UnitOfWork) -> None:
         deliveries.append(delivery)
 
 
+def delivery_ids(notice: Notice) -> list[UUID]:
+    """Return the ids of a message on all channels; none for an announcement, which people may share."""
+    return [] if notice.announcement_id else [_key(notice, channel, "") for channel in Channel]
+
+
 def _key(notice: Notice, channel: Channel, contact: str) -> UUID:
     """Return the id of a delivery: the same for a repeat, and for an announcement to a shared phone."""
     if notice.announcement_id is None:

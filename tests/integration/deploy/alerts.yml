@@ -299,3 +299,53 @@ tests:
               summary: "More than one request in twenty fails / 请求失败率过高"
               description: "503: a service or the broker is away. 504: it is too slow. 500: a fault of ours."
               runbook_url: docs/runbook/requests-fail.md
+
+  - name: An urgent message that a channel does not accept
+    interval: 1m
+    input_series:
+      - series: 'qiaotou_urgent_deliveries_failing{channel="wechat", process="registry"}'
+        values: "0 0 2 2 0"
+      - series: 'qiaotou_urgent_deliveries_failing{channel="sms", process="registry"}'
+        values: "0x4"
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: UrgentDeliveryFails
+        exp_alerts: []
+      - eval_time: 2m
+        alertname: UrgentDeliveryFails
+        exp_alerts:
+          - exp_labels: { severity: page, channel: wechat }
+            exp_annotations:
+              summary: "wechat has not accepted 2 urgent messages / 紧急消息未发出"
+              description: "The next channel is tried if the recipient has one. Phone the dispatcher, then ./qiaotou doctor"
+              runbook_url: docs/runbook/deliveries-fail.md
+      - eval_time: 4m
+        alertname: UrgentDeliveryFails
+        exp_alerts: []
+
+  - name: Channels that accept nothing, and one that has refused two recipients
+    interval: 1m
+    input_series:
+      - series: 'qiaotou_deliveries_failing{channel="wechat", state="waiting", process="registry"}'
+        values: "1x10"
+      - series: 'qiaotou_deliveries_failing{channel="sms", state="lost", process="registry"}'
+        values: "3x10"
+      - series: 'qiaotou_deliveries_failing{channel="email", state="lost", process="registry"}'
+        values: "2x10"
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: DeliveriesFail
+        exp_alerts: []
+      - eval_time: 6m
+        alertname: DeliveriesFail
+        exp_alerts:
+          - exp_labels: { severity: page, channel: wechat }
+            exp_annotations:
+              summary: "wechat accepts no messages / 消息发不出去"
+              description: "The page of operators and ./qiaotou doctor show the vendor's reason."
+              runbook_url: docs/runbook/deliveries-fail.md
+          - exp_labels: { severity: page, channel: sms }
+            exp_annotations:
+              summary: "sms accepts no messages / 消息发不出去"
+              description: "The page of operators and ./qiaotou doctor show the vendor's reason."
+              runbook_url: docs/runbook/deliveries-fail.md

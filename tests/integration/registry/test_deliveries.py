@@ -77,7 +77,8 @@ def set_the_clock(database: Database, hour: int) -> None:
 
 def let_time_pass(database: Database, *, seconds: int) -> None:
     """Let deliveries be as if `seconds` had passed."""
-    moved = "UPDATE delivery SET next_at = next_at - :passed, expires_at = expires_at - :passed"
+    times = ("next_at", "expires_at", "fallback_at", "attempted_at", "changed_at")
+    moved = "UPDATE delivery SET " + ", ".join(f"{each} = {each} - :passed" for each in times)  # noqa: S608
     with database.engine.begin() as connection:
         connection.execute(sa.text(moved), {"passed": timedelta(seconds=seconds)})
 

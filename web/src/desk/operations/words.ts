@@ -71,7 +71,7 @@ const zh = {
   vendors: {
     'isv.AMOUNT_NOT_ENOUGH': '余额不足', 'isv.MOBILE_NUMBER_ILLEGAL': '号码不对', 'isv.BUSINESS_LIMIT_CONTROL': '发得太多', MOBILE_NOT_ON_SERVICE: '停机或空号',
     errcode_43004: '没有关注公众号', errcode_45009: '今天的次数用完了', invaliduser: '企业微信里没有这个人', no_answer: '对方没有回答', interrupted: '发送时程序中断',
-    not_configured: '这个渠道没有设置', smtp_550: '没有这个邮箱',
+    not_configured: '这个渠道没有设置', smtp_550: '没有这个邮箱', errcode_40164: '服务器地址不在 IP 白名单里', not_accepted_in_time: '一分钟内没有发出',
   } as Record<string, string>,
 
   caseMessages: '一个案件的消息',
@@ -167,7 +167,7 @@ const en: typeof zh = {
   vendors: {
     'isv.AMOUNT_NOT_ENOUGH': 'the credit is used up', 'isv.MOBILE_NUMBER_ILLEGAL': 'wrong number', 'isv.BUSINESS_LIMIT_CONTROL': 'too many', MOBILE_NOT_ON_SERVICE: 'number not in service',
     errcode_43004: 'does not follow the official account', errcode_45009: 'no more today', invaliduser: 'not in WeCom', no_answer: 'no answer came', interrupted: 'interrupted while sending',
-    not_configured: 'this channel is not set up', smtp_550: 'no such mailbox',
+    not_configured: 'this channel is not set up', smtp_550: 'no such mailbox', errcode_40164: 'the server’s address is not allowed', not_accepted_in_time: 'not accepted within a minute',
   },
 
   caseMessages: 'Messages of one case',
