@@ -183,7 +183,7 @@ def rotate_key(cell: Cell) -> None:
     """Create a new encryption key, which is used from the next start on."""
     version = cell.rotate_sealing_key()
     click.echo(f"Key {version} is used from the next start on: ./qiaotou down, then ./qiaotou up.")
-    click.echo("Write a new copy of the keys: ./qiaotou backup --keys FILE.")
+    click.echo("Update the copy of the keys: ./qiaotou backup --keys FILE.")
     click.echo("Existing records are encrypted with it in the background, a thousand persons a minute.")
 
 

@@ -101,7 +101,7 @@ class Backup:
         with stage("Hashing and sealing"):
             made = self._describe(folder, held, began_at, ended_at)
             archive.write(folder / manifest.NAME, made.encode())
-        keys.write(held, keys_file)
+        keys.write(held, keys_file, at=began_at)
         return made
 
     def _base_backup(self, folder: Path) -> None:
@@ -183,7 +183,7 @@ def verify(folder: Path, *, keys_file: Path | None = None) -> Manifest:
     """Check every file of a backup and, with the keys, its seal. Raises: OperatorError."""
     found = manifest.read(folder)
     if keys_file is not None:
-        keys.read(keys_file).check(found)
+        keys.read(keys_file).for_backup(found).check(found)
     manifest.check_files(folder, found)
     return found
 

@@ -1,6 +1,7 @@
 """The secrets of a cell in a separate file, without which a backup cannot be decrypted."""
 
 import os
+from datetime import UTC, datetime
 from pathlib import Path
 
 import msgspec
@@ -17,6 +18,15 @@ FORMAT = "qiaotou-keys/1"
 SEAL = "backup seal"
 
 
+class EarlierKeys(msgspec.Struct, frozen=True, kw_only=True):
+    """What the file held until a certain time, kept for the backups that began before it."""
+
+    until: datetime
+    sealing_version: int
+    secrets: dict[str, str]
+    departments: dict[str, str]
+
+
 class Keys(msgspec.Struct, frozen=True, kw_only=True):
     """The secrets of a cell, and the settings of its departments, whose tokens are stored nowhere else."""
 
@@ -26,6 +36,20 @@ class Keys(msgspec.Struct, frozen=True, kw_only=True):
     secrets: dict[str, str]
     departments: dict[str, str]
     periods: KeyFile | None = None
+    earlier: tuple[EarlierKeys, ...] = ()
+
+    def for_backup(self, manifest: Manifest) -> "Keys":
+        """Return the keys as they were at a backup, whose database knows only the tokens of that time."""
+        for each in self.earlier:
+            if manifest.began_at < each.until and manifest.sealing_version <= each.sealing_version:
+                return msgspec.structs.replace(
+                    self,
+                    sealing_version=each.sealing_version,
+                    secrets=each.secrets,
+                    departments=each.departments,
+                    earlier=(),
+                )
+        return self
 
     def check(self, manifest: Manifest) -> None:
         """Check that these keys belong to a backup. Raises: OperatorError."""
@@ -81,42 +105,72 @@ def read(path: Path) -> Keys:
 
 
 def check_place(keys: Keys, path: Path) -> None:
-    """Check that the file does not exist or contains these keys, apart from those of the periods.
-
-    Raises: OperatorError.
-    """
+    """Check that the file can be made, or is this cell's and can be updated. Raises: OperatorError."""
     if path.exists():
-        if msgspec.structs.replace(read(path), periods=keys.periods) != keys:
-            raise OperatorError(f"{path} exists and contains other keys. Name another file.")
-    else:
-        check_writable(path)
+        known = read(path)
+        if not _are_of_one_cell(known, keys):
+            raise OperatorError(f"{path} exists and contains other keys, not this cell's. Name another file.")
+        if _updated(known, keys, at=datetime.now(UTC)) == known:
+            return
+    _check_folder(path)
 
 
 def check_writable(path: Path) -> None:
     """Check that a new file can be created. Raises: OperatorError."""
     if path.exists():
         raise OperatorError(f"{path} exists already. Name another file.")
-    if not os.access(path.parent, os.W_OK | os.X_OK):
-        raise OperatorError(
-            f"The keys cannot be written to {path}: you have no write access to {path.parent}."
+    _check_folder(path)
+
+
+def _check_folder(path: Path) -> None:
+    folder = path.resolve().parent
+    if not os.access(folder, os.W_OK | os.X_OK):
+        raise OperatorError(f"The keys cannot be written to {path}: you have no write access to {folder}.")
+
+
+def _are_of_one_cell(one: Keys, other: Keys) -> bool:
+    if one.secrets.get(SEAL) != other.secrets.get(SEAL):
+        return False
+    if one.periods is None or other.periods is None:
+        return True
+    # Two cells that were restored from a backup without period keys have each made their own.
+    period = max(one.periods.period, other.periods.period)
+    return one.periods.key_of(period) == other.periods.key_of(period)
+
+
+def _updated(known: Keys, keys: Keys, *, at: datetime) -> Keys:
+    """Return the file's next content, which loses nothing but the period keys that the cell has destroyed."""
+    earlier, held = known.earlier, (known.sealing_version, known.secrets, known.departments)
+    if held != (keys.sealing_version, keys.secrets, keys.departments):
+        replaced = EarlierKeys(
+            until=at,
+            sealing_version=known.sealing_version,
+            secrets=known.secrets,
+            departments=known.departments,
         )
+        earlier = (*earlier, replaced)
+    return msgspec.structs.replace(keys, periods=keys.periods or known.periods, earlier=earlier)
 
 
-def write(keys: Keys, path: Path) -> bool:
-    """Write the keys for their owner alone; return False where the file holds just these already.
+def write(keys: Keys, path: Path, *, at: datetime | None = None) -> None:
+    """Write or update the file, for its owner alone; backups that began before `at` keep their keys.
 
-    The keys of the periods are replaced, because the file must not keep what the cell has destroyed. Raises:
-    OperatorError where it holds something else.
+    `at` is now by default. Raises: OperatorError where the file is not this cell's.
     """
     check_place(keys, path)
-    text = msgspec.json.format(msgspec.json.encode(keys)) + b"\n"
-    if not path.exists():
-        archive.write(path, text)
-        return True
-    if read(path) == keys:
-        return False
-    replace_private(path, text.decode())
-    return True
+    path = path.resolve()
+    known = read(path) if path.exists() else None
+    content = keys if known is None else _updated(known, keys, at=at or datetime.now(UTC))
+    if content == known:
+        return
+    # A crash must leave the old file or the new one.
+    new = path.with_name(f".{path.name}.{os.getpid()}")
+    try:
+        archive.write(new, msgspec.json.format(msgspec.json.encode(content)) + b"\n")
+        new.replace(path)
+    finally:
+        new.unlink(missing_ok=True)
+    archive.sync_folder(path.parent)
 
 
 def install(keys: Keys, cell: Cell) -> None:

@@ -172,7 +172,8 @@ def put_secrets_back(cell: Cell, keys_file: Path) -> None:
 
 def check_backup(cell: Cell, folder: Path, keys_file: Path) -> tuple[Manifest, Keys]:
     """Return the manifest and the keys of a backup if this cell can take it. Raises: OperatorError."""
-    found, held = manifest.read(folder), keys.read(keys_file)
+    found = manifest.read(folder)
+    held = keys.read(keys_file).for_backup(found)
     held.check(found)
     _refuse_a_newer_schema(found)
     if "DATABASE_URL" in servers_from_environment() | saved_servers(cell):

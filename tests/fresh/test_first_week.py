@@ -194,7 +194,7 @@ def test_the_first_week(week: Week, tmp_path: Path) -> None:
     assert week.sign_in("clerk.c02", NEW_PASSWORD).status_code == 201
     assert json.dumps(PASSWORD) not in week.box.letters[letters].as_string()
 
-    # The department has changed the keys since the first copy.
-    backup, keys = str(tmp_path / "backup"), str(tmp_path / "later-keys.json")
+    # The file of init still serves, although a department has been added since.
+    backup, keys = str(tmp_path / "backup"), str(tmp_path / "keys.json")
     week.run("backup", backup, "--keys", keys)
     assert "its seal holds" in " ".join(week.run("backup", backup, "--verify", "--keys", keys).split())

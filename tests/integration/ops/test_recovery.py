@@ -31,7 +31,7 @@ from ops.program import RunningProgram
 from ops.recovery import keys, manifest
 from ops.recovery.backup import Backup, verify
 from ops.recovery.manifest import Manifest
-from ops.recovery.restore import Restore, resume_databases
+from ops.recovery.restore import Restore, check_backup, resume_databases
 from ops.recovery.rollback import next_epoch
 from ops.servers import Servers, saved_servers
 from ops.startup import check_restore_complete, restore_marker
@@ -286,6 +286,20 @@ def test_a_backup_overwrites_neither_a_backup_nor_keys(made: Made, tmp_path: Pat
     assert list(tmp_path.glob(".again*")) == []
     Backup(made.cell, QUIET).make(tmp_path / "again", made.keys)
     verify(tmp_path / "again", keys_file=made.keys)
+
+
+def test_one_file_of_keys_serves_the_backups_before_and_after_a_new_token(
+    made: Made, elsewhere: Cell, tmp_path: Path
+) -> None:
+    file, settings = Path(shutil.copy(made.keys, tmp_path)), made.cell.departments / "CGJ.env"
+    before, after = settings.read_text(), "export QIAOTOU_TOKEN=rotated\n"
+    settings.write_text(after)
+    try:
+        Backup(made.cell, QUIET).make(tmp_path / "later", file)
+    finally:
+        settings.write_text(before)
+    found = [check_backup(elsewhere, each, file)[1] for each in (made.out, tmp_path / "later")]
+    assert [each.departments["CGJ"] for each in found] == [before, after]
 
 
 def test_keys_that_cannot_be_written_are_refused_before_anything_is_copied(
