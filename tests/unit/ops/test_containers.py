@@ -1,10 +1,15 @@
 import json
 import re
+import shutil
+import subprocess
 from pathlib import Path
 
 import pytest
 import yaml
 
+from gateway.operations.routes import RUNBOOK
+from gateway.operations.rules import RULES
+from gateway.web_client import DIST
 from ops.cell import REPOSITORY, SERVICES, Cell
 from ops.container import prepare
 from ops.errors import OperatorError
@@ -61,9 +66,51 @@ def test_further_containers_are_those_that_are_prepared_and_observed() -> None:
     assert {each["labels"]["process"] for each in observed} == {*OURS, *further}
 
 
-def test_no_file_with_secrets_gets_into_an_image() -> None:
-    ignored = (REPOSITORY / ".dockerignore").read_text(encoding="utf-8").splitlines()
-    assert {"var", ".env", "**/*.env", "**/secrets.json"} <= set(ignored)
+def is_in_build_context(path: str) -> bool:
+    """Apply .dockerignore as Docker does: the last pattern that matches the path or a parent decides."""
+    is_included = True
+    for line in (REPOSITORY / ".dockerignore").read_text(encoding="utf-8").splitlines():
+        pattern = re.escape(line.removeprefix("!")).replace(r"\*\*/", "(.+/)?").replace(r"\*", "[^/]*")
+        if re.fullmatch(f"{pattern}(/.+)?", path):
+            is_included = line.startswith("!")
+    return is_included
+
+
+@pytest.mark.parametrize(
+    "path",
+    [
+        ".env",
+        "registry.env",
+        "SBX.env",
+        "keys/qiaotou-keys.json",
+        "keys/any-name",
+        "copy.json",
+        "before.keys",
+        "var/cell/run/codes.jsonl",
+        "deploy/cell/secrets.json",
+        "deploy/cell/period-keys.json",
+        "deploy/cell/departments/CGJ.env",
+        "deploy/nginx/key.pem",
+    ],
+)
+def test_no_file_with_secrets_gets_into_an_image_or_into_git(path: str, tmp_path: Path) -> None:
+    assert not is_in_build_context(path)
+    shutil.copy(REPOSITORY / ".gitignore", tmp_path)
+    subprocess.run(["git", "init", "--quiet"], cwd=tmp_path, check=True)
+    assert subprocess.run(["git", "check-ignore", "--quiet", path], cwd=tmp_path, check=False).returncode == 0
+
+
+def test_an_image_has_every_package_and_the_files_that_they_read() -> None:
+    packages = [path for path in REPOSITORY.glob("*/__init__.py") if path.parent.name != "tests"]
+    read = [RUNBOOK, RULES, DIST, REPOSITORY / "pyproject.toml", REPOSITORY / "requirements" / "runtime.txt"]
+    needed = [str(path.relative_to(REPOSITORY)) for path in (*packages, *read, *REPOSITORY.glob("clients/*"))]
+    assert [path for path in needed if not is_in_build_context(path)] == []
+
+
+def test_the_guide_keeps_the_keys_outside_of_the_checkout() -> None:
+    guide = (REPOSITORY / "docs" / "deployment.md").read_text(encoding="utf-8")
+    (folder,) = re.findall(r"-v (\S+):/keys", guide)
+    assert Path(folder).is_absolute()
 
 
 def test_the_servers_are_of_the_versions_that_were_tested() -> None:
