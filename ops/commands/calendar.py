@@ -15,7 +15,7 @@ from ops.commands.common import cell_option, existing_cell, is_help
 from ops.display import Display
 from ops.errors import OperatorError
 from ops.servers import Servers
-from services.registry.calendar.published import known_years, published_year, year_of_file
+from services.registry.calendar.published import known_years, provisional_year, published_year, year_of_file
 from services.registry.organisation.errors import ReferenceDataError
 
 _MONTHS = 12
@@ -68,7 +68,7 @@ def show(calendar: CellCalendar, year: int | None, *, as_json: bool) -> None:
         for each in found:
             click.echo(_line(each))
     else:
-        _picture(found[0] if found else Year(year=year, provisional=True))
+        _picture(found[0] if found else provisional_year(year))
 
 
 def _wanted(year: int | None, path: Path | None) -> list[Year]:

@@ -28,13 +28,13 @@ def fill_year(year: Year, uow: UnitOfWork) -> bool:
     A published year is never overwritten, since an operator may have loaded it from the official notice.
     """
     known = uow.store(YearStore).get(year.year)
-    if known is not None and (year.provisional or not known.value.provisional):
+    if known is not None and not known.value.provisional:
         return False
     return publish_year(year, uow)
 
 
 def load_years(database: Database, years: Iterable[Year]) -> list[Year]:
-    """Publish settled years in any case, provisional ones only if missing; return the changed ones."""
+    """Publish years, but never a provisional one over a settled one; return the changed ones."""
     given = list(years)
     context = Context(principal=the_system(), correlation_id=str(uuid7()))
     with database.writing(context) as uow:

@@ -2,13 +2,14 @@
 
 Both follow the yearly notice of the State Council's General Office 国务院办公厅关于部分节假日安排的通知,
 which lists the days off and the weekends worked instead. It is published in November of the year before;
-until then a year is provisional, with Monday to Friday as working days.
+until one of these sources has it, a year is provisional and comes from the package holidays.
 """
 
 from collections.abc import Iterable
 from datetime import date
 
 import chinese_calendar
+from holidays import country_holidays
 
 from chassis.working_calendar import Year, is_weekend
 from contracts.details import detail_of
@@ -19,7 +20,8 @@ from services.registry.tables.heading import Layout
 from services.registry.tables.reader import Line, read
 from services.registry.tables.values import day_of
 
-YEARS_AHEAD = 2
+# Enough for a cell whose packages are not updated for years.
+YEARS_AHEAD = 10
 _MOST_DAYS, _LARGEST_BYTES = 1_000, 1024 * 1024
 _LAYOUT = Layout(
     {"date": ("日期",), "works": ("是否上班", "上班", "是否工作日", "工作日")}, needed=("date", "works")
@@ -38,10 +40,25 @@ class UnreadableYearError(ReferenceDataError):
 
 
 def known_years() -> list[Year]:
-    """Return every year in chinesecalendar, and the next two as provisional ones."""
+    """Return every year in chinesecalendar, and the next ten as provisional ones."""
     known = sorted({day.year for day in chinese_calendar.holidays})
-    ahead = (Year(year=known[-1] + n, provisional=True) for n in range(1, YEARS_AHEAD + 1))
+    ahead = (provisional_year(known[-1] + n) for n in range(1, YEARS_AHEAD + 1))
     return [*map(_published, known), *ahead]
+
+
+def provisional_year(year: int) -> Year:
+    """Return a year with its statutory holidays, and with the notice if the package holidays has it.
+
+    全国年节及纪念日放假办法, as amended from 2025, gives 13 days (article 2), and a working day off for each
+    that falls on a weekend (article 6). The package knows the lunar ones up to 2100.
+    """
+    china = country_holidays("CN", years=year)
+    return _year(
+        year,
+        off=(day for day in china if day.year == year),
+        on=(day for day in china.weekend_workdays if day.year == year),
+        provisional=True,
+    )
 
 
 def published_year(year: int) -> Year:
@@ -105,9 +122,10 @@ def _published(year: int) -> Year:
     )
 
 
-def _year(year: int, *, off: Iterable[date], on: Iterable[date]) -> Year:
+def _year(year: int, *, off: Iterable[date], on: Iterable[date], provisional: bool = False) -> Year:
     return Year(
         year=year,
+        provisional=provisional,
         holidays=tuple(sorted(day for day in off if not is_weekend(day))),
         working_weekends=tuple(sorted(on)),
     )

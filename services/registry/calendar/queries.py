@@ -11,6 +11,7 @@ from chassis.working_calendar import Calendar, Year
 from chassis.working_time import working_days_between
 from contracts.commands.registry import CalendarView
 from contracts.queries.registry import GetCalendarYear, GetTime
+from services.registry.calendar.published import provisional_year
 from services.registry.calendar.repository import district_hours, find_year
 
 _YEARS = range(1949, 2200)
@@ -22,7 +23,7 @@ def calendar_year(database: Database, query: GetCalendarYear) -> CalendarView:
     if year not in _YEARS:
         raise NotFound
     with database.reading() as connection:
-        found = find_year(connection, year) or Year(year=year, provisional=True)
+        found = find_year(connection, year) or provisional_year(year)
         hours = district_hours(connection)
     return view(found, hours=hours)
 

@@ -77,7 +77,7 @@ def notice(tmp_path: Path) -> Path:
 
 def test_all_years_of_the_package_are_loaded_once(district: District) -> None:
     first = district.qiaotou(load).output.splitlines()
-    assert len(first) == 26
+    assert len(first) == 34
     assert first[8].startswith("2012  published    249 working days, 18 weekdays off, 6 weekend days worked")
     assert first[-1] == "What is due by now stays due."
     assert district.qiaotou(load).output == "Nothing has changed.\n"
@@ -125,7 +125,7 @@ def test_a_year_is_shown_month_by_month(district: District) -> None:
 def test_years_are_shown_as_json(district: District) -> None:
     district.qiaotou(load)
     shown = json.loads(district.qiaotou(show, "--json").output)
-    assert [each["year"] for each in shown] == list(range(2004, 2029))
+    assert [each["year"] for each in shown] == list(range(2004, 2037))
     assert shown[8]["working_days"] == 249
     assert "2012-10-01" in shown[8]["holidays"]
 
@@ -145,11 +145,11 @@ def test_the_doctor_says_which_years_are_published_and_whether_they_have_arrived
     finding = doctor.working_days(district.calendar)
     assert (finding.verdict, finding.text) == (
         doctor.WARN,
-        "2004-2026 published, 2027-2028 provisional; not received yet: dispatch 2026-2028",
+        "2004-2026 published, 2027-2036 provisional; not received yet: dispatch 2034-2036",
     )
     district.tell("dispatch", *years[-3:])
     finding = doctor.working_days(district.calendar)
-    assert (finding.verdict, finding.text) == (doctor.GOOD, "2004-2026 published, 2027-2028 provisional")
+    assert (finding.verdict, finding.text) == (doctor.GOOD, "2004-2026 published, 2027-2036 provisional")
 
 
 @pytest.mark.parametrize(

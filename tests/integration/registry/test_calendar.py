@@ -32,7 +32,7 @@ def told(database: Database, years: Iterable[int]) -> list[tuple[int, int, bool]
 
 def test_a_cell_begins_with_every_year_that_the_package_knows(founded: Database) -> None:
     kept = rows(founded, "SELECT year, provisional FROM calendar_year ORDER BY year")
-    assert [tuple(row) for row in kept] == [(year, year > 2026) for year in range(2004, 2029)]
+    assert [tuple(row) for row in kept] == [(year, year > 2026) for year in range(2004, 2037)]
 
 
 def test_what_is_told_of_a_year_is_what_differs_from_monday_to_friday(founded: Database) -> None:
@@ -65,6 +65,14 @@ def test_seeding_settles_a_year_that_was_provisional(database: Database) -> None
     assert calendar_year(database, GetCalendarYear(year=2026)).holidays == published_year(2026).holidays
 
 
+def test_seeding_gives_the_statutory_holidays_to_a_provisional_year_without_any(database: Database) -> None:
+    load_years(database, [Year(year=2027, provisional=True)])
+    seeded(database)
+    seeded(database)
+    assert date(2027, 1, 1) in calendar_year(database, GetCalendarYear(year=2027)).holidays
+    assert told(database, [2027]) == [(1, 2027, True), (2, 2027, True)]
+
+
 def test_loading_all_years_replaces_what_differs_and_no_notice_by_a_guess(founded: Database) -> None:
     load_years(founded, [NOTICE, Year(year=2012)])
     assert [each.year for each in load_years(founded, known_years())] == [2012]
@@ -84,7 +92,11 @@ def test_a_year_is_shown_and_one_that_nobody_has_loaded_is_provisional(founded: 
         calendar_year(founded, GetCalendarYear(year=2099)),
     )
     assert (of_2012.provisional, of_2012.working_days) == (False, 249)
-    assert (of_2099.provisional, of_2099.holidays, of_2099.working_weekends) == (True, (), ())
+    assert (of_2099.provisional, of_2099.holidays[0], of_2099.working_weekends) == (
+        True,
+        date(2099, 1, 1),
+        (),
+    )
 
 
 @pytest.mark.parametrize("year", [0, -1, 1948, 2200, 10**30])

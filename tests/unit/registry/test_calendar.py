@@ -9,6 +9,7 @@ from chassis.working_calendar import Calendar, Year
 from services.registry.calendar.published import (
     UnpublishedYearError,
     known_years,
+    provisional_year,
     published_year,
     year_of_file,
 )
@@ -18,10 +19,37 @@ CALENDAR = Calendar.of(known_years())
 FIRST, LAST = date(2004, 1, 1), date(2026, 12, 31)
 
 
-def test_the_years_from_2004_are_settled_and_the_next_two_are_provisional() -> None:
+def test_the_years_from_2004_are_settled_and_the_next_ten_are_provisional() -> None:
     known = {each.year: each.provisional for each in known_years()}
     assert [year for year, provisional in known.items() if not provisional] == list(range(2004, 2027))
-    assert [year for year, provisional in known.items() if provisional] == [2027, 2028]
+    assert [year for year, provisional in known.items() if provisional] == list(range(2027, 2037))
+
+
+@pytest.mark.parametrize("year", range(2027, 2037))
+def test_no_provisional_year_works_on_a_statutory_holiday_with_a_fixed_date(year: int) -> None:
+    fixed = [date(year, *day) for day in ((1, 1), (5, 1), (5, 2), (10, 1), (10, 2), (10, 3))]
+    assert [day for day in fixed if CALENDAR.works(day)] == []
+
+
+@pytest.mark.parametrize(
+    "days",
+    [
+        pytest.param(("2027-02-05", "2027-02-08", "2028-01-25", "2028-01-28"), id="春节 from its eve"),
+        pytest.param(("2027-04-05", "2028-04-04"), id="清明"),
+        pytest.param(("2027-06-09", "2030-06-05"), id="端午"),
+        pytest.param(("2027-09-15", "2030-09-12"), id="中秋"),
+        pytest.param(("2028-01-03", "2028-05-29", "2028-10-04"), id="instead of a weekend day"),
+    ],
+)
+def test_a_provisional_year_has_the_holidays_that_move(days: tuple[str, ...]) -> None:
+    assert [day for day in days if CALENDAR.works(date.fromisoformat(day))] == []
+
+
+@pytest.mark.parametrize("year", range(2006, LAST.year + 1))
+def test_the_source_of_provisional_years_agrees_with_the_published_ones(year: int) -> None:
+    provisional, published = provisional_year(year), published_year(year)
+    assert provisional.holidays == published.holidays
+    assert provisional.working_weekends == published.working_weekends
 
 
 @given(day=st.dates(FIRST, LAST))
