@@ -22,8 +22,17 @@ def described(description: str) -> Meta:
 
 
 def words(least: int, most: int, *, more: str = "") -> Meta:
-    """Describe a text by the number of its characters."""
-    return described(f"{least:,} to {most:,} characters{more}.")
+    """Publish the length of a text that its service checks, in words and as `x-minLength` and `x-maxLength`.
+
+    The keywords of JSON Schema would have the gateway refuse it as `invalid`, not with the service's code.
+    """
+    description = f"{least:,} to {most:,} characters" if least else f"Up to {most:,} characters"
+    return Meta(extra_json_schema={"description": f"{description}{more}.", **length(least, most)})
+
+
+def length(least: int, most: int) -> dict[str, int]:
+    """Return the keywords that publish the length of a text without having the gateway check it."""
+    return {"x-minLength": least, "x-maxLength": most}
 
 
 def one_of(*values: str) -> Meta:
@@ -33,6 +42,8 @@ def one_of(*values: str) -> Meta:
 
 # Of a report, an answer, a reason or a result.
 LONGEST_TEXT = 5_000
+# Of the place of a case.
+LONGEST_PLACE = 200
 LONGEST_ADDRESS = 254
 # The servers of China's providers rarely accept SMTPUTF8, so addresses are ASCII. Source: RFC 5321, 4.1.2.
 EMAIL_ADDRESS = re.compile(
@@ -57,7 +68,7 @@ AnyDay = Annotated[date, Meta(extra={"any_century": True})]
 # Intake has a lower limit of its own.
 Search = Annotated[
     str,
-    limited(minLength=1, maxLength=400),
+    limited(minLength=1, maxLength=400, **length(2, 40)),
     described(
         "2 to 40 characters that are part of the text, of the number or, if you may know it, of the address; "
         "of several words, all. Punctuation counts as a blank."

@@ -1,20 +1,22 @@
 """Saved filters: the parameters of a list, which an account has saved under a name."""
 
 import re
-from typing import ClassVar, Protocol
+from typing import Annotated, ClassVar, Protocol
 
 import msgspec
 
 from chassis.refusal import Refusal
+from contracts.limits import words
 
 MOST = 50
-_NAME = re.compile(r"[\w-](?:[\w -]{0,38}[\w-])?")
+_LONGEST_NAME = 40
+_NAME = re.compile(rf"[\w-](?:[\w -]{{0,{_LONGEST_NAME - 2}}}[\w-])?")
 
 
 class SavedFilter(msgspec.Struct, frozen=True, kw_only=True):
     """A list and the parameters of its query as text."""
 
-    name: str
+    name: Annotated[str, words(1, _LONGEST_NAME)]
     list: str
     parameters: dict[str, str]
 

@@ -82,7 +82,6 @@ _ORDER = (
 # Any channel is accepted; these are offered.
 _USUAL_VALUES = {"contact.channel": ["phone", "door", "app"]}
 _FORMATS = {"date": "day", "date-time": "moment"}
-_LIMITS = re.compile(r"(?:([\d,]+) to|Up to) ([\d,]+) characters")
 _LONGEST_LINE = 500
 
 
@@ -119,7 +118,7 @@ def _moves(api: dict[str, Any], path: str, operation: dict[str, Any]) -> Iterato
     """Yield the forms of a hearing's steps that need nothing or a reason."""
     body = _resolved(api, operation["requestBody"]["content"]["application/json"]["schema"])
     for step in _resolved(api, body["properties"]["step"])["enum"]:
-        reason = [{"name": "reason", "kind": "text", "least": 2, "most": 2000, "required": True}]
+        reason = [_field("reason", body["properties"]["reason"], is_required=True)]
         yield (
             f"hearing.{step}",
             {
@@ -184,7 +183,7 @@ def _kind(name: str, schema: dict[str, Any]) -> Field:
         case "string" if form in _FORMATS:
             found = {"kind": _FORMATS[form]}
         case "string" if form is None:
-            found = _text(schema.get("description", ""))
+            found = _text(schema)
         case "boolean":
             found = {"kind": "flag"}
         case "integer":
@@ -196,10 +195,9 @@ def _kind(name: str, schema: dict[str, Any]) -> Field:
     return found
 
 
-def _text(description: str) -> Field:
-    """Return a text with the limits that its description names, since services check them."""
-    found = _LIMITS.search(description)
-    least, most = (int((each or "0").replace(",", "")) for each in found.groups()) if found else (0, 0)
+def _text(schema: dict[str, Any]) -> Field:
+    """Return a text with the length that its service checks."""
+    least, most = schema.get("x-minLength", 0), schema.get("x-maxLength", 0)
     limits = {"least": least, "most": most} if most else {}
     return {"kind": "text" if most > _LONGEST_LINE else "line", **limits}
 

@@ -9,6 +9,8 @@ def fit_text(text: str, field: str, at_least: int, at_most: int) -> str:
     if "\0" in text:
         raise Invalid("contains a null character", field=field)
     text = text.strip()
+    if not text and at_least:
+        raise TextTooShort("write a few words", field=field, at_least=at_least)
     if len(text) < at_least:
         raise TextTooShort(field=field, at_least=at_least)
     if len(text) > at_most:

@@ -10,7 +10,7 @@ from contracts.commands.registry import RegistryCommand
 from contracts.limits import Code, described, limited, words
 from contracts.vocabulary import Name
 
-SHORTEST, LONGEST = 5, 300
+SHORTEST, LONGEST = 1, 300
 Places = Annotated[
     tuple[Code, ...],
     limited(minItems=1, maxItems=200),

@@ -138,7 +138,7 @@ class CorrectHands(AssemblyCommand):
     yes: Count
     no: Count
     abstain: Count
-    reason: Annotated[str, words(2, 2_000)]
+    reason: Annotated[str, words(2, 5_000)]
     present: Count | None = None
     objection_id: UUID | None = None
 
@@ -162,7 +162,7 @@ class AnswerAssemblyObjection(AssemblyCommand):
 
     method: ClassVar[str] = "answer_assembly_objection"
     objection_id: UUID
-    answer: Annotated[str, words(2, 2_000)]
+    answer: Annotated[str, words(2, 5_000)]
     upheld: bool = False
 
 

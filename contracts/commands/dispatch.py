@@ -15,7 +15,7 @@ from contracts.limits import Code, DoneAt, Version, described, limited, words
 from contracts.rpc import A, Command
 from contracts.vocabulary import Evidence, SuspensionReason
 
-_Reason = Annotated[str, words(10, 2_000)]
+_Reason = Annotated[str, words(1, 5_000)]
 
 
 class StatementKind(StrEnum):
@@ -80,7 +80,7 @@ class HandInResult(DispatchCommand[ResultReceipt]):
     command_id: UUID
     result_id: UUID
     order_id: UUID
-    text: Annotated[str, words(10, 5_000)]
+    text: Annotated[str, words(1, 5_000)]
     contact: ContactRecord
     evidence: tuple[Evidence, ...] = ()
 

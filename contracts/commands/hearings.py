@@ -156,7 +156,7 @@ class MoveHearing(HearingCommand):
 
     method: ClassVar[str] = "move_hearing"
     step: PlainStep
-    reason: str = ""
+    reason: Annotated[str, words(2, 5_000, more=", where one is needed")] = ""
 
 
 class RegisterForHearing(HearingRequest[RegistrationReceipt]):
@@ -183,7 +183,7 @@ class LockSeats(HearingCommand):
     """确定代表: draw the panel by the public value that the notice has named."""
 
     method: ClassVar[str] = "lock_seats"
-    public_value: Annotated[str, described("One line of 1 to 200 characters, as it was published.")]
+    public_value: Annotated[str, words(1, 200, more=" in one line, as it was published")]
 
 
 class CheckIn(HearingCommand):
@@ -245,7 +245,7 @@ class SignMinutes(HearingCommand):
     method: ClassVar[str] = "sign_minutes"
     registration_id: UUID
     signs: bool
-    reason: str = ""
+    reason: Annotated[str, words(2, 5_000, more=", where one is needed")] = ""
 
 
 class AnswerOpinion(HearingCommand):
@@ -254,7 +254,7 @@ class AnswerOpinion(HearingCommand):
     method: ClassVar[str] = "answer_opinion"
     opinion_id: UUID
     answer: Answered
-    reason: Annotated[str, words(2, 2_000)]
+    reason: Annotated[str, words(2, 5_000)]
 
 
 class PublishReport(HearingCommand):

@@ -11,7 +11,17 @@ from uuid import UUID
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from contracts.limits import LONGEST_TEXT, Code, DoneAt, Version, described, limited, one_of, words
+from contracts.limits import (
+    LONGEST_PLACE,
+    LONGEST_TEXT,
+    Code,
+    DoneAt,
+    Version,
+    described,
+    limited,
+    one_of,
+    words,
+)
 from contracts.rpc import A, Command
 from contracts.vocabulary import Evidence, LawfulChannel, Point, RefusalReason
 
@@ -51,6 +61,7 @@ class CaseReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 _PersonsChannel = Annotated[Channel, one_of(*(each for each in Channel if each is not Channel.MEETING))]
 _Words = Annotated[str, words(1, LONGEST_TEXT)]
+_Address = Annotated[str, words(0, LONGEST_PLACE)]
 _AfarReason = Annotated[
     str, words(1, LONGEST_TEXT, more=", shown on the timeline: why you check from afar or without a position")
 ]
@@ -86,7 +97,7 @@ class ReportCase(CaseCommand):
     channel: _PersonsChannel
     category: Code | None = None
     point: Point | None = None
-    address: str = ""
+    address: _Address = ""
     evidence: tuple[Evidence, ...] = ()
     anonymous: bool = False
     building: Code | UnsetType | None = UNSET
@@ -136,7 +147,7 @@ class SettleOnSpot(CaseCommand):
     after: tuple[Evidence, ...]
     confirmed: Annotated[bool, described("Whether the resident confirms that it is settled.")]
     point: Point | None = None
-    address: str = ""
+    address: _Address = ""
 
 
 class WithdrawCase(CaseCommand):
@@ -181,7 +192,7 @@ class CorrectPlace(CaseCommand):
     method: ClassVar[str] = "correct_place"
     reason: _Words
     point: Point | None = None
-    address: str | None = None
+    address: _Address | None = None
     grid: Code | None = None
     expected_version: Version | None = None
 

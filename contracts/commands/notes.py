@@ -10,7 +10,7 @@ from contracts.commands.intake import IntakeCommand
 from contracts.limits import described, limited
 from contracts.vocabulary import Role
 
-_Text = Annotated[str, limited(minLength=1, maxLength=2_000)]
+_Text = Annotated[str, limited(minLength=1, maxLength=5_000)]
 
 
 class NoteReceipt(msgspec.Struct, frozen=True, kw_only=True):

@@ -105,7 +105,7 @@ class Responsibilities(msgspec.Struct, frozen=True, kw_only=True):
 class OrderAction(msgspec.Struct, frozen=True, kw_only=True):
     """A step that the caller may take now, as `/reference/terms` names it, and what it needs.
 
-    `needs` can have `text` (10 to 2,000 characters, of a result 5,000), `contact`, `photo`, `document`,
+    `needs` can have `text` (1 to 5,000 characters), `contact`, `photo`, `document`,
     `legal_basis`, `department`, `days`, `reason` and `review_on`.
     """
 

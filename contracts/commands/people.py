@@ -11,9 +11,11 @@ from uuid import UUID
 import msgspec
 
 from contracts.commands.registry import RegistryCommand
-from contracts.limits import AnyDay, Code, described, limited
+from contracts.limits import AnyDay, Code, described, length, limited
 
 _Data = Annotated[str, limited(minLength=1, maxLength=400)]
+_Name = Annotated[_Data, limited(**length(1, 64))]
+_Address = Annotated[_Data, limited(**length(1, 200))]
 
 
 class Relation(StrEnum):
@@ -112,11 +114,11 @@ class RegisterPerson(RegistryCommand[PersonReceipt]):
     household: Code
     relation: Relation
     since: date
-    name: _Data
+    name: _Name
     birthday: AnyDay
     id_number: Annotated[_Data | None, described("18 characters, GB 11643.")] = None
     phone: Annotated[_Data | None, described("Digits alone. Families may share one.")] = None
-    address: Annotated[_Data | None, described("The registered address 户籍地址.")] = None
+    address: Annotated[_Address | None, described("The registered address 户籍地址.")] = None
 
 
 class MovePerson(RegistryCommand[PersonReceipt]):
@@ -145,11 +147,11 @@ class CorrectPerson(RegistryCommand[PersonReceipt]):
     command_id: UUID
     person_id: UUID
     reason: Annotated[str, limited(minLength=5, maxLength=200)]
-    name: _Data | None = None
+    name: _Name | None = None
     birthday: AnyDay | None = None
     id_number: _Data | None = None
     phone: _Data | None = None
-    address: _Data | None = None
+    address: _Address | None = None
     died_on: date | None = None
     household: Code | None = None
     relation: Relation | None = None

@@ -163,7 +163,7 @@ class ApproveReorganisation(RegistryCommand[ReorganisationReceipt]):
     reorganisation_id: UUID
     expected_version: Version | None = None
     document: _Document
-    opinions: Annotated[str, words(2, 2_000)]
+    opinions: Annotated[str, words(2, 5_000)]
 
 
 class RecordElection(RegistryCommand[ReorganisationReceipt]):

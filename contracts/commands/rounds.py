@@ -137,7 +137,7 @@ class WriteEntry(RegistryCommand[DiaryReceipt]):
     method: ClassVar[str] = "write_entry"
     command_id: UUID
     entry_id: UUID
-    heard: Annotated[str, words(0, 2_000, more="; a visit needs none")] = ""
+    heard: Annotated[str, words(0, 5_000, more="; a visit needs none")] = ""
     household: _Household | None = None
     met: Met | None = None
     promise: Annotated[str, words(2, 200)] | None = None
@@ -159,7 +159,7 @@ class CorrectEntry(RegistryCommand[DiaryReceipt]):
     method: ClassVar[str] = "correct_entry"
     command_id: UUID
     entry_id: UUID
-    heard: Annotated[str, words(2, 2_000)]
+    heard: Annotated[str, words(1, 5_000)]
 
 
 COMMANDS = (

@@ -30,7 +30,7 @@ class ProposeTask(GovernanceCommand[TaskReceipt]):
     task_id: UUID
     community: Code
     item: Annotated[Code, described("A code of `GET /tasks/entry-list`.")]
-    text: Annotated[str, words(2, 2_000)]
+    text: Annotated[str, words(2, 5_000)]
     due_on: date
     funding_fen: Annotated[int, limited(minimum=0, maximum=10**12)] = 0
     funding_on: _FundingOn | UnsetType | None = UNSET

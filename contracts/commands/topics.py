@@ -48,7 +48,7 @@ class RaiseTopic(TopicCommand):
     method: ClassVar[str] = "raise_topic"
     subject: Annotated[Code, described("A code of `GET /topics/subjects`.")]
     title: Annotated[str, words(2, 200)]
-    text: Annotated[str, words(10, 5_000)]
+    text: Annotated[str, words(1, 5_000)]
     case_id: Annotated[UUID | None, described("The case that it is promoted from.")] = None
 
 
@@ -77,7 +77,7 @@ class AdmitTopic(TopicCommand):
     """
 
     method: ClassVar[str] = "admit_topic"
-    reason: str
+    reason: Annotated[str, words(2, 5_000)]
     subject: Code | None = None
 
 
@@ -85,7 +85,7 @@ class DeclineTopic(TopicCommand):
     """不予受理: decline a topic, with the reason."""
 
     method: ClassVar[str] = "decline_topic"
-    reason: str
+    reason: Annotated[str, words(2, 5_000)]
 
 
 COMMANDS = (RaiseTopic, SupportTopic, RetractSupport, WithdrawTopic, AdmitTopic, DeclineTopic)

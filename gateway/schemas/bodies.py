@@ -7,7 +7,7 @@ from contracts.commands.assemblies import ConveneAssembly, Point
 from contracts.commands.exports import Language
 from contracts.commands.people import ImportKind, Revealable
 from contracts.commands.rules import Counts
-from contracts.limits import EMAIL_ADDRESS, LONGEST_ADDRESS
+from contracts.limits import EMAIL_ADDRESS, LONGEST_ADDRESS, length
 from contracts.outlines import Coordinates
 from contracts.vocabulary import MediaKind
 from gateway.schemas.derived import body_of, part
@@ -139,7 +139,12 @@ class OneTimeCode(Strict):
     """A one-time code, and the request for it."""
 
     request_id = fields.UUID(required=True)
-    code = Text(required=True, load_only=True, validate=validate.Regexp(r"^[0-9]{6}\Z", error="not_a_code"))
+    code = Text(
+        required=True,
+        load_only=True,
+        validate=validate.Regexp(r"^[0-9]{6}\Z", error="not_a_code"),
+        metadata=length(6, 6),
+    )
 
 
 class CodeSignIn(OneTimeCode, _OnDevice):
@@ -202,7 +207,7 @@ class HandOut(Strict):
     reason = Text(
         required=True,
         validate=_length(1, 400),
-        metadata={"description": "5 to 200 characters; it stays on record."},
+        metadata={"description": "5 to 200 characters; it stays on record.", **length(5, 200)},
     )
 
 

@@ -12,6 +12,7 @@ from contracts.commands.dispatch import (
     ContactRecord,
     ReturnOrder,
 )
+from contracts.limits import LONGEST_TEXT, length
 from gateway.schemas.derived import body_of, part
 from gateway.schemas.fields import Strict, Text, evidence
 
@@ -39,6 +40,11 @@ class _HandedIn(Strict):
             raise ma.ValidationError({name: ["required"] for name in missing})
 
 
+def _words() -> Text:
+    description = f"1 to {LONGEST_TEXT:,} characters. {_OR_NAME}"
+    return Text(metadata={"description": description, **length(1, LONGEST_TEXT)})
+
+
 def _sha256() -> Text:
     return Text(validate=validate.Regexp("^[0-9a-f]{64}$", error="not_a_sha256"))
 
@@ -47,13 +53,13 @@ class _Statement(_HandedIn):
     NAMES = ("statement_id", "statement_sha256")
     CONTENT = ("text",)
 
-    text = Text(metadata={"description": f"10 to 2,000 characters. {_OR_NAME}"})
+    text = _words()
     statement_id = fields.UUID()
     statement_sha256 = _sha256()
 
 
 class _ReturnStatement(_Statement):
-    legal_basis = Text(load_default="", metadata={"description": "Up to 500 characters."})
+    legal_basis = Text(load_default="", metadata={"description": "Up to 500 characters.", **length(0, 500)})
 
 
 class _OptionalStatement(_Statement):
@@ -64,7 +70,7 @@ class _Result(_HandedIn):
     NAMES = _RESULT
     CONTENT = ("text", "contact")
 
-    text = Text(metadata={"description": f"10 to 5,000 characters. {_OR_NAME}"})
+    text = _words()
     contact = part(ContactRecord)
     evidence = evidence()
     result_id = fields.UUID()

@@ -129,7 +129,7 @@ def _typed(
         case inspect.UnionType(types=(inner, inspect.NoneType())):
             return _typed(inner, in_query=in_query, keywords=keywords, allow_none=nullable, **options)
     kind, more = _form(type_, keywords, in_query=in_query)
-    metadata = {"description": keywords["description"]} if "description" in keywords else {}
+    metadata = {name: value for name, value in keywords.items() if name == "description" or name[:2] == "x-"}
     return kind(metadata=metadata, **more, **options)
 
 

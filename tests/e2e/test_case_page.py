@@ -80,9 +80,9 @@ def test_a_refusal_stands_at_its_field_and_what_was_typed_outlives_the_session(
     case_id = reported(district, category=None)
     page = opened("dispatcher", case_id)
     page.get_by_role("button", name="请上报人补充").click()
-    page.get_by_label("要请上报人说明什么").fill("哪一侧？")
+    page.get_by_label("要请上报人说明什么").fill(" ")
     page.locator("form").get_by_role("button", name="请上报人补充").click()
-    page.get_by_text("请至少写10个字。").wait_for()
+    page.get_by_text("请填写。").wait_for()
     question = "请问是哪一侧的路灯，一共几盏不亮？"
     page.get_by_label("要请上报人说明什么").fill(question)
     page.context.clear_cookies()

@@ -241,7 +241,7 @@ def test_a_text_that_says_too_little_is_refused_before_anything_is_said(district
             return
         order.sign()
         try:
-            order.complete(text="好了", photos=[photo])
+            order.complete(text=" ", photos=[photo])
         except ApiProblem as problem:
             ran.append((problem.status, problem.code))
 

@@ -176,7 +176,7 @@ def review_within_reach(facts: Facts) -> None:
 
 
 def reason_given(facts: Facts) -> None:
-    """A reason of 10 to 2,000 characters. Raises: Invalid, TextTooShort, TextTooLong."""
+    """A reason of 1 to 5,000 characters. Raises: Invalid, TextTooShort, TextTooLong."""
     check_fit({"reason": facts.reason})
     check_length(facts.reason)
 

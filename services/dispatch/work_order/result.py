@@ -10,7 +10,7 @@ import rfc8785
 from contracts.commands.dispatch import ContactRecord, HandInResult
 from contracts.vocabulary import Evidence
 from services.dispatch.work_order.errors import ContactInvalid, EvidenceInvalid
-from services.dispatch.work_order.wording import LONGEST_RESULT, check_fit, check_length
+from services.dispatch.work_order.wording import check_fit, check_length
 
 LONGEST_CHANNEL, LONGEST_NOTE = 40, 1_000
 MOST_EVIDENCE = 20
@@ -41,7 +41,7 @@ def hand_in(command: HandInResult, *, department: str, by: UUID | None, now: dat
     text = command.text.strip()
     contact = command.contact
     check_fit({"text": command.text, "contact.channel": contact.channel, "contact.note": contact.note})
-    check_length(text, at_most=LONGEST_RESULT)
+    check_length(text)
     _check_contact(contact, now=now)
     _check_evidence(command.evidence)
     contact = msgspec.structs.replace(contact, at=contact.at.astimezone(UTC))

@@ -3,9 +3,8 @@
 from collections.abc import Mapping
 
 from chassis.refusal import Invalid
+from contracts.limits import LONGEST_TEXT
 from services.refusals import TextTooLong, TextTooShort
-
-SHORTEST_TEXT, LONGEST_TEXT, LONGEST_RESULT = 10, 2_000, 5_000
 
 
 def check_fit(texts: Mapping[str, str]) -> None:
@@ -15,9 +14,9 @@ def check_fit(texts: Mapping[str, str]) -> None:
             raise Invalid("contains a null character", field=field)
 
 
-def check_length(text: str, *, at_most: int = LONGEST_TEXT) -> None:
-    """Check a text of ten characters at least. Raises: TextTooShort, TextTooLong."""
-    if len(text) < SHORTEST_TEXT:
-        raise TextTooShort(at_least=SHORTEST_TEXT)
-    if len(text) > at_most:
-        raise TextTooLong(at_most=at_most)
+def check_length(text: str) -> None:
+    """Check a text of 1 to 5,000 characters. Raises: TextTooShort, TextTooLong."""
+    if not text.strip():
+        raise TextTooShort("write a few words", at_least=1)
+    if len(text) > LONGEST_TEXT:
+        raise TextTooLong(at_most=LONGEST_TEXT)

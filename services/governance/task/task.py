@@ -14,7 +14,7 @@ from contracts.commands.tasks import ProposeTask
 from services.governance.task.errors import NotOnEntryList
 from services.wording import fit_text
 
-SHORTEST_TEXT, LONGEST_TEXT = 2, 2_000
+SHORTEST_TEXT, LONGEST_TEXT = 2, 5_000
 MOST_FUNDING_FEN = 10**12
 MONEY_WITHIN = timedelta(days=30)
 

@@ -18,8 +18,8 @@ from services.governance.topic.subjects import subject_of
 from services.wording import fit_text
 
 SHORTEST_TITLE, LONGEST_TITLE = 2, 200
-SHORTEST_TEXT, LONGEST_TEXT = 10, 5_000
-SHORTEST_REASON, LONGEST_REASON = 2, 2_000
+SHORTEST_TEXT, LONGEST_TEXT = 1, 5_000
+SHORTEST_REASON, LONGEST_REASON = 2, 5_000
 
 
 class Topic(msgspec.Struct, frozen=True, kw_only=True):

@@ -5,9 +5,9 @@ from datetime import datetime, timedelta
 from re import compile as pattern
 
 from chassis.refusal import Invalid
+from contracts.limits import LONGEST_PLACE
 from contracts.vocabulary import Evidence, Point
 
-ADDRESS_MAX = 200
 EVIDENCE_MAX = 20
 CLOCK_TOLERANCE = timedelta(minutes=5)
 _SHA256 = pattern(r"[0-9a-f]{64}")
@@ -23,7 +23,7 @@ def cleaned(value: str, field: str) -> str:
 def checked_address(value: str) -> str:
     """Return an address. Raises: Invalid where it is longer than 200 characters."""
     address = cleaned(value, "address")
-    if len(address) > ADDRESS_MAX:
+    if len(address) > LONGEST_PLACE:
         raise Invalid(field="address")
     return address
 

@@ -9,11 +9,10 @@ from chassis.principal import Principal
 from chassis.refusal import Invalid, NotFound
 from contracts.commands.notes import AddNote
 from contracts.events.intake import CaseEvent, CaseHandedOver
+from contracts.limits import LONGEST_TEXT
 from services.intake.case.authority import own_account, works_at
 from services.intake.case.case import Case, event_of
 from services.intake.case.validation import cleaned
-
-LONGEST = 2_000
 
 
 class Note(msgspec.Struct, frozen=True, kw_only=True):
@@ -32,8 +31,8 @@ def write(case: Case, asked: AddNote, principal: Principal, *, now: datetime) ->
     if not works_at(principal, case.access_scope):
         raise NotFound
     text, writer = cleaned(asked.text, "text"), own_account(principal)
-    if not 1 <= len(text) <= LONGEST:
-        raise Invalid(f"1 to {LONGEST} characters", field="text")
+    if not 1 <= len(text) <= LONGEST_TEXT:
+        raise Invalid(f"1 to {LONGEST_TEXT} characters", field="text")
     if asked.to == writer:
         raise Invalid("choose a colleague", field="to")
     return Note(note_id=asked.command_id, case_id=case.case_id, at=now, by=writer, to=asked.to, text=text)

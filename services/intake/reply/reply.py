@@ -8,11 +8,10 @@ import msgspec
 from chassis.principal import Principal
 from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
 from contracts.commands.notes import WriteReply
+from contracts.limits import LONGEST_TEXT
 from contracts.vocabulary import Role
 from services.intake.case.authority import own_account
 from services.intake.case.validation import cleaned
-
-LONGEST = 2_000
 
 
 class Reply(msgspec.Struct, frozen=True, kw_only=True):
@@ -31,8 +30,8 @@ def write(asked: WriteReply, known: Reply | None, principal: Principal, *, now: 
     if known is not None:
         raise Conflict(reply_id=str(asked.reply_id))
     text = cleaned(asked.text, "text")
-    if not 1 <= len(text) <= LONGEST:
-        raise Invalid(f"1 to {LONGEST} characters", field="text")
+    if not 1 <= len(text) <= LONGEST_TEXT:
+        raise Invalid(f"1 to {LONGEST_TEXT} characters", field="text")
     owner = None if asked.shared else own_account(principal)
     if not is_editable(owner, principal):
         raise Forbidden("operators write the replies of the district")

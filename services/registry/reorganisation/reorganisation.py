@@ -20,7 +20,7 @@ from services.wording import fit_text
 COMMENTS = timedelta(days=30)
 # 居委会组织法, article 25.
 HANDOVER, OVERDUE = timedelta(days=10), timedelta(days=30)
-_SHORTEST, _LONGEST, _LONGEST_NAME, _LONGEST_OPINIONS = 2, 200, 64, 2_000
+_SHORTEST, _LONGEST, _LONGEST_NAME, _LONGEST_OPINIONS = 2, 200, 64, 5_000
 
 
 class Done(msgspec.Struct, frozen=True, kw_only=True):

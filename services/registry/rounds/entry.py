@@ -10,7 +10,7 @@ from contracts.commands.rounds import Met
 from services.registry.rounds.errors import NothingWritten, UnknownEntry
 from services.wording import fit_text
 
-SHORTEST_TEXT, LONGEST_TEXT = 2, 2_000
+SHORTEST_TEXT, LONGEST_TEXT = 1, 5_000
 
 
 class Entry(msgspec.Struct, frozen=True, kw_only=True):

@@ -142,7 +142,7 @@ def test_an_order_is_recalled_with_a_reason_and_redirected(database: Database) -
     departments(database)
     hear(database, classified(co_handlers=(CO_HANDLER,)))
     sign(database)
-    assert ask(database, asked.RecallOrder(**named("short"), reason="收回"))["code"] == "text_too_short"
+    assert ask(database, asked.RecallOrder(**named("short"), reason=" "))["code"] == "text_too_short"
     receipt = ask(database, asked.RecallOrder(**named("recall"), reason=REASON))
     assert receipt["state"] == "recalled"
     for department in (LEAD, CO_HANDLER):

@@ -179,7 +179,7 @@ def test_a_household_is_visited_by_one_plan(estate: Database) -> None:
     ("said", "code"),
     [
         ({}, "nothing_written"),
-        ({"heard": "好"}, "text_too_short"),
+        ({"heard": "长" * 5_001}, "text_too_long"),
         ({"met": Met.SPOKE}, "invalid"),
         ({"heard": HEARD, "promise": "带药上门"}, "invalid"),
     ],

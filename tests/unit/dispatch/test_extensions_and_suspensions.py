@@ -197,7 +197,7 @@ def test_a_denial_gives_its_reason_and_leaves_the_due_time() -> None:
     assert [type(event) for event in decided.events] == [WorkOrderExtensionDenied]
     assert changes_of(decided) == [(LEAD, Change.EXTENSION_DENIED, SIGNED.parties[0].term.due_at)]
     with pytest.raises(TextTooShort):
-        asking.deny_extension(asked, reason="不准", by=CENTRE, now=NOW)
+        asking.deny_extension(asked, reason=" ", by=CENTRE, now=NOW)
 
 
 def test_what_nobody_asked_is_neither_granted_nor_denied() -> None:

@@ -123,7 +123,7 @@ def test_only_a_co_handlers_open_part_is_excused(department: str) -> None:
 
 def test_a_part_is_not_excused_without_a_reason() -> None:
     with pytest.raises(TextTooShort):
-        excuse_part(TOGETHER, department=CO_HANDLER, reason="免", by=CENTRE, now=NOW)
+        excuse_part(TOGETHER, department=CO_HANDLER, reason=" ", by=CENTRE, now=NOW)
 
 
 def test_whoever_has_something_to_do_hands_in_a_result() -> None:

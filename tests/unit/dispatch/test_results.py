@@ -66,11 +66,11 @@ def test_the_hash_does_not_change_with_the_zone_of_the_contacts_time() -> None:
 
 def test_blanks_around_the_text_do_not_count() -> None:
     with pytest.raises(TextTooShort):
-        handed_in(text="  修好了   \n\n\n  ")
+        handed_in(text="     \n\n\n  ")
     assert handed_in(text=f" {TEXT}\n").text == TEXT
 
 
-@pytest.mark.parametrize("length", [10, 5_000])
+@pytest.mark.parametrize("length", [1, 5_000])
 def test_a_text_of_the_least_and_of_the_greatest_length_is_taken(length: int) -> None:
     assert len(handed_in(text="好" * length).text) == length
 

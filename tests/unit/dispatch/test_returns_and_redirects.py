@@ -213,7 +213,7 @@ def test_the_dispatcher_takes_an_order_back_and_every_department_is_told(order: 
 
 
 def test_an_order_is_not_taken_back_without_a_reason() -> None:
-    for reason, refusal in (("太短", TextTooShort), ("长" * 2_001, TextTooLong)):
+    for reason, refusal in ((" ", TextTooShort), ("长" * 5_001, TextTooLong)):
         with pytest.raises(refusal):
             recall(an_order(), reason=reason, by=CENTRE, now=NOW)
     with pytest.raises(Invalid):

@@ -45,17 +45,17 @@ def test_blanks_around_the_words_do_not_count() -> None:
     padded = stated(text=f" {REASON}\n", legal_basis=" 第三条 ")
     assert (padded.text, padded.legal_basis) == (REASON, "第三条")
     with pytest.raises(TextTooShort):
-        stated(text="不归我们     ")
+        stated(text="     ")
 
 
-@pytest.mark.parametrize("length", [10, 2_000])
+@pytest.mark.parametrize("length", [1, 5_000])
 def test_a_text_of_the_least_and_of_the_greatest_length_is_taken(length: int) -> None:
     assert len(stated(text="好" * length).text) == length
 
 
 def test_a_text_beyond_the_greatest_length_is_refused() -> None:
     with pytest.raises(TextTooLong):
-        stated(text="好" * 2_001)
+        stated(text="好" * 5_001)
 
 
 def test_a_return_alone_needs_its_legal_basis() -> None:

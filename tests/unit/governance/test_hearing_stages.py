@@ -231,7 +231,7 @@ def test_two_thirds_of_the_panel_are_a_quorum(here: int, panel: int, *, enough: 
 )
 def test_whoever_stops_or_ends_a_hearing_says_why(state: State, step: PlainStep) -> None:
     hearing = a_hearing(state)
-    for reason, refusal in ((" ", TextTooShort), ("长" * 2_001, TextTooLong)):
+    for reason, refusal in ((" ", TextTooShort), ("长" * 5_001, TextTooLong)):
         with pytest.raises(refusal):
             stages.take(hearing, step, reason, facts(hearing))
     assert stages.take(hearing, step, "事出有因", facts(hearing)).reason == "事出有因"

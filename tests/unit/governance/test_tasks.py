@@ -42,7 +42,7 @@ def test_what_is_on_the_list_is_taken_from_the_department_that_it_is_for() -> No
     ("change", "error"),
     [
         ({"text": " "}, TextTooShort),
-        ({"text": "长" * 2_001}, TextTooLong),
+        ({"text": "长" * 5_001}, TextTooLong),
         ({"due_on": date(2026, 3, 1)}, Invalid),
         ({"funding_fen": -1}, Invalid),
         ({"funding_fen": 10**12 + 1}, Invalid),

@@ -113,7 +113,7 @@ def test_one_person_signs_once_and_may_take_it_back_and_sign_again() -> None:
     [
         ({"title": " "}, TextTooShort),
         ({"title": "好" * 201}, TextTooLong),
-        ({"text": "太短"}, TextTooShort),
+        ({"text": " "}, TextTooShort),
         ({"text": "长" * 5_001}, TextTooLong),
     ],
 )
@@ -122,7 +122,7 @@ def test_a_topic_is_neither_empty_nor_endless(change: dict[str, Any], error: typ
         decisions.raise_topic(raising(**change), by=A_RESIDENT, now=NOW)
 
 
-@pytest.mark.parametrize(("reason", "error"), [(" ", TextTooShort), ("长" * 2_001, TextTooLong)])
+@pytest.mark.parametrize(("reason", "error"), [(" ", TextTooShort), ("长" * 5_001, TextTooLong)])
 def test_the_committee_gives_a_reason_either_way(reason: str, error: type[Exception]) -> None:
     with pytest.raises(error):
         decisions.admit(a_topic(), admitting(reason=reason), by=THE_COMMITTEE)

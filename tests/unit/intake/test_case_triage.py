@@ -127,7 +127,7 @@ def test_nobody_can_be_asked_about_an_anonymous_case() -> None:
 @pytest.mark.parametrize(
     ("question", "refusal"), [(" ", TextTooShort), ("灯" * 5001, TextTooLong), ("\0" * 20, Invalid)]
 )
-def test_a_question_has_10_to_2000_characters(question: str, refusal: type[Refusal]) -> None:
+def test_a_question_has_1_to_5000_characters(question: str, refusal: type[Refusal]) -> None:
     with pytest.raises(refusal):
         ask(question=question)
 

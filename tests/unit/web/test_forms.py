@@ -33,9 +33,7 @@ ELECTIONS = {
 OF_A_VOTE: dict[StrEnum, None] = dict.fromkeys(
     row.step
     for row in vote.TABLE
-    if row.kind is Trigger.COMMAND
-    and vote.By.COMMITTEE in row.roles
-    and row.step not in ELECTIONS
+    if row.kind is Trigger.COMMAND and vote.By.COMMITTEE in row.roles and row.step not in ELECTIONS
 )
 OF_A_HEARING = dict.fromkeys(
     [f"hearing.{step}" for step in hearing.Step] + [f"topic.{step}" for step in topic.Step]

@@ -4239,3 +4239,935 @@ export type WriteReply = {
   shared?: boolean
   text: string
 }
+
+export const ActionLimits = {
+  category: { minlength: 1, maxlength: 64 },
+  grid: { minlength: 1, maxlength: 64 },
+  text: { minlength: 2, maxlength: 5000 },
+}
+
+export const AddNoteLimits = {
+  text: { minlength: 1, maxlength: 5000 },
+}
+
+export const AdmitTopicLimits = {
+  reason: { minlength: 2, maxlength: 5000 },
+  subject: { minlength: 1, maxlength: 64 },
+}
+
+export const AdoptResolutionLimits = {
+  lead: { minlength: 1, maxlength: 64 },
+  text: { minlength: 2, maxlength: 5000 },
+}
+
+export const AgendaPointLimits = {
+  topic_subject: { minlength: 1, maxlength: 64 },
+}
+
+export const AgreeWatchLimits = {
+  about: { minlength: 2, maxlength: 200 },
+  kin_phone: { minlength: 0, maxlength: 24 },
+}
+
+export const AnnounceLimits = {
+  places: { minlength: 1, maxlength: 64 },
+  text: { minlength: 1, maxlength: 300 },
+}
+
+export const AnswerAssemblyObjectionLimits = {
+  answer: { minlength: 2, maxlength: 5000 },
+}
+
+export const AnswerDataRequestLimits = {
+  answer: { minlength: 0, maxlength: 500 },
+}
+
+export const AnswerObjectionLimits = {
+  reason: { minlength: 2, maxlength: 5000 },
+}
+
+export const AnswerOpinionLimits = {
+  reason: { minlength: 2, maxlength: 5000 },
+}
+
+export const AnswerQuestionLimits = {
+  text: { minlength: 0, maxlength: 5000 },
+}
+
+export const AppointmentLimits = {
+  community: { minlength: 1, maxlength: 64 },
+  department: { minlength: 1, maxlength: 64 },
+  grid: { minlength: 1, maxlength: 64 },
+}
+
+export const AppointmentGivenLimits = {
+  community: { minlength: 1, maxlength: 64 },
+  department: { minlength: 1, maxlength: 64 },
+  grid: { minlength: 1, maxlength: 64 },
+}
+
+export const ApproveReorganisationLimits = {
+  document: { minlength: 2, maxlength: 200 },
+  opinions: { minlength: 2, maxlength: 5000 },
+}
+
+export const AskAboutOwnDataLimits = {
+  text: { minlength: 0, maxlength: 500 },
+}
+
+export const AskExtensionLimits = {
+  text: { minlength: 1, maxlength: 5000 },
+}
+
+export const AskForHelpLimits = {
+  about: { minlength: 2, maxlength: 200 },
+  place: { minlength: 1, maxlength: 64 },
+}
+
+export const AskReporterLimits = {
+  question: { minlength: 1, maxlength: 5000 },
+}
+
+export const AskSuspensionLimits = {
+  text: { minlength: 1, maxlength: 5000 },
+}
+
+export const BindRuleLimits = {
+  rule: { minlength: 1, maxlength: 64 },
+}
+
+export const BulkItemLimits = {
+  category: { minlength: 1, maxlength: 64 },
+  co_handlers: { minlength: 1, maxlength: 64 },
+  lead: { minlength: 1, maxlength: 64 },
+}
+
+export const CandidateLimits = {
+  code: { minlength: 1, maxlength: 64 },
+  name: { minlength: 2, maxlength: 60 },
+}
+
+export const CertifyResolutionLimits = {
+  category: { minlength: 1, maxlength: 64 },
+  grid: { minlength: 1, maxlength: 64 },
+  text: { minlength: 2, maxlength: 5000 },
+}
+
+export const ChangeAccountLimits = {
+  display_name: { minlength: 1, maxlength: 64 },
+}
+
+export const CheckInLimits = {
+  code: { minlength: 1, maxlength: 16 },
+}
+
+export const ClassifyCaseLimits = {
+  category: { minlength: 1, maxlength: 64 },
+  co_handlers: { minlength: 1, maxlength: 64 },
+  lead: { minlength: 1, maxlength: 64 },
+}
+
+export const CodeRequestLimits = {
+  phone: { minlength: 1, maxlength: 32 },
+}
+
+export const CodeSignInLimits = {
+  code: { minlength: 6, maxlength: 6 },
+  device: { minlength: 1, maxlength: 80 },
+  id_number_end: { minlength: 4, maxlength: 4 },
+}
+
+export const CompletionLimits = {
+  text: { minlength: 1, maxlength: 5000 },
+}
+
+export const ContactRecordLimits = {
+  channel: { minlength: 1, maxlength: 64 },
+}
+
+export const ConveneAssemblyLimits = {
+  rule: { minlength: 1, maxlength: 64 },
+}
+
+export const ConveneMeetingLimits = {
+  title: { minlength: 2, maxlength: 200 },
+}
+
+export const CorrectEntryLimits = {
+  heard: { minlength: 1, maxlength: 5000 },
+}
+
+export const CorrectHandInLimits = {
+  reason: { minlength: 2, maxlength: 5000 },
+}
+
+export const CorrectHandsLimits = {
+  reason: { minlength: 2, maxlength: 5000 },
+}
+
+export const CorrectNoticeLimits = {
+  reason: { minlength: 2, maxlength: 5000 },
+  text: { minlength: 2, maxlength: 5000 },
+  title: { minlength: 2, maxlength: 200 },
+}
+
+export const CorrectPersonLimits = {
+  address: { minlength: 1, maxlength: 200 },
+  household: { minlength: 1, maxlength: 64 },
+  id_number: { minlength: 1, maxlength: 400 },
+  name: { minlength: 1, maxlength: 64 },
+  phone: { minlength: 1, maxlength: 400 },
+  reason: { minlength: 5, maxlength: 200 },
+}
+
+export const CorrectPlaceLimits = {
+  address: { minlength: 0, maxlength: 200 },
+  grid: { minlength: 1, maxlength: 64 },
+  reason: { minlength: 1, maxlength: 5000 },
+}
+
+export const CountHandsLimits = {
+  text: { minlength: 2, maxlength: 5000 },
+}
+
+export const CredentialsLimits = {
+  code: { minlength: 1, maxlength: 64 },
+  device: { minlength: 1, maxlength: 80 },
+  login: { minlength: 1, maxlength: 128 },
+  password: { minlength: 1, maxlength: 1024 },
+}
+
+export const DeclineItemLimits = {
+  reason: { minlength: 2, maxlength: 5000 },
+}
+
+export const DeclineTopicLimits = {
+  reason: { minlength: 2, maxlength: 5000 },
+}
+
+export const DefineCategoryLimits = {
+  code: { minlength: 2, maxlength: 4 },
+  department: { minlength: 1, maxlength: 64 },
+  limit: { minlength: 2, maxlength: 8 },
+  name_en: { minlength: 1, maxlength: 60 },
+  name_zh: { minlength: 1, maxlength: 60 },
+}
+
+export const DefineDepartmentLimits = {
+  code: { minlength: 1, maxlength: 64 },
+  name_en: { minlength: 1, maxlength: 60 },
+  name_zh: { minlength: 1, maxlength: 60 },
+}
+
+export const DefinePlaceLimits = {
+  code: { minlength: 1, maxlength: 32 },
+  name_en: { minlength: 1, maxlength: 60 },
+  name_zh: { minlength: 1, maxlength: 60 },
+  parent: { minlength: 1, maxlength: 64 },
+  successor: { minlength: 1, maxlength: 64 },
+}
+
+export const DenyExtensionLimits = {
+  reason: { minlength: 1, maxlength: 5000 },
+}
+
+export const DenySuspensionLimits = {
+  reason: { minlength: 1, maxlength: 5000 },
+}
+
+export const DraftAgreementLimits = {
+  contact: { minlength: 2, maxlength: 100 },
+  unit: { minlength: 2, maxlength: 100 },
+}
+
+export const DraftHearingLimits = {
+  title: { minlength: 2, maxlength: 200 },
+}
+
+export const DraftReorganisationLimits = {
+  title: { minlength: 2, maxlength: 200 },
+}
+
+export const DraftVoteLimits = {
+  place: { minlength: 1, maxlength: 64 },
+  text: { minlength: 2, maxlength: 5000 },
+  title: { minlength: 2, maxlength: 200 },
+  topic_subject: { minlength: 1, maxlength: 64 },
+}
+
+export const EditDraftLimits = {
+  place: { minlength: 1, maxlength: 64 },
+  text: { minlength: 2, maxlength: 5000 },
+  title: { minlength: 2, maxlength: 200 },
+  topic_subject: { minlength: 1, maxlength: 64 },
+}
+
+export const EditHearingLimits = {
+  title: { minlength: 2, maxlength: 200 },
+}
+
+export const EditReorganisationLimits = {
+  title: { minlength: 2, maxlength: 200 },
+}
+
+export const EndAgreementLimits = {
+  reason: { minlength: 2, maxlength: 200 },
+}
+
+export const EndAnnouncementLimits = {
+  text: { minlength: 1, maxlength: 300 },
+}
+
+export const EndCommitmentLimits = {
+  reason: { minlength: 2, maxlength: 200 },
+}
+
+export const EndingLimits = {
+  heir: { minlength: 1, maxlength: 64 },
+  place: { minlength: 1, maxlength: 64 },
+}
+
+export const EndingGivenLimits = {
+  heir: { minlength: 1, maxlength: 64 },
+  place: { minlength: 1, maxlength: 64 },
+}
+
+export const ExcusePartLimits = {
+  reason: { minlength: 1, maxlength: 5000 },
+}
+
+export const FacilityLimits = {
+  hours: { minlength: 2, maxlength: 60 },
+}
+
+export const FacilityGivenLimits = {
+  hours: { minlength: 2, maxlength: 60 },
+}
+
+export const FailCheckLimits = {
+  afar_reason: { minlength: 1, maxlength: 5000 },
+  reason: { minlength: 1, maxlength: 5000 },
+}
+
+export const FoundTeamLimits = {
+  name: { minlength: 2, maxlength: 40 },
+}
+
+export const FoundingLimits = {
+  code: { minlength: 1, maxlength: 64 },
+  community: { minlength: 1, maxlength: 64 },
+  name_en: { minlength: 1, maxlength: 120 },
+  name_zh: { minlength: 1, maxlength: 120 },
+}
+
+export const FoundingGivenLimits = {
+  code: { minlength: 1, maxlength: 64 },
+  community: { minlength: 1, maxlength: 64 },
+  name_en: { minlength: 1, maxlength: 120 },
+  name_zh: { minlength: 1, maxlength: 120 },
+}
+
+export const GiveMandateLimits = {
+  giver_name: { minlength: 2, maxlength: 60 },
+  holder_name: { minlength: 2, maxlength: 60 },
+}
+
+export const GrantBudgetLimits = {
+  community: { minlength: 1, maxlength: 64 },
+  document: { minlength: 2, maxlength: 200 },
+}
+
+export const HandInErrandLimits = {
+  office: { minlength: 2, maxlength: 100 },
+}
+
+export const HandInResultLimits = {
+  text: { minlength: 1, maxlength: 5000 },
+}
+
+export const HandInStatementLimits = {
+  text: { minlength: 1, maxlength: 5000 },
+}
+
+export const HandOutLimits = {
+  reason: { minlength: 5, maxlength: 200 },
+}
+
+export const HomeSearchLimits = {
+  address: { minlength: 1, maxlength: 64 },
+}
+
+export const LockSeatsLimits = {
+  public_value: { minlength: 1, maxlength: 200 },
+}
+
+export const MakeExportLimits = {
+  category: { minlength: 1, maxlength: 64 },
+  community: { minlength: 1, maxlength: 64 },
+  grid: { minlength: 1, maxlength: 64 },
+  lead: { minlength: 1, maxlength: 64 },
+  q: { minlength: 2, maxlength: 40 },
+  state: { minlength: 1, maxlength: 64 },
+}
+
+export const MakeOfferLimits = {
+  certificate: { minlength: 2, maxlength: 40 },
+  home: { minlength: 1, maxlength: 64 },
+  offer: { minlength: 2, maxlength: 200 },
+  reach: { minlength: 2, maxlength: 100 },
+}
+
+export const MakeSandboxOrderLimits = {
+  category: { minlength: 1, maxlength: 64 },
+}
+
+export const MoveHearingLimits = {
+  reason: { minlength: 2, maxlength: 5000 },
+}
+
+export const MovePersonLimits = {
+  household: { minlength: 1, maxlength: 64 },
+}
+
+export const MovingLimits = {
+  place: { minlength: 1, maxlength: 64 },
+  to: { minlength: 1, maxlength: 64 },
+}
+
+export const MovingGivenLimits = {
+  place: { minlength: 1, maxlength: 64 },
+  to: { minlength: 1, maxlength: 64 },
+}
+
+export const NewAccountLimits = {
+  display_name: { minlength: 1, maxlength: 64 },
+  login: { minlength: 3, maxlength: 64 },
+}
+
+export const NewPasswordLimits = {
+  password: { minlength: 12, maxlength: 128 },
+  token: { minlength: 1, maxlength: 128 },
+}
+
+export const NoteCallerLimits = {
+  name: { minlength: 1, maxlength: 64 },
+  phone: { minlength: 1, maxlength: 40 },
+}
+
+export const NoteDataRequestLimits = {
+  text: { minlength: 0, maxlength: 500 },
+}
+
+export const NoticeHearingLimits = {
+  venue: { minlength: 2, maxlength: 200 },
+}
+
+export const ObjectToAssemblyLimits = {
+  text: { minlength: 2, maxlength: 20000 },
+}
+
+export const ObjectToVoteLimits = {
+  text: { minlength: 2, maxlength: 5000 },
+}
+
+export const OfferTaskLimits = {
+  task: { minlength: 2, maxlength: 100 },
+}
+
+export const OneTimeCodeLimits = {
+  code: { minlength: 6, maxlength: 6 },
+}
+
+export const OwnCredentialsLimits = {
+  code: { minlength: 1, maxlength: 64 },
+  login: { minlength: 1, maxlength: 128 },
+  password: { minlength: 1, maxlength: 1024 },
+}
+
+export const PassCheckLimits = {
+  afar_reason: { minlength: 1, maxlength: 5000 },
+}
+
+export const PasswordChangeLimits = {
+  current: { minlength: 1, maxlength: 1024 },
+  new: { minlength: 12, maxlength: 128 },
+}
+
+export const PersonSearchLimits = {
+  id_number: { minlength: 1, maxlength: 32 },
+  name: { minlength: 2, maxlength: 64 },
+  phone: { minlength: 1, maxlength: 32 },
+}
+
+export const PhoneNumberLimits = {
+  name: { minlength: 1, maxlength: 64 },
+  phone: { minlength: 1, maxlength: 32 },
+}
+
+export const PlanVisitsLimits = {
+  about: { minlength: 2, maxlength: 200 },
+  household: { minlength: 1, maxlength: 64 },
+}
+
+export const PledgeLimits = {
+  about: { minlength: 2, maxlength: 200 },
+}
+
+export const PremisesMoveLimits = {
+  community: { minlength: 1, maxlength: 64 },
+}
+
+export const PremisesMoveGivenLimits = {
+  community: { minlength: 1, maxlength: 64 },
+}
+
+export const PreviewAnnouncementLimits = {
+  places: { minlength: 1, maxlength: 64 },
+  text: { minlength: 0, maxlength: 300 },
+}
+
+export const ProposeTaskLimits = {
+  community: { minlength: 1, maxlength: 64 },
+  item: { minlength: 1, maxlength: 64 },
+  text: { minlength: 2, maxlength: 5000 },
+}
+
+export const ProviderLimits = {
+  credit_code: { minlength: 18, maxlength: 18 },
+  phone: { minlength: 5, maxlength: 24 },
+  services: { minlength: 2, maxlength: 60 },
+}
+
+export const ProviderAnswerLimits = {
+  authorization_code: { minlength: 1, maxlength: 4096 },
+  code: { minlength: 1, maxlength: 64 },
+  device: { minlength: 1, maxlength: 80 },
+  state: { minlength: 1, maxlength: 256 },
+}
+
+export const ProviderGivenLimits = {
+  credit_code: { minlength: 18, maxlength: 18 },
+  phone: { minlength: 5, maxlength: 24 },
+  services: { minlength: 2, maxlength: 60 },
+}
+
+export const PublishReportLimits = {
+  text: { minlength: 2, maxlength: 20000 },
+}
+
+export const RaiseTopicLimits = {
+  subject: { minlength: 1, maxlength: 64 },
+  text: { minlength: 1, maxlength: 5000 },
+  title: { minlength: 2, maxlength: 200 },
+}
+
+export const RecallOrderLimits = {
+  reason: { minlength: 1, maxlength: 5000 },
+}
+
+export const RecordArrivalLimits = {
+  document: { minlength: 2, maxlength: 200 },
+}
+
+export const RecordDissatisfiedLimits = {
+  reason: { minlength: 1, maxlength: 5000 },
+}
+
+export const RecordElectionLimits = {
+  community: { minlength: 1, maxlength: 64 },
+  document: { minlength: 2, maxlength: 200 },
+}
+
+export const RecordFollowUpLimits = {
+  text: { minlength: 2, maxlength: 20000 },
+}
+
+export const RecordOpinionLimits = {
+  text: { minlength: 2, maxlength: 5000 },
+}
+
+export const RecordPartyServiceLimits = {
+  what: { minlength: 2, maxlength: 100 },
+}
+
+export const RecordSpendingLimits = {
+  document: { minlength: 2, maxlength: 200 },
+  payee: { minlength: 2, maxlength: 100 },
+  purpose: { minlength: 2, maxlength: 200 },
+}
+
+export const RecordStudyLimits = {
+  text: { minlength: 2, maxlength: 5000 },
+}
+
+export const RecountVoteLimits = {
+  reason: { minlength: 0, maxlength: 5000 },
+}
+
+export const RedirectOrderLimits = {
+  department: { minlength: 1, maxlength: 64 },
+}
+
+export const RegisterForHearingLimits = {
+  name: { minlength: 0, maxlength: 64 },
+}
+
+export const RegisterPersonLimits = {
+  address: { minlength: 1, maxlength: 200 },
+  household: { minlength: 1, maxlength: 64 },
+  id_number: { minlength: 1, maxlength: 400 },
+  name: { minlength: 1, maxlength: 64 },
+  phone: { minlength: 1, maxlength: 400 },
+}
+
+export const RemoveListingLimits = {
+  reason: { minlength: 2, maxlength: 200 },
+}
+
+export const RenamingLimits = {
+  name_en: { minlength: 1, maxlength: 120 },
+  name_zh: { minlength: 1, maxlength: 120 },
+  place: { minlength: 1, maxlength: 64 },
+}
+
+export const RenamingGivenLimits = {
+  name_en: { minlength: 1, maxlength: 120 },
+  name_zh: { minlength: 1, maxlength: 120 },
+  place: { minlength: 1, maxlength: 64 },
+}
+
+export const ReopenCaseLimits = {
+  reason: { minlength: 1, maxlength: 5000 },
+}
+
+export const ReplayParkedLimits = {
+  because: { minlength: 1, maxlength: 500 },
+}
+
+export const ReportCaseLimits = {
+  address: { minlength: 0, maxlength: 200 },
+  building: { minlength: 1, maxlength: 64 },
+  category: { minlength: 1, maxlength: 64 },
+  grid: { minlength: 1, maxlength: 64 },
+  text: { minlength: 0, maxlength: 5000 },
+}
+
+export const ReturnMoneyLimits = {
+  document: { minlength: 2, maxlength: 200 },
+}
+
+export const ReturnOrderLimits = {
+  legal_basis: { minlength: 0, maxlength: 500 },
+  suggested: { minlength: 1, maxlength: 64 },
+  text: { minlength: 1, maxlength: 5000 },
+}
+
+export const RevealLimits = {
+  reason: { minlength: 5, maxlength: 200 },
+}
+
+export const ReverseEntryLimits = {
+  reason: { minlength: 2, maxlength: 200 },
+}
+
+export const SaveListingLimits = {
+  name: { minlength: 2, maxlength: 60 },
+}
+
+export const SavePartyUnitLimits = {
+  name: { minlength: 2, maxlength: 60 },
+  places: { minlength: 1, maxlength: 64 },
+}
+
+export const SavedFilterLimits = {
+  name: { minlength: 1, maxlength: 40 },
+}
+
+export const SecondFactorCodeLimits = {
+  code: { minlength: 1, maxlength: 64 },
+  login: { minlength: 1, maxlength: 128 },
+  password: { minlength: 1, maxlength: 1024 },
+}
+
+export const SetWorkingHoursLimits = {
+  hours: { minlength: 11, maxlength: 60 },
+}
+
+export const SettleOnSpotLimits = {
+  address: { minlength: 0, maxlength: 200 },
+  category: { minlength: 1, maxlength: 64 },
+  grid: { minlength: 1, maxlength: 64 },
+  text: { minlength: 0, maxlength: 5000 },
+}
+
+export const SettlePledgeLimits = {
+  reason: { minlength: 2, maxlength: 200 },
+}
+
+export const SignHandoverLimits = {
+  giver: { minlength: 2, maxlength: 64 },
+  place: { minlength: 1, maxlength: 64 },
+  taker: { minlength: 2, maxlength: 64 },
+}
+
+export const SignMinutesLimits = {
+  reason: { minlength: 2, maxlength: 5000 },
+}
+
+export const SplitCaseLimits = {
+  text: { minlength: 1, maxlength: 5000 },
+}
+
+export const StaffMoveLimits = {
+  community: { minlength: 1, maxlength: 64 },
+  department: { minlength: 1, maxlength: 64 },
+}
+
+export const StaffMoveGivenLimits = {
+  community: { minlength: 1, maxlength: 64 },
+  department: { minlength: 1, maxlength: 64 },
+}
+
+export const TakeAttendanceLimits = {
+  departments: { minlength: 1, maxlength: 64 },
+}
+
+export const TakeErrandLimits = {
+  about: { minlength: 2, maxlength: 200 },
+  copies: { minlength: 1, maxlength: 50 },
+  deputy: { minlength: 2, maxlength: 64 },
+  household: { minlength: 1, maxlength: 64 },
+  originals: { minlength: 1, maxlength: 50 },
+  scope: { minlength: 2, maxlength: 200 },
+}
+
+export const VoidVoteLimits = {
+  reason: { minlength: 2, maxlength: 5000 },
+}
+
+export const WithdrawCandidateLimits = {
+  candidate: { minlength: 1, maxlength: 64 },
+}
+
+export const WithdrawReorganisationLimits = {
+  reason: { minlength: 2, maxlength: 200 },
+}
+
+export const WorkItemLimits = {
+  category: { minlength: 1, maxlength: 64 },
+  grid: { minlength: 1, maxlength: 64 },
+}
+
+export const WriteEntryLimits = {
+  heard: { minlength: 0, maxlength: 5000 },
+  household: { minlength: 1, maxlength: 64 },
+  promise: { minlength: 2, maxlength: 200 },
+}
+
+export const WriteEntryOfCaseLimits = {
+  heard: { minlength: 0, maxlength: 5000 },
+  household: { minlength: 1, maxlength: 64 },
+  promise: { minlength: 2, maxlength: 200 },
+}
+
+export const WriteMinutesLimits = {
+  text: { minlength: 2, maxlength: 20000 },
+}
+
+export const WriteReplyLimits = {
+  text: { minlength: 1, maxlength: 5000 },
+}
+
+export const ListAccountsQueryLimits = {
+  place: { minlength: 1, maxlength: 64 },
+  cursor: { minlength: 1, maxlength: 512 },
+}
+
+export const AssembliesQueryLimits = {
+  community: { minlength: 1, maxlength: 64 },
+  cursor: { minlength: 1, maxlength: 512 },
+}
+
+export const AssembliesFileQueryLimits = {
+  community: { minlength: 1, maxlength: 64 },
+}
+
+export const ListCasesQueryLimits = {
+  state: { minlength: 1, maxlength: 64 },
+  community: { minlength: 1, maxlength: 64 },
+  grid: { minlength: 1, maxlength: 64 },
+  category: { minlength: 1, maxlength: 64 },
+  lead: { minlength: 1, maxlength: 64 },
+  q: { minlength: 2, maxlength: 40 },
+  cursor: { minlength: 1, maxlength: 512 },
+  ever_in: { minlength: 1, maxlength: 64 },
+}
+
+export const NearbyCasesQueryLimits = {
+  category: { minlength: 1, maxlength: 64 },
+  grid: { minlength: 1, maxlength: 64 },
+  text: { minlength: 0, maxlength: 400 },
+}
+
+export const CommunityAccountsQueryLimits = {
+  cursor: { minlength: 1, maxlength: 512 },
+}
+
+export const BooksQueryLimits = {
+  cursor: { minlength: 1, maxlength: 512 },
+}
+
+export const DecidedWorkQueryLimits = {
+  community: { minlength: 1, maxlength: 64 },
+  cursor: { minlength: 1, maxlength: 512 },
+}
+
+export const DecidedWorkFileQueryLimits = {
+  community: { minlength: 1, maxlength: 64 },
+}
+
+export const ListOrdersQueryLimits = {
+  state: { minlength: 1, maxlength: 64 },
+  number: { minlength: 1, maxlength: 64 },
+  category: { minlength: 1, maxlength: 64 },
+  community: { minlength: 1, maxlength: 64 },
+  cursor: { minlength: 1, maxlength: 512 },
+  q: { minlength: 2, maxlength: 40 },
+}
+
+export const ArchiveQueryLimits = {
+  community: { minlength: 1, maxlength: 64 },
+  grid: { minlength: 1, maxlength: 64 },
+  cursor: { minlength: 1, maxlength: 512 },
+  ever_in: { minlength: 1, maxlength: 64 },
+}
+
+export const ChecksQueryLimits = {
+  cursor: { minlength: 1, maxlength: 512 },
+  ever_in: { minlength: 1, maxlength: 64 },
+}
+
+export const TriageQueryLimits = {
+  community: { minlength: 1, maxlength: 64 },
+  grid: { minlength: 1, maxlength: 64 },
+  cursor: { minlength: 1, maxlength: 512 },
+}
+
+export const VisitsQueryLimits = {
+  cursor: { minlength: 1, maxlength: 512 },
+  ever_in: { minlength: 1, maxlength: 64 },
+}
+
+export const DiaryQueryLimits = {
+  household: { minlength: 1, maxlength: 64 },
+  cursor: { minlength: 1, maxlength: 512 },
+}
+
+export const DiaryFileQueryLimits = {
+  household: { minlength: 1, maxlength: 64 },
+}
+
+export const CasesBehindQueryLimits = {
+  figure: { minlength: 1, maxlength: 64 },
+  group: { minlength: 1, maxlength: 64 },
+  cursor: { minlength: 1, maxlength: 512 },
+}
+
+export const CurrentCasesQueryLimits = {
+  community: { minlength: 1, maxlength: 64 },
+  grid: { minlength: 1, maxlength: 64 },
+  department: { minlength: 1, maxlength: 64 },
+  cursor: { minlength: 1, maxlength: 512 },
+}
+
+export const GridsQueryLimits = {
+  community: { minlength: 1, maxlength: 64 },
+}
+
+export const HearingsQueryLimits = {
+  community: { minlength: 1, maxlength: 64 },
+  cursor: { minlength: 1, maxlength: 512 },
+}
+
+export const HearingsFileQueryLimits = {
+  community: { minlength: 1, maxlength: 64 },
+}
+
+export const HearingDraftsQueryLimits = {
+  cursor: { minlength: 1, maxlength: 512 },
+}
+
+export const ListHomesQueryLimits = {
+  place: { minlength: 1, maxlength: 64 },
+}
+
+export const ListMessagesQueryLimits = {
+  cursor: { minlength: 1, maxlength: 512 },
+}
+
+export const ListDistrictOrdersQueryLimits = {
+  state: { minlength: 1, maxlength: 64 },
+  department: { minlength: 1, maxlength: 64 },
+  number: { minlength: 1, maxlength: 64 },
+  category: { minlength: 1, maxlength: 64 },
+  community: { minlength: 1, maxlength: 64 },
+  cursor: { minlength: 1, maxlength: 512 },
+}
+
+export const ListPersonsQueryLimits = {
+  place: { minlength: 1, maxlength: 64 },
+  cursor: { minlength: 1, maxlength: 512 },
+}
+
+export const PlacesQueryLimits = {
+  parent: { minlength: 1, maxlength: 64 },
+}
+
+export const ResponsibilityQueryLimits = {
+  category: { minlength: 1, maxlength: 64 },
+}
+
+export const RollEntriesQueryLimits = {
+  place: { minlength: 1, maxlength: 64 },
+  cursor: { minlength: 1, maxlength: 512 },
+}
+
+export const TasksQueryLimits = {
+  community: { minlength: 1, maxlength: 64 },
+  cursor: { minlength: 1, maxlength: 512 },
+  department: { minlength: 1, maxlength: 64 },
+}
+
+export const TopicsQueryLimits = {
+  community: { minlength: 1, maxlength: 64 },
+  cursor: { minlength: 1, maxlength: 512 },
+}
+
+export const TopicsFileQueryLimits = {
+  community: { minlength: 1, maxlength: 64 },
+}
+
+export const TopicsOfCommunityQueryLimits = {
+  community: { minlength: 1, maxlength: 64 },
+  cursor: { minlength: 1, maxlength: 512 },
+}
+
+export const ListUnitsQueryLimits = {
+  place: { minlength: 1, maxlength: 64 },
+  cursor: { minlength: 1, maxlength: 512 },
+}
+
+export const ListVotesQueryLimits = {
+  community: { minlength: 1, maxlength: 64 },
+  state: { minlength: 1, maxlength: 64 },
+  cursor: { minlength: 1, maxlength: 512 },
+}
+
+export const ListVotesFileQueryLimits = {
+  community: { minlength: 1, maxlength: 64 },
+  state: { minlength: 1, maxlength: 64 },
+}
+
+export const WatchesQueryLimits = {
+  household: { minlength: 1, maxlength: 64 },
+}

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { call } from '../api/call'
-import type { AppointmentGiven, StaffAccount } from '../api/types'
+import { ChangeAccountLimits, type AppointmentGiven, type StaffAccount } from '../api/types'
 import { uuid } from '../outbox/ids'
 import AppointmentFields from './AppointmentFields.vue'
 import { said } from './words'
@@ -32,7 +32,7 @@ async function save() {
 
 <template>
   <form @submit.prevent="save">
-    <div class="field"><label for="other-name">{{ said.name }}</label><input id="other-name" v-model="name" class="input" maxlength="64" required></div>
+    <div class="field"><label for="other-name">{{ said.name }}</label><input id="other-name" v-model="name" class="input" v-bind="ChangeAccountLimits.display_name" required></div>
     <div v-for="(row, index) in rows" :key="row.id" class="row">
       <AppointmentFields v-model="row.held" />
       <button v-if="rows.length > 1" type="button" class="button plain" @click="rows.splice(index, 1)">{{ said.remove }}</button>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { call } from '../api/call'
-import type { AccountInvited, AppointmentGiven } from '../api/types'
+import { NewAccountLimits, type AccountInvited, type AppointmentGiven } from '../api/types'
 import { uuid } from '../outbox/ids'
 import AppointmentFields from './AppointmentFields.vue'
 import Issued from './Issued.vue'
@@ -39,7 +39,7 @@ async function invite() {
   <Issued v-if="issued" :account="issued.account" :invitation="issued.invitation" :email="email" @done="emit('done')" />
   <form v-else @submit.prevent="invite">
     <div class="who">
-      <div class="field"><label for="new-name">{{ said.name }}</label><input id="new-name" v-model="name" class="input" maxlength="64" autocomplete="off" required autofocus></div>
+      <div class="field"><label for="new-name">{{ said.name }}</label><input id="new-name" v-model="name" class="input" v-bind="NewAccountLimits.display_name" autocomplete="off" required autofocus></div>
       <div class="field">
         <label for="new-login">{{ said.login }}</label>
         <input id="new-login" v-model="login" class="input" pattern="\s*[A-Za-z0-9][A-Za-z0-9._\-]{2,63}\s*" :title="said.loginHow" autocapitalize="off" autocomplete="off" aria-describedby="login-how" required>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref, useId } from 'vue'
+import { CredentialsLimits, NewPasswordLimits } from '../api/types'
 import { said } from './words'
 
 /** A password that can be looked at while it is typed. */
@@ -18,14 +19,13 @@ const visible = ref(false)
       class="input"
       :type="visible ? 'text' : 'password'"
       :autocomplete="isNew ? 'new-password' : 'current-password'"
-      :minlength="isNew ? 12 : undefined"
-      maxlength="128"
+      v-bind="isNew ? NewPasswordLimits.password : CredentialsLimits.password"
       :aria-describedby="isNew ? `${id}how` : undefined"
       autocapitalize="off"
       required
     >
     <template v-if="isNew">
-      <p :id="`${id}how`" class="soft">{{ said.passwordHow }}</p>
+      <p :id="`${id}how`" class="soft">{{ said.passwordHow(NewPasswordLimits.password.minlength) }}</p>
       <label class="tick"><input v-model="visible" type="checkbox">{{ said.showPassword }}</label>
     </template>
   </div>

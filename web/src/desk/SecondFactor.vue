@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { call, Problem } from '../api/call'
-import type { RecoveryCodes, SecondFactorOffered } from '../api/types'
+import { OwnCredentialsLimits, SecondFactorCodeLimits, type RecoveryCodes, type SecondFactorOffered } from '../api/types'
 import { go } from '../shell/router'
 import { account, unfinished } from '../shell/session'
 import Alone from './Alone.vue'
@@ -79,7 +79,7 @@ function finish() {
       <p class="soft">{{ said.typeSecret }}<br><code>{{ offered.secret.match(/.{1,4}/g)!.join(' ') }}</code></p>
       <div class="field">
         <label for="new-code">{{ said.enterCode }}</label>
-        <input id="new-code" v-model="code" class="input code" inputmode="numeric" autocomplete="one-time-code" maxlength="7" required autofocus>
+        <input id="new-code" v-model="code" class="input code" inputmode="numeric" autocomplete="one-time-code" v-bind="SecondFactorCodeLimits.code" required autofocus>
       </div>
       <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
       <button class="button main" :disabled="busy">{{ said.confirm }}</button>
@@ -94,7 +94,7 @@ function finish() {
       <PasswordField v-model="password" :label="said.presentPassword" />
       <div v-if="asksPresent" class="field">
         <label for="present-code">{{ said.presentCode }}</label>
-        <input id="present-code" v-model="present" class="input code" autocomplete="one-time-code" maxlength="24" required>
+        <input id="present-code" v-model="present" class="input code" autocomplete="one-time-code" v-bind="OwnCredentialsLimits.code" required>
       </div>
       <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
       <button class="button main" :disabled="busy">{{ said.next }}</button>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { Problem } from '../api/call'
+import { ProviderAnswerLimits } from '../api/types'
 import { go, path } from '../shell/router'
 import { signInByProvider } from '../shell/session'
 import { words } from '../words/words'
@@ -41,7 +42,7 @@ else fault.value = said.notSignedIn
     <form v-if="needsCode" @submit.prevent="finish">
       <div class="field">
         <label for="code">{{ said.enterCode }}</label>
-        <input id="code" v-model="code" class="input" autocomplete="one-time-code" autocapitalize="characters" maxlength="24" required autofocus>
+        <input id="code" v-model="code" class="input" autocomplete="one-time-code" autocapitalize="characters" v-bind="ProviderAnswerLimits.code" required autofocus>
       </div>
       <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
       <button class="button main" :disabled="busy">{{ words.signIn }}</button>

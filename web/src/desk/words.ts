@@ -83,7 +83,7 @@ const zh = {
   // One's own
   setPassword: '设置密码',
   newPassword: '新密码',
-  passwordHow: '至少12个字符，可以用一句话',
+  passwordHow: (least: number) => `至少${least}个字符，可以用一句话`,
   presentPassword: '当前密码',
   showPassword: '显示密码',
   changePassword: '修改密码',
@@ -190,7 +190,7 @@ const en: typeof zh = {
 
   setPassword: 'Set your password',
   newPassword: 'New password',
-  passwordHow: 'At least 12 characters. A sentence is fine.',
+  passwordHow: least => `At least ${least} characters. A sentence is fine.`,
   presentPassword: 'Present password',
   showPassword: 'Show password',
   changePassword: 'Change password',

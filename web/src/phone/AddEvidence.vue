@@ -5,6 +5,7 @@ import { draft } from '../outbox/draft'
 import { keep } from '../outbox/outbox'
 import { unready } from '../outbox/photo'
 import Photos from '../ui/Photos.vue'
+import { caseTitle } from '../words/title'
 import { words } from '../words/words'
 
 /** 补充佐证: photos and videos that follow the step that they belong to. */
@@ -16,7 +17,7 @@ const send = () =>
   keep({
     kind: 'evidence',
     path: `/cases/${props.case.case_id}/evidence`,
-    title: props.case.text,
+    title: caseTitle(props.case.text, props.case.category),
     body: {},
     caseId: props.case.case_id,
     shots: form.shots.value,

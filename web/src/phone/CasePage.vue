@@ -12,6 +12,7 @@ import Listing from '../ui/Listing.vue'
 import Loop from '../ui/Loop.vue'
 import Speak from '../ui/Speak.vue'
 import { moment } from '../words/time'
+import { caseTitle } from '../words/title'
 import { nameAt, words } from '../words/words'
 import AddEvidence from './AddEvidence.vue'
 import CheckForm from './CheckForm.vue'
@@ -38,7 +39,7 @@ const place = computed(() => {
 })
 const lines = computed(() => (course.answer.value?.entries ?? []).filter(({ late, step }) => !late && words.happened[step]))
 const results = computed(() => (orders.answer.value?.items ?? []).flatMap(order => order.result_text ?? []))
-const spoken = computed(() => [view.value?.text, state.value, ...results.value].join('。'))
+const spoken = computed(() => [caseTitle(view.value?.text, view.value?.category), state.value, ...results.value].join('。'))
 </script>
 
 <template>
@@ -59,7 +60,7 @@ const spoken = computed(() => [view.value?.text, state.value, ...results.value].
         <ReporterForm v-if="view.mine" :case="view" />
 
         <section class="card">
-          <p class="text">{{ view.text }}</p>
+          <p class="text">{{ caseTitle(view.text, view.category) }}</p>
           <ul v-if="files.answer.value?.items.length" class="pictures">
             <li v-for="(file, index) in files.answer.value.items" :key="file.media_id">
               <video v-if="file.kind === 'video' && file.url" :src="file.url" :poster="file.poster_url ?? undefined" controls preload="none" />

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { CasePage } from '../api/types'
 import { since } from '../words/time'
+import { caseTitle } from '../words/title'
 import { named, words } from '../words/words'
 import Row from './Row.vue'
 
@@ -21,7 +22,7 @@ const noteOf = ({ grid, category, reported_at: reportedAt }: CasePage['items'][n
       :href="`/cases/${each.case_id}`"
       :step="each.step"
       :preview="each.preview"
-      :title="each.excerpt || each.number"
+      :title="caseTitle(each.excerpt, each.category)"
       :note="noteOf(each)"
       :state="words.states[each.state] ?? each.state"
     />

@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { computed, onMounted, ref } from 'vue'
-import type { CaseView, Point } from '../api/types'
+import { FailCheckLimits, PassCheckLimits, type CaseView, type Point } from '../api/types'
 import { draft } from '../outbox/draft'
 import { keep } from '../outbox/outbox'
 import { unready } from '../outbox/photo'
 import { go } from '../shell/router'
 import Photos from '../ui/Photos.vue'
+import { caseTitle } from '../words/title'
 import { words } from '../words/words'
 import { wayTo, whereAmI } from './place'
 
 /** 核查: the grid worker looks at the place and says whether it has been done. */
 const props = defineProps<{ case: CaseView }>()
-const FEWEST_CHARACTERS = 10
 
 const form = draft(`check ${props.case.case_id}`, { passes: null as boolean | null, reason: '', afar: null as string | null }, ['evidence'])
 const { said, shots } = form
@@ -29,13 +29,13 @@ async function submit() {
   fault.value = ''
   if (passes === null) return
   if (!shots.value.evidence!.length) fault.value = words.needsPhoto
-  else if (!passes && reason.trim().length < FEWEST_CHARACTERS) fault.value = words.whatIsLeft
+  else if (!passes && !reason.trim()) fault.value = words.needsWords
   if (fault.value) return
   here.value ??= await whereAmI()
   await keep({
     kind: passes ? 'check' : 'failCheck',
     path: `/cases/${props.case.case_id}/checks${passes ? '' : '/failed'}`,
-    title: props.case.text,
+    title: caseTitle(props.case.text, props.case.category),
     caseId: props.case.case_id,
     body: {
       ...(here.value && { point: here.value }),
@@ -64,12 +64,12 @@ async function submit() {
     </div>
     <div v-if="said.passes === false" class="field">
       <label for="reason">{{ words.whatIsLeft }}</label>
-      <textarea id="reason" v-model="said.reason" class="input" rows="3" maxlength="2000" />
+      <textarea id="reason" v-model="said.reason" class="input" rows="3" v-bind="FailCheckLimits.reason" />
     </div>
     <button v-if="said.afar === null" type="button" class="button plain" @click="said.afar = ''">{{ words.notThere }}</button>
     <div v-else class="field">
       <label for="afar">{{ words.whyAfar }}</label>
-      <textarea id="afar" v-model="said.afar" class="input" rows="2" maxlength="2000" />
+      <textarea id="afar" v-model="said.afar" class="input" rows="2" v-bind="PassCheckLimits.afar_reason" />
     </div>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
     <button class="button main" :disabled="said.passes === null || unready > 0">{{ words.send }}</button>

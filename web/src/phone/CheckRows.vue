@@ -2,6 +2,7 @@
 import { now } from '../api/time'
 import type { CasePage } from '../api/types'
 import { moment } from '../words/time'
+import { caseTitle } from '../words/title'
 import { named, words } from '../words/words'
 import Row from './Row.vue'
 
@@ -18,7 +19,7 @@ const isLate = (due: string | null | undefined) => !!due && Date.parse(due) < no
       :href="`/cases/${each.case_id}`"
       :step="each.step"
       :preview="each.preview"
-      :title="each.excerpt || each.number"
+      :title="caseTitle(each.excerpt, each.category)"
       :note="each.address || named(page?.names, each.category)"
       :state="each.due_at ? (isLate(each.due_at) ? words.late : words.dueBy(moment(each.due_at))) : ''"
       :tone="isLate(each.due_at) ? 'late' : 'waits'"

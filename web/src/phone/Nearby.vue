@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import { call } from '../api/call'
-import type { NearbyCase, NearbyCases, Point } from '../api/types'
+import { NearbyCasesQueryLimits, type NearbyCase, type NearbyCases, type Point } from '../api/types'
 import { keep } from '../outbox/outbox'
 import { go } from '../shell/router'
 import { may } from '../shell/session'
@@ -12,7 +12,6 @@ const props = defineProps<{ category: string | null; point: Point | null; grid: 
 const emit = defineEmits<{ joined: [] }>()
 const PAUSE_MS = 800
 const MOST = 3
-const LONGEST_QUESTION = 400
 const found = ref<NearbyCase[]>([])
 /** Whoever reports for a caller has nothing to follow. */
 const canJoin = may('resident') || may('grid_worker')
@@ -33,7 +32,7 @@ async function look(): Promise<void> {
   const asked = new URLSearchParams({
     ...(category && { category }),
     ...(grid && { grid }),
-    ...(text.trim() && { text: text.trim().slice(0, LONGEST_QUESTION) }),
+    ...(text.trim() && { text: text.trim().slice(0, NearbyCasesQueryLimits.text.maxlength) }),
     ...(point && { longitude_deg: String(point.longitude_deg), latitude_deg: String(point.latitude_deg) }),
   })
   // Without a network nothing is offered, and the report is made as usual.

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../api/answers'
-import type { DepartmentOrder, EvidenceFiles } from '../api/types'
+import { CompletionLimits, type DepartmentOrder, type EvidenceFiles } from '../api/types'
 import { draft } from '../outbox/draft'
 import { entries, keep } from '../outbox/outbox'
 import { unready } from '../outbox/photo'
@@ -10,12 +10,12 @@ import { categories, places } from '../shell/session'
 import Listing from '../ui/Listing.vue'
 import Photos from '../ui/Photos.vue'
 import { moment } from '../words/time'
+import { caseTitle } from '../words/title'
 import { nameOf, words } from '../words/words'
 import { Origin } from './care/origin'
 import Frame from './Frame.vue'
 
 /** One order of a department: sign it, do it, say and show what was done. */
-const FEWEST_CHARACTERS = 10
 const of = id.value
 const found = read<DepartmentOrder>(() => `/department/orders/${of}`)
 const files = read<EvidenceFiles>(() => `/department/orders/${of}/evidence`)
@@ -31,13 +31,13 @@ const state = computed(() => {
   return order.value?.state === 'offered' && kept.value.length ? 'signed' : order.value?.state
 })
 const place = computed(() => [nameOf(places.value.find(({ code }) => code === order.value?.grid)), order.value?.case?.address].filter(Boolean).join(' '))
-const title = computed(() => order.value?.case?.text ?? order.value?.number ?? '')
+const title = computed(() => caseTitle(order.value?.case?.text, order.value?.category))
 
 const sign = () =>
   keep({ kind: 'sign', path: `/department/orders/${of}/signature`, title: title.value, body: {}, times: { done_at: Date.now() } })
 
 async function complete() {
-  fault.value = said.value.text.trim().length < FEWEST_CHARACTERS ? words.completeHow : ''
+  fault.value = said.value.text.trim() ? '' : words.needsWords
   if (fault.value) return
   const { contact } = said.value
   await keep({
@@ -61,7 +61,7 @@ async function complete() {
         <p class="soft">{{ [words.orderStates[state ?? ''], order.due_at && words.dueBy(moment(order.due_at)), order.number].filter(Boolean).join(' · ') }}</p>
         <Origin v-if="order.urgency === 'U'" :case-id="order.case_id" urgent />
         <section class="card">
-          <p class="text">{{ order.case?.text }}</p>
+          <p v-if="order.case?.text" class="text">{{ order.case.text }}</p>
           <ul v-if="files.answer.value?.items.length" class="pictures">
             <li v-for="(file, index) in files.answer.value.items" :key="file.media_id"><a v-if="file.url" :href="file.url" target="_blank"><img :src="file.poster_url ?? file.url" :alt="words.photoOf(index + 1)" loading="lazy"></a></li>
           </ul>
@@ -73,7 +73,7 @@ async function complete() {
           <Photos v-model="shots.evidence!" />
           <div class="field">
             <label for="result">{{ words.completeHow }}</label>
-            <textarea id="result" v-model="said.text" class="input" rows="3" maxlength="2000" />
+            <textarea id="result" v-model="said.text" class="input" rows="3" v-bind="CompletionLimits.text" />
           </div>
           <fieldset class="field">
             <legend>{{ words.contacted }}</legend>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, onMounted, ref, watch } from 'vue'
-import type { PlaceView, Point } from '../api/types'
+import { ReportCaseLimits, type PlaceView, type Point } from '../api/types'
 import { draft } from '../outbox/draft'
 import { entries, keep, type Made } from '../outbox/outbox'
 import { unready } from '../outbox/photo'
@@ -10,6 +10,7 @@ import { account, categories, isOffered, may, places } from '../shell/session'
 import Finder from '../ui/Finder.vue'
 import Photos from '../ui/Photos.vue'
 import Sheet from '../ui/Sheet.vue'
+import { caseTitle } from '../words/title'
 import { nameOf, words } from '../words/words'
 import Announced from './Announced.vue'
 import Frame from './Frame.vue'
@@ -17,8 +18,6 @@ import MarkPlace from './MarkPlace.vue'
 import Nearby from './Nearby.vue'
 import { whereAmI } from './place'
 
-/** As the system counts: what was written offline must not be refused hours later. */
-const FEWEST_CHARACTERS = 10
 const OFFERED = 3
 /** Fire, ambulance, police. */
 const EMERGENCY = ['119', '120', '110']
@@ -113,8 +112,9 @@ watch(
 )
 
 const missing = (): string => {
-  const { text, confirmed } = said.value
-  if (text.trim().length < FEWEST_CHARACTERS) return words.needsWords
+  const { text, danger, confirmed } = said.value
+  const needsNoWords = isSettled.value ? showsBoth.value : danger || (!!chosen.value && shots.value.evidence!.length > 0)
+  if (!text.trim() && !needsNoWords) return simple || isSettled.value ? words.needsWords : words.needsWordsOrCategory
   if (showsBoth.value && !(shots.value.evidence!.length && shots.value.after!.length)) return words.needsPhotos
   if (isSettled.value && !confirmed) return words.needsAgreement
   return ''
@@ -135,7 +135,7 @@ async function submit() {
   const made: Pick<Made, 'kind' | 'path' | 'body' | 'shots'> = isSettled.value
     ? { kind: 'settle', path: '/cases/on-the-spot', body: { ...common, confirmed: true }, shots: { before: evidence!, after: after! } }
     : { kind: 'report', path: '/cases', body: { ...common, ...(danger && { danger }), channel: 'app' }, shots: { evidence: evidence! } }
-  await keep({ ...made, title: common.text, times: { occurred_at: Date.now() }, draft: form })
+  await keep({ ...made, title: caseTitle(common.text, common.category), times: { occurred_at: Date.now() }, draft: form })
   go('/records')
 }
 </script>
@@ -177,7 +177,7 @@ async function submit() {
           v-model="said.text"
           class="input"
           rows="3"
-          maxlength="2000"
+          v-bind="ReportCaseLimits.text"
           :placeholder="words.inWordsHow"
           :aria-describedby="fault ? 'fault' : undefined"
           :aria-invalid="!!fault"
@@ -204,7 +204,7 @@ async function submit() {
 
       <div v-if="!simple" class="field">
         <label for="address">{{ words.where }}</label>
-        <input id="address" v-model="said.address" class="input" maxlength="200" :placeholder="words.whereHow">
+        <input id="address" v-model="said.address" class="input" v-bind="ReportCaseLimits.address" :placeholder="words.whereHow">
         <button type="button" class="button chosen" @click="choosing = 'place'">{{ said.point ? words.placeMarked : words.markPlace }}</button>
       </div>
 

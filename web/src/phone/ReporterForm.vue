@@ -1,16 +1,16 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { allows } from '../api/actions'
-import type { CaseView } from '../api/types'
+import { AnswerQuestionLimits, type CaseView } from '../api/types'
 import { draft } from '../outbox/draft'
 import { entries, keep, type Made } from '../outbox/outbox'
 import { unready } from '../outbox/photo'
 import Photos from '../ui/Photos.vue'
+import { caseTitle } from '../words/title'
 import { words } from '../words/words'
 
 /** What whoever reported a case can say about it now: answer a question, rate the result, dispute it, take it back. */
 const props = defineProps<{ case: CaseView }>()
-const FEWEST_CHARACTERS = 10
 
 const form = draft(`reporter ${props.case.case_id}`, { text: '', solved: null as boolean | null, score: 0 }, ['evidence'])
 const { said, shots } = form
@@ -25,13 +25,12 @@ const mode = computed(() => {
   if (allows(props.case, 'reopen')) return 'reopen'
   return allows(props.case, 'withdraw') ? 'withdraw' : null
 })
-const isLong = (): boolean => said.value.text.trim().length >= FEWEST_CHARACTERS
 
 const send = (made: Pick<Made, 'kind' | 'body'>, step: string) =>
   keep({
     ...made,
     path: `/cases/${props.case.case_id}/${step}`,
-    title: props.case.text,
+    title: caseTitle(props.case.text, props.case.category),
     caseId: props.case.case_id,
     ...(made.kind === 'answer' && { shots: shots.value }),
     ...(made.kind.endsWith('satisfied') && { times: { done_at: Date.now() } }),
@@ -43,12 +42,12 @@ function submit() {
   const reason = text.trim()
   fault.value = ''
   if (mode.value === 'answer') {
-    if (isLong() || shots.value.evidence!.length) return send({ kind: 'answer', body: { text: reason } }, 'answer')
+    if (reason || shots.value.evidence!.length) return send({ kind: 'answer', body: { text: reason } }, 'answer')
   } else if (mode.value === 'reopen') {
-    if (isLong()) return send({ kind: 'reopen', body: { reason } }, 'reopening')
+    if (reason) return send({ kind: 'reopen', body: { reason } }, 'reopening')
   } else if (solved) return send({ kind: 'satisfied', body: { resolved: true, score, channel: 'app' } }, 'visits/satisfied')
-  else if (isLong()) return send({ kind: 'dissatisfied', body: { reason, channel: 'app' } }, 'visits/dissatisfied')
-  fault.value = words.needsWords
+  else if (reason) return send({ kind: 'dissatisfied', body: { reason, channel: 'app' } }, 'visits/dissatisfied')
+  fault.value = mode.value === 'answer' ? words.needsWordsOrPhoto : words.needsWords
 }
 
 const withdraw = () => confirm(words.reallyWithdraw) && send({ kind: 'withdraw', body: {} }, 'withdrawal')
@@ -78,7 +77,7 @@ const withdraw = () => confirm(words.reallyWithdraw) && send({ kind: 'withdraw',
     </template>
     <div v-if="mode !== 'rate' || said.solved === false" class="field">
       <label for="said">{{ mode === 'answer' ? words.answerIt : mode === 'reopen' ? words.reopenAsk : words.whyNot }}</label>
-      <textarea id="said" v-model="said.text" class="input" rows="3" maxlength="2000" />
+      <textarea id="said" v-model="said.text" class="input" rows="3" v-bind="AnswerQuestionLimits.text" />
     </div>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
     <button v-if="mode !== 'rate' || said.solved === false || said.score" class="button main" :disabled="unready > 0">{{ mode === 'reopen' ? words.reopen : words.send }}</button>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, ref, shallowRef } from 'vue'
 import { call, Problem } from '../api/call'
-import type { CodeRequested, DemoLogin, DemoLogins, IdentityProviderView, PhoneHolder, PhoneHolders } from '../api/types'
+import { CodeSignInLimits, CredentialsLimits, type CodeRequested, type DemoLogin, type DemoLogins, type IdentityProviderView, type PhoneHolder, type PhoneHolders } from '../api/types'
 import { isFinal } from '../outbox/delivery'
 import { words } from '../words/words'
 import { account, leaveForProvider, signIn, signInByCode, TRIED_AGAIN_AFTER_MS } from './session'
@@ -112,7 +112,7 @@ async function attempt(enter: () => Promise<void>) {
         </div>
         <div v-if="needsFactor" class="field">
           <label for="factor">{{ words.code }}</label>
-          <input id="factor" v-model="factor" class="input" autocomplete="one-time-code" autocapitalize="characters" maxlength="24" required>
+          <input id="factor" v-model="factor" class="input" autocomplete="one-time-code" autocapitalize="characters" v-bind="CredentialsLimits.code" required>
         </div>
       </template>
       <template v-else>
@@ -123,7 +123,7 @@ async function attempt(enter: () => Promise<void>) {
         <div v-if="requested" class="field">
           <p class="soft" role="status">{{ words.codeSent }}</p>
           <label for="code">{{ words.code }}</label>
-          <input id="code" v-model="code" class="input" inputmode="numeric" autocomplete="one-time-code" maxlength="6" required>
+          <input id="code" v-model="code" class="input" inputmode="numeric" autocomplete="one-time-code" v-bind="CodeSignInLimits.code" required>
         </div>
         <fieldset v-if="holders.length" class="field">
           <legend>{{ words.whichOfYou }}</legend>
@@ -132,7 +132,7 @@ async function attempt(enter: () => Promise<void>) {
             {{ each.name }} <span class="soft">{{ words.bornIn(each.born_in) }}</span>
           </label>
           <label for="id-number-end">{{ words.idNumberEnd }}</label>
-          <input id="id-number-end" v-model="idNumberEnd" class="input" autocomplete="off" minlength="4" maxlength="4">
+          <input id="id-number-end" v-model="idNumberEnd" class="input" autocomplete="off" v-bind="CodeSignInLimits.id_number_end">
         </fieldset>
       </template>
       <p v-if="fault" class="fault" role="alert">{{ fault }}</p>

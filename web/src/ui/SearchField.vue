@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { onScopeDispose, ref, watch } from 'vue'
+import { ListCasesQueryLimits } from '../api/types'
 
 /** A field for words to search for; the model is empty while it is no search. */
 defineProps<{ label: string }>()
@@ -24,7 +25,7 @@ onScopeDispose(() => clearTimeout(timer))
 </script>
 
 <template>
-  <input v-model="typed" class="input" type="search" :aria-label="label" :placeholder="label" maxlength="40">
+  <input v-model="typed" class="input" type="search" :aria-label="label" :placeholder="label" :maxlength="ListCasesQueryLimits.q.maxlength">
 </template>
 
 <style scoped>

@@ -93,7 +93,7 @@ def sign(*, order_id: UUID, timeout_s: float, lang: str, as_json: bool) -> None:
 
 @main.command("return")
 @click.option(
-    "--reason", required=True, help="Why it belongs to another department (10 to 2,000 characters)."
+    "--reason", required=True, help="Why it belongs to another department (1 to 5,000 characters)."
 )
 @click.option("--legal-basis", required=True, help="职责依据: the rule that says so.")
 @click.option("--suggested", help="Code of the department that should have it.")
@@ -122,7 +122,7 @@ def return_(
 
 @main.command()
 @click.option("--days", required=True, type=click.IntRange(min=1), help="In days of the limit's own kind.")
-@click.option("--reason", required=True, help="Why (10 to 2,000 characters).")
+@click.option("--reason", required=True, help="Why (1 to 5,000 characters).")
 @click.option("--attempt", default=1, help="2, 3 … to repeat the same request.")
 @step
 def extend(
@@ -142,7 +142,7 @@ def extend(
 @click.option(
     "--until", required=True, type=click.DateTime(["%Y-%m-%d"]), help="Review date, e.g. 2012-07-01."
 )
-@click.option("--text", help="Details (10 to 2,000 characters).")
+@click.option("--text", help="Details (1 to 5,000 characters).")
 @click.option("--attempt", default=1, help="2, 3 … to repeat the same request.")
 @step
 def suspend(

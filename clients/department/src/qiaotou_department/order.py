@@ -121,7 +121,7 @@ class Order:
     def return_(self, *, reason: str, legal_basis: str, suggested: str | None = None) -> None:
         """退回: return an order that belongs to another department, before it is signed and once for a case.
 
-        `reason` has 10 to 2,000 characters; `legal_basis` 职责依据 names the rule that assigns it to another
+        `reason` has 1 to 5,000 characters; `legal_basis` 职责依据 names the rule that assigns it to another
         department, whose code is `suggested`. Raises: Refused, NoAnswer, ApiProblem.
         """
         statement = statements.state(self._api, self.id, kind="return", text=reason, legal_basis=legal_basis)
@@ -130,7 +130,7 @@ class Order:
     def ask_extension(self, *, days: int, reason: str, attempt: int = 1) -> None:
         """申请延期 by so many days of the limit's own kind; the dispatcher decides, see `on_change`.
 
-        Once in a cycle, before it is due, never for an urgent order. `reason` has 10 to 2,000 characters.
+        Once in a cycle, before it is due, never for an urgent order. `reason` has 1 to 5,000 characters.
         Raises: Refused, NoAnswer, ApiProblem.
         """
         statement = statements.state(self._api, self.id, kind="extension", text=reason)

@@ -83,7 +83,7 @@ def files(command: F) -> F:
 
 def work(command: F) -> F:
     """Add the options of a result."""
-    text = click.option("--text", required=True, help="What was done (10 to 5,000 characters).")
+    text = click.option("--text", required=True, help="What was done (1 to 5,000 characters).")
     note = click.option("--contact-note", default="", help="What was said.")
     return text(files(note(command)))
 

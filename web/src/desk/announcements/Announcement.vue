@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { attempt } from '../../api/attempt'
-import type { AnnouncementView } from '../../api/types'
+import { EndAnnouncementLimits, type AnnouncementView } from '../../api/types'
 import { moment } from '../../words/time'
 import { inWords } from '../../words/words'
 import { take } from '../queue/step'
@@ -24,7 +24,7 @@ const end = () => ending.run(() => take(`/announcements/${shown.announcement_id}
     <p>{{ shown.text }}</p>
     <p v-if="shown.ended_at" class="soft">{{ moment(shown.ended_at) }} · {{ shown.ending }}</p>
     <form v-else @submit.prevent="end">
-      <input v-model="text" class="input" maxlength="300" required :aria-label="said.ending" :placeholder="said.ending">
+      <input v-model="text" class="input" v-bind="EndAnnouncementLimits.text" required :aria-label="said.ending" :placeholder="said.ending">
       <button class="button" :disabled="ending.busy">{{ said.end }}</button>
     </form>
     <p v-if="ending.fault" class="fault" role="alert">{{ ending.fault }}</p>

@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { call } from '../../api/call'
-import type { AnnouncementPreview, AnnouncementReceipt, Announcements } from '../../api/types'
+import { AnnounceLimits, type AnnouncementPreview, type AnnouncementReceipt, type Announcements } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { isOffered, places } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
@@ -65,7 +65,7 @@ const send = () => sending.run(async () => {
         </div>
         <div class="field">
           <label for="text">{{ said.text }}</label>
-          <textarea id="text" v-model="given.text" class="input" rows="3" maxlength="300" required aria-describedby="text-how" />
+          <textarea id="text" v-model="given.text" class="input" rows="3" v-bind="AnnounceLimits.text" required aria-describedby="text-how" />
           <p id="text-how" class="soft">{{ said.textHow }}</p>
         </div>
         <label class="tick"><input v-model="given.danger" type="checkbox"><span>{{ said.danger }}<small class="soft">{{ said.dangerHow }}</small></span></label>

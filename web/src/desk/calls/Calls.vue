@@ -2,7 +2,7 @@
 import { computed, nextTick, ref } from 'vue'
 import { call } from '../../api/call'
 import { now } from '../../api/time'
-import type { CaseReceipt } from '../../api/types'
+import { NoteCallerLimits, PhoneNumberLimits, ReportCaseLimits, type CaseReceipt } from '../../api/types'
 import { isFinal } from '../../outbox/delivery'
 import { uuid } from '../../outbox/ids'
 import Nearby from '../../phone/Nearby.vue'
@@ -15,7 +15,6 @@ import { callerOf, holderOf, type Holder } from './caller'
 import { said } from './words'
 
 /** A report for somebody who calls the hotline, or comes to the counter. Their phone is never kept on this device. */
-const FEWEST_CHARACTERS = 10
 const channels = may('clerk') ? ['phone', 'counter'] : ['hotline']
 const empty = () => ({ phone: '', name: '', isOther: false, text: '', danger: false, place: [] as string[], address: '', category: [] as string[], channel: channels[0]! })
 
@@ -107,21 +106,21 @@ async function report(grid: string) {
         <div class="pair">
           <div class="field">
             <label for="phone">{{ said.phone }}</label>
-            <input id="phone" v-model="given.phone" class="input" type="tel" maxlength="24" autocomplete="off" required aria-describedby="phone-how" @change="lookUp">
+            <input id="phone" v-model="given.phone" class="input" type="tel" v-bind="PhoneNumberLimits.phone" autocomplete="off" required aria-describedby="phone-how" @change="lookUp">
             <p id="phone-how" class="soft" role="status">{{ resident ? said.onRecord(resident.name) : said.phoneHow }}</p>
           </div>
           <div>
             <label v-if="resident" class="tick"><input v-model="given.isOther" type="checkbox"><span>{{ said.isOther }}<small class="soft">{{ said.isOtherHow }}</small></span></label>
             <div v-if="!isResident" class="field">
               <label for="name">{{ said.name }} <small class="soft">{{ ofForms.optional }}</small></label>
-              <input id="name" v-model="given.name" class="input" maxlength="64" autocomplete="off" aria-describedby="name-how">
+              <input id="name" v-model="given.name" class="input" v-bind="NoteCallerLimits.name" autocomplete="off" aria-describedby="name-how">
               <p id="name-how" class="soft">{{ holder === 'several' ? said.nameOfSeveral : said.nameHow }}</p>
             </div>
           </div>
         </div>
         <div class="field">
           <label for="text">{{ said.text }}</label>
-          <textarea id="text" v-model="given.text" class="input" rows="3" :minlength="FEWEST_CHARACTERS" maxlength="2000" required aria-describedby="text-how" />
+          <textarea id="text" v-model="given.text" class="input" rows="3" v-bind="ReportCaseLimits.text" :required="!given.danger" aria-describedby="text-how" />
           <p id="text-how" class="soft">{{ said.textHow }}</p>
         </div>
         <label class="tick"><input v-model="given.danger" type="checkbox"><span>{{ said.danger }}<small class="soft">{{ said.dangerHow }}</small></span></label>
@@ -139,7 +138,7 @@ async function report(grid: string) {
         </div>
         <div class="field">
           <label for="address">{{ said.address }} <small class="soft">{{ ofForms.optional }}</small></label>
-          <input id="address" v-model="given.address" class="input" maxlength="200" autocomplete="off">
+          <input id="address" v-model="given.address" class="input" v-bind="ReportCaseLimits.address" autocomplete="off">
         </div>
         <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
         <div><button class="button main" :disabled="busy">{{ busy ? said.saving : said.save }}</button></div>

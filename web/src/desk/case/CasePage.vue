@@ -9,6 +9,7 @@ import Listing from '../../ui/Listing.vue'
 import { nameAt } from '../../words/words'
 import { useChoice } from '../choice'
 import { Origin } from '../../phone/care/origin'
+import { caseTitle } from '../../words/title'
 import Frame from '../Frame.vue'
 import Actions from '../forms/Actions.vue'
 import { usualStep } from '../forms/form'
@@ -43,7 +44,7 @@ const done = ref('')
 
 const view = found.answer
 const entries = computed(() => course.value?.entries ?? [])
-const title = computed(() => titleOf(view.value?.text ?? ''))
+const title = computed(() => (view.value ? titleOf(caseTitle(view.value.text, view.value.category)) : ''))
 /** What the heading does not say yet. */
 const rest = computed(() => restOf(view.value?.text ?? '', title.value))
 const category = computed(() => categories.value.find(({ code }) => code === view.value?.category))

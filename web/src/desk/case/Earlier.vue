@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { read } from '../../api/answers'
 import type { EarlierCases } from '../../api/types'
+import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
 import { date } from '../times'
 import { said } from './words'
@@ -21,7 +22,7 @@ const lists = computed(() => {
     <h3>{{ title }}</h3>
     <ul>
       <li v-for="each in cases" :key="each.case_id">
-        <a :href="`/cases/${each.case_id}`">{{ each.excerpt }}</a>
+        <a :href="`/cases/${each.case_id}`">{{ caseTitle(each.excerpt, each.category) }}</a>
         <span class="soft">{{ date(each.reported_at) }} · {{ words.states[each.state] }}</span>
       </li>
     </ul>

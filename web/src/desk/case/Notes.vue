@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { call } from '../../api/call'
-import type { Colleagues, Notes } from '../../api/types'
+import { AddNoteLimits, type Colleagues, type Notes } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import PickField from '../forms/PickField.vue'
 import Replies from '../forms/Replies.vue'
@@ -54,7 +54,7 @@ async function add() {
     <form novalidate @submit.prevent="add">
       <div class="field">
         <label for="note">{{ said.newNote }}</label>
-        <textarea id="note" v-model="note.text" class="input" rows="2" maxlength="2000" :aria-invalid="!!fault" aria-describedby="note-fault" />
+        <textarea id="note" v-model="note.text" class="input" rows="2" v-bind="AddNoteLimits.text" :aria-invalid="!!fault" aria-describedby="note-fault" />
       </div>
       <p id="note-fault" class="fault" role="alert">{{ fault }}</p>
       <div class="ends">

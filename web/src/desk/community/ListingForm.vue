@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
 import { attempt } from '../../api/attempt'
-import type { Listing } from '../../api/types'
+import { FacilityGivenLimits, ProviderGivenLimits, RemoveListingLimits, SaveListingLimits, type Listing } from '../../api/types'
 import { PlaceMap } from '../../map/placeMap'
 import { said as care } from '../../phone/care/words'
 import { words } from '../../words/words'
@@ -29,11 +29,11 @@ function save() {
 <template>
   <div class="stack">
     <form class="stack" @submit.prevent="save">
-      <label class="field">{{ said.name }}<input v-model="name" class="input" maxlength="60" required autofocus></label>
+      <label class="field">{{ said.name }}<input v-model="name" class="input" v-bind="SaveListingLimits.name" required autofocus></label>
       <template v-if="sort === 'facility'">
         <div class="choice">
           <label class="field">{{ said.kind }}<select v-model="facility.kind" class="input"><option v-for="(each, code) in care.kinds" :key="code" :value="code">{{ each }}</option></select></label>
-          <label class="field">{{ said.hours }}<input v-model="facility.hours" class="input" maxlength="60" required></label>
+          <label class="field">{{ said.hours }}<input v-model="facility.hours" class="input" v-bind="FacilityGivenLimits.hours" required></label>
         </div>
         <label class="tick"><input v-model="facility.step_free" type="checkbox">{{ care.stepFree }}</label>
         <p class="soft">{{ words.mapHow }}</p>
@@ -48,15 +48,15 @@ function save() {
         <label class="tick"><input v-model="premises.planned" type="checkbox">{{ said.planned }}</label>
       </div>
       <template v-else>
-        <label class="field">{{ said.code }}<input v-model.trim="provider.credit_code" class="input" minlength="18" required></label>
-        <label class="field">{{ said.services }}<input v-model="provider.services" class="input" maxlength="60" required></label>
-        <label class="field">{{ said.phone }}<input v-model="provider.phone" class="input" type="tel" maxlength="24" required></label>
+        <label class="field">{{ said.code }}<input v-model.trim="provider.credit_code" class="input" v-bind="ProviderGivenLimits.credit_code" required></label>
+        <label class="field">{{ said.services }}<input v-model="provider.services" class="input" v-bind="ProviderGivenLimits.services" required></label>
+        <label class="field">{{ said.phone }}<input v-model="provider.phone" class="input" type="tel" v-bind="ProviderGivenLimits.phone" required></label>
       </template>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <button class="button main" :disabled="sending.busy">{{ care.save }}</button>
     </form>
     <form v-if="entry" class="choice" @submit.prevent="send(`/directory/${entry.listing_id}/removal`, { reason })">
-      <input v-model="reason" class="input" maxlength="200" required :aria-label="said.why" :placeholder="said.why">
+      <input v-model="reason" class="input" v-bind="RemoveListingLimits.reason" required :aria-label="said.why" :placeholder="said.why">
       <button class="button">{{ said.remove }}</button>
     </form>
   </div>

@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import type { AgendaItem } from '../../api/types'
 import { since } from '../../words/time'
+import { caseTitle } from '../../words/title'
 import CaseBrief from '../queue/CaseBrief.vue'
 import { dayOf } from '../queue/days'
 import { nameOfCode } from '../queue/names'
@@ -21,7 +22,7 @@ const most = ref(AT_ONCE)
   <ol>
     <li v-for="item in items.slice(0, most)" :key="item.item_id">
       <CaseBrief v-if="open === item.item_id || item.excerpt == null" :id="item.case_id" :short="open !== item.item_id" />
-      <h3 v-else>{{ item.excerpt }}</h3>
+      <h3 v-else>{{ caseTitle(item.excerpt, item.category) }}</h3>
       <p class="soft">{{ [nameOfCode(item.category), nameOfCode(item.community), item.number, said.escalated(since(Date.parse(item.escalated_at)))].join(' · ') }}</p>
       <p v-if="item.outcome" class="outcome">{{ item.lead ? said.adopted(nameOfCode(item.lead), dayOf(item.due_on!)) : said.declined }}</p>
       <p v-if="item.text">{{ item.text }}</p>

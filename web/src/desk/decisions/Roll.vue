@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { read } from '../../api/answers'
-import type { Mandates, VoteView } from '../../api/types'
+import { HomeSearchLimits, type Mandates, type VoteView } from '../../api/types'
 import { may, places } from '../../shell/session'
 import { nameOf, words } from '../../words/words'
 import { date } from '../times'
@@ -41,7 +41,7 @@ watch(building, code => code && attempt(async () => void ([typed.value, hasMore.
     <p class="soft">{{ said.rollOf(vote.roll!.count ?? 0, date(vote.roll!.as_of)) }}</p>
     <div class="ways">
       <form v-if="may('committee') || may('clerk')" role="search" @submit.prevent="search">
-        <input v-model="typed" class="input" type="search" :aria-label="said.findOnRoll" :placeholder="said.findOnRoll" maxlength="64" autocomplete="off" required>
+        <input v-model="typed" class="input" type="search" :aria-label="said.findOnRoll" :placeholder="said.findOnRoll" v-bind="HomeSearchLimits.address" autocomplete="off" required>
         <button class="button" :disabled="busy">{{ said.find }}</button>
       </form>
       <select v-model="building" class="input" :aria-label="said.building">

@@ -100,7 +100,7 @@ const isGroup = computed(() => isChoice.value || props.field.kind === 'work')
       <input :id="id" v-model="texts" class="input short" type="datetime-local" :max="thisMinute()" :aria-describedby="`${id}-now`">
       <p :id="`${id}-now`" class="soft">{{ said.now }}</p>
     </template>
-    <input v-else-if="field.kind === 'line'" :id="id" v-model="texts" class="input" :maxlength="field.most || 500" autocomplete="off" :aria-describedby="described" :aria-invalid="!!fault">
+    <input v-else-if="field.kind === 'line'" :id="id" v-model="texts" class="input" :maxlength="field.most" autocomplete="off" :aria-describedby="described" :aria-invalid="!!fault">
     <PickField v-else :id="id" v-model="codes" :items="items" :label="label" :several="field.kind === 'departments'" />
     <p v-if="fault" :id="`${id}-fault`" class="fault">{{ fault }}</p>
   </component>

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { call } from '../../api/call'
-import type { CasePage } from '../../api/types'
+import { ListCasesQueryLimits, type CasePage } from '../../api/types'
+import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
 import { said } from './words'
 
@@ -9,7 +10,6 @@ import { said } from './words'
 const props = defineProps<{ id: string; except: string | undefined }>()
 const chosen = defineModel<string>({ required: true })
 
-const FEWEST = 2
 const MOST = 6
 const PAUSE_MS = 200
 const OPEN = 5
@@ -21,7 +21,7 @@ let timer: ReturnType<typeof setTimeout> | undefined
 
 watch(wanted, text => {
   clearTimeout(timer)
-  if (text.trim().length < FEWEST) return void (found.value = null)
+  if (text.trim().length < ListCasesQueryLimits.q.minlength) return void (found.value = null)
   timer = setTimeout(async () => {
     const page = await call<CasePage>(`/cases?limit=20&q=${encodeURIComponent(text.trim())}`).catch(() => null)
     if (text === wanted.value) found.value = page?.items ?? []
@@ -31,10 +31,10 @@ watch(wanted, text => {
 
 <template>
   <div class="cases">
-    <input :id="id" v-model="wanted" class="input" type="search" :placeholder="said.findCase" autocomplete="off" maxlength="40" @keydown.enter.prevent>
+    <input :id="id" v-model="wanted" class="input" type="search" :placeholder="said.findCase" autocomplete="off" :maxlength="ListCasesQueryLimits.q.maxlength" @keydown.enter.prevent>
     <label v-for="each in offered" :key="each.case_id">
       <input v-model="chosen" type="radio" :name="id" :value="each.case_id">
-      <span>{{ each.excerpt }}<small class="soft">{{ each.number }} · {{ words.states[each.state] }}</small></span>
+      <span>{{ caseTitle(each.excerpt, each.category) }}<small class="soft">{{ each.number }} · {{ words.states[each.state] }}</small></span>
     </label>
     <p v-if="found && !offered.length" class="soft" role="status">{{ said.noCase }}</p>
   </div>

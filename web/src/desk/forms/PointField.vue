@@ -27,7 +27,7 @@ async function locate() {
 
 <template>
   <div class="point">
-    <input :id="id" v-model="text" class="input" inputmode="decimal" :placeholder="said.position" autocomplete="off" maxlength="60">
+    <input :id="id" v-model="text" class="input" inputmode="decimal" :placeholder="said.position" autocomplete="off">
     <button type="button" class="button" @click="locate">{{ said.whereIAm }}</button>
   </div>
   <p v-if="isWrong" class="fault">{{ said.notAPosition }}</p>

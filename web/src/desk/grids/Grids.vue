@@ -53,7 +53,7 @@ function done(what: string) {
   <Frame :title="said.title">
     <div class="grids">
       <div class="tools">
-        <input ref="field" v-model="typed" class="input" type="search" :aria-label="said.find" :placeholder="said.find" maxlength="40">
+        <input ref="field" v-model="typed" class="input" type="search" :aria-label="said.find" :placeholder="said.find">
         <select v-model="community" class="input" :aria-label="said.every">
           <option value="">{{ said.every }}</option>
           <option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>

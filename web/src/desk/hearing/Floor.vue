@@ -91,7 +91,7 @@ watch(
       <p v-else class="soft">{{ said.nobodyWaits }}</p>
       <form @submit.prevent="ask">
         <label for="seat">{{ said.ask }}</label>
-        <input id="seat" v-model="seat" class="input" inputmode="numeric" pattern="[0-9]+" maxlength="3" autocomplete="off" required :placeholder="said.askHow">
+        <input id="seat" v-model="seat" class="input" inputmode="numeric" pattern="[0-9]+" autocomplete="off" required :placeholder="said.askHow">
         <button class="button" :disabled="busy">{{ said.add }}</button>
       </form>
     </div>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
-import type { RegistrationView } from '../../api/types'
+import { SignMinutesLimits, type RegistrationView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { said } from './words'
 
@@ -40,7 +40,7 @@ async function sign({ registration_id }: RegistrationView, signs: boolean) {
         <button v-if="each.name" type="button" class="button" :disabled="busy" :aria-label="`${said.seat(each.seat!)} ${said.signs}`" @click="sign(each, true)">{{ said.signs }}</button>
         <button type="button" class="button plain" :aria-expanded="refusing === each.registration_id" :aria-label="`${said.seat(each.seat!)} ${said.refuses}`" @click="refusing = each.registration_id">{{ said.refuses }}</button>
         <form v-if="refusing === each.registration_id" @submit.prevent="sign(each, false)">
-          <input v-model="reason" class="input" :aria-label="said.why" :placeholder="said.why" minlength="2" maxlength="500" required>
+          <input v-model="reason" class="input" :aria-label="said.why" :placeholder="said.why" v-bind="SignMinutesLimits.reason" required>
           <button class="button" :disabled="busy">{{ said.refuses }}</button>
         </form>
       </li>

@@ -38,7 +38,7 @@ function received(message: TracedMessage, { service, state: progress, at, tries,
     <h2>{{ said.caseMessages }}</h2>
     <p class="soft">{{ said.caseHow }}</p>
     <form @submit.prevent="look">
-      <label class="field"><span>{{ said.number }}</span><input v-model="number" class="input" required maxlength="40" autocomplete="off"></label>
+      <label class="field"><span>{{ said.number }}</span><input v-model="number" class="input" required autocomplete="off"></label>
       <button class="button" :disabled="!number.trim()">{{ said.look }}</button>
     </form>
     <p v-if="problem" role="status">{{ problem }}</p>

@@ -2,7 +2,7 @@
 import { computed, onScopeDispose, ref } from 'vue'
 import { read } from '../../api/answers'
 import { call } from '../../api/call'
-import type { Operations, ParkedView, ParkedViews } from '../../api/types'
+import { ReplayParkedLimits, type Operations, type ParkedView, type ParkedViews } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
@@ -67,7 +67,7 @@ async function replay() {
     <Sheet :model-value="!!chosen" :title="said.replay" @update:model-value="chosen = undefined">
       <form v-if="chosen" @submit.prevent="replay">
         <p>{{ named(state.names, chosen.service) }}: {{ spoken(chosen.title) }} <span class="soft">{{ chosen.reason }}</span></p>
-        <label class="field">{{ said.because }}<input v-model="because" class="input" required maxlength="500"></label>
+        <label class="field">{{ said.because }}<input v-model="because" class="input" required v-bind="ReplayParkedLimits.because"></label>
         <p class="soft">{{ said.becauseHow }}</p>
         <p v-if="told" role="alert">{{ told }}</p>
         <button class="button main" :disabled="sending || !because.trim()">{{ said.replay }}</button>

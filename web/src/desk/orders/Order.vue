@@ -53,7 +53,7 @@ async function finish(receipt: unknown) {
 
 <template>
   <Listing :reading="found" :empty="false" nothing="">
-    <Work v-if="order" :number="order.number" :title="order.case?.text ?? nameOfCode(order.category)" :about="`${state} · ${nameOfCode(order.category)}`">
+    <Work v-if="order" :number="order.number" :title="order.case?.text || nameOfCode(order.category)" :about="`${state} · ${nameOfCode(order.category)}`">
       <template #now>
         <Colleague :id="order.case_id" />
         <TimeLeft :due="order.due_at" :category="order.category" :provisional="order.provisional" />

@@ -13,7 +13,7 @@ const props = defineProps<{ order: DepartmentOrder; place: string }>()
 
 const LONGEST = 700
 const text = computed(() => {
-  const whole = props.order.case?.text ?? nameOfCode(props.order.category)
+  const whole = props.order.case?.text || nameOfCode(props.order.category)
   return whole.length > LONGEST ? `${whole.slice(0, LONGEST)}…` : whole
 })
 const SIGNED = ['handler', 'head', 'reporter'] as const

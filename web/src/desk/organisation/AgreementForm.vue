@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { attempt } from '../../api/attempt'
 import { localDay } from '../../api/time'
-import type { AgreementView } from '../../api/types'
+import { DraftAgreementLimits, PledgeLimits, type AgreementView } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { take } from '../queue/step'
 import { said } from './words'
@@ -30,8 +30,8 @@ const save = () => sending.run(async () => {
 <template>
   <form class="stack" @submit.prevent="save">
     <div class="choice">
-      <label class="field">{{ said.partner }}<input v-model="terms.unit" class="input" maxlength="100" required autofocus></label>
-      <label class="field">{{ said.contact }}<input v-model="terms.contact" class="input" maxlength="100" required></label>
+      <label class="field">{{ said.partner }}<input v-model="terms.unit" class="input" v-bind="DraftAgreementLimits.unit" required autofocus></label>
+      <label class="field">{{ said.contact }}<input v-model="terms.contact" class="input" v-bind="DraftAgreementLimits.contact" required></label>
       <label class="field">{{ said.startsOn }}<input v-model="terms.starts_on" class="input" type="date" required></label>
       <label class="field">{{ said.endsOn }}<input v-model="terms.ends_on" class="input" type="date" :min="terms.starts_on" required></label>
     </div>
@@ -39,7 +39,7 @@ const save = () => sending.run(async () => {
     <fieldset class="stack">
       <legend>{{ said.pledges }}</legend>
       <div v-for="(each, index) in terms.pledges" :key="index" class="pledge">
-        <input v-model="each.about" class="input" maxlength="200" required :aria-label="said.pledge" :placeholder="said.pledge">
+        <input v-model="each.about" class="input" v-bind="PledgeLimits.about" required :aria-label="said.pledge" :placeholder="said.pledge">
         <input v-model="each.due_on" class="input" type="date" :min="terms.starts_on" :max="terms.ends_on" required :aria-label="said.dueOn">
         <button type="button" class="button plain" :disabled="terms.pledges.length < 2" @click="terms.pledges.splice(index, 1)">{{ said.remove }}</button>
       </div>

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { attempt } from '../../api/attempt'
 import { localDay } from '../../api/time'
-import type { Listing, MemberOfStaff, PlaceView, ReorganisationReceipt } from '../../api/types'
+import { DefinePlaceLimits, DraftReorganisationLimits, type Listing, type MemberOfStaff, type PlaceView, type ReorganisationReceipt } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { nameOf } from '../../words/words'
 import { take } from '../queue/step'
@@ -44,13 +44,13 @@ const save = () => sending.run(async () => {
   <form class="stack" @submit.prevent="save">
     <h2>{{ id ? said.steps.edit : said.draft }}</h2>
     <div class="card head">
-      <label class="field">{{ said.planTitle }}<input v-model="plan.title" class="input" maxlength="200" required></label>
+      <label class="field">{{ said.planTitle }}<input v-model="plan.title" class="input" v-bind="DraftReorganisationLimits.title" required></label>
       <label class="field">{{ said.effectiveOn }}<input v-model="plan.effective_on" class="input" type="date" :min="localDay()" required></label>
     </div>
     <section class="card">
       <header class="wrap apart"><h3>{{ said.founded }}</h3><button type="button" class="button" @click="plan.founded.push({ code: '', name_zh: '', name_en: '', sort: COMMUNITY })">{{ said.addUnit }}</button></header>
       <div v-for="(each, index) in plan.founded" :key="index" class="wrap">
-        <input v-model.trim="each.code" class="input" size="8" maxlength="32" required :aria-label="said.code" :placeholder="said.code">
+        <input v-model.trim="each.code" class="input" size="8" v-bind="DefinePlaceLimits.code" required :aria-label="said.code" :placeholder="said.code">
         <input v-model="each.name_zh" class="input" required :aria-label="said.nameZh" :placeholder="said.nameZh">
         <input v-model="each.name_en" class="input" size="30" required :aria-label="said.nameEn" :placeholder="said.nameEn">
         <select v-model="each.sort" class="input" :aria-label="said.sort">

@@ -99,7 +99,7 @@ function goBack(event: KeyboardEvent) {
         <Readings v-if="entries" :vote="vote" :entries="entries" />
         <form class="line" @submit.prevent="submit">
           <label for="choice">{{ said.number(current) }}</label>
-          <input id="choice" ref="field" v-model="typed" class="input" inputmode="numeric" autocomplete="off" maxlength="40" :aria-label="said.choice(current)" aria-describedby="choice-how" :aria-invalid="!!fault" @keydown.backspace="goBack">
+          <input id="choice" ref="field" v-model="typed" class="input" inputmode="numeric" autocomplete="off" :aria-label="said.choice(current)" aria-describedby="choice-how" :aria-invalid="!!fault" @keydown.backspace="goBack">
           <output for="choice">{{ preview }}</output>
         </form>
         <p v-if="fault" class="fault" role="alert">{{ fault }}</p>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { nextTick, ref } from 'vue'
 import { call, Problem } from '../../api/call'
-import type { VoteView } from '../../api/types'
+import { CorrectHandInLimits, HomeSearchLimits, type VoteView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { find, type Matches, type OnRoll } from '../decisions/onRoll'
 import { said } from './words'
@@ -72,7 +72,7 @@ const undo = () =>
       <label v-for="(name, key) in said.channels" :key="key"><input v-model="channel" class="unseen" type="radio" name="channel" :value="key"><span class="button">{{ name }}</span></label>
     </fieldset>
     <form role="search" @submit.prevent="search">
-      <input ref="field" v-model="address" class="input" type="search" :aria-label="said.address" :placeholder="said.address" maxlength="64" autocomplete="off" required>
+      <input ref="field" v-model="address" class="input" type="search" :aria-label="said.address" :placeholder="said.address" v-bind="HomeSearchLimits.address" autocomplete="off" required>
       <button class="button main" :disabled="busy">{{ said.find }}</button>
     </form>
     <p v-if="told" class="told" role="status">{{ told }}</p>
@@ -80,7 +80,7 @@ const undo = () =>
     <details v-if="last" :key="last.id">
       <summary>{{ said.wrong(last.name) }}</summary>
       <form @submit.prevent="undo">
-        <input v-model="reason" class="input" :aria-label="said.why" :placeholder="said.why" minlength="2" maxlength="500" required>
+        <input v-model="reason" class="input" :aria-label="said.why" :placeholder="said.why" v-bind="CorrectHandInLimits.reason" required>
         <button class="button" :disabled="busy">{{ said.undo }}</button>
       </form>
     </details>

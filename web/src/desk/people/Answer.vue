@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
-import type { DataRequestItem } from '../../api/types'
+import { AnswerDataRequestLimits, type DataRequestItem } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { account } from '../../shell/session'
 import { moment } from '../../words/time'
@@ -49,7 +49,7 @@ async function answer(agreed: boolean) {
     <button v-if="isDeletion && isFree" class="button main" :disabled="busy">{{ agree }}</button>
     <div class="field">
       <label :for="`answer-${request.request_id}`">{{ isDeletion ? said.whyNot : said.answerThem }}</label>
-      <textarea :id="`answer-${request.request_id}`" v-model="text" class="input" rows="2" maxlength="500" />
+      <textarea :id="`answer-${request.request_id}`" v-model="text" class="input" rows="2" v-bind="AnswerDataRequestLimits.answer" />
     </div>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
     <button v-if="!isDeletion" class="button main" :disabled="busy">{{ agree }}</button>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { call } from '../../api/call'
-import type { DataWish, PersonView } from '../../api/types'
+import { NoteDataRequestLimits, type DataWish, type PersonView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { said } from './words'
 
@@ -41,7 +41,7 @@ async function note() {
     </fieldset>
     <div class="field">
       <label for="wish-text">{{ said.theirWords }}</label>
-      <textarea id="wish-text" v-model="text" class="input" rows="3" maxlength="500" :required="kind === 'correction'" />
+      <textarea id="wish-text" v-model="text" class="input" rows="3" v-bind="NoteDataRequestLimits.text" :required="kind === 'correction'" />
     </div>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
     <button class="button main" :disabled="busy">{{ said.note }}</button>

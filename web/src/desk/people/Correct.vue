@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { call } from '../../api/call'
-import type { PersonView } from '../../api/types'
+import { CorrectPersonLimits, type PersonView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import HomeField from './HomeField.vue'
 import { said } from './words'
@@ -47,7 +47,7 @@ async function correct() {
     </div>
     <div v-for="(type, field) in TEXTS" :key="field" class="field">
       <label :for="`new-${field}`">{{ said.fields[field] }}</label>
-      <input :id="`new-${field}`" v-model="given[field]" class="input" :type="type" maxlength="200" autocomplete="off" :disabled="removed.includes(field)">
+      <input :id="`new-${field}`" v-model="given[field]" class="input" :type="type" v-bind="CorrectPersonLimits[field as keyof typeof CorrectPersonLimits]" autocomplete="off" :disabled="removed.includes(field)">
     </div>
     <template v-if="person.household">
       <div class="field">
@@ -69,8 +69,8 @@ async function correct() {
       <label v-if="isKnown(field)" class="tick"><input v-model="removed" type="checkbox" :value="field">{{ said.remove(said.fields[field]!) }}</label>
     </template>
     <div class="field">
-      <label for="reason">{{ said.reason }}</label>
-      <input id="reason" v-model="reason" class="input" minlength="5" maxlength="200" required aria-describedby="reason-how">
+      <label for="reason">{{ said.reason(CorrectPersonLimits.reason.minlength) }}</label>
+      <input id="reason" v-model="reason" class="input" v-bind="CorrectPersonLimits.reason" required aria-describedby="reason-how">
       <p id="reason-how" class="soft">{{ said.reasonHow }}</p>
     </div>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>

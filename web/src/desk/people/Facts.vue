@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
 import { call } from '../../api/call'
-import type { PersonRevealed, PersonView } from '../../api/types'
+import { RevealLimits, type PersonRevealed, type PersonView } from '../../api/types'
 import { dayOf } from '../staff'
 import { isKeeper } from './found'
 import { said } from './words'
@@ -65,8 +65,8 @@ async function reveal() {
         <span class="value">{{ shown(field) ?? said.none }}</span>
         <button v-if="isKeeper() && masked[field] && !plain[field] && asked !== field" type="button" class="button plain" :aria-label="said.show(said.fields[field]!)" @click="ask(field)">{{ said.reveal }}</button>
         <form v-if="asked === field" @submit.prevent="reveal">
-          <label for="why">{{ said.whyReveal }}</label>
-          <input id="why" v-model="reason" class="input" minlength="5" maxlength="200" autocomplete="off" required aria-describedby="why-how" @keydown.esc="asked = undefined">
+          <label for="why">{{ said.whyReveal(RevealLimits.reason.minlength) }}</label>
+          <input id="why" v-model="reason" class="input" v-bind="RevealLimits.reason" autocomplete="off" required aria-describedby="why-how" @keydown.esc="asked = undefined">
           <p id="why-how" class="soft">{{ said.revealHow }}</p>
           <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
           <p class="steps">

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { save } from '../../api/save'
-import type { PersonView } from '../../api/types'
+import { HandOutLimits, type PersonView } from '../../api/types'
 import { said } from './words'
 
 /** Somebody at the window gets a file with everything that the system knows of them. */
@@ -33,8 +33,8 @@ async function handOut() {
       <p class="soft">{{ said.handOutHow }}</p>
     </div>
     <div class="field">
-      <label for="reason">{{ said.handOutWhy }}</label>
-      <input id="reason" v-model="reason" class="input" minlength="5" maxlength="200" required>
+      <label for="reason">{{ said.handOutWhy(HandOutLimits.reason.minlength) }}</label>
+      <input id="reason" v-model="reason" class="input" v-bind="HandOutLimits.reason" required>
     </div>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
     <button class="button main" :disabled="busy">{{ said.saveFile }}</button>

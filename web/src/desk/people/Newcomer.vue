@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { RegisterPersonLimits } from '../../api/types'
 import { take } from '../queue/step'
 import { said } from './words'
 
@@ -30,7 +31,7 @@ async function register() {
 
 <template>
   <form @submit.prevent="register">
-    <div class="field"><label for="name">{{ said.fields.name }}</label><input id="name" v-model="given.name" class="input" maxlength="64" autocomplete="off" required autofocus></div>
+    <div class="field"><label for="name">{{ said.fields.name }}</label><input id="name" v-model="given.name" class="input" v-bind="RegisterPersonLimits.name" autocomplete="off" required autofocus></div>
     <div class="field">
       <label for="relation">{{ said.fields.relation }}</label>
       <select id="relation" v-model="given.relation" class="input"><option v-for="(name, value) in said.relations" :key="value" :value="value">{{ name }}</option></select>
@@ -39,7 +40,7 @@ async function register() {
     <div class="field"><label for="since">{{ said.fields.since }}</label><input id="since" v-model="given.since" class="input" type="date" required></div>
     <div v-for="(type, field) in OPTIONAL" :key="field" class="field">
       <label :for="field">{{ said.ifKnown(said.fields[field]!) }}</label>
-      <input :id="field" v-model="given[field]" class="input" :type="type" maxlength="200" autocomplete="off">
+      <input :id="field" v-model="given[field]" class="input" :type="type" v-bind="RegisterPersonLimits[field]" autocomplete="off">
     </div>
     <div class="steps">
       <button class="button main" :disabled="busy">{{ said.register }}</button>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
 import { call } from '../../api/call'
-import type { DataRequestItem, DataRequestList, PersonView } from '../../api/types'
+import { HomeSearchLimits, type DataRequestItem, type DataRequestList, type PersonView } from '../../api/types'
 import { account, isOffered, places } from '../../shell/session'
 import { moment } from '../../words/time'
 import { nameOf, words } from '../../words/words'
@@ -137,7 +137,7 @@ useKeys([
     <template #list>
       <div class="tools">
         <form v-if="keeps" class="search" role="search" @submit.prevent="search">
-          <input ref="field" v-model="typed" class="input" type="search" :aria-label="said.find" :placeholder="said.find" maxlength="64" autocomplete="off" required>
+          <input ref="field" v-model="typed" class="input" type="search" :aria-label="said.find" :placeholder="said.find" v-bind="HomeSearchLimits.address" autocomplete="off" required>
           <button class="button main" :disabled="busy">{{ said.search }}</button>
         </form>
         <select v-else v-model="community" class="input" :aria-label="said.community"><option v-for="each in offered" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>

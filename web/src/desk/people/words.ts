@@ -58,14 +58,14 @@ const zh = {
   show: (what: string): string => `查看${what}`,
   seen: '谁看过原文',
   revealHow: '谁、何时、为什么查看了原文，都会留下记录。',
-  whyReveal: '查看的原因，至少5个字',
+  whyReveal: (least: number) => `查看的原因，至少${least}个字`,
 
   // Putting it right
   correct: '更正',
   correctHow: '只填写错了的内容，其余不变。原来的内容留在记录中。',
   remove: (what: string): string => `去掉${what}`,
   move: '住址登记错了',
-  reason: '更正的原因，至少5个字',
+  reason: (least: number) => `更正的原因，至少${least}个字`,
   reasonHow: '例如：与身份证核对，姓名写错。请勿写身份证号等个人信息。',
   saveCorrection: '保存更正',
   saved: '已更正。',
@@ -81,7 +81,7 @@ const zh = {
   // Handing out what is stored of them
   handOut: '给本人全部资料',
   handOutHow: '先核对身份证。文件中有登记内容、上报的事、消息和投票名册，只能交给本人；打印后请删除。本人可以看到您的查看记录。',
-  handOutWhy: '原因，至少5个字',
+  handOutWhy: (least: number) => `原因，至少${least}个字`,
   saveFile: '下载文件',
   handedOut: '文件已下载。交给本人后，请从电脑上删除。',
 
@@ -170,13 +170,13 @@ const en: typeof zh = {
   show: what => `Show: ${what}`,
   seen: 'Who has seen the original',
   revealHow: 'It stays on record who saw the original, when and why.',
-  whyReveal: 'Why you need to see it, at least 5 characters',
+  whyReveal: least => `Why you need to see it, at least ${least} characters`,
 
   correct: 'Correct',
   correctHow: 'Fill in only what is wrong. The rest stays as it is, and the earlier values stay on record.',
   remove: what => `Remove: ${what}`,
   move: 'The home is wrong',
-  reason: 'Reason for the correction, at least 5 characters',
+  reason: least => `Reason for the correction, at least ${least} characters`,
   reasonHow: 'Such as: name was misspelt, checked against the identity card. Write no personal data here.',
   saveCorrection: 'Save correction',
   saved: 'Corrected.',
@@ -190,7 +190,7 @@ const en: typeof zh = {
 
   handOut: 'Hand out all data',
   handOutHow: 'Check the identity card first. The file has the register, reports, messages and rolls: give it to nobody else, and delete it once it is printed. The person sees that you had it.',
-  handOutWhy: 'Reason, at least 5 characters',
+  handOutWhy: least => `Reason, at least ${least} characters`,
   saveFile: 'Save the file',
   handedOut: 'The file is saved. Delete it from this computer once the person has it.',
 

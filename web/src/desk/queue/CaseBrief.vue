@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { read } from '../../api/answers'
 import type { CaseView, EvidenceFiles } from '../../api/types'
 import { moment } from '../../words/time'
+import { caseTitle } from '../../words/title'
 import Facts from './Facts.vue'
 import { nameOfCode } from './names'
 import Pictures from './Pictures.vue'
@@ -17,7 +18,7 @@ const place = computed(() => [nameOfCode(view.value?.community), nameOfCode(view
 
 <template>
   <section v-if="view">
-    <h3>{{ view.text }}</h3>
+    <h3>{{ caseTitle(view.text, view.category) }}</h3>
     <template v-if="!short">
       <Pictures :files="files" />
       <Facts :items="[[said.place, place], [said.category, nameOfCode(view.category)], [said.reported, moment(view.reported_at)]]" />

@@ -4,6 +4,7 @@ import { read } from '../../api/answers'
 import type { CaseView, EvidenceFiles, OrderPage } from '../../api/types'
 import Listing from '../../ui/Listing.vue'
 import { moment } from '../../words/time'
+import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
 import Colleague from './Colleague.vue'
 import Facts from './Facts.vue'
@@ -30,7 +31,7 @@ const result = computed(() => orders.value?.items.find(({ result_text: text }) =
 
 <template>
   <Listing :reading="found" :empty="false" nothing="">
-    <Work v-if="view" :number="view.number" :title="view.text" :about="`${words.states[view.state]} · ${nameOfCode(view.category)}`">
+    <Work v-if="view" :number="view.number" :title="caseTitle(view.text, view.category)" :about="`${words.states[view.state]} · ${nameOfCode(view.category)}`">
       <template #now>
         <Colleague :id="id" />
         <TimeLeft :due="view.due_at" :provisional="view.provisional" />

@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { afterTheUrgent } from '../../api/answers'
 import { call } from '../../api/call'
-import type { SavedFilter, SavedFilters } from '../../api/types'
+import { SavedFilterLimits, type SavedFilter, type SavedFilters } from '../../api/types'
 import { account, categories, isOffered, places } from '../../shell/session'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
@@ -118,7 +118,7 @@ function clear() {
         </li>
       </ul>
       <form @submit.prevent="save">
-        <input v-model="name" class="input" :aria-label="said.saveAs" :placeholder="said.filterNameHow" maxlength="40" required>
+        <input v-model="name" class="input" :aria-label="said.saveAs" :placeholder="said.filterNameHow(SavedFilterLimits.name.maxlength)" v-bind="SavedFilterLimits.name" required>
         <button class="button">{{ said.saveAs }}</button>
       </form>
       <p v-if="fault" class="fault" role="alert">{{ fault }}</p>

@@ -1,5 +1,6 @@
 import type { CasePage } from '../../api/types'
 import { since } from '../../words/time'
+import { caseTitle } from '../../words/title'
 import { named } from '../../words/words'
 import { dueOf } from './due'
 import type { Line } from './queue'
@@ -10,7 +11,7 @@ type Case = CasePage['items'][number]
 export function linesOf(page: CasePage | null, waits: (each: Case) => string = () => ''): Line[] {
   return (page?.items ?? []).map(each => ({
     key: each.case_id,
-    title: each.excerpt || each.number,
+    title: caseTitle(each.excerpt, each.category),
     note: [named(page?.names, each.grid), since(Date.parse(each.reported_at))].join(' · '),
     due: dueOf(each.due_at),
     isDanger: each.danger,

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { CategoryView, DepartmentView, PlaceView } from '../../api/types'
+import { DefinePlaceLimits, type CategoryView, type DepartmentView, type PlaceView } from '../../api/types'
 import { nameOf } from '../../words/words'
 import { items, valuesOf, type Kind } from './data'
 import type { Fields } from './form'
@@ -41,12 +41,12 @@ function chooseTier(tier: string) {
     </div>
     <div class="field">
       <label for="code">{{ said.code }}</label>
-      <input id="code" v-model="fields.code" class="input" maxlength="32" autocapitalize="off" autocomplete="off" aria-describedby="code-how" required>
+      <input id="code" v-model="fields.code" class="input" v-bind="DefinePlaceLimits.code" autocapitalize="off" autocomplete="off" aria-describedby="code-how" required>
       <p id="code-how" class="soft">{{ kind === 'category' ? (firstLevel ? nameOf(firstLevel) : said.codeHow.category) : said.codeHow.place }}</p>
     </div>
   </template>
-  <div class="field"><label for="name-zh">{{ said.fields.name_zh }}</label><input id="name-zh" v-model="fields.name_zh" class="input" maxlength="60" required></div>
-  <div class="field"><label for="name-en">{{ said.fields.name_en }}</label><input id="name-en" v-model="fields.name_en" class="input" maxlength="60" required></div>
+  <div class="field"><label for="name-zh">{{ said.fields.name_zh }}</label><input id="name-zh" v-model="fields.name_zh" class="input" v-bind="DefinePlaceLimits.name_zh" required></div>
+  <div class="field"><label for="name-en">{{ said.fields.name_en }}</label><input id="name-en" v-model="fields.name_en" class="input" v-bind="DefinePlaceLimits.name_en" required></div>
   <template v-if="hasTask">
     <div class="field">
       <label for="department">{{ said.fields.department }}</label>

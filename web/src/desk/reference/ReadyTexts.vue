@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { WriteReplyLimits } from '../../api/types'
 import ReplyList from '../forms/ReplyList.vue'
 import { said } from './words'
 
@@ -16,7 +17,7 @@ const text = ref('')
     <form @submit.prevent>
       <div class="field">
         <label for="reply">{{ said.newReply }}</label>
-        <textarea id="reply" v-model="text" class="input" maxlength="2000" />
+        <textarea id="reply" v-model="text" class="input" v-bind="WriteReplyLimits.text" />
       </div>
       <ReplyList :text="text" @chosen="text = $event" />
     </form>

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { call } from '../../api/call'
-import type { SavedFilters } from '../../api/types'
+import { SavedFilterLimits, type SavedFilters } from '../../api/types'
 import { categories } from '../../shell/session'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
@@ -81,7 +81,7 @@ useKeys([{ keys: ['1', '2', '3'], name: () => said.openSaved, does: key => open(
       <form @submit.prevent="save">
         <div class="field">
           <label for="filter-name">{{ said.name }}</label>
-          <input id="filter-name" v-model="name" class="input" maxlength="40" aria-describedby="name-how" autocomplete="off" required autofocus>
+          <input id="filter-name" v-model="name" class="input" v-bind="SavedFilterLimits.name" aria-describedby="name-how" autocomplete="off" required autofocus>
           <p id="name-how" class="soft">{{ said.nameHow }}</p>
         </div>
         <p v-if="fault" class="fault" role="alert">{{ fault }}</p>

@@ -1,6 +1,7 @@
 import type { CasePage, OrderPage } from '../../api/types'
 import { now } from '../../api/time'
 import { may } from '../../shell/session'
+import { caseTitle } from '../../words/title'
 import { named, words } from '../../words/words'
 
 /** What a search finds: something that opens a page. */
@@ -40,7 +41,7 @@ const CASES: Source = {
     (page as CasePage).items.map(each => ({
       id: each.case_id,
       to: `/cases/${each.case_id}`,
-      title: each.excerpt || each.number,
+      title: caseTitle(each.excerpt, each.category),
       note: noteOf(each.number, each.address || named(page.names, each.grid), named(page.names, each.category)),
       state: words.states[each.state] ?? each.state,
       isLate: isLate(each.due_at),

@@ -22,7 +22,7 @@ const zh = {
   none: '把常用的条件存下来，下次一键打开。',
   save: '保存条件',
   name: '名称',
-  nameHow: '最多40个字。查找的文字不会保存，因为其中可能有姓名。',
+  nameHow: '查找的文字不会保存，因为其中可能有姓名。',
   remove: (name: string): string => `删除${name}`,
 
   next: '下一条',
@@ -58,7 +58,7 @@ const en: typeof zh = {
   none: 'Save conditions that you use often, and open them with one key.',
   save: 'Save these conditions',
   name: 'Name',
-  nameHow: 'Up to 40 characters. The words that you search for are not saved, since they may name somebody.',
+  nameHow: 'The words that you search for are not saved, since they may name somebody.',
   remove: name => `Delete ${name}`,
 
   next: 'Next',

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { AskReporterLimits } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import Cap from '../Cap.vue'
 import { said } from './words'
@@ -7,12 +8,11 @@ import { said } from './words'
 const props = defineProps<{ about: string }>()
 const emit = defineEmits<{ ask: [question: string] }>()
 
-const FEWEST_CHARACTERS = 10
 const { said: written, clear } = draft(`question ${props.about}`, { question: '' }, [])
 
 function send() {
   const question = written.value.question.trim()
-  if (question.length < FEWEST_CHARACTERS) return
+  if (!question) return
   emit('ask', question)
   clear()
 }
@@ -22,7 +22,7 @@ function send() {
   <form @submit.prevent="send" @keydown.ctrl.enter="send" @keydown.meta.enter="send">
     <div class="field">
       <label for="question">{{ said.question }}</label>
-      <textarea id="question" v-model="written.question" class="input" rows="4" maxlength="2000" aria-describedby="question-how" autofocus required />
+      <textarea id="question" v-model="written.question" class="input" rows="4" v-bind="AskReporterLimits.question" aria-describedby="question-how" autofocus required />
       <p id="question-how" class="soft">{{ said.questionHow }}</p>
     </div>
     <button class="button main">{{ said.send }} <Cap of="ctrl+enter" /></button>

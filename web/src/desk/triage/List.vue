@@ -3,6 +3,7 @@ import { nextTick, watch } from 'vue'
 import { now } from '../../api/time'
 import type { TriageItem, TriagePage } from '../../api/types'
 import { since } from '../../words/time'
+import { caseTitle } from '../../words/title'
 import { named } from '../../words/words'
 import { refusals } from './decisions'
 import { said } from './words'
@@ -29,7 +30,7 @@ watch(
     <li v-for="each in items" :key="each.case_id" :data-waiting="each.case_id" :class="{ selected: selected.has(each.case_id) }">
       <input type="checkbox" tabindex="-1" :checked="selected.has(each.case_id)" :aria-label="`${said.select} ${each.number}`" @change="emit('select', each.case_id)">
       <button type="button" tabindex="-1" :aria-current="each.case_id === current" @click="emit('choose', each.case_id)">
-        <span class="text">{{ each.excerpt || each.number }}</span>
+        <span class="text">{{ caseTitle(each.excerpt, each.category) }}</span>
         <span class="soft place">{{ placeOf(each) }}</span>
         <span v-if="refusals.has(each.case_id)" class="mark late">{{ said.returned }}</span>
         <span v-else-if="each.danger" class="mark danger">{{ said.danger }}</span>

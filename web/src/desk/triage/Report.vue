@@ -25,7 +25,7 @@ const place = computed(() => [props.item.community, props.item.grid].map(code =>
         <span v-if="opened.view.supporters">{{ said.supporters(opened.view.supporters) }}</span>
       </template>
     </header>
-    <p class="words">{{ text || said.noWords }}</p>
+    <p class="words">{{ text || words.noWords }}</p>
     <p class="place"><strong>{{ item.address || named(names, item.grid) }}</strong><span class="soft">{{ place }}</span></p>
     <ul v-if="files.length" class="pictures">
       <li v-for="(file, index) in files" :key="file.media_id">

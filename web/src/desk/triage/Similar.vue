@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { SimilarCase } from '../../api/types'
 import { moment } from '../../words/time'
+import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
 import Cap from '../Cap.vue'
 import type { Opened } from './opened'
@@ -21,7 +22,7 @@ const pictureOf = (found: Opened | undefined): string | null | undefined => foun
       <li v-for="(each, index) in cases" :key="each.case_id" :class="{ marked: index === marked }">
         <button type="button" class="card" :aria-pressed="index === marked" @click="marked = index">
           <img v-if="pictureOf(opened.get(each.case_id))" :src="pictureOf(opened.get(each.case_id))!" alt="">
-          <span class="text">{{ opened.get(each.case_id)?.view.text ?? each.excerpt }}</span>
+          <span class="text">{{ caseTitle(opened.get(each.case_id)?.view.text ?? each.excerpt, opened.get(each.case_id)?.view.category) }}</span>
           <span class="soft">
             {{ each.distance_m === null ? '' : said.away(words.metres(each.distance_m)) }}
             <template v-if="opened.get(each.case_id)">{{ moment(opened.get(each.case_id)!.view.reported_at) }} · {{ words.states[opened.get(each.case_id)!.view.state] }}</template>

@@ -14,7 +14,6 @@ const zh = {
   returned: '没有办成',
 
   // The case
-  noWords: '没有文字说明',
   noPictures: '没有照片',
   place: '地点',
   reported: '上报',
@@ -61,7 +60,7 @@ const zh = {
 
   // Asking
   question: '问题',
-  questionHow: '至少10个字。上报人有两个工作日答复，逾期本次办理结束。',
+  questionHow: '上报人有两个工作日答复，逾期本次办理结束。',
   send: '发送',
 
   // What was done
@@ -104,7 +103,6 @@ const en: typeof zh = {
   late: when => `was due ${when}`,
   returned: 'Not done',
 
-  noWords: 'No words',
   noPictures: 'No pictures',
   place: 'Place',
   reported: 'Reported',
@@ -146,7 +144,7 @@ const en: typeof zh = {
   refuseHow: 'The reporter sees the reason and whom to contact.',
 
   question: 'Question',
-  questionHow: 'At least 10 characters. The reporter has two working days to answer, or the case ends.',
+  questionHow: 'The reporter has two working days to answer, or the case ends.',
   send: 'Send',
 
   done: {

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
-import type { Doorsteps, Round } from '../../api/types'
+import { ReportCaseLimits, type Doorsteps, type Round } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import Person from '../../phone/care/Person.vue'
 import Watches from '../../phone/care/Watches.vue'
@@ -53,7 +53,7 @@ const print = () => window.print()
         </fieldset>
         <div class="field">
           <label for="text">{{ said.text }}</label>
-          <textarea id="text" v-model="given.text" class="input" rows="3" maxlength="2000" required />
+          <textarea id="text" v-model="given.text" class="input" rows="3" v-bind="ReportCaseLimits.text" required />
         </div>
         <label class="tick"><input v-model="given.settled" type="checkbox"><span>{{ said.settled }}</span></label>
         <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { AgreeWatchLimits } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { keep } from '../../outbox/outbox'
 import { go } from '../../shell/router'
@@ -42,11 +43,11 @@ async function agree() {
       </div>
       <div class="field">
         <label for="about">{{ said.sign }}</label>
-        <input id="about" v-model="given.about" class="input" minlength="2" maxlength="200" required :placeholder="said.signHow">
+        <input id="about" v-model="given.about" class="input" v-bind="AgreeWatchLimits.about" required :placeholder="said.signHow">
       </div>
       <div class="field">
         <label for="kin">{{ said.kin }}</label>
-        <input id="kin" v-model="given.kin" class="input" type="tel" maxlength="24" autocomplete="off">
+        <input id="kin" v-model="given.kin" class="input" type="tel" v-bind="AgreeWatchLimits.kin_phone" autocomplete="off">
         <p class="soft">{{ said.kinHow }}</p>
       </div>
       <label class="tick"><input v-model="given.signed" type="checkbox" required><span>{{ said.agreed }}<small class="soft">{{ said.rescue }}</small></span></label>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { attempt } from '../../api/attempt'
-import type { HelpView, TeamView } from '../../api/types'
+import { OfferTaskLimits, type HelpView, type TeamView } from '../../api/types'
 import { take } from '../../desk/queue/step'
 import { may } from '../../shell/session'
 import { dayOf } from '../../words/time'
@@ -29,7 +29,7 @@ const given = computed(() => Object.entries(hours.value).flatMap(([person_id, ea
     </div>
     <form v-if="isCarer && shown.state === 'open'" class="stack" @submit.prevent="step('offer', offer)">
       <label class="field">{{ said.team }}<select v-model="offer.team_id" class="input" required><option v-for="each in teams" :key="each.team_id" :value="each.team_id">{{ each.name }}</option></select></label>
-      <label class="field">{{ said.task }}<input v-model="offer.task" class="input" maxlength="100" required></label>
+      <label class="field">{{ said.task }}<input v-model="offer.task" class="input" v-bind="OfferTaskLimits.task" required></label>
       <button class="button main">{{ said.offer }}</button>
     </form>
     <button v-if="shown.state === 'offered' && (isCarer ? person : !shown.own)" type="button" class="button" :class="{ main: !isIn }" @click="step('volunteers', { joins: !isIn, person_id: person })">{{ isIn ? said.withdraw : said.signUp }}</button>

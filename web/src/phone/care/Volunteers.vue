@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { localDay } from '../../api/time'
-import type { Volunteering } from '../../api/types'
+import { AskForHelpLimits, FoundTeamLimits, type Volunteering } from '../../api/types'
 import { take } from '../../desk/queue/step'
 import { draft } from '../../outbox/draft'
 import { account, may } from '../../shell/session'
@@ -44,7 +44,7 @@ const join = (team: string, joins: boolean) => send(`teams/${team}/members`, { j
       <details v-if="!may('clerk') || household" class="fold">
         <summary>{{ said.ask }}</summary>
         <form class="card" @submit.prevent="ask">
-          <label class="field">{{ said.askWhat }}<textarea v-model="wish.about" class="input" maxlength="200" required /><span class="soft">{{ said.askHow }}</span></label>
+          <label class="field">{{ said.askWhat }}<textarea v-model="wish.about" class="input" v-bind="AskForHelpLimits.about" required /><span class="soft">{{ said.askHow }}</span></label>
           <label class="field">{{ said.askOn }}<input v-model="wish.on" class="input" type="date" :min="localDay()" required></label>
           <button class="button main">{{ said.save }}</button>
         </form>
@@ -66,7 +66,7 @@ const join = (team: string, joins: boolean) => send(`teams/${team}/members`, { j
         </ul>
       </template>
       <form v-if="may('clerk')" class="wrap" @submit.prevent="send('teams', { name }, () => (name = ''))">
-        <input v-model="name" class="input team" maxlength="40" required :aria-label="said.newTeam" :placeholder="said.newTeam">
+        <input v-model="name" class="input team" v-bind="FoundTeamLimits.name" required :aria-label="said.newTeam" :placeholder="said.newTeam">
         <button class="button">{{ said.found }}</button>
       </form>
       <a v-if="!isCarer || (may('clerk') && person)" class="button" :href="`/certificate/${person ?? 'mine'}`">{{ said.certificate }}</a>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { call } from '../../api/call'
-import type { DataRequestView, DataWish } from '../../api/types'
+import { AskAboutOwnDataLimits, type DataRequestView, type DataWish } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { moment } from '../../words/time'
 import { said } from './words'
@@ -58,7 +58,7 @@ async function ask() {
       </ul>
       <div class="field">
         <label for="asked">{{ kind === 'correction' ? said.whatIsWrong : said.remark }}</label>
-        <textarea id="asked" v-model="text" class="input" rows="3" maxlength="500" :required="kind === 'correction'" />
+        <textarea id="asked" v-model="text" class="input" rows="3" v-bind="AskAboutOwnDataLimits.text" :required="kind === 'correction'" />
       </div>
       <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
       <button class="button main" :disabled="busy">{{ said.send[kind] }}</button>

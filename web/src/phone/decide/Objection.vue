@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../../api/answers'
-import type { Objections, VoteView } from '../../api/types'
+import { ObjectToVoteLimits, type Objections, type VoteView } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { moment } from '../../words/time'
 import { acting } from '../topics/acting'
@@ -39,7 +39,7 @@ async function submit() {
       <summary>{{ said.object[about] }}</summary>
       <form @submit.prevent="submit">
         <label for="objection">{{ said.objectHow[about] }}</label>
-        <textarea id="objection" v-model="typed.text" class="input" required minlength="2" maxlength="5000" />
+        <textarea id="objection" v-model="typed.text" class="input" required v-bind="ObjectToVoteLimits.text" />
         <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
         <button class="button" :disabled="isBusy">{{ said.handIn }}</button>
       </form>

@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
-import type { Offers } from '../../api/types'
+import { MakeOfferLimits, type Offers } from '../../api/types'
 import { nameOfCode, readNames } from '../../desk/queue/names'
 import { take } from '../../desk/queue/step'
 import Listing from '../../ui/Listing.vue'
@@ -40,10 +40,10 @@ const offer = () => send('', { ...terms.value, home: terms.value.home || null, c
           <details class="fold" :open="!found.items.length">
             <summary>{{ found.items.length ? said.another : said.send }}</summary>
             <form class="card" @submit.prevent="offer">
-              <label class="field">{{ said.offer }}<textarea v-model="terms.offer" class="input" maxlength="200" required /></label>
-              <label class="field">{{ said.reach }}<input v-model="terms.reach" class="input" maxlength="100" required></label>
+              <label class="field">{{ said.offer }}<textarea v-model="terms.offer" class="input" v-bind="MakeOfferLimits.offer" required /></label>
+              <label class="field">{{ said.reach }}<input v-model="terms.reach" class="input" v-bind="MakeOfferLimits.reach" required></label>
               <label class="field">{{ said.home }}<select v-model="terms.home" class="input"><option value="">{{ said.noHome }}</option><option v-for="code in found.homes" :key="code" :value="code">{{ nameOfCode(code) }}</option></select></label>
-              <label class="field">{{ said.certificate }}<input v-model="terms.certificate" class="input" maxlength="40"></label>
+              <label class="field">{{ said.certificate }}<input v-model="terms.certificate" class="input" v-bind="MakeOfferLimits.certificate"></label>
               <label class="tick"><input v-model="terms.as_volunteer" type="checkbox">{{ said.asVolunteer }}</label>
               <button class="button main" :disabled="sending.busy">{{ said.send }}</button>
             </form>

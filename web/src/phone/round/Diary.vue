@@ -3,7 +3,7 @@ import { readList } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { save } from '../../api/save'
 import { localDay } from '../../api/time'
-import type { DiaryPage } from '../../api/types'
+import { CorrectEntryLimits, type DiaryPage } from '../../api/types'
 import { take } from '../../desk/queue/step'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
@@ -26,7 +26,7 @@ const correct = (id: string, { target }: Event) =>
         <details v-if="entry.mine" :key="entry.heard" class="fold">
           <summary>{{ said.correct }}</summary>
           <form class="stack" @submit.prevent="correct(entry.entry_id, $event)">
-            <textarea name="heard" class="input" maxlength="2000" required :aria-label="said.heard" v-text="entry.heard" />
+            <textarea name="heard" class="input" v-bind="CorrectEntryLimits.heard" required :aria-label="said.heard" v-text="entry.heard" />
             <button class="button">{{ said.save }}</button>
           </form>
         </details>

@@ -1,5 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { isTooShort } from '../../api/limits'
+import { EndCommitmentLimits } from '../../api/types'
 import { keep } from '../../outbox/outbox'
 import { go } from '../../shell/router'
 import { said } from './words'
@@ -18,7 +20,7 @@ async function end() {
   <button v-if="reason === null" type="button" class="button plain" @click="reason = ''">{{ said.noLonger }}</button>
   <div v-else class="card">
     <label for="reason" class="label">{{ said.whyEnd }}</label>
-    <input id="reason" v-model="reason" class="input" maxlength="200">
-    <button type="button" class="button" :disabled="reason.trim().length < 2" @click="end">{{ said.end }}</button>
+    <input id="reason" v-model="reason" class="input" v-bind="EndCommitmentLimits.reason">
+    <button type="button" class="button" :disabled="isTooShort(reason, EndCommitmentLimits.reason)" @click="end">{{ said.end }}</button>
   </div>
 </template>

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
+import { isTooShort } from '../../api/limits'
 import { localDay } from '../../api/time'
-import type { DiaryPage, Doorsteps, Round } from '../../api/types'
+import { PlanVisitsLimits, WriteEntryLimits, type DiaryPage, type Doorsteps, type Round } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { keep, type Made } from '../../outbox/outbox'
 import { go, id } from '../../shell/router'
@@ -16,7 +17,6 @@ import Home from './Home.vue'
 import { said as text } from './words'
 
 /** One entry of the diary: a visit to a household, or what somebody has heard on the way. */
-const FEWEST_CHARACTERS = 10
 const PERIODS = [7, 30, 90]
 
 const household = id.value === 'new' ? null : id.value
@@ -47,13 +47,13 @@ const visits = computed(() => round.answer.value?.items.find(each => each.kind =
 
 function faultOf(reports: boolean): string {
   const { met, heard, isKept, promises, promise: owed, promiseBy, everyDays, why } = said.value
-  if (reports && heard.trim().length < FEWEST_CHARACTERS) return text.needsReportWords
-  if (promises && (owed.trim().length < 2 || !promiseBy)) return text.needsPromise
-  if (everyDays && why.trim().length < 2) return text.needsWhy
-  return met || promises || isKept || heard.trim().length > 1 ? '' : text.needsSomething
+  if (reports && !heard.trim()) return text.needsReportWords
+  if (promises && (isTooShort(owed, WriteEntryLimits.promise) || !promiseBy)) return text.needsPromise
+  if (everyDays && isTooShort(why, PlanVisitsLimits.about)) return text.needsWhy
+  return met || promises || isKept || heard.trim() ? '' : text.needsSomething
 }
 
-async function submit(reports = false) {
+async function submit(reports: boolean) {
   fault.value = faultOf(reports)
   if (fault.value) return
   const { met, heard, isKept, promises, promise: owed, promiseBy, everyDays, why } = said.value
@@ -95,7 +95,7 @@ async function submit(reports = false) {
 
 <template>
   <Frame back="/today">
-    <form novalidate @submit.prevent="submit()">
+    <form novalidate @submit.prevent="submit($event.submitter?.id === 'report')">
       <header>
         <h1>{{ nameOf(home) || text.write }}</h1>
         <p v-if="visits" class="soft">{{ visits.about }}</p>
@@ -112,12 +112,12 @@ async function submit(reports = false) {
       </fieldset>
       <div class="field">
         <label for="heard">{{ text.heard }}</label>
-        <textarea id="heard" v-model="said.heard" class="input" rows="3" maxlength="2000" :placeholder="text.heardHow" />
+        <textarea id="heard" v-model="said.heard" class="input" rows="3" v-bind="WriteEntryLimits.heard" :placeholder="text.heardHow" />
       </div>
       <div class="field">
         <label class="tick"><input v-model="said.promises" type="checkbox"><span>{{ text.promise }}</span></label>
         <div v-if="said.promises" class="promise">
-          <input v-model="said.promise" class="input" maxlength="200" :aria-label="text.promise" :placeholder="text.promiseHow">
+          <input v-model="said.promise" class="input" v-bind="WriteEntryLimits.promise" :aria-label="text.promise" :placeholder="text.promiseHow">
           <input v-model="said.promiseBy" class="input" type="date" :aria-label="text.promiseBy">
         </div>
       </div>
@@ -128,12 +128,12 @@ async function submit(reports = false) {
             <input v-model="said.everyDays" class="unseen" type="radio" name="every" :value="days"><span class="button">{{ text.everyDays[days] }}</span>
           </label>
         </div>
-        <input v-if="said.everyDays" v-model="said.why" class="input" maxlength="200" :aria-label="text.why" :placeholder="text.whyHow">
+        <input v-if="said.everyDays" v-model="said.why" class="input" v-bind="PlanVisitsLimits.about" :aria-label="text.why" :placeholder="text.whyHow">
       </fieldset>
       <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
       <div class="last">
         <button class="button main">{{ text.save }}</button>
-        <button v-if="!promised" type="button" class="button" @click="submit(true)">{{ text.saveAndReport }}</button>
+        <button v-if="!promised" id="report" class="button">{{ text.saveAndReport }}</button>
       </div>
       <Watches v-if="said.household" :of="{ household: said.household }" />
       <End v-if="ending" :id="ending" :title="promise?.about ?? nameOf(home)" />

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
+import { isTooShort } from '../../api/limits'
 import { localDay } from '../../api/time'
-import type { Doorsteps, Round } from '../../api/types'
+import { HandInErrandLimits, TakeErrandLimits, type Doorsteps, type Round } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { keep } from '../../outbox/outbox'
 import { prefilled } from '../../shell/prefill'
@@ -43,7 +44,7 @@ const linesOf = (typed: string) => typed.split('\n').map(line => line.trim()).fi
 
 async function take() {
   const { household, about, scope, deputy, until, originals, copies, signed } = said.value
-  const isWhole = household && [about, scope, deputy].every(each => each.trim().length > 1)
+  const isWhole = household && !isTooShort(about, TakeErrandLimits.about) && !isTooShort(scope, TakeErrandLimits.scope) && !isTooShort(deputy, TakeErrandLimits.deputy)
   fault.value = isWhole ? (signed ? '' : text.needsSignature) : text.needsAll
   if (fault.value) return
   const body = { household, person_id: said.value.person, about: about.trim(), scope: scope.trim(), deputy: deputy.trim(), until, signed, originals: linesOf(originals), copies: linesOf(copies) }
@@ -65,15 +66,15 @@ const print = () => window.print()
       <Person v-model="said.person" v-model:household="said.household" :label="text.home" />
       <div class="field">
         <label for="about">{{ text.matter }}</label>
-        <input id="about" v-model="said.about" class="input" maxlength="200" :placeholder="text.matterHow">
+        <input id="about" v-model="said.about" class="input" v-bind="TakeErrandLimits.about" :placeholder="text.matterHow">
       </div>
       <div class="field">
         <label for="scope">{{ text.scope }}</label>
-        <input id="scope" v-model="said.scope" class="input" maxlength="200" :placeholder="text.scopeHow">
+        <input id="scope" v-model="said.scope" class="input" v-bind="TakeErrandLimits.scope" :placeholder="text.scopeHow">
       </div>
       <div class="field">
         <label for="deputy">{{ text.deputy }}</label>
-        <input id="deputy" v-model="said.deputy" class="input" maxlength="64">
+        <input id="deputy" v-model="said.deputy" class="input" v-bind="TakeErrandLimits.deputy">
       </div>
       <div class="field">
         <label for="until">{{ text.until }}</label>
@@ -81,11 +82,11 @@ const print = () => window.print()
       </div>
       <div class="field">
         <label for="originals">{{ text.originals }}</label>
-        <textarea id="originals" v-model="said.originals" class="input" rows="2" maxlength="1000" :placeholder="text.originalsHow" />
+        <textarea id="originals" v-model="said.originals" class="input" rows="2" :placeholder="text.originalsHow" />
       </div>
       <div class="field">
         <label for="copies">{{ text.copies }}</label>
-        <textarea id="copies" v-model="said.copies" class="input" rows="2" maxlength="1000" :placeholder="text.copiesHow" />
+        <textarea id="copies" v-model="said.copies" class="input" rows="2" :placeholder="text.copiesHow" />
       </div>
       <button type="button" class="button" @click="print">{{ text.printIt }}</button>
       <label class="tick"><input v-model="said.signed" type="checkbox"><span>{{ text.isSigned }}</span></label>
@@ -106,8 +107,8 @@ const print = () => window.print()
       <p v-if="errand.lapsed" class="label">{{ text.lapsed }}</p>
       <form v-else-if="errand.state === 'open'" class="card" @submit.prevent="step('submission', { office: said.office.trim() })">
         <label for="office" class="label">{{ text.office }}</label>
-        <input id="office" v-model="said.office" class="input" maxlength="100">
-        <button class="button" :disabled="said.office.trim().length < 2">{{ text.handIn }}</button>
+        <input id="office" v-model="said.office" class="input" v-bind="HandInErrandLimits.office">
+        <button class="button" :disabled="isTooShort(said.office, HandInErrandLimits.office)">{{ text.handIn }}</button>
       </form>
       <form class="card" @submit.prevent="step('completion', { signed: true })">
         <label class="tick"><input v-model="said.signed" type="checkbox"><span>{{ text.returned }}</span></label>

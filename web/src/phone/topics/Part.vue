@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import type { HearingView, RegistrationView } from '../../api/types'
+import { SignMinutesLimits, type HearingView, type RegistrationView } from '../../api/types'
 import { acting } from './acting'
 import Material from './Material.vue'
 import { said } from './words'
@@ -57,7 +57,7 @@ const isDrawn = computed(() => props.hearing.panel > 0)
       <button type="button" class="button main" :disabled="isBusy" @click="act(`${path}/signatures`, { ...me, signs: true })">{{ said.sign }}</button>
       <form class="field" @submit.prevent="act(`${path}/signatures`, { ...me, signs: false, reason })">
         <label for="reason">{{ said.refuse }}</label>
-        <textarea id="reason" v-model="reason" class="input" required minlength="2" maxlength="500" :placeholder="said.refuseHow" />
+        <textarea id="reason" v-model="reason" class="input" required v-bind="SignMinutesLimits.reason" :placeholder="said.refuseHow" />
         <button class="button" :disabled="isBusy">{{ said.hand }}</button>
       </form>
     </template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import type { SubjectView } from '../../api/types'
+import { isTooShort } from '../../api/limits'
+import { RaiseTopicLimits, type SubjectView } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { keep } from '../../outbox/outbox'
 import { go } from '../../shell/router'
@@ -9,8 +10,6 @@ import { said } from './words'
 
 /** A resident proposes what the community should decide. It is kept and sent like a report. */
 defineProps<{ subjects: SubjectView[] }>()
-const SHORTEST_TITLE = 2
-const SHORTEST_TEXT = 10
 const form = draft('topic', { subject: '', title: '', text: '' }, [])
 const typed = form.said
 const fault = ref('')
@@ -18,7 +17,7 @@ const fault = ref('')
 async function submit() {
   const subject = typed.value.subject
   const [title, text] = [typed.value.title.trim(), typed.value.text.trim()]
-  fault.value = subject && title.length >= SHORTEST_TITLE && text.length >= SHORTEST_TEXT ? '' : said.needsAll
+  fault.value = subject && !isTooShort(title, RaiseTopicLimits.title) && text ? '' : said.needsAll
   if (fault.value) return
   await keep({ kind: 'topic', path: '/topics', title, body: { subject, title, text }, draft: form })
   go('/decide')
@@ -40,11 +39,11 @@ async function submit() {
     </div>
     <div class="field">
       <label for="title">{{ said.name }}</label>
-      <input id="title" v-model="typed.title" class="input" maxlength="200" :placeholder="said.nameHow">
+      <input id="title" v-model="typed.title" class="input" v-bind="RaiseTopicLimits.title" :placeholder="said.nameHow">
     </div>
     <div class="field">
       <label for="text">{{ said.why }}</label>
-      <textarea id="text" v-model="typed.text" class="input" rows="5" maxlength="5000" :placeholder="said.whyHow" />
+      <textarea id="text" v-model="typed.text" class="input" rows="5" v-bind="RaiseTopicLimits.text" :placeholder="said.whyHow" />
     </div>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
     <button class="button main">{{ said.send }}</button>

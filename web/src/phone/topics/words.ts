@@ -23,8 +23,8 @@ const zh = {
   name: '一句话说清',
   nameHow: '如：小区内兴办幼儿园',
   why: '为什么，怎么做',
-  whyHow: '至少10个字',
-  needsAll: '请选择类别，写一句标题和至少10个字的说明。',
+  whyHow: '现在的情况，和您的建议',
+  needsAll: '请选择类别，写一句标题和几句说明。',
   send: '提出',
 
   hearingStates: {
@@ -91,8 +91,8 @@ const en: typeof zh = {
   name: 'In one line',
   nameHow: 'For example: a kindergarten in our estate',
   why: 'Why, and how',
-  whyHow: 'At least 10 characters',
-  needsAll: 'Choose a subject, and write a title and at least 10 characters about it.',
+  whyHow: 'How things are now, and what you suggest',
+  needsAll: 'Choose a subject, and write a title and a few words about it.',
   send: 'Propose',
 
   hearingStates: {
