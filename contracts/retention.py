@@ -199,7 +199,7 @@ RETENTION = (
     Kept(
         database="notify",
         table="message",
-        holds="that a neighbour was told of a missed sign",
+        holds="that somebody was told of a missed sign, or of a change in a watch",
         why="nobody counts a neighbour's misses",
         period=30 * _DAY,
         since="at",

@@ -323,6 +323,7 @@ _LIFE_CYCLES: Mapping[str, tuple[_Words, _Words]] = {
             "away": ("外出", "Away"),
             "leave": ("退出", "Leave"),
             "withdraw": ("撤回", "Withdraw"),
+            "lapse": ("自动结束", "End after a death or a move"),
             "miss": ("提醒邻居", "Tell the neighbours"),
             "call_worker": ("通知网格员", "Tell the grid worker"),
             "escalate": ("转紧急案件", "Make an urgent case"),

@@ -171,7 +171,7 @@ class AnnouncementTold(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class WatchEvent(msgspec.Struct, frozen=True, kw_only=True):
-    """Nobody has said that a person is well. Who it is and where they live stays in registry."""
+    """Something has happened to a neighbour watch. Who it is for and where they live stays in registry."""
 
     type: ClassVar[str]
     commitment_id: UUID
@@ -198,6 +198,25 @@ class WatchEscalated(WatchEvent, frozen=True, kw_only=True):
 
     type: ClassVar[str] = "registry.watch.escalated.v1"
     case_id: UUID
+
+
+class WatchChange(StrEnum):
+    """Why a watch gives less protection than was agreed."""
+
+    ENDED = "ended"
+    # With the person's data, so that nothing can be shown of it.
+    DELETED = "deleted"
+    LONG_ABSENCE = "long_absence"
+    NEIGHBOUR_LEFT = "neighbour_left"
+
+
+class WatchChanged(WatchEvent, frozen=True, kw_only=True):
+    """The grid worker is to know of a change, unless it was made `by` them; these `helpers` of its end."""
+
+    type: ClassVar[str] = "registry.watch.changed.v1"
+    change: WatchChange
+    by: UUID | None = None
+    helpers: tuple[UUID, ...] = ()
 
 
 class GridChange(msgspec.Struct, frozen=True, kw_only=True):
@@ -267,6 +286,7 @@ ALL = (
     WatchMissed,
     WatchWorkerCalled,
     WatchEscalated,
+    WatchChanged,
     ReorganisationInForce,
     RepresentativesElected,
 )

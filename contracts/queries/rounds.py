@@ -56,7 +56,7 @@ class GetServiceCard(RegistryQuery[ServiceCard]):
 
 
 class ListWatches(RegistryQuery[Watches]):
-    """The watches in which you take part, and those in your grids that need you.
+    """The watches in which you take part, and those in your grids that need you or whose person is away.
 
     Staff can ask for those of one household, or for the one that has become a case. Nobody gets them all.
     """

@@ -42,8 +42,14 @@ routes.command(
 routes.command(
     f"{_WATCH}/signs", watches.SeeWell, _ALL, problems=_STEP, example={"done_at": "2026-03-02T08:30:00+08:00"}
 )
-routes.command(f"{_WATCH}/absence", watches.ReportAway, _ALL, problems=_STEP, example={"until": "2026-03-08"})
-routes.command(f"{_WATCH}/leave", watches.LeaveWatch, RESIDENT, problems=_STEP)
+routes.command(
+    f"{_WATCH}/absence",
+    watches.ReportAway,
+    _ALL,
+    problems=(*_STEP, "proof_needed"),
+    example={"until": "2026-03-08"},
+)
+routes.command(f"{_WATCH}/leave", watches.LeaveWatch, RESIDENT, problems=(*_STEP, "proof_needed"))
 
 routes.query("/volunteers", GetVolunteering, _ALL)
 routes.query(

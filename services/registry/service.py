@@ -218,6 +218,11 @@ class RegistryService:
         """Tell people of the watches without a sign."""
         watches.raise_alarms(self.database)
 
+    @after_changes(seconds=5.0, eager=True, longest_s=60.0)
+    def update_watches(self) -> None:
+        """Follow deaths and moves in the watches, and tell the grid workers."""
+        watches.follow_register(self.database)
+
     @when_due
     def apply_reference_changes(self) -> None:
         """Publish the reference data that has come into force."""

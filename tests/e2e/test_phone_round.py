@@ -116,6 +116,12 @@ def test_a_grid_workers_day(district, phone, neighbour):
         page.get_by_role("button", name="一切都好").click()
         page.get_by_text("已记下").wait_for()
     page.get_by_text("现在没有需要您去看的").wait_for()
+    next_door.get_by_role("button", name="今天外出").click()
+    next_door.get_by_text("邻居登记的外出").wait_for()
+    page = phone.open("/watches")
+    page.get_by_text("邻居登记的外出").wait_for()
+    page.get_by_role("button", name="已经回家").click()
+    page.get_by_text("现在没有需要您去看的").wait_for()
 
     let_it_be(district, 18)
     phone.open("/today").get_by_text("已走访2户，记了3条，办到1件答应的事，上报1件").wait_for()

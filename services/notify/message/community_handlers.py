@@ -1,11 +1,19 @@
 """Creates the messages that are about neither a case nor a vote."""
 
-from uuid import NAMESPACE_URL, uuid5
+from collections.abc import Iterable
+from uuid import NAMESPACE_URL, UUID, uuid5
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import EventRoute, on
 from contracts.events.figures import WeekSummed
-from contracts.events.registry import AnnouncementTold, WatchEvent, WatchMissed, WatchWorkerCalled
+from contracts.events.registry import (
+    AnnouncementTold,
+    WatchChange,
+    WatchChanged,
+    WatchEvent,
+    WatchMissed,
+    WatchWorkerCalled,
+)
 from contracts.vocabulary import Role
 from services.notify.message.community_texts import CommunityTemplate
 from services.notify.message.message import Note
@@ -19,6 +27,12 @@ _ANNOUNCEMENTS = {
     (False, True): CommunityTemplate.OVER,
     (True, False): CommunityTemplate.WARNED,
     (True, True): CommunityTemplate.DANGER_OVER,
+}
+_WATCH_CHANGES = {
+    WatchChange.ENDED: CommunityTemplate.WATCH_ENDED,
+    WatchChange.DELETED: CommunityTemplate.WATCH_DELETED,
+    WatchChange.LONG_ABSENCE: CommunityTemplate.WATCH_ABSENCE,
+    WatchChange.NEIGHBOUR_LEFT: CommunityTemplate.WATCH_NEIGHBOUR_LEFT,
 }
 
 
@@ -45,28 +59,30 @@ def watch_missed(event: WatchMissed, uow: UnitOfWork) -> None:
     """Tell the neighbours; if none is left, the grid worker."""
     if not event.neighbours:
         call_worker(event, uow)
-    tell_each(
-        [
-            Note(each, CommunityTemplate.WATCH_MISSED, event.commitment_id, "", None, event.at)
-            for each in event.neighbours
-        ],
-        uow,
-    )
+    _tell(event.neighbours, CommunityTemplate.WATCH_MISSED, event, uow)
 
 
 def call_worker(event: WatchEvent, uow: UnitOfWork) -> None:
-    """Tell today's grid workers; if the grid has none, the service centre."""
+    """Send the grid worker to the door."""
+    _tell(_carers(event, uow), CommunityTemplate.WATCH_WORKER, event, uow)
+
+
+def watch_changed(event: WatchChanged, uow: UnitOfWork) -> None:
+    """Tell the grid worker of what somebody else has changed, and the helpers of the end."""
+    others = [each for each in _carers(event, uow) if each != event.by]
+    _tell(others, _WATCH_CHANGES[event.change], event, uow)
+    _tell(event.helpers, CommunityTemplate.WATCH_OVER, event, uow)
+
+
+def _carers(event: WatchEvent, uow: UnitOfWork) -> Iterable[UUID]:
+    """Return today's grid workers; if the grid has none, the service centre."""
     staff = uow.store(Addressees)
-    people = staff.get(Relation(Role.GRID_WORKER, event.grid)) or staff.get(
-        Relation(Role.CLERK, event.community)
-    )
-    tell_each(
-        [
-            Note(each, CommunityTemplate.WATCH_WORKER, event.commitment_id, "", None, event.at)
-            for each in people or ()
-        ],
-        uow,
-    )
+    workers = staff.get(Relation(Role.GRID_WORKER, event.grid))
+    return workers or staff.get(Relation(Role.CLERK, event.community)) or ()
+
+
+def _tell(people: Iterable[UUID], template: CommunityTemplate, event: WatchEvent, uow: UnitOfWork) -> None:
+    tell_each([Note(each, template, event.commitment_id, "", None, event.at) for each in people], uow)
 
 
 EVENTS: tuple[EventRoute, ...] = (
@@ -74,4 +90,5 @@ EVENTS: tuple[EventRoute, ...] = (
     on(WeekSummed, week_summed),
     on(WatchMissed, watch_missed),
     on(WatchWorkerCalled, call_worker),
+    on(WatchChanged, watch_changed),
 )

@@ -14,6 +14,11 @@ class CommunityTemplate(StrEnum):
     DANGER_OVER = "announcement.danger_over"
     WATCH_MISSED = "watch.missed"
     WATCH_WORKER = "watch.worker_called"
+    WATCH_ENDED = "watch.ended"
+    WATCH_DELETED = "watch.deleted"
+    WATCH_ABSENCE = "watch.long_absence"
+    WATCH_NEIGHBOUR_LEFT = "watch.neighbour_left"
+    WATCH_OVER = "watch.over"
     WEEK = "week.figures"
 
 
@@ -31,6 +36,26 @@ COMMUNITY_TEXTS: dict[CommunityTemplate, Text] = {
     CommunityTemplate.WATCH_WORKER: Text(
         "一位受守望的居民没有报平安，请马上上门。地址见桥头。",
         "There is no sign of somebody in a neighbour watch. Please go there now; Qiaotou has the address.",
+    ),
+    CommunityTemplate.WATCH_ENDED: Text(
+        "您负责的一户邻里守望已结束，不会再有提醒。请查看原因，必要时上门确认。",
+        "A neighbour watch in your care has ended and raises no more alarms. See why, and visit if needed.",
+    ),
+    CommunityTemplate.WATCH_DELETED: Text(
+        "一位受守望居民的个人信息已删除，守望随之结束，不会再有提醒。",
+        "A neighbour watch in your care has ended because the person's data was deleted.",
+    ),
+    CommunityTemplate.WATCH_ABSENCE: Text(
+        "一位受守望的居民登记了长时间外出，期间不会提醒。请核实。",
+        "A long absence was reported in a neighbour watch, which pauses its alarms. Please confirm it.",
+    ),
+    CommunityTemplate.WATCH_NEIGHBOUR_LEFT: Text(
+        "一户邻里守望少了一位邻居。请先代为查看，再重新结对。",
+        "A neighbour watch has lost a neighbour. Please stand in, and find another.",
+    ),
+    CommunityTemplate.WATCH_OVER: Text(
+        "您参加的一户邻里守望已结束，不会再有提醒。如有疑问，请联系网格员。",
+        "A neighbour watch that you took part in has ended. Ask the grid worker if you did not expect this.",
     ),
     CommunityTemplate.WEEK: Text(
         "上周全区上报{reported}件，结案{closed}件。现在未结{open}件，其中逾期{late}件。",

@@ -21,6 +21,7 @@ from services.registry.accounts.repository import AccountStore
 from services.registry.callers.repository import callers_with
 from services.registry.people.repository import PersonStore
 from services.registry.people.settings import person_settings
+from services.registry.watches.events import report_deletion
 
 log = structlog.get_logger()
 
@@ -99,6 +100,7 @@ def delete_person(uow: UnitOfWork, person_id: UUID, *, at: datetime) -> None:
     """Delete everything that tells who somebody is, and have the other services do so too."""
     person = uow.store(PersonStore).get(person_id)
     callers = () if person is None else callers_with(uow.connection, phone=person.phone, name=person.name)
+    report_deletion(person_id, uow)
     uow.store(Deletions).append(Deletion(person_id=person_id, deleted_at=at, callers=callers))
     known = uow.store(AccountStore).get(person_id)
     if known is not None:

@@ -11,6 +11,7 @@ from chassis.refusal import Invalid
 from contracts.commands.rounds import CommitmentKind as Kind
 from contracts.commands.rounds import CommitmentState as State
 from contracts.commands.rounds import Errand, Met, TakeErrand
+from contracts.commands.watches import WatchEnding, WatchRole
 from contracts.vocabulary import Role
 from services.registry.rounds.authority import Carer
 from services.registry.rounds.lifecycle import Facts, Row, Step, transition
@@ -42,6 +43,8 @@ class Watch(msgspec.Struct, frozen=True, kw_only=True):
     away_until: date | None = None
     # The cases that it has become since the last sign.
     cases: tuple[UUID, ...] = ()
+    away_reported_by: WatchRole | None = None
+    ending: WatchEnding | None = None
 
 
 class Commitment(msgspec.Struct, frozen=True, kw_only=True):

@@ -23,6 +23,7 @@ from contracts.commands.rounds import (
     WriteEntry,
     WriteEntryOfCase,
 )
+from contracts.commands.watches import WatchEnding
 from services.offline import LONGEST_AGO, counted_at
 from services.registry.people.errors import UnknownHousehold, UnknownPerson
 from services.registry.rounds import commitment as decisions
@@ -34,6 +35,8 @@ from services.registry.rounds.entry import Entry
 from services.registry.rounds.errors import UnknownCommitment, VisitedAlready
 from services.registry.rounds.lifecycle import Step
 from services.registry.rounds.repository import Commitments, Entries
+from services.registry.watches.events import report_end
+from services.registry.watches.watch import with_ending
 
 log = structlog.get_logger()
 
@@ -85,7 +88,11 @@ def finish_errand(asked: FinishErrand, uow: UnitOfWork) -> CommitmentReceipt:
 def end_commitment(asked: EndCommitment, uow: UnitOfWork) -> CommitmentReceipt:
     """结束. Raises: Forbidden, UnknownCommitment, IllegalTransition, a text's length."""
     found, by = commitment_in_care(asked.commitment_id, uow)
-    return save(decisions.end(found, reason=asked.reason, by=by.role, at=uow.now), uow)
+    ended = decisions.end(found, reason=asked.reason, by=by.role, at=uow.now)
+    if ended.watch is not None:
+        ended = with_ending(ended, WatchEnding.BY_STAFF)
+        report_end(ended, uow)
+    return save(ended, uow)
 
 
 def write_entry(asked: WriteEntry, uow: UnitOfWork) -> DiaryReceipt:

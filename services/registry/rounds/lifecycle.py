@@ -9,7 +9,7 @@ from chassis import lifecycle
 from chassis.lifecycle import LifeCycle, Trigger
 from contracts.commands.rounds import CommitmentKind as Kind
 from contracts.commands.rounds import CommitmentState as State
-from contracts.events.registry import WatchEscalated, WatchMissed, WatchWorkerCalled
+from contracts.events.registry import WatchChanged, WatchEscalated, WatchMissed, WatchWorkerCalled
 from contracts.vocabulary import Role
 from services.refusals import EvidenceMissing
 
@@ -30,6 +30,7 @@ class Step(StrEnum):
     AWAY = "away"  # 外出
     LEAVE = "leave"  # 退出
     WITHDRAW = "withdraw"  # 撤回
+    LAPSE = "lapse"  # 自动结束
     MISS = "miss"  # 提醒邻居
     CALL_WORKER = "call_worker"  # 通知网格员
     ESCALATE = "escalate"  # 转紧急案件
@@ -130,7 +131,11 @@ TABLE: tuple[Row, ...] = (
     *(command(each, Step.SEE_WELL, State.OPEN, _ALL, when=is_watch) for each in _WATCHING),
     *(command(each, Step.AWAY, State.OPEN, _ALL, when=is_watch) for each in _WATCHING),
     *(command(each, Step.LEAVE, each, _RESIDENT, when=is_watch) for each in _WATCHING),
-    *(command(each, Step.WITHDRAW, State.ENDED, _RESIDENT, when=is_watch) for each in _WATCHING),
+    *(
+        command(each, Step.WITHDRAW, State.ENDED, _RESIDENT, when=is_watch, emits=WatchChanged)
+        for each in _WATCHING
+    ),
+    *(timer(each, Step.LAPSE, State.ENDED, _SYSTEM, when=is_watch, emits=WatchChanged) for each in _WATCHING),
     command(None, Step.ASK, State.OPEN, _ALL, when=is_help),
     command(State.OPEN, Step.OFFER, State.OFFERED, _CARERS, when=is_help),
     command(State.OFFERED, Step.JOIN, State.OFFERED, _ALL),

@@ -85,7 +85,10 @@ LEFT = f"""
 kind IN ('visit', 'watch', 'help') AND EXISTS ({_OWED_TO})
 AND NOT EXISTS ({_OWED_TO} AND r.valid_to IS NULL AND p.died_on IS NULL)
 """
-_FORGET_LEFT = sa.text(f"DELETE FROM commitment WHERE ended_at IS NULL AND {LEFT} RETURNING commitment_id")  # noqa: S608 - a constant
+# A watch is ended instead, and its grid worker is told.
+_FORGET_LEFT = sa.text(f"""
+DELETE FROM commitment WHERE ended_at IS NULL AND kind <> 'watch' AND {LEFT} RETURNING commitment_id
+""")  # noqa: S608 - a constant
 _LAPSED = sa.text(f"""
 SELECT commitment_id FROM commitment WHERE commitment_id = ANY(:ids)
 AND EXISTS ({_OWED_TO}) AND NOT EXISTS ({_OWED_TO} AND p.died_on IS NULL)
@@ -178,7 +181,7 @@ def due(connection: Connection, grids: Sequence[str], *, until: date, limit: int
 
 
 def forget_left(connection: Connection) -> set[UUID]:
-    """Delete the visits, watches and requests of people who have died or moved away; return their ids."""
+    """Delete the visits and requests of people who have died or moved away; return their ids."""
     return set(connection.scalars(_FORGET_LEFT))
 
 

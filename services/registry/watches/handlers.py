@@ -4,7 +4,7 @@ from collections.abc import Collection
 from datetime import timedelta
 from uuid import UUID, uuid4
 
-import msgspec
+import sqlalchemy as sa
 from msgspec.structs import replace
 
 from chassis.context import Context
@@ -16,12 +16,12 @@ from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Invalid
 from contracts.commands.rounds import CommitmentKind as Kind
 from contracts.commands.rounds import CommitmentReceipt
-from contracts.commands.rounds import CommitmentState as State
-from contracts.commands.watches import AgreeWatch, LeaveWatch, ReportAway, SeeWell
+from contracts.commands.watches import AgreeWatch, LeaveWatch, ReportAway, SeeWell, WatchEnding, WatchRole
 from contracts.envelope import uuid7
-from contracts.events.registry import WatchEscalated, WatchEvent, WatchMissed, WatchWorkerCalled
+from contracts.events.registry import WatchChange
 from contracts.vocabulary import Role
 from services.registry.callers.caller import typed_phone
+from services.registry.codes.errors import ProofNeeded
 from services.registry.codes.repository import holders
 from services.registry.community.counts import Count, Counts
 from services.registry.people.errors import UnknownPerson
@@ -37,9 +37,24 @@ from services.registry.rounds.handlers import looked_after, save
 from services.registry.rounds.lifecycle import Step
 from services.registry.rounds.repository import Commitments
 from services.registry.watches import watch
+from services.registry.watches.events import report_alarm, report_change, report_end
 from services.registry.watches.participants import neighbours_of, takes_part
 
-_DUE = "WHERE alarm_at <= %(now)s ORDER BY alarm_at LIMIT 200 FOR UPDATE SKIP LOCKED"
+_DUE = f"""
+WHERE alarm_at <= %(now)s AND NOT ({repository.LEFT}) ORDER BY alarm_at LIMIT 200 FOR UPDATE SKIP LOCKED
+"""
+_PERSON_GONE = f"WHERE alarm_at IS NOT NULL AND {repository.LEFT} FOR UPDATE SKIP LOCKED"
+# Which helpers are neighbours is encrypted, so this also finds relatives who have moved.
+_HELPER_GONE = f"""
+WHERE alarm_at IS NOT NULL AND EXISTS (
+    SELECT FROM jsonb_array_elements_text(helpers) AS helper WHERE NOT EXISTS (
+        SELECT FROM residence r JOIN person p USING (person_id)
+        WHERE r.person_id = helper::uuid AND r.valid_to IS NULL AND p.died_on IS NULL
+        AND r.valid_from <= timezone('Asia/Shanghai', made_at)::date
+    )
+) AND NOT ({repository.LEFT}) FOR UPDATE SKIP LOCKED
+"""  # noqa: S608 - a constant
+_HAS_DIED = sa.text("SELECT died_on IS NOT NULL FROM person WHERE person_id = :person_id")
 _OF_PERSON = "WHERE person_id = %(person_id)s AND alarm_at IS NOT NULL FOR UPDATE"
 
 
@@ -83,16 +98,29 @@ def see_well(asked: SeeWell, uow: UnitOfWork) -> CommitmentReceipt:
 
 
 def away(asked: ReportAway, uow: UnitOfWork) -> CommitmentReceipt:
-    """外出. Raises: UnknownCommitment, IllegalTransition, Invalid."""
+    """外出. Raises: UnknownCommitment, IllegalTransition, Invalid, ProofNeeded."""
     kept, by = _watch(asked.commitment_id, uow)
-    at = min(asked.done_at or uow.now, uow.now)
-    return save(watch.away(kept, until=asked.until, by=by.role, at=max(at, kept.made_at)), uow)
+    at = max(min(asked.done_at or uow.now, uow.now), kept.made_at)
+    paused = watch.away(kept, until=asked.until, by=by, at=at)
+    if asked.until > watch.short_absence_until(at):
+        if not uow.principal.is_proven:
+            raise ProofNeeded
+        if watch.terms(paused).away_until != watch.terms(kept).away_until:
+            report_change(paused, WatchChange.LONG_ABSENCE, uow)
+    return save(paused, uow)
 
 
 def leave(asked: LeaveWatch, uow: UnitOfWork) -> CommitmentReceipt:
-    """退出. Raises: Forbidden, UnknownCommitment, IllegalTransition."""
+    """退出. Raises: Forbidden, UnknownCommitment, IllegalTransition, ProofNeeded."""
     kept, by = _watch(asked.commitment_id, uow)
-    return save(watch.leave(kept, by=by, now=uow.now), uow)
+    if not uow.principal.is_proven:
+        raise ProofNeeded
+    left, role = watch.leave(kept, by=by, now=uow.now), watch.role_in(kept, by.account_id)
+    if role is WatchRole.PERSON:
+        report_end(left, uow)
+    elif role is WatchRole.NEIGHBOUR:
+        report_change(left, WatchChange.NEIGHBOUR_LEFT, uow)
+    return save(left, uow)
 
 
 def _watch(commitment_id: UUID, uow: UnitOfWork) -> tuple[Commitment, Carer]:
@@ -110,27 +138,30 @@ def _watch(commitment_id: UUID, uow: UnitOfWork) -> tuple[Commitment, Carer]:
 
 def raise_alarms(database: Database) -> None:
     """Take the next step of every watch whose time has come."""
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
-        due = uow.store(Commitments).lock_where(_DUE, {"now": uow.now})
-        # Of a death, people tell each other: no message goes out.
-        gone = repository.forget_left(uow.connection) if due else set()
-        for kept in due:
-            if kept.commitment_id not in gone:
-                moved, subject = watch.alarm(kept, now=uow.now, case_id=uuid4()), f"watch:{uuid7()}"
-                save(moved, uow)
-                uow.outbox.event(_event(moved, uow), subject=subject, sequence=1, ordering_key=subject)
+    with database.writing(_context()) as uow:
+        for kept in uow.store(Commitments).lock_where(_DUE, {"now": uow.now}):
+            moved = watch.alarm(kept, now=uow.now, case_id=uuid4())
+            save(moved, uow)
+            report_alarm(moved, uow)
 
 
-def _event(kept: Commitment, uow: UnitOfWork) -> WatchEvent:
-    common = msgspec.structs.asdict(
-        WatchEvent(commitment_id=kept.commitment_id, community=kept.community, grid=kept.grid, at=uow.now)
-    )
-    if kept.state is State.MISSED:
-        return WatchMissed(neighbours=neighbours_of(uow.connection, kept), **common)
-    if kept.state is State.WORKER_CALLED:
-        return WatchWorkerCalled(**common)
-    assert kept.case_id is not None, "it has become a case"
-    return WatchEscalated(case_id=kept.case_id, **common)
+def follow_register(database: Database) -> None:
+    """End the watches over people who have died or moved, and take such neighbours out of the others."""
+    with database.writing(_context()) as uow:
+        store = uow.store(Commitments)
+        for kept in store.lock_where(_PERSON_GONE, {}):
+            has_died = uow.connection.scalar(_HAS_DIED, {"person_id": kept.person_id})
+            ended = watch.lapse(kept, WatchEnding.DIED if has_died else WatchEnding.MOVED, now=uow.now)
+            save(ended, uow)
+            report_end(ended, uow)
+        for kept in store.lock_where(_HELPER_GONE, {}):
+            if gone := {*watch.terms(kept).neighbours} - {*neighbours_of(uow.connection, kept)}:
+                save(watch.without(kept, gone), uow)
+                report_change(kept, WatchChange.NEIGHBOUR_LEFT, uow)
+
+
+def _context() -> Context:
+    return Context(principal=the_system(), correlation_id=str(uuid7()))
 
 
 COMMANDS: tuple[CommandRoute, ...] = (

@@ -40,6 +40,7 @@ _CARD = rounds.ServiceCard(code="5f2c", doorway=_NAME, building="c02-g01-s01", w
 EVENTS = (
     registry.WatchMissed(neighbours=(RESIDENT,), **_WATCH),
     registry.WatchWorkerCalled(**_WATCH),
+    registry.WatchChanged(change=registry.WatchChange.ENDED, by=PERSON, helpers=(RESIDENT,), **_WATCH),
     registry.WatchEscalated(case_id=CASE, **_WATCH),
 )
 COMMANDS = (
@@ -86,6 +87,9 @@ _WATCHED = watches.WatchView(
     neighbours=2,
     case_id=CASE,
 )
+_ENDED = watches.EndedWatch(
+    commitment_id=MASTER, address=_NAME, ended_at=AT, ending=watches.WatchEnding.BY_STAFF, reason="住进养老院"
+)
 _TASK = volunteers.HelpView(
     commitment_id=ORDER,
     state=_STATE.OFFERED,
@@ -101,7 +105,7 @@ ANSWERS = (
     rounds.HomeLedger(items=(_DWELLER,)),
     _CARD,
     rounds.ServiceCards(items=(_CARD,)),
-    watches.Watches(items=(_WATCHED,)),
+    watches.Watches(items=(_WATCHED,), ended=(_ENDED,)),
     volunteers.TeamReceipt(team_id=MASTER),
     volunteers.Volunteering(
         teams=(volunteers.TeamView(team_id=MASTER, name="助老服务队", members=9, joined=True),),

@@ -4,7 +4,7 @@ from uuid import UUID, uuid4
 import pytest
 import sqlalchemy as sa
 
-from chassis.principal import Principal
+from chassis.principal import SHARED_PHONE, Principal
 from contracts.commands.rounds import EndCommitment, FinishErrand, HandInErrand, TakeErrand
 from contracts.commands.watches import AgreeWatch, LeaveWatch, ReportAway, SeeWell
 from contracts.queries.own_data import GetOwnRecord
@@ -16,6 +16,7 @@ from contracts.queries.rounds import (
 from ops.delivery import problems
 from services.registry.people.deletion import delete_person
 from services.registry.people.own_data import own_record
+from services.registry.rounds.handlers import forget_left_homes
 from services.registry.rounds.queries import ledger, list_entries
 from services.registry.watches import handlers, queries
 from services.retention import delete_old
@@ -42,6 +43,11 @@ def resident(person_id):
     return Principal(subject=str(person_id), roles=frozenset({"resident"}))
 
 
+def unproven(person_id):
+    """Somebody who has signed in as this person on a shared phone, without the proof."""
+    return Principal(subject=str(person_id), roles=frozenset({"resident"}), scope=SHARED_PHONE)
+
+
 def local(moment):
     """A day and time of April 2030, whose first day is a Monday."""
     return datetime.fromisoformat(f"2030-04-{moment}+08:00")
@@ -56,6 +62,7 @@ def at(town, moment):
     before = len(sent(town))
     for _ in range(5):
         handlers.raise_alarms(town)
+        handlers.follow_register(town)
     return [each.type.split(".")[2] for each in sent(town)[before:]]
 
 
@@ -71,6 +78,17 @@ def agree(town, by=WORKER, **changes):
 
 def seen_by(town, principal, **asked):
     return queries.watches(town, principal, ListWatches(**asked)).items
+
+
+def ended_for(town, principal):
+    return [(each.ending, each.reason) for each in queries.watches(town, principal, ListWatches()).ended]
+
+
+def changes(town):
+    """What the grid worker is told, and which helpers are told with them."""
+    found = [data_of(each) for each in sent(town) if each.type == "registry.watch.changed.v1"]
+    assert not any(word in str(found) for word in (HOME, str(ELDER)))
+    return [(each["change"], [*map(UUID, each["helpers"])]) for each in found]
 
 
 def dies(town, person_id):
@@ -130,11 +148,134 @@ def test_days_without_the_system_make_one_case(town):
     assert at(town, "10T12:00") == ["missed", "worker_called", "escalated"]
 
 
-def test_after_a_death_no_message_goes_out_and_nothing_stays(town):
+@pytest.mark.parametrize(
+    ("hour", "moments"),
+    [
+        (21, ["02T23:30", "03T00:10"]),
+        (21, ["02T21:30", "03T00:10"]),
+        (21, ["03T00:10"]),
+        (21, ["02T23:30", "03T08:00"]),
+        (9, ["02T11:30", "03T06:00"]),
+    ],
+)
+def test_all_is_well_after_midnight_ends_yesterdays_alarm_and_does_not_skip_today(town, hour, moments):
+    agree(town, hour=hour)
+    for each in moments:
+        at(town, each)
+    assert step(town, SeeWell, WORKER) == "open"
+    assert at(town, f"03T{hour:02}:00") == ["missed"]
+
+
+def test_a_second_tap_at_night_does_not_skip_today_either(town):
+    agree(town, hour=21)
+    at(town, "03T00:10")
+    assert [step(town, SeeWell, resident(each)) for each in (LEFT, RIGHT)] == ["open", "open"]
+    assert at(town, "03T21:00") == ["missed"]
+    assert step(town, SeeWell, WORKER, done_at=local("03T00:20")) == "missed"
+
+
+def test_a_case_that_is_made_after_midnight_does_not_skip_today(town):
+    agree(town, hour=21)
+    assert (at(town, "03T00:10")[-1], at(town, "03T21:00")) == ("escalated", ["missed"])
+
+
+def test_an_absence_reported_at_night_by_mistake_is_taken_back_at_once(town):
+    agree(town)
+    at(town, "02T00:10")
+    step(town, ReportAway, resident(LEFT), until=date(2030, 4, 2))
+    step(town, SeeWell, resident(LEFT))
+    assert at(town, "02T09:00") == ["missed"]
+
+
+def test_whoever_shares_a_phone_neither_ends_a_watch_nor_pauses_it_for_long(town):
+    agree(town)
+    for each in (ELDER, LEFT, DAUGHTER):
+        assert step(town, LeaveWatch, unproven(each)) == "proof_needed"
+        assert step(town, ReportAway, unproven(each), until=date(2030, 4, 4)) == "proof_needed"
+    assert at(town, "02T09:00") == ["missed"]
+    assert step(town, SeeWell, unproven(LEFT)) == "open"
+
+
+def test_the_worker_sees_every_absence_while_it_lasts_and_is_told_once_of_a_long_one(town):
+    agree(town)
+    assert step(town, ReportAway, unproven(LEFT), until=date(2030, 4, 3)) == "open"
+    assert (seen_by(town, WORKER)[0].away_reported_by, changes(town)) == ("neighbour", [])
+    for _ in range(2):
+        step(town, ReportAway, resident(DAUGHTER), until=date(2030, 4, 4))
+    assert changes(town) == [("long_absence", [])]
+    at(town, "04T23:00")
+    (shown,) = seen_by(town, WORKER)
+    assert (shown.away_until, shown.away_reported_by, shown.role) == (date(2030, 4, 4), "relative", "staff")
+    at(town, "05T08:00")
+    assert seen_by(town, WORKER) == ()
+
+
+@pytest.mark.parametrize(
+    ("end", "cause"),
+    [
+        (lambda town: step(town, LeaveWatch, resident(ELDER)), ("withdrawn", None)),
+        (lambda town: step(town, EndCommitment, CLERK, reason="住进养老院"), ("by_staff", "住进养老院")),
+        (lambda town: do(town, moving(ELDER, "c02-g02-s11-d1-h101", date(2030, 4, 2))), ("moved", None)),
+    ],
+)
+def test_the_end_of_a_watch_is_reported_and_listed_for_a_week_with_its_cause_for_the_worker(town, end, cause):
+    agree(town)
+    at(town, "02T08:00")
+    end(town)
+    forget_left_homes(town)
+    at(town, "09T07:00")
+    assert changes(town) == [("ended", [LEFT, RIGHT, DAUGHTER])]
+    assert (ended_for(town, WORKER), ended_for(town, resident(LEFT))) == ([cause], [(None, None)])
+    assert ended_for(town, resident(STRANGER)) == ended_for(town, NEIGHBOUR) == []
+    assert at(town, "17T12:00") == ended_for(town, WORKER) == []
+
+
+@pytest.mark.parametrize(("by", "named"), [(WORKER, WORKER.subject), (resident(LEFT), None)])
+def test_a_change_names_its_author_only_if_they_are_staff(town, by, named):
+    agree(town)
+    step(town, ReportAway, by, until=date(2030, 4, 20))
+    assert data_of(sent(town)[-1])["by"] == named
+
+
+def test_a_new_watch_takes_the_ended_one_off_the_list(town):
+    agree(town)
+    step(town, LeaveWatch, resident(ELDER))
+    agree(town, commitment_id=uuid4())
+    assert ended_for(town, WORKER) == []
+
+
+def test_after_a_death_no_alarm_is_raised_and_only_the_worker_is_told(town):
     agree(town)
     dies(town, ELDER)
     assert seen_by(town, resident(LEFT)) == ()
-    assert at(town, "02T12:00") == rows(town, "SELECT 1 FROM commitment") == []
+    assert (at(town, "02T12:00"), changes(town)) == (["changed"], [("ended", [])])
+    assert (ended_for(town, WORKER), ended_for(town, resident(LEFT))) == ([("died", None)], [])
+
+
+def test_a_watch_that_is_deleted_with_its_person_is_reported(town):
+    agree(town)
+    with town.writing(NOBODY) as uow:
+        delete_person(uow, ELDER, at=uow.now)
+    assert changes(town) == [("deleted", [LEFT, RIGHT, DAUGHTER])]
+    assert rows(town, "SELECT 1 FROM commitment") == []
+
+
+@pytest.mark.parametrize(("who", "told"), [(LEFT, [("neighbour_left", [])]), (DAUGHTER, [])])
+@pytest.mark.parametrize("how", ["leaves", "moves", "dies", "is deleted"])
+def test_the_worker_is_told_once_of_a_lost_neighbour_and_not_of_a_relative(town, how, who, told):
+    agree(town)
+    at(town, "02T07:00")
+    if how == "leaves":
+        step(town, LeaveWatch, resident(who))
+    elif how == "moves":
+        do(town, moving(who, "c02-g02-s11-d1-h101", date(2030, 4, 2)))
+    elif how == "dies":
+        dies(town, who)
+    else:
+        with town.writing(NOBODY) as uow:
+            delete_person(uow, who, at=uow.now)
+    at(town, "02T08:00")
+    assert (changes(town), at(town, "02T09:00")) == (told, ["missed"])
 
 
 def test_the_deletion_of_somebody_else_at_home_ends_no_watch(town):

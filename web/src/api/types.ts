@@ -1459,6 +1459,14 @@ export type EndCommitment = {
   reason: string
 }
 
+export type EndedWatch = {
+  address: Name
+  commitment_id: string
+  ended_at: string
+  ending: WatchEnding | null
+  reason: string | null
+}
+
 export type Ending = {
   heir: string
   place: string
@@ -4145,14 +4153,21 @@ export type VoteView = {
   vote_id: string
 }
 
+export type WatchEnding = "by_staff" | "died" | "moved" | "withdrawn"
+
+export type WatchRole = "neighbour" | "person" | "relative" | "staff"
+
 export type WatchView = {
   about: string
   address: Name
+  away_reported_by?: WatchRole | null
   away_until: string | null
   case_id: string | null
   commitment_id: string
   expected_at: string
   neighbours: number
+  role?: WatchRole | null
+  short_absence_until?: string | null
   state: CommitmentState
 }
 
@@ -4164,6 +4179,7 @@ export type Watched = {
 }
 
 export type Watches = {
+  ended?: EndedWatch[]
   items: WatchView[]
 }
 

@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { localDay } from '../../api/time'
 import type { WatchView } from '../../api/types'
 import { entries, keep } from '../../outbox/outbox'
-import { may } from '../../shell/session'
+import { account, may, renewing } from '../../shell/session'
 import { dayOf, moment } from '../../words/time'
 import { inWords } from '../../words/words'
 import End from '../round/End.vue'
@@ -17,12 +17,20 @@ const isCarer = may('grid_worker') || may('clerk')
 const until = ref(localDay(7))
 const isMissed = computed(() => shown.state !== 'open')
 const isAway = computed(() => (shown.away_until ?? '') >= localDay())
+const isOwn = shown.role === 'person'
+const isLong = computed(() => until.value > (shown.short_absence_until ?? localDay()))
+const isUnproven = computed(() => !!account.value?.shared_phone)
+const status = computed(() => {
+  if (isMissed.value) return said.missedSince(moment(shown.expected_at))
+  if (isAway.value) return said.awayUntil(dayOf(shown.away_until!))
+  return (isOwn ? said.ownExpected : said.expected)(moment(shown.expected_at))
+})
 const unsent = computed(() => entries.value.filter(each => each.path.startsWith(path) && each.state !== 'arrived'))
 const isWaiting = computed(() => unsent.value.some(({ state }) => state === 'waiting'))
 watch(isWaiting, waits => waits || emit('changed'))
 
 const tell = (step: string, body = {}, times: Record<string, number> = { done_at: Date.now() }) => keep({ kind: 'watch', path: `${path}/${step}`, title: inWords(shown.address), body, times })
-const leave = () => confirm(said.reallyLeave) && tell('leave', {}, {})
+const leave = () => confirm(isOwn ? said.reallyWithdraw : shown.role === 'neighbour' ? said.reallyLeave : said.reallyLeaveKin) && tell('leave', {}, {})
 </script>
 
 <template>
@@ -30,24 +38,30 @@ const leave = () => confirm(said.reallyLeave) && tell('leave', {}, {})
     <div>
       <p class="soft">{{ [said.watch, said.states[shown.state]].filter(Boolean).join(' · ') }}</p>
       <p class="address">{{ inWords(shown.address) }}</p>
-      <p class="when" role="status">{{ isMissed ? said.missedSince(moment(shown.expected_at)) : isAway ? said.awayUntil(dayOf(shown.away_until!)) : said.expected(moment(shown.expected_at)) }}</p>
-      <p class="soft">{{ said.lookFor(shown.about) }}</p>
-      <p v-if="isCarer && shown.neighbours < 2">{{ said.short }}</p>
+      <p class="when" role="status">{{ status }}</p>
+      <p v-if="isAway && shown.away_reported_by" class="soft">{{ said.awayBy[shown.away_reported_by] }}</p>
+      <p v-else class="soft">{{ said.lookFor(shown.about) }}</p>
+      <p v-if="isCarer && shown.neighbours < 2">{{ said.short }} <a href="/watches/new">{{ said.agreeAgain }}</a></p>
       <p v-if="isMissed" class="soft">{{ said.rescue }}</p>
       <p v-for="each in unsent" :key="each.key" :class="{ fault: each.problem }" role="status">{{ each.problem?.title ?? said.noted }}</p>
     </div>
     <div v-if="!isWaiting && (isCarer || may('resident'))">
       <div class="choice">
-        <button type="button" class="button" :class="{ main: isMissed || Date.parse(shown.expected_at) < Date.parse(`${localDay(1)}T00:00+08:00`) }" @click="tell('signs')">{{ said.well }}</button>
+        <button type="button" class="button" :class="{ main: isMissed || Date.parse(shown.expected_at) < Date.parse(`${localDay(1)}T00:00+08:00`) }" @click="tell('signs')">{{ isAway ? said.back : said.well }}</button>
         <button v-if="!isAway" type="button" class="button" @click="tell('absence', { until: localDay() })">{{ said.away }}</button>
       </div>
       <details class="fold">
         <summary>{{ said.more }}</summary>
         <div class="stack">
           <label class="field">{{ said.awayLonger }}<input v-model="until" class="input" type="date" :min="localDay()" :max="localDay(90)"></label>
-          <button type="button" class="button" :disabled="!until" @click="tell('absence', { until })">{{ said.save }}</button>
+          <p v-if="isLong && !isUnproven && !may('grid_worker')" class="soft">{{ said.longAbsence }}</p>
+          <button type="button" class="button" :disabled="!until || (isLong && isUnproven)" @click="tell('absence', { until })">{{ said.save }}</button>
           <End v-if="isCarer" :id="shown.commitment_id" :title="inWords(shown.address)" />
-          <button v-else type="button" class="button plain" @click="leave">{{ said.leave }}</button>
+          <template v-else-if="isUnproven">
+            <p>{{ said.proofNeeded }}</p>
+            <button type="button" class="button" @click="renewing = true">{{ said.signInAgain }}</button>
+          </template>
+          <button v-else type="button" class="button plain" @click="leave">{{ isOwn ? said.withdrawWatch : said.leave }}</button>
         </div>
       </details>
     </div>

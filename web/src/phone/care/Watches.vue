@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { read } from '../../api/answers'
 import type { Watches } from '../../api/types'
+import EndedWatch from './EndedWatch.vue'
 import Watch from './Watch.vue'
 
 /** One's own watches, or those `of` a household or a case. The slot is shown if there are none. */
@@ -9,7 +10,10 @@ const { answer, refresh } = read<Watches>(() => `/watches?${new URLSearchParams(
 </script>
 
 <template>
-  <ul v-if="answer?.items.length" class="stack"><Watch v-for="each in answer.items" :key="each.commitment_id" :shown="each" @changed="refresh" /></ul>
+  <ul v-if="answer?.items.length || answer?.ended?.length" class="stack">
+    <Watch v-for="each in answer.items" :key="each.commitment_id" :shown="each" @changed="refresh" />
+    <EndedWatch v-for="each in answer.ended" :key="each.commitment_id" :shown="each" />
+  </ul>
   <slot v-else-if="answer" />
 </template>
 
