@@ -169,6 +169,7 @@ SENTENCES = {
     "a run-off has the place and the electors of its election": "另行选举的地点和选民须与原选举相同",
     "a run-off takes over its candidates; name nobody": "另行选举沿用上次的候选人，不用再填写",
     "an election has one to nine seats": "选举名额为一至九名",
+    "choose somebody who is registered in this household": "请选择登记在这一户的人",
     "it takes ten electors on the roll to nominate somebody": "须由名册上十名以上选民联合提名",
     "must be another elector on the roll": "受托人须是名册上的另一名选民",
     "name more candidates than there are seats": "候选人须多于名额，请增加候选人",

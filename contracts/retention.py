@@ -81,7 +81,7 @@ RETENTION = (
     Kept(
         database="registry",
         table="diary_entry",
-        holds="what grid workers heard and did at a household, encrypted",
+        holds="what grid workers heard and did, encrypted; with earlier texts in `diary_version`",
         why="who comes next knows what was said and promised",
         period=730 * _DAY,
         since="at",

@@ -63,6 +63,8 @@ class CommunityLife:
             self._team = team if name == "助老" else self._team
         for each in _PAIR:
             self._post(_CLERK, f"/volunteers/teams/{self._team}/members", {"person_id": each})
+        self._post(_CLERK, f"/volunteers/teams/{self._team}/leader", {"person_id": _PAIR[1]})
+        self._post(_CLERK, f"/volunteers/teams/{self._team}/acceptance", {"person_id": _PAIR[0]})
         for kind, name, east, north in _FACILITIES:
             point = {"longitude_deg": east, "latitude_deg": north}
             facility = {"kind": kind, "point": point, "hours": "7:00-20:00", "step_free": kind != "repair"}
@@ -91,7 +93,7 @@ class CommunityLife:
                 self._post(f"worker-{grid}", "/diary", {"heard": heard}, day)
         if day.isoweekday() == 1:
             self._post(_CLERK, f"/watches/{self._watch}/signs", {}, day)
-            self._post(_WORKER, "/diary", {"household": _HOME, "met": "spoke"}, day)
+            self._post(_WORKER, "/diary", {"household": _HOME, "person_id": _ELDER, "met": "spoke"}, day)
         if day.day == 1:
             self._help(day)
         self._day = day
@@ -118,6 +120,7 @@ class CommunityLife:
             "deputy": "服务中心",
             "originals": ["发票"],
             "signed": True,
+            "person_id": _ELDER,
         }
         taken = self._post(
             _WORKER, "/round/errands", {"household": _HOME, "until": str(day + timedelta(days=7)), **errand}

@@ -45,7 +45,7 @@ class PropertyOfPerson(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class HomeNote(msgspec.Struct, frozen=True, kw_only=True):
-    """What a grid worker wrote about a home while the person lived there: a visit, a promise or an errand."""
+    """What the person told a grid worker, or what was agreed with them, such as a promise or an errand."""
 
     at: datetime
     text: str

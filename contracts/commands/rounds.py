@@ -1,7 +1,7 @@
 """The grid worker's round 进格入户: the diary 民情日志, visits and promises, and what registry shows of them.
 
 Only those who look after a household see its entries: the grid workers of its grid, and the clerks of its
-community.
+community. A confidential entry is for those grid workers and its author alone.
 """
 
 from datetime import date, datetime
@@ -10,7 +10,9 @@ from typing import Annotated, ClassVar
 from uuid import UUID
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
+from contracts.commands.people import Relation
 from contracts.commands.registry import RegistryCommand
 from contracts.limits import Code, DoneAt, described, limited, words
 from contracts.vocabulary import Name
@@ -65,6 +67,13 @@ class DiaryReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 _Papers = Annotated[tuple[Annotated[str, words(1, 50)], ...], limited(maxItems=20)]
 _Household = Annotated[Code, described("A household of your grid or community.")]
+_Speaker = Annotated[
+    UUID, described("Who spoke, of those registered in the household. Nobody else has it in their own data.")
+]
+_Confidential = Annotated[
+    bool,
+    described("Only its author and the grid's workers read it; it is in no export and nobody's own data."),
+]
 
 
 class PlanVisits(RegistryCommand[CommitmentReceipt]):
@@ -97,7 +106,9 @@ class TakeErrand(RegistryCommand[CommitmentReceipt]):
     signed: Annotated[bool, described("Whether the authorisation is signed.")]
     originals: Annotated[_Papers, described("Papers that have to come back.")] = ()
     copies: _Papers = ()
-    person_id: Annotated[UUID, described("Who has signed, if several people live there.")] | None = None
+    person_id: Annotated[UUID, described("Who has signed. Nobody else has it in their own data.")] | None = (
+        None
+    )
 
 
 class HandInErrand(RegistryCommand[CommitmentReceipt]):
@@ -144,6 +155,8 @@ class WriteEntry(RegistryCommand[DiaryReceipt]):
     promise_by: date | None = None
     keeps: Annotated[UUID, described("A promise that has been kept.")] | None = None
     done_at: DoneAt | None = None
+    person_id: _Speaker | UnsetType | None = UNSET
+    confidential: _Confidential | UnsetType = UNSET
 
 
 class WriteEntryOfCase(WriteEntry):
@@ -154,12 +167,17 @@ class WriteEntryOfCase(WriteEntry):
 
 
 class CorrectEntry(RegistryCommand[DiaryReceipt]):
-    """更正日志: correct the text of your own entry."""
+    """更正日志: correct an entry of your own grid, or one that you wrote in a grid that you still look after.
+
+    What is left out stays as it is. The earlier version is kept.
+    """
 
     method: ClassVar[str] = "correct_entry"
     command_id: UUID
     entry_id: UUID
-    heard: Annotated[str, words(1, 5_000)]
+    heard: Annotated[str, words(1, 5_000)] | UnsetType = UNSET
+    person_id: _Speaker | UnsetType | None = UNSET
+    confidential: _Confidential | UnsetType = UNSET
 
 
 COMMANDS = (
@@ -201,6 +219,7 @@ class CommitmentView(msgspec.Struct, frozen=True, kw_only=True):
     seen_on: date | None
     errand: Errand | None
     lapsed: bool = False
+    confidential: bool = False
 
 
 class DayWritten(msgspec.Struct, frozen=True, kw_only=True):
@@ -236,8 +255,27 @@ class Doorsteps(msgspec.Struct, frozen=True, kw_only=True):
     items: tuple[Doorstep, ...]
 
 
+class Dweller(msgspec.Struct, frozen=True, kw_only=True):
+    """Somebody who lives in a household, with a masked name. A ledger says their `relation` to its head."""
+
+    person_id: UUID
+    name: str
+    age: int
+    relation: Relation | None = None
+
+
+class EntryVersionView(msgspec.Struct, frozen=True, kw_only=True):
+    """What an entry said until it was corrected, and the name of who corrected it."""
+
+    heard: str
+    speaker: Dweller | None
+    confidential: bool
+    corrected_at: datetime
+    corrected_by: str
+
+
 class DiaryEntryView(msgspec.Struct, frozen=True, kw_only=True):
-    """An entry of the diary, with the name of who wrote it."""
+    """An entry of the diary, with the name of who wrote it, and its `earlier` versions, the latest first."""
 
     entry_id: UUID
     at: datetime
@@ -251,6 +289,10 @@ class DiaryEntryView(msgspec.Struct, frozen=True, kw_only=True):
     case_id: UUID | None
     corrected_at: datetime | None
     mine: bool = False
+    speaker: Dweller | None = None
+    confidential: bool = False
+    correctable: bool = False
+    earlier: tuple[EntryVersionView, ...] = ()
 
 
 class DiaryPage(msgspec.Struct, frozen=True, kw_only=True):
@@ -260,18 +302,16 @@ class DiaryPage(msgspec.Struct, frozen=True, kw_only=True):
     next_cursor: str | None
 
 
-class Dweller(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody who lives in a household, with a masked name."""
-
-    person_id: UUID
-    name: str
-    age: int
-
-
 class HomeLedger(msgspec.Struct, frozen=True, kw_only=True):
     """台账: who lives in a household, as the register has it; the oldest first."""
 
     items: tuple[Dweller, ...]
+
+
+class GridLedger(msgspec.Struct, frozen=True, kw_only=True):
+    """台账: who lives in each household, by its code; the oldest first."""
+
+    households: dict[str, tuple[Dweller, ...]]
 
 
 class ServiceCard(msgspec.Struct, frozen=True, kw_only=True):

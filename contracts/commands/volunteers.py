@@ -30,13 +30,32 @@ class FoundTeam(RegistryCommand[TeamReceipt]):
 
 
 class JoinTeam(RegistryCommand[TeamReceipt]):
-    """Join a team of the community in which you live, or leave it."""
+    """Join a team of the community in which you live, or leave it. Its leader accepts new members."""
 
     method: ClassVar[str] = "join_team"
     command_id: UUID
     team_id: UUID
     joins: bool = True
     person_id: _ForWhom | None = None
+
+
+class AcceptMember(RegistryCommand[TeamReceipt]):
+    """接收队员: as its leader or a clerk, accept somebody who has joined a team, or remove them."""
+
+    method: ClassVar[str] = "accept_member"
+    command_id: UUID
+    team_id: UUID
+    person_id: UUID
+    accepts: bool = True
+
+
+class NameLeader(RegistryCommand[TeamReceipt]):
+    """指定队长: make a member the leader of a team of your community, in place of the one before."""
+
+    method: ClassVar[str] = "name_leader"
+    command_id: UUID
+    team_id: UUID
+    person_id: UUID
 
 
 class AskForHelp(RegistryCommand[CommitmentReceipt]):
@@ -88,22 +107,36 @@ class RecordHours(RegistryCommand[CommitmentReceipt]):
     given: Annotated[tuple[TimeGiven, ...], limited(minItems=1, maxItems=200)]
 
 
-COMMANDS = (FoundTeam, JoinTeam, AskForHelp, OfferTask, JoinTask, RecordHours)
+COMMANDS = (FoundTeam, JoinTeam, AcceptMember, NameLeader, AskForHelp, OfferTask, JoinTask, RecordHours)
+
+
+class MemberView(msgspec.Struct, frozen=True, kw_only=True):
+    """Somebody who has joined a team."""
+
+    person: Dweller
+    accepted: bool
 
 
 class TeamView(msgspec.Struct, frozen=True, kw_only=True):
-    """A team; `joined` by the caller."""
+    """A team; whether the caller has `joined` it, is `accepted`, and `leads` it.
+
+    Members and clerks see its `leader`. The leader and clerks see the `roster`, those who wait first.
+    """
 
     team_id: UUID
     name: str
     members: int
     joined: bool
+    accepted: bool = False
+    leads: bool = False
+    leader: Dweller | None = None
+    roster: tuple[MemberView, ...] = ()
 
 
 class HelpView(msgspec.Struct, frozen=True, kw_only=True):
-    """A request or a task. Volunteers see its `address` while they are signed up, and staff the `volunteers`.
+    """A request or a task. Accepted members of its team see its `address` while they are signed up.
 
-    `own` ones were asked for by the caller.
+    Staff see the `volunteers`, and which of them are `unaccepted`. `own` ones were asked for by the caller.
     """
 
     commitment_id: UUID
@@ -115,6 +148,7 @@ class HelpView(msgspec.Struct, frozen=True, kw_only=True):
     own: bool
     joined: bool
     volunteers: tuple[Dweller, ...]
+    unaccepted: tuple[UUID, ...] = ()
 
 
 class Volunteering(msgspec.Struct, frozen=True, kw_only=True):

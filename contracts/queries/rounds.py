@@ -5,7 +5,15 @@ from typing import ClassVar
 from uuid import UUID
 
 from contracts.commands.community import CommunityLife, Directory
-from contracts.commands.rounds import DiaryPage, Doorsteps, HomeLedger, Round, ServiceCard, ServiceCards
+from contracts.commands.rounds import (
+    DiaryPage,
+    Doorsteps,
+    GridLedger,
+    HomeLedger,
+    Round,
+    ServiceCard,
+    ServiceCards,
+)
 from contracts.commands.volunteers import Certificate, Volunteering
 from contracts.commands.watches import Watches
 from contracts.limits import Code, Cursor, PageSize
@@ -40,6 +48,12 @@ class GetHomeLedger(RegistryQuery[HomeLedger]):
 
     method: ClassVar[str] = "home_ledger"
     household: Code
+
+
+class GetGridLedger(RegistryQuery[GridLedger]):
+    """Who lives in the grids whose worker you are, for naming somebody without a network."""
+
+    method: ClassVar[str] = "grid_ledger"
 
 
 class ListServiceCards(RegistryQuery[ServiceCards]):

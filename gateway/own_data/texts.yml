@@ -35,7 +35,10 @@ said_opinion: { zh: "听证意见", en: "Opinion at a hearing" }
 said_objection: { zh: "异议", en: "Objection" }
 offers: { zh: "党员报到和服务（分钟）", en: "Offers and service as a Party member (minutes)" }
 volunteered: { zh: "志愿服务（分钟）", en: "As a volunteer (minutes)" }
-home_notes: { zh: "网格员上门时的记录", en: "What grid workers wrote about your home" }
+home_notes: { zh: "走访和关怀记录", en: "Notes of visits and care" }
+home_notes_how:
+  zh: "只列出记在您本人名下的内容。保密的记录和更正前的文字，请当面向网格员查阅。居委会出具的资料不含此项；服务中心出具的只含本社区的记录，本人去世后不再提供。"
+  en: "Only what is noted in your name. Ask your grid worker in person for confidential entries and for texts from before a correction. A copy from the residents' committee has no notes; one from the service centre has those of its community, and none after a death."
 messages: { zh: "站内信", en: "Messages" }
 
 name: { zh: "姓名", en: "Name" }

@@ -75,6 +75,20 @@ routes.command(
     example={"joins": True},
 )
 routes.command(
+    "/volunteers/teams/<uuid:team_id>/acceptance",
+    volunteers.AcceptMember,
+    only(Role.CLERK, Role.RESIDENT),
+    problems=("not_found", "proof_needed"),
+    example={"person_id": _ONE},
+)
+routes.command(
+    "/volunteers/teams/<uuid:team_id>/leader",
+    volunteers.NameLeader,
+    CLERK,
+    problems=("not_found",),
+    example={"person_id": _ONE},
+)
+routes.command(
     "/volunteers/tasks",
     volunteers.AskForHelp,
     _ALL,

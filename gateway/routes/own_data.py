@@ -81,7 +81,8 @@ def get_own_data_file() -> Response:
 def hand_out_data(body: dict[str, Any], person_id: UUID) -> Response:
     """Return the file of `/me/data/file` for a person of your community, to be handed to them.
 
-    The request and its reason are recorded.
+    The request and its reason are recorded. Notes of visits and care are in it only for a clerk who reads
+    them in the diary too, and only while the person lives.
     """
     return as_file(handed_out(person_id, body["reason"]))
 

@@ -11,6 +11,7 @@ from chassis.refusal import Invalid
 from contracts.commands import rounds
 from contracts.commands.rounds import Met
 from contracts.queries.rounds import (
+    GetGridLedger,
     GetHomeLedger,
     GetRound,
     GetServiceCard,
@@ -43,6 +44,7 @@ _HOUSEHOLD = "c02-g01-s01-d1-h101"
 routes.query("/round", GetRound, _CARERS)
 routes.query("/round/homes", ListDoorsteps, _CARERS)
 routes.query("/round/homes/<string:household>", GetHomeLedger, _CARERS, problems=("not_found",))
+routes.query("/round/people", GetGridLedger, only(Role.GRID_WORKER))
 routes.query("/round/cards", ListServiceCards, _CARERS)
 routes.query("/cards/<string:code>", GetServiceCard, PUBLIC, problems=("not_found",))
 routes.query("/diary", ListEntries, _CARERS, problems=("malformed_cursor",))
@@ -135,13 +137,13 @@ routes.command(
     binary=("text/csv",),
 )
 def diary_file(query: dict[str, Any]) -> Response:
-    """The diary for a spreadsheet. For over 10,000 entries, name a later `since`."""
+    """The diary for a spreadsheet, without confidential entries. For over 10,000, name a later `since`."""
     file, cursor = io.StringIO(), None
     table = csv.writer(file)
     table.writerow(_HEADING)
     for _ in range(_MOST_PAGES):
         page = ask(ListEntries(**query, cursor=cursor, limit=_PAGE))
-        for each in page.items:
+        for each in (entry for entry in page.items if not entry.confidential):
             place = (each.household, each.address and each.address.zh)
             said = (_MET[each.met], each.heard, each.promise, each.promise_by, each.case_id)
             table.writerow(map(spreadsheet.cell, (each.at, each.by, *place, *said)))

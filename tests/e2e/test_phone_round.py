@@ -27,6 +27,18 @@ COUNT_TAPS = """
 addEventListener('pointerdown', () => (sessionStorage.taps = Number(sessionStorage.taps ?? 0) + 1), true)
 """
 MOST_TAPS = 4
+# Everything in the browser's databases, as one text.
+STORED = """async () => {
+    const done = request => new Promise(resolve => (request.onsuccess = () => resolve(request.result)))
+    const found = []
+    for (const { name } of await indexedDB.databases()) {
+        const database = await done(indexedDB.open(name))
+        for (const store of database.objectStoreNames)
+            found.push(await done(database.transaction(store).objectStore(store).getAll()))
+        database.close()
+    }
+    return JSON.stringify(found)
+}"""
 
 
 pytestmark = pytest.mark.slow
@@ -138,7 +150,8 @@ def visits_without_a_network(district, phone):
     assert person.post("/round/visits", visits).status_code == 201
     page = phone.open("/diary/new")
     page.get_by_role("button", name="选择住户").wait_for()
-    page.get_by_role("link", name="今天").click()
+    with page.expect_response(lambda answer: answer.url.endswith("/round/people")):
+        page.get_by_role("link", name="今天").click()
     page.get_by_role("link", name=ADDRESS).wait_for()
 
     with phone.offline():
@@ -146,6 +159,7 @@ def visits_without_a_network(district, phone):
         page.get_by_role("link", name=ADDRESS).click()
         page.get_by_text("见到了").click()
         page.get_by_label("听到什么，做了什么").fill(HEARD)
+        page.get_by_role("group", name="是谁说的").get_by_text("户主").click()
         page.get_by_role("button", name="保存", exact=True).click()
         page.get_by_text("等待发送").wait_for()
         assert taps(page) - before <= MOST_TAPS
@@ -165,6 +179,7 @@ def visits_without_a_network(district, phone):
 
     written = eventually(lambda: entries(person), lambda found: {HEARD, DARK} <= found.keys())
     assert (written[HEARD]["met"], written[HEARD]["household"]) == ("spoke", HOME)
+    assert written[HEARD]["speaker"]["person_id"] == str(person_id_of(HOME, Relation.HEAD))
     case = person.get(f"/cases/{written[DARK]['case_id']}").json()
     assert (case["text"], case["grid"]) == (DARK, "c02-g01")
 
@@ -205,6 +220,34 @@ def papers_go_out_and_come_back(district: District, phone: Handset) -> None:
         lambda: district.person(WORKER).get("/round").json()["items"],
         lambda due: not any(each["errand"] for each in due),
     )
+
+
+def test_a_confidence_is_written_without_a_network_and_corrected_and_leaves_the_phone(district, phone):
+    told, retold = "她说在家挨打，想搬去妹妹家。", "她说在家挨打，想搬去姐姐家。"
+    page = phone.open(f"/diary/{HOME}")
+    page.get_by_role("group", name="是谁说的").wait_for()
+    with phone.offline():
+        page.get_by_label("听到什么，做了什么").fill(told)
+        page.get_by_role("checkbox", name="保密").check()
+        looks_well(page, "entry")
+        page.get_by_role("button", name="保存", exact=True).click()
+        page.get_by_text("保密日志").wait_for()
+    expect(page.get_by_text("保密日志")).to_have_count(0, timeout=30_000)
+
+    page = phone.open("/diary")
+    card = page.get_by_role("listitem").filter(has_text="挨打")
+    card.get_by_text("更正", exact=True).click()
+    card.get_by_label("听到什么，做了什么").fill(retold)
+    card.get_by_text("户主").click()
+    has_no_barriers(page)
+    card.get_by_role("button", name="保存").click()
+    card.get_by_text("查看原来的内容").click()
+    expect(card).to_contain_text(re.compile(f"保密.*{retold}.*反映人.*{told}"))
+    looks_well(page, "diary")
+    stored = page.evaluate(STORED)
+    assert (HEARD in stored, "挨打" in stored) == (True, False)
+    exported = district.person(WORKER).get("/diary/file").text
+    assert (HEARD in exported, "挨打" in exported) == (True, False)
 
 
 def test_a_sign_that_nobody_gives_becomes_an_urgent_case_whose_address_the_dispatcher_sees(
@@ -263,7 +306,21 @@ def test_the_window_takes_any_matter_and_a_volunteer_gets_a_certificate(district
     desk.get_by_role("button", name="招募").click()
     desk.get_by_text("招募中").wait_for()
     page = neighbour.open("/volunteers")
+    team = page.get_by_role("listitem").filter(has_text="助老服务队")
+    team.get_by_role("button", name="退出").click()
+    team.get_by_role("button", name="加入").click()
     page.get_by_role("button", name="报名").click()
+    page.get_by_text("这里会显示住址").wait_for()
+    expect(page.get_by_text("四矿小区1号楼1单元101")).to_have_count(0)
+    leader = handset(neighbour.context.browser, district.base)
+    head = next(home.residents[0] for home in seeded() if home.unit.place == "c02-g01-s01-d1-h201")
+    sign_in_by_code(leader, district, head.person.phone)
+    roster = leader.open("/volunteers")
+    roster.get_by_text("您是队长").wait_for()
+    has_no_barriers(roster)
+    roster.get_by_role("button", name="接收", exact=True).click()
+    roster.get_by_text("已接收的队员（2人）").wait_for()
+    page.reload()
     page.get_by_text("四矿小区1号楼1单元101").wait_for()
     looks_well(page, "volunteers")
     desk.reload()

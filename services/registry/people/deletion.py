@@ -27,17 +27,18 @@ log = structlog.get_logger()
 
 # In the place of the name of somebody's account.
 _NOBODY = "—"
-# What was written about a home while the person lived there.
+# What was written about a home while the person lived there. What names somebody else is theirs, and stays.
 _AT_HOME = """
 DELETE FROM {table} written USING residence r
 WHERE r.person_id = :person_id AND r.household = written.household AND r.valid_from <= written.{at}::date
-AND (r.valid_to IS NULL OR written.{at}::date <= r.valid_to)
+AND (r.valid_to IS NULL OR written.{at}::date <= r.valid_to) AND written.person_id IS NULL
 """
 # In the order of their references.
 _STATEMENTS = (
     _AT_HOME.format(table="diary_entry", at="at"),
-    # The watch over somebody else who lives there must not end unnoticed.
-    _AT_HOME.format(table="commitment", at="made_at") + "AND written.person_id IS NULL",
+    _AT_HOME.format(table="commitment", at="made_at"),
+    "DELETE FROM diary_entry WHERE person_id = :person_id",
+    "DELETE FROM diary_version WHERE person_id = :person_id",
     "DELETE FROM commitment WHERE person_id = :person_id",
     "DELETE FROM party_offer WHERE person_id = :person_id",
     "DELETE FROM team_member WHERE person_id = :person_id",

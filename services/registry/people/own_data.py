@@ -28,6 +28,7 @@ from services.registry.people.person import fit_reason
 from services.registry.people.sealed import person_of
 from services.registry.people.settings import person_settings
 from services.registry.rounds import repository as rounds
+from services.registry.rounds.queries import grids_in_care
 from services.registry.volunteers.repository import services_of
 
 # What is recorded as seen when somebody gets a copy of all data of a person.
@@ -53,12 +54,14 @@ def own_record(database: Database, principal: Principal, _query: GetOwnRecord) -
         raise ProofNeeded
     with database.reading() as connection:
         offers = party_queries.views(connection, party.offers_of(connection, principal.account))
-        return msgspec.structs.replace(_record(connection, principal.account), offers=offers)
+        notes = rounds.notes_of(connection, principal.account, grids=None)
+        return msgspec.structs.replace(_record(connection, principal.account), offers=offers, notes=notes)
 
 
 def hand_out_record(database: Database, context: Context, query: HandOutRecord) -> PersonRecord:
     """Return what is on record of a person to a clerk, and put that on record too.
 
+    It has only the notes that the caller reads in the diary too, and none after a death.
     Raises: Forbidden, UnknownPerson, ReasonMissing.
     """
     principal, person_id = context.required(), query.person_id
@@ -74,6 +77,11 @@ def hand_out_record(database: Database, context: Context, query: HandOutRecord) 
             reason=why,
         )
         found = _record(uow.connection, person_id)
+        if found.person is not None and found.person.died_on is None:
+            grids = list(grids_in_care(uow.connection, principal))
+            found = msgspec.structs.replace(
+                found, notes=rounds.notes_of(uow.connection, person_id, grids=grids)
+            )
     metrics.REVEALS.inc()
     return found
 
@@ -99,7 +107,6 @@ def _record(connection: Connection, person_id: UUID) -> PersonRecord:
             for each, earlier in repository.corrections_of(connection, person_id, limit=_ALL)
         ),
         seen_by=reads.reveals(connection, person_id, limit=_ALL),
-        notes=rounds.notes_of(connection, person_id),
         volunteered=services_of(connection, person_id),
         requests=requests_of(connection, person_id),
     )

@@ -25,6 +25,7 @@ _TABLES = (
     _Sealed("noted_caller", "caller_id", ("phone", "name")),
     _Sealed("commitment", "commitment_id", ("about", "reason", "errand", "watch")),
     _Sealed("diary_entry", "entry_id", ("heard", "promise")),
+    _Sealed("diary_version", "version_id", ("heard",)),
     _Sealed("agreement", "agreement_id", ("contact",)),
     _Sealed("party_offer", "offer_id", ("terms", "services")),
     _Sealed("data_request", "request_id", ("text", "answer")),

@@ -79,6 +79,7 @@ class Commitment(msgspec.Struct, frozen=True, kw_only=True):
     task: str | None = None
     organiser: UUID | None = None
     agreement_id: UUID | None = None
+    confidential: bool = False
 
 
 def plan_visits(

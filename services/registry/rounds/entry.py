@@ -4,17 +4,18 @@ from datetime import date, datetime
 from uuid import UUID
 
 import msgspec
+from msgspec import UNSET
 
 from chassis.refusal import Invalid
-from contracts.commands.rounds import Met
-from services.registry.rounds.errors import NothingWritten, UnknownEntry
+from contracts.commands.rounds import CorrectEntry, Met
+from services.registry.rounds.errors import NothingWritten
 from services.wording import fit_text
 
 SHORTEST_TEXT, LONGEST_TEXT = 1, 5_000
 
 
 class Entry(msgspec.Struct, frozen=True, kw_only=True):
-    """What somebody has heard and done, at a household or elsewhere in a grid."""
+    """What somebody has heard and done, at a household or elsewhere in a grid; `person_id` spoke."""
 
     entry_id: UUID
     at: datetime
@@ -29,6 +30,20 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True):
     keeps: UUID | None
     case_id: UUID | None
     corrected_at: datetime | None = None
+    person_id: UUID | None = None
+    confidential: bool = False
+
+
+class Version(msgspec.Struct, frozen=True, kw_only=True):
+    """What an entry said until it was corrected."""
+
+    version_id: UUID
+    entry_id: UUID
+    heard: str
+    person_id: UUID | None
+    confidential: bool
+    corrected_at: datetime
+    corrected_by: UUID
 
 
 def check(
@@ -46,9 +61,24 @@ def check(
     return ""
 
 
-def correct(entry: Entry | None, heard: str, *, by: UUID | None, now: datetime) -> Entry:
-    """更正. Raises: UnknownEntry, Invalid, TextTooShort, TextTooLong."""
-    if entry is None or entry.written_by != by:
-        raise UnknownEntry
-    text = fit_text(heard, "heard", SHORTEST_TEXT, LONGEST_TEXT)
-    return msgspec.structs.replace(entry, heard=text, corrected_at=now)
+def correct(entry: Entry, command: CorrectEntry, *, by: UUID, now: datetime) -> tuple[Entry, Version | None]:
+    """更正: return the entry and its earlier version, None if nothing changes. Raises: a text's length."""
+    heard = command.heard
+    corrected = msgspec.structs.replace(
+        entry,
+        heard=entry.heard if heard is UNSET else fit_text(heard, "heard", SHORTEST_TEXT, LONGEST_TEXT),
+        person_id=entry.person_id if command.person_id is UNSET else command.person_id,
+        confidential=entry.confidential if command.confidential is UNSET else command.confidential,
+    )
+    if corrected == entry:
+        return entry, None
+    earlier = Version(
+        version_id=command.command_id,
+        entry_id=entry.entry_id,
+        heard=entry.heard,
+        person_id=entry.person_id,
+        confidential=entry.confidential,
+        corrected_at=now,
+        corrected_by=by,
+    )
+    return msgspec.structs.replace(corrected, corrected_at=now), earlier

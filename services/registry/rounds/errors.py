@@ -8,7 +8,7 @@ class UnknownCommitment(NotFound):
 
 
 class UnknownEntry(NotFound):
-    """There is no such entry, or somebody else has written it."""
+    """There is no such entry, or the caller may not correct it."""
 
 
 class NothingWritten(Refusal):

@@ -3,6 +3,7 @@
 from uuid import UUID, uuid5
 
 import structlog
+from msgspec.structs import replace
 
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
@@ -29,12 +30,13 @@ from services.registry.people.errors import UnknownHousehold, UnknownPerson
 from services.registry.rounds import commitment as decisions
 from services.registry.rounds import entry as diary
 from services.registry.rounds import repository, residents
-from services.registry.rounds.authority import Carer, carer, some_carer
+from services.registry.rounds.authority import Carer, carer, is_confidant, may_correct, some_carer
 from services.registry.rounds.commitment import Commitment, Home
 from services.registry.rounds.entry import Entry
-from services.registry.rounds.errors import UnknownCommitment, VisitedAlready
+from services.registry.rounds.errors import UnknownCommitment, UnknownEntry, VisitedAlready
 from services.registry.rounds.lifecycle import Step
-from services.registry.rounds.repository import Commitments, Entries
+from services.registry.rounds.queries import grids_in_care
+from services.registry.rounds.repository import Commitments, Entries, Versions
 from services.registry.watches.events import report_end
 from services.registry.watches.watch import with_ending
 
@@ -110,6 +112,8 @@ def write_entry(asked: WriteEntry, uow: UnitOfWork) -> DiaryReceipt:
         promise=asked.promise,
         promise_by=asked.promise_by,
     )
+    _check_speaker(asked.person_id or None, home.household, uow)
+    kept = None if asked.keeps is None else commitment_in_care(asked.keeps, uow)[0]
     at = counted_at(asked.done_at, after=uow.now - LONGEST_AGO, now=uow.now) or uow.now
     entry = Entry(
         entry_id=asked.entry_id,
@@ -124,8 +128,11 @@ def write_entry(asked: WriteEntry, uow: UnitOfWork) -> DiaryReceipt:
         promise_by=asked.promise_by,
         keeps=asked.keeps,
         case_id=asked.case_id if isinstance(asked, WriteEntryOfCase) else None,
+        person_id=asked.person_id or None,
+        # How a confidential promise was kept tells what it was.
+        confidential=bool(asked.confidential) or (kept is not None and kept.confidential),
     )
-    _settle(entry, by, uow)
+    _settle(entry, kept, by, uow)
     if asked.promise is not None and asked.promise_by is not None:
         promised = decisions.promise(
             uuid5(entry.entry_id, Kind.PROMISE),
@@ -136,7 +143,7 @@ def write_entry(asked: WriteEntry, uow: UnitOfWork) -> DiaryReceipt:
             by=by,
             now=uow.now,
         )
-        uow.store(Commitments).put(promised.commitment_id, promised)
+        _save_promise(promised, entry, uow)
     uow.store(Entries).put(entry.entry_id, entry)
     return DiaryReceipt(entry_id=entry.entry_id)
 
@@ -149,26 +156,46 @@ def forget_left_homes(database: Database) -> None:
         log.info("visits.forgotten", visits=number)
 
 
-def correct_entry(asked: CorrectEntry, uow: UnitOfWork) -> DiaryReceipt:
-    """更正日志. Raises: UnknownEntry, a text's length."""
-    found = uow.store(Entries).get(asked.entry_id)
-    corrected = diary.correct(found, asked.heard, by=uow.principal.account, now=uow.now)
-    uow.store(Entries).put(corrected.entry_id, corrected)
+def correct_entry(command: CorrectEntry, uow: UnitOfWork) -> DiaryReceipt:
+    """更正日志, and keep the earlier version. Raises: UnknownEntry, Invalid, a text's length."""
+    found, principal = uow.store(Entries).get(command.entry_id), uow.principal
+    if found is None or principal.account is None:
+        raise UnknownEntry
+    if found.grid not in grids_in_care(uow.connection, principal) or not may_correct(principal, found):
+        raise UnknownEntry
+    corrected, earlier = diary.correct(found, command, by=principal.account, now=uow.now)
+    if corrected.person_id != found.person_id:
+        _check_speaker(corrected.person_id, found.household, uow)
+    if earlier is not None:
+        uow.store(Entries).put(corrected.entry_id, corrected)
+        uow.store(Versions).put(earlier.version_id, earlier)
+        if promised := uow.store(Commitments).get(uuid5(corrected.entry_id, Kind.PROMISE)):
+            _save_promise(promised, corrected, uow)
     return DiaryReceipt(entry_id=corrected.entry_id)
 
 
-def _settle(entry: Entry, by: Carer, uow: UnitOfWork) -> None:
+def _check_speaker(person_id: UUID | None, household: str | None, uow: UnitOfWork) -> None:
+    """Check who spoke, who may have moved or died while the entry waited for a network. Raises: Invalid."""
+    if person_id is not None and not residents.has_lived_in(uow.connection, person_id, household):
+        raise Invalid("choose somebody who is registered in this household", field="person_id")
+
+
+def _save_promise(promised: Commitment, entry: Entry, uow: UnitOfWork) -> None:
+    """Store a promise, which is made to whoever spoke and is as confidential as its entry."""
+    promised = replace(promised, person_id=entry.person_id, confidential=entry.confidential)
+    uow.store(Commitments).put(promised.commitment_id, promised)
+
+
+def _settle(entry: Entry, promised: Commitment | None, by: Carer, uow: UnitOfWork) -> None:
     """Note a visit with the household's regular ones, and a promise as kept."""
     store = uow.store(Commitments)
     if entry.met is not None and entry.household is not None:
         for visits in store.visits_of(entry.household):
             seen = decisions.visit(visits, entry.met, by=by.role, on=local_day(entry.at))
             store.put(seen.commitment_id, seen)
-    if entry.keeps is not None:
-        promised, _ = commitment_in_care(entry.keeps, uow)
-        # A colleague may have kept it while the entry waited for a network.
-        if promised.state is not CommitmentState.KEPT:
-            store.put(promised.commitment_id, decisions.keep(promised, by=by.role, at=entry.at))
+    # A colleague may have kept it while the entry waited for a network.
+    if promised is not None and promised.state is not CommitmentState.KEPT:
+        store.put(promised.commitment_id, decisions.keep(promised, by=by.role, at=entry.at))
 
 
 def _own_grid(uow: UnitOfWork) -> str:
@@ -205,6 +232,8 @@ def commitment_in_care(commitment_id: UUID, uow: UnitOfWork) -> tuple[Commitment
     found = uow.store(Commitments).get(commitment_id)
     by = None if found is None else carer(uow.principal, community=found.community, grid=found.grid)
     if found is None or by is None or found.agreement_id is not None:
+        raise UnknownCommitment
+    if found.confidential and not is_confidant(uow.principal, grid=found.grid, author=found.made_by):
         raise UnknownCommitment
     return found, by
 

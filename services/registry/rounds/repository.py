@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import date, datetime
-from typing import NamedTuple
+from typing import ClassVar, NamedTuple
 from uuid import UUID
 
 import sqlalchemy as sa
@@ -13,7 +13,7 @@ from contracts.commands.own_data import HomeNote
 from contracts.commands.rounds import Doorstep
 from contracts.vocabulary import Name
 from services.registry.rounds.commitment import Commitment, Home
-from services.registry.rounds.entry import Entry
+from services.registry.rounds.entry import Entry, Version
 from services.registry.sealed_store import SealedStore
 
 metadata = sa.MetaData()
@@ -47,6 +47,7 @@ commitments = sa.Table(
     sa.Column("task", sa.Text),
     sa.Column("organiser", sa.UUID),
     sa.Column("agreement_id", sa.UUID),
+    sa.Column("confidential", sa.Boolean, nullable=False),
 )
 
 entries = sa.Table(
@@ -65,6 +66,20 @@ entries = sa.Table(
     sa.Column("keeps", sa.UUID),
     sa.Column("case_id", sa.UUID),
     sa.Column("corrected_at", _TIME),
+    sa.Column("person_id", sa.UUID),
+    sa.Column("confidential", sa.Boolean, nullable=False),
+)
+
+versions = sa.Table(
+    "diary_version",
+    metadata,
+    sa.Column("version_id", sa.UUID, primary_key=True),
+    sa.Column("entry_id", sa.UUID, nullable=False),
+    sa.Column("heard", BYTEA, nullable=False),
+    sa.Column("person_id", sa.UUID),
+    sa.Column("confidential", sa.Boolean, nullable=False),
+    sa.Column("corrected_at", _TIME, nullable=False),
+    sa.Column("corrected_by", sa.UUID, nullable=False),
 )
 
 _HOME = sa.text("""
@@ -93,8 +108,10 @@ _LAPSED = sa.text(f"""
 SELECT commitment_id FROM commitment WHERE commitment_id = ANY(:ids)
 AND EXISTS ({_OWED_TO}) AND NOT EXISTS ({_OWED_TO} AND p.died_on IS NULL)
 """)  # noqa: S608 - a constant
+# What a `Reader` reads; `authority.is_confidant` says the same of one row.
+_READABLE = "grid = ANY(%(grids)s) AND (NOT confidential OR grid = ANY(%(worked)s) OR {author} = %(account)s)"
 _DUE = f"""
-WHERE ended_at IS NULL AND grid = ANY(%(grids)s)
+WHERE ended_at IS NULL AND {_READABLE.format(author="made_by")}
 AND (kind = 'errand' OR kind IN ('visit', 'promise') AND due_on <= %(until)s)
 AND NOT ({LEFT}) ORDER BY due_on, household, commitment_id LIMIT %(limit)s
 """
@@ -109,16 +126,16 @@ SELECT below.code, name_zh, name_en, place_above(below.code, 'grid'), c.commitme
 LEFT JOIN commitment c ON c.household = below.code AND c.kind = 'visit' AND c.state = 'open'
 WHERE tier = 'household' AND valid_to IS NULL ORDER BY code
 """)
-_WRITTEN_AT = """
-JOIN residence r ON r.household = {table}.household AND r.valid_from <= {at}::date
-AND (r.valid_to IS NULL OR {at}::date <= r.valid_to) WHERE r.person_id = %(person_id)s ORDER BY {at} DESC
+_OF_PERSON = """
+WHERE person_id = %(person_id)s AND NOT confidential AND (%(grids)s::text[] IS NULL OR grid = ANY(%(grids)s))
 """
+_VERSIONS = "WHERE entry_id = ANY(%(ids)s) ORDER BY corrected_at DESC"
 _WRITTEN = sa.text("""
 SELECT count(*) AS entries, count(met) AS visits, count(keeps) AS kept, count(case_id) AS cases
 FROM diary_entry WHERE written_by = :by AND at >= :since
 """)
-_PAGE = """
-WHERE grid = ANY(%(grids)s) AND (%(household)s::text IS NULL OR household = %(household)s)
+_PAGE = f"""
+WHERE {_READABLE.format(author="written_by")} AND (%(household)s::text IS NULL OR household = %(household)s)
 AND (%(since)s::timestamptz IS NULL OR at >= %(since)s)
 AND (%(case_id)s::uuid IS NULL OR case_id = %(case_id)s)
 AND (%(at)s::timestamptz IS NULL OR (at, entry_id) < (%(at)s, %(last)s))
@@ -139,10 +156,25 @@ class Commitments(SealedStore[UUID, Commitment], table=commitments, lock="UPDATE
         return self.lock_where(_VISITS, {"household": household})
 
 
-class Entries(SealedStore[UUID, Entry], table=entries, upsert=True):
-    """Entries of the diary by id."""
+class Entries(SealedStore[UUID, Entry], table=entries, lock="UPDATE", upsert=True):
+    """Entries of the diary by id, locked."""
 
     sealed = ("heard", "promise")
+
+
+class Versions(SealedStore[UUID, Version], table=versions, upsert=True):
+    """Earlier versions of entries. They are written after their entries, and deleted with them."""
+
+    flush_order: ClassVar[int] = 1
+    sealed = ("heard",)
+
+
+class Reader(NamedTuple):
+    """Somebody who looks after `grids`, and is the grid worker of those that are `worked`."""
+
+    account: UUID | None
+    grids: list[str]
+    worked: list[str]
 
 
 class Written(NamedTuple):
@@ -175,9 +207,9 @@ def doorsteps(connection: Connection, grids: Sequence[str]) -> tuple[Doorstep, .
     )
 
 
-def due(connection: Connection, grids: Sequence[str], *, until: date, limit: int) -> list[Commitment]:
-    """Return what is due in these grids by a day, the earliest first."""
-    return Commitments.read(connection, _DUE, {"grids": list(grids), "until": until, "limit": limit})
+def due(connection: Connection, reader: Reader, *, until: date, limit: int) -> list[Commitment]:
+    """Return what is due in a reader's grids by a day, the earliest first."""
+    return Commitments.read(connection, _DUE, {**reader._asdict(), "until": until, "limit": limit})
 
 
 def forget_left(connection: Connection) -> set[UUID]:
@@ -190,18 +222,16 @@ def lapsed(connection: Connection, found: Sequence[Commitment]) -> set[UUID]:
     return set(connection.scalars(_LAPSED, {"ids": [each.commitment_id for each in found if each.errand]}))
 
 
-def notes_of(connection: Connection, person_id: UUID) -> tuple[HomeNote, ...]:
-    """Return what was written about the homes of a person while they lived there, newest first."""
-    given = {"person_id": person_id}
-    diary = Entries.read(connection, _WRITTEN_AT.format(table="diary_entry", at="at"), given)
-    agreed = Commitments.read(connection, _WRITTEN_AT.format(table="commitment", at="made_at"), given)
+def notes_of(connection: Connection, person_id: UUID, *, grids: list[str] | None) -> tuple[HomeNote, ...]:
+    """Return what is noted in a person's name and not confidential, newest first; in all `grids` if None."""
+    given = {"person_id": person_id, "grids": grids}
+    diary, agreed = (
+        Entries.read(connection, _OF_PERSON, given),
+        Commitments.read(connection, _OF_PERSON, given),
+    )
     notes = [
         *(HomeNote(at=each.at, text=each.heard) for each in diary if each.heard),
-        *(
-            HomeNote(at=each.made_at, text=_in_words(each))
-            for each in agreed
-            if each.person_id in (None, person_id)
-        ),
+        *(HomeNote(at=each.made_at, text=_in_words(each)) for each in agreed),
     ]
     return tuple(sorted(notes, key=lambda note: note.at, reverse=True))
 
@@ -223,7 +253,7 @@ def written(connection: Connection, by: UUID, *, since: datetime) -> Written:
 
 def page(
     connection: Connection,
-    grids: Sequence[str],
+    reader: Reader,
     *,
     household: str | None,
     case_id: UUID | None,
@@ -233,8 +263,13 @@ def page(
 ) -> list[Entry]:
     """Return entries of the diary, newest first."""
     at, last = behind or (None, None)
-    given = {"grids": list(grids), "household": household, "case_id": case_id, "at": at, "last": last}
+    given = {**reader._asdict(), "household": household, "case_id": case_id, "at": at, "last": last}
     return Entries.read(connection, _PAGE, {**given, "since": since, "limit": limit})
+
+
+def versions_of(connection: Connection, found: Sequence[Entry]) -> list[Version]:
+    """Return the earlier versions of entries, the latest first."""
+    return Versions.read(connection, _VERSIONS, {"ids": [each.entry_id for each in found]})
 
 
 def addresses(connection: Connection, codes: set[str | None]) -> dict[str | None, Name]:

@@ -11,15 +11,18 @@ from chassis.refusal import Forbidden, Invalid, NotFound
 from contracts.commands.rounds import CommitmentKind as Kind
 from contracts.commands.rounds import CommitmentReceipt
 from contracts.commands.volunteers import (
+    AcceptMember,
     AskForHelp,
     FoundTeam,
     JoinTask,
     JoinTeam,
+    NameLeader,
     OfferTask,
     RecordHours,
     TeamReceipt,
 )
 from contracts.vocabulary import Role
+from services.registry.codes.errors import ProofNeeded
 from services.registry.community.authority import own_community
 from services.registry.people.errors import UnknownPerson
 from services.registry.rounds import residents
@@ -37,13 +40,16 @@ from services.registry.rounds.handlers import commitment_in_care, looked_after, 
 from services.registry.rounds.lifecycle import Facts, Step, transition
 from services.registry.rounds.repository import Commitments
 from services.registry.volunteers.repository import (
+    Acceptance,
+    Acceptances,
+    Member,
     Membership,
     Memberships,
     Service,
     Services,
     Team,
     Teams,
-    teams_of,
+    members_of,
 )
 from services.wording import fit_text
 
@@ -66,6 +72,36 @@ def join_team(asked: JoinTeam, uow: UnitOfWork) -> TeamReceipt:
     _check_team(asked.team_id, home.community, uow)
     uow.store(Memberships).append(Membership(asked.team_id, asked.person_id or by.account_id, asked.joins))
     return TeamReceipt(team_id=asked.team_id)
+
+
+def accept_member(command: AcceptMember, uow: UnitOfWork) -> TeamReceipt:
+    """接收队员, or take somebody off the team. Raises: Forbidden, ProofNeeded, NotFound, UnknownPerson."""
+    principal, team = uow.principal, uow.store(Teams).get(command.team_id)
+    if team is None:
+        raise NotFound
+    members = _members(team.team_id, team.community, uow)
+    if not (principal.has(Role.CLERK) and principal.scope.get("community") == team.community):
+        if not any(each.leads and each.person_id == principal.account for each in members.values()):
+            raise Forbidden
+        if not principal.is_proven:
+            raise ProofNeeded
+    if command.person_id not in members:
+        raise UnknownPerson
+    if command.accepts:
+        uow.store(Acceptances).append(Acceptance(team.team_id, command.person_id, principal.account, uow.now))
+    else:
+        uow.store(Memberships).append(Membership(team.team_id, command.person_id, joins=False))
+    return TeamReceipt(team_id=team.team_id)
+
+
+def name_leader(command: NameLeader, uow: UnitOfWork) -> TeamReceipt:
+    """指定队长, who is accepted by that. Raises: Forbidden, UnknownPerson."""
+    if command.person_id not in _members(command.team_id, own_community(uow.principal), uow):
+        raise UnknownPerson
+    uow.store(Acceptances).append(
+        Acceptance(command.team_id, command.person_id, uow.principal.account, uow.now, as_leader=True)
+    )
+    return TeamReceipt(team_id=command.team_id)
 
 
 def ask(asked: AskForHelp, uow: UnitOfWork) -> CommitmentReceipt:
@@ -101,7 +137,7 @@ def join_task(asked: JoinTask, uow: UnitOfWork) -> CommitmentReceipt:
     home, by = _resident(uow) if asked.person_id is None else looked_after(asked.person_id, uow)
     volunteer, task = asked.person_id or by.account_id, uow.store(Commitments).get(asked.commitment_id)
     joined = {
-        each.team_id for each in teams_of(uow.connection, home.community, person_id=volunteer) if each.joined
+        each.team_id for each in members_of(uow.connection, home.community) if each.person_id == volunteer
     }
     if task is None or (task.team_id not in joined and volunteer not in task.helpers):
         raise UnknownCommitment
@@ -143,6 +179,10 @@ def _resident(uow: UnitOfWork) -> tuple[Home, Carer]:
     return home, Carer(account, Role.RESIDENT)
 
 
+def _members(team_id: UUID, community: str, uow: UnitOfWork) -> dict[UUID, Member]:
+    return {each.person_id: each for each in members_of(uow.connection, community) if each.team_id == team_id}
+
+
 def _check_team(team_id: UUID, community: str, uow: UnitOfWork) -> None:
     team = uow.store(Teams).get(team_id)
     if team is None or team.community != community:
@@ -152,6 +192,8 @@ def _check_team(team_id: UUID, community: str, uow: UnitOfWork) -> None:
 COMMANDS: tuple[CommandRoute, ...] = (
     command(FoundTeam, found_team),
     command(JoinTeam, join_team),
+    command(AcceptMember, accept_member),
+    command(NameLeader, name_leader),
     command(AskForHelp, ask),
     command(OfferTask, offer),
     command(JoinTask, join_task),

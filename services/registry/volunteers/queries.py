@@ -1,7 +1,8 @@
 """What volunteers and organisers see, and a volunteer's certificate."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from hashlib import sha256
+from uuid import UUID
 
 import msgspec
 
@@ -11,9 +12,9 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from contracts.commands.rounds import Dweller
-from contracts.commands.volunteers import Certificate, HelpView, Volunteering
+from contracts.commands.volunteers import Certificate, HelpView, MemberView, TeamView, Volunteering
 from contracts.queries.rounds import GetCertificate, GetVolunteering
-from contracts.vocabulary import Name
+from contracts.vocabulary import Name, Role
 from services.registry.codes.errors import ProofNeeded
 from services.registry.community.authority import own_community
 from services.registry.people.errors import UnknownPerson
@@ -26,6 +27,7 @@ from services.registry.rounds.commitment import (
 from services.registry.rounds.queries import grids_in_care
 from services.registry.rounds.repository import Commitments
 from services.registry.volunteers import repository
+from services.registry.volunteers.repository import Member, Team
 
 _TASKS = f"""
 WHERE kind = 'help' AND (ended_at IS NULL OR ended_at > cell_now() - interval '14 days') AND (
@@ -40,44 +42,84 @@ def volunteering(database: Database, principal: Principal, _query: GetVolunteeri
     with database.reading() as connection:
         home, today = residents.home_of(connection, principal.account), local_day(cell_now(connection))
         community = principal.scope.get("community") if home is None else home.community
-        teams = repository.teams_of(connection, community, person_id=principal.account)
+        teams, members = (
+            repository.teams_of(connection, community),
+            repository.members_of(connection, community),
+        )
         grids = grids_in_care(connection, principal)
-        given = {
-            "grids": list(grids),
-            "account": principal.account,
-            "teams": [each.team_id for each in teams if each.joined],
-        }
+        joined = [each.team_id for each in members if each.person_id == principal.account]
+        given = {"grids": list(grids), "account": principal.account, "teams": joined}
         found = Commitments.read(connection, _TASKS, given)
         addresses = rounds.addresses(connection, {each.household or each.grid for each in found})
-        people = residents.dwellers(connection, {one for each in found for one in each.helpers}, today=today)
+        named = {one for each in found for one in each.helpers} | {each.person_id for each in members}
+        people = residents.dwellers(connection, named, today=today)
     tasks = tuple(
-        _view(each, principal, addresses[each.household or each.grid], people if each.grid in grids else None)
+        _task_view(
+            each,
+            principal,
+            addresses[each.household or each.grid],
+            people=people if each.grid in grids else None,
+            accepted={one.person_id for one in members if one.team_id == each.team_id and one.accepted},
+        )
         for each in found
     )
-    residents.note_looks(
-        database,
-        principal,
-        (each.household for each, shown in zip(found, tasks, strict=True) if shown.address),
+    residents.note_reading(
+        database, principal, (each for each, shown in zip(found, tasks, strict=True) if shown.address)
     )
-    return Volunteering(teams=tuple(teams), tasks=tasks)
+    return Volunteering(
+        teams=tuple(_team_view(each, principal, members, people) for each in teams), tasks=tasks
+    )
 
 
-def _view(
-    task: Commitment, principal: Principal, address: Name, people: Iterable[Dweller] | None
+def _team_view(
+    team: Team, principal: Principal, members: Iterable[Member], people: Sequence[Dweller]
+) -> TeamView:
+    """Return a team; `members` and `people` include those of other teams."""
+    ours = {each.person_id: each for each in members if each.team_id == team.team_id}
+    own = None if principal.account is None else ours.get(principal.account)
+    leads = own is not None and own.leads
+    is_clerk = principal.has(Role.CLERK) and principal.scope.get("community") == team.community
+    roster = [
+        MemberView(person=each, accepted=ours[each.person_id].accepted)
+        for each in people
+        if each.person_id in ours
+    ]
+    leader = next((each.person for each in roster if ours[each.person.person_id].leads), None)
+    return TeamView(
+        team_id=team.team_id,
+        name=team.name,
+        members=len(ours),
+        joined=own is not None,
+        accepted=own is not None and own.accepted,
+        leads=leads,
+        leader=leader if own or is_clerk else None,
+        roster=tuple(sorted(roster, key=lambda each: each.accepted)) if leads or is_clerk else (),
+    )
+
+
+def _task_view(
+    task: Commitment,
+    principal: Principal,
+    address: Name,
+    *,
+    people: Iterable[Dweller] | None,
+    accepted: set[UUID],
 ) -> HelpView:
-    """Return a task; `people` are given for whoever looks after its place."""
+    """Return a task; `people` are given for whoever looks after its place, `accepted` are of its team."""
     own, joined = task.person_id == principal.account, principal.account in task.helpers
-    reads_all = own or people is not None
+    reads_all, goes_there = own or people is not None, joined and principal.account in accepted
+    volunteers = tuple(each for each in people or () if each.person_id in task.helpers)
     return HelpView(
         commitment_id=task.commitment_id,
         state=task.state,
         about=task.about if reads_all else task.task or "",
         on=task.due_on,
-        address=address if reads_all or joined or task.household is None else None,
+        address=address if reads_all or goes_there or task.household is None else None,
         team_id=task.team_id,
         own=own,
         joined=joined,
-        volunteers=tuple(each for each in people or () if each.person_id in task.helpers),
+        volunteers=volunteers,
+        unaccepted=tuple(each.person_id for each in volunteers if each.person_id not in accepted),
     )
 
 

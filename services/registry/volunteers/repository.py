@@ -1,7 +1,7 @@
 """Teams, their members and the hours of volunteers in PostgreSQL."""
 
-from datetime import date
-from typing import NamedTuple
+from datetime import date, datetime
+from typing import ClassVar, NamedTuple
 from uuid import UUID
 
 import msgspec
@@ -11,7 +11,7 @@ from sqlalchemy import Connection
 from chassis.data import direct
 from chassis.data.store import Journal
 from chassis.data.table_store import TableStore
-from contracts.commands.volunteers import ServiceLine, TeamView
+from contracts.commands.volunteers import ServiceLine
 
 metadata = sa.MetaData()
 
@@ -23,14 +23,22 @@ teams = sa.Table(
     sa.Column("name", sa.Text, nullable=False),
 )
 
-_JOIN = "INSERT INTO team_member VALUES (%(team_id)s, %(person_id)s) ON CONFLICT DO NOTHING"
-_LEAVE = "DELETE FROM team_member WHERE team_id = %(team_id)s AND person_id = %(person_id)s"
-_TEAMS = """
-SELECT team_id, team.name, count(person_id) FILTER (WHERE died_on IS NULL) AS members,
-    coalesce(bool_or(person_id = %(person_id)s), false) AS joined
-FROM team LEFT JOIN team_member USING (team_id) LEFT JOIN person USING (person_id)
-WHERE team.community = %(community)s GROUP BY team_id ORDER BY team.name
+_JOIN = """
+INSERT INTO team_member (team_id, person_id) VALUES (%(team_id)s, %(person_id)s) ON CONFLICT DO NOTHING
 """
+_ACCEPT = """
+UPDATE team_member SET accepted_by = %(by)s, accepted_at = %(at)s
+WHERE team_id = %(team_id)s AND person_id = %(person_id)s AND accepted_at IS NULL
+"""
+_LEAD = "UPDATE team_member SET leads = (person_id = %(person_id)s) WHERE team_id = %(team_id)s"
+# Whoever has died or left the community is no member.
+_MEMBERS = """
+SELECT team_id, person_id, accepted_at IS NOT NULL AS accepted, leads
+FROM team JOIN team_member USING (team_id) JOIN person USING (person_id) JOIN residence USING (person_id)
+WHERE team.community = %(community)s AND died_on IS NULL AND valid_to IS NULL
+AND place_above(household, 'community') = team.community
+"""
+_LEAVE = "DELETE FROM team_member WHERE team_id = %(team_id)s AND person_id = %(person_id)s"
 _RECORD = """
 INSERT INTO volunteer_service (person_id, commitment_id, community, day, task, minutes, recorded_by)
 VALUES (%(person_id)s, %(commitment_id)s, %(community)s, %(day)s, %(task)s, %(minutes)s, %(recorded_by)s)
@@ -63,6 +71,25 @@ class Membership(NamedTuple):
     joins: bool
 
 
+class Member(msgspec.Struct, frozen=True, kw_only=True):
+    """Somebody who has joined a team and lives in its community."""
+
+    team_id: UUID
+    person_id: UUID
+    accepted: bool
+    leads: bool
+
+
+class Acceptance(NamedTuple):
+    """A member is accepted, and made the leader if `as_leader`."""
+
+    team_id: UUID
+    person_id: UUID
+    by: UUID | None
+    at: datetime
+    as_leader: bool = False
+
+
 class Service(NamedTuple):
     """The time that a volunteer has given to a task."""
 
@@ -88,6 +115,19 @@ class Memberships(Journal[Membership]):
             direct.execute(self.connection, _JOIN if each.joins else _LEAVE, each._asdict())
 
 
+class Acceptances(Journal[Acceptance]):
+    """Who is accepted, written after who joins and leaves."""
+
+    flush_order: ClassVar[int] = Memberships.flush_order + 1
+
+    def write_many(self, rows: list[Acceptance]) -> None:
+        """The first acceptance stays on record."""
+        for each in rows:
+            direct.execute(self.connection, _ACCEPT, each._asdict())
+            if each.as_leader:
+                direct.execute(self.connection, _LEAD, each._asdict())
+
+
 class Services(Journal[Service]):
     """Recorded hours."""
 
@@ -97,9 +137,14 @@ class Services(Journal[Service]):
             direct.execute(self.connection, _RECORD if each.minutes else _STRIKE, each._asdict())
 
 
-def teams_of(connection: Connection, community: str | None, *, person_id: UUID | None) -> list[TeamView]:
-    """Return the teams of a community, and which of them somebody has joined."""
-    return direct.values(connection, TeamView, _TEAMS, {"community": community, "person_id": person_id})
+def teams_of(connection: Connection, community: str | None) -> list[Team]:
+    """Return the teams of a community by name."""
+    return Teams.read(connection, "WHERE community = %(community)s ORDER BY name", {"community": community})
+
+
+def members_of(connection: Connection, community: str | None) -> list[Member]:
+    """Return the members of all teams of a community."""
+    return direct.values(connection, Member, _MEMBERS, {"community": community})
 
 
 def services_of(connection: Connection, person_id: UUID) -> tuple[ServiceLine, ...]:

@@ -59,6 +59,8 @@ COMMANDS = (
     watches.LeaveWatch(**_STEP),
     volunteers.FoundTeam(command_id=COMMAND, team_id=MASTER, name="助老服务队"),
     volunteers.JoinTeam(command_id=COMMAND, team_id=MASTER, joins=False, person_id=PERSON),
+    volunteers.AcceptMember(command_id=COMMAND, team_id=MASTER, person_id=PERSON),
+    volunteers.NameLeader(command_id=COMMAND, team_id=MASTER, person_id=PERSON),
     volunteers.AskForHelp(about="想请人理发", on=DAY, place=_HOME, **_STEP),
     volunteers.OfferTask(team_id=MASTER, task="上门理发", **_STEP),
     volunteers.JoinTask(joins=False, person_id=PERSON, **_STEP),
@@ -69,6 +71,7 @@ COMMANDS = (
 )
 QUERIES = (
     asked.GetHomeLedger(household=_HOME),
+    asked.GetGridLedger(),
     asked.ListServiceCards(),
     asked.GetServiceCard(code="5f2c"),
     asked.ListWatches(household=_HOME, case_id=CASE),
@@ -103,6 +106,7 @@ _TASK = volunteers.HelpView(
 )
 ANSWERS = (
     rounds.HomeLedger(items=(_DWELLER,)),
+    rounds.GridLedger(households={_HOME: (_DWELLER,)}),
     _CARD,
     rounds.ServiceCards(items=(_CARD,)),
     watches.Watches(items=(_WATCHED,), ended=(_ENDED,)),

@@ -24,11 +24,9 @@ from contracts.commands.rounds import (
     TakeErrand,
     WriteEntry,
 )
-from contracts.queries.own_data import GetOwnRecord
 from contracts.queries.rounds import GetRound, ListDoorsteps, ListEntries
 from contracts.vocabulary import Role
 from services.registry.people.deletion import delete_person
-from services.registry.people.own_data import own_record
 from services.registry.rounds import handlers, queries
 from tests.integration.registry.test_people import (
     CLERK,
@@ -43,7 +41,7 @@ from tests.integration.registry.test_people import (
 from tests.support.messages import rows
 from tests.unit.registry.neighbours import moving, registering
 
-GRID, ABOUT, HEARD = "c02-g01", "独居，腿脚不便", "膝盖不好，下楼买药不方便。"
+GRID, HEARD = "c02-g01", "膝盖不好，下楼买药不方便。"
 
 
 def a_worker(grid: str, **scope: str) -> Principal:
@@ -122,15 +120,12 @@ def test_nobody_is_visited_who_has_moved_away(estate: Database) -> None:
     assert rows(estate, "SELECT 1 FROM commitment") == []
 
 
-def test_a_person_sees_what_was_written_about_their_home_until_they_are_deleted(estate: Database) -> None:
+def test_what_was_written_about_a_home_is_deleted_with_who_lived_there(estate: Database) -> None:
     (person,) = do(estate, registering(HOME))
     planned(estate)
     wrote(estate, household=HOME, heard=HEARD)
     wrote(estate, household=NEXT_DOOR, heard="隔壁的事，与此人无关。")
     person_id = UUID(person["person_id"])
-    resident = Principal(subject=str(person_id), roles=frozenset({Role.RESIDENT}), scope={"community": "c02"})
-    notes = own_record(estate, resident, GetOwnRecord()).notes
-    assert [each.text for each in notes] == [HEARD, ABOUT]
     with estate.writing(Context(principal=CLERK, correlation_id="t")) as uow:
         delete_person(uow, person_id, at=uow.now)
     assert rows(estate, "SELECT household FROM diary_entry") == [(NEXT_DOOR,)]

@@ -3,11 +3,14 @@ from uuid import uuid4
 
 import pytest
 
+from chassis.principal import SHARED_PHONE, Principal
 from contracts.commands.volunteers import (
+    AcceptMember,
     AskForHelp,
     FoundTeam,
     JoinTask,
     JoinTeam,
+    NameLeader,
     OfferTask,
     RecordHours,
     TimeGiven,
@@ -33,10 +36,12 @@ from tests.integration.registry.test_watches import (
     LEFT,
     RIGHT,
     STRANGER,
+    dies,
     resident,
     step,
     town,
 )
+from tests.unit.registry.neighbours import moving
 
 __all__ = ["town"]
 
@@ -65,7 +70,63 @@ def record(town, by, minutes, person_id=LEFT):
     return step(town, RecordHours, by, given=(TimeGiven(person_id=person_id, minutes=minutes),))
 
 
+def decide(town, kind, by, person_id, **given):
+    (answer,) = do(town, kind(command_id=uuid4(), team_id=TEAM, person_id=person_id, **given), by=by)
+    return answer.get("code", "done")
+
+
+def team(town, principal):
+    return queries.volunteering(town, principal, GetVolunteering()).teams[0]
+
+
+def test_a_volunteer_sees_the_address_only_after_the_leader_has_accepted_them(offered):
+    step(offered, JoinTask, resident(LEFT))
+    assert decide(offered, NameLeader, CLERK, RIGHT) == "done"
+    assert tasks(offered, resident(LEFT)) == [("上门理发", False)]
+    assert queries.volunteering(offered, WORKER, GetVolunteering()).tasks[0].unaccepted == (LEFT,)
+    roster = team(offered, resident(RIGHT)).roster
+    assert [(each.person.person_id, each.accepted) for each in roster] == [(LEFT, False), (RIGHT, True)]
+    assert decide(offered, AcceptMember, resident(RIGHT), LEFT) == "done"
+    assert tasks(offered, resident(LEFT)) == [("上门理发", True)]
+    assert team(offered, resident(LEFT)).roster == ()
+    assert team(offered, resident(STRANGER)).leader is None
+
+
+def test_only_the_leader_and_the_service_centre_accept_and_only_those_who_have_joined(offered):
+    decide(offered, NameLeader, CLERK, LEFT)
+    decide(offered, NameLeader, CLERK, RIGHT)
+    for other in (resident(LEFT), resident(STRANGER), WORKER, FOREIGNER):
+        assert decide(offered, AcceptMember, other, LEFT) == "forbidden"
+    unproven = Principal(subject=str(RIGHT), roles=frozenset({"resident"}), scope=SHARED_PHONE)
+    assert decide(offered, AcceptMember, unproven, LEFT) == "proof_needed"
+    assert decide(offered, AcceptMember, resident(RIGHT), STRANGER) == "not_found"
+    assert decide(offered, NameLeader, FOREIGNER, LEFT) == "not_found"
+    assert decide(offered, NameLeader, resident(RIGHT), LEFT) == "forbidden"
+
+
+@pytest.mark.parametrize(
+    "end",
+    [
+        lambda town: decide(town, AcceptMember, CLERK, LEFT, accepts=False),
+        lambda town: [decide(town, JoinTeam, CLERK, LEFT, joins=each) for each in (False, True)],
+        lambda town: do(town, moving(LEFT, None, date(2030, 4, 1))),
+        lambda town: dies(town, LEFT),
+    ],
+    ids=["removed", "left and joined again", "moved away", "died"],
+)
+def test_the_address_and_the_lead_end_with_the_membership(offered, end):
+    decide(offered, NameLeader, CLERK, LEFT)
+    step(offered, JoinTask, resident(LEFT))
+    signed_in = Principal(subject=str(LEFT), roles=frozenset({"resident"}), scope={"community": "c02"})
+    end(offered)
+    assert tasks(offered, signed_in) == [("上门理发", False)]
+    assert decide(offered, AcceptMember, signed_in, RIGHT) == "forbidden"
+    assert team(offered, CLERK).leader is None
+
+
 def test_a_team_reads_the_task_and_only_who_signs_up_the_address(offered):
+    for each in (LEFT, RIGHT):
+        decide(offered, AcceptMember, CLERK, each)
     step(offered, JoinTask, resident(LEFT))
     assert tasks(offered, resident(LEFT)) == [("上门理发", True)]
     assert tasks(offered, resident(RIGHT)) == [("上门理发", False)]

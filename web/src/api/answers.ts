@@ -31,6 +31,8 @@ interface Ways<Answer> {
   isTold?: boolean
   /** The answer does not stay on the device. */
   isPrivate?: boolean
+  /** The part of the answer that stays on the device; all of it by default. */
+  stored?: (answer: Answer) => Answer
   /** It is asked once the page's other questions are answered, so that it does not delay them. */
   canWait?: boolean
 }
@@ -53,7 +55,7 @@ function urgently<Answer>(asking: Promise<Answer>): Promise<Answer> {
 export const refreshAll = (): void => readings.forEach(refresh => void refresh())
 
 /** Read an address of the API; without a connection, what was answered last. Changes make it ask again. */
-export function read<Answer>(address: () => string, { ask = call, isTold, isPrivate, canWait }: Ways<Answer> = {}): Reading<Answer> {
+export function read<Answer>(address: () => string, { ask = call, isTold, isPrivate, stored, canWait }: Ways<Answer> = {}): Reading<Answer> {
   const answer = shallowRef<Answer | null>(null)
   const at = shallowRef(0)
   const problem = shallowRef<Error | null>(null)
@@ -74,7 +76,7 @@ export function read<Answer>(address: () => string, { ask = call, isTold, isPriv
       const found = await (canWait ? ask(asked) : urgently(ask(asked)))
       if (asked !== address()) return
       take(found)
-      if (!isPrivate) await learn(name, { answer: found, at: at.value })
+      if (!isPrivate) await learn(name, { answer: stored?.(found) ?? found, at: at.value })
     } catch (error) {
       const kept = at.value ? null : await fact<Kept<Answer>>(name)
       if (kept && !at.value) {
@@ -130,11 +132,11 @@ export interface List<Page> extends Reading<Page> {
 export function readList<Page extends { next_cursor: string | null }>(
   address: string | (() => string),
   step = PAGE,
-  { first = Math.min(step, PAGE), isPrivate = false } = {},
+  { first = Math.min(step, PAGE), ...ways }: Pick<Ways<Page>, 'isPrivate' | 'stored'> & { first?: number } = {},
 ): List<Page> {
   const limit = shallowRef(first)
   const asked = (): string => toValue(address)
-  const reading = read<Page>(() => `${asked()}${asked().includes('?') ? '&' : '?'}limit=${limit.value}`, { ask: readPages, isPrivate })
+  const reading = read<Page>(() => `${asked()}${asked().includes('?') ? '&' : '?'}limit=${limit.value}`, { ask: readPages, ...ways })
   let timer: ReturnType<typeof setTimeout> | undefined
   function startOver(): void {
     clearTimeout(timer)

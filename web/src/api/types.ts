@@ -7,6 +7,11 @@ export type AcceptLink = {
   state: string
 }
 
+export type AcceptMember = {
+  accepts?: boolean
+  person_id: string
+}
+
 export type Account = {
   account_id: string
   community: string | null
@@ -759,6 +764,7 @@ export type CommitmentView = {
   about: string
   address: Name | null
   commitment_id: string
+  confidential?: boolean
   due_on: string
   errand: Errand | null
   every_days: number | null
@@ -835,7 +841,9 @@ export type ConveneMeeting = {
 export type Coordinates = "gcj-02" | "wgs-84"
 
 export type CorrectEntry = {
-  heard: string
+  confidential?: boolean
+  heard?: string
+  person_id?: string | null
 }
 
 export type CorrectHandIn = {
@@ -1217,7 +1225,10 @@ export type DiaryEntryView = {
   at: string
   by: string
   case_id: string | null
+  confidential?: boolean
+  correctable?: boolean
   corrected_at: string | null
+  earlier?: EntryVersionView[]
   entry_id: string
   heard: string
   household: string | null
@@ -1225,6 +1236,7 @@ export type DiaryEntryView = {
   mine?: boolean
   promise: string | null
   promise_by: string | null
+  speaker?: Dweller | null
 }
 
 export type DiaryPage = {
@@ -1327,6 +1339,7 @@ export type Dweller = {
   age: number
   name: string
   person_id: string
+  relation?: Relation | null
 }
 
 export type EarlierCase = {
@@ -1513,6 +1526,14 @@ export type EntryKind = "arrival" | "budget" | "reorganisation" | "return" | "sp
 
 export type EntryList = {
   items: EntryView[]
+}
+
+export type EntryVersionView = {
+  confidential: boolean
+  corrected_at: string
+  corrected_by: string
+  heard: string
+  speaker: Dweller | null
 }
 
 export type EntryView = {
@@ -1715,6 +1736,10 @@ export type GrantSuspension = {
   review_on: string
 }
 
+export type GridLedger = {
+  households: Record<string, Dweller[]>
+}
+
 export type GridView = {
   code: string
   community: string
@@ -1907,6 +1932,7 @@ export type HelpView = {
   own: boolean
   state: CommitmentState
   team_id: string | null
+  unaccepted?: string[]
   volunteers: Dweller[]
 }
 
@@ -2210,6 +2236,11 @@ export type MemberOfStaff = {
   secretary: boolean
 }
 
+export type MemberView = {
+  accepted: boolean
+  person: Dweller
+}
+
 export type MergeCase = {
   master: string
 }
@@ -2276,6 +2307,10 @@ export type Name = {
 export type NameCandidates = {
   candidates?: Candidate[]
   running?: string[]
+}
+
+export type NameLeader = {
+  person_id: string
 }
 
 export type NameSecretary = {
@@ -3828,9 +3863,13 @@ export type TeamReceipt = {
 }
 
 export type TeamView = {
+  accepted?: boolean
   joined: boolean
+  leader?: Dweller | null
+  leads?: boolean
   members: number
   name: string
+  roster?: MemberView[]
   team_id: string
 }
 
@@ -4228,21 +4267,25 @@ export type Workload = {
 }
 
 export type WriteEntry = {
+  confidential?: boolean
   done_at?: string | null
   heard?: string
   household?: string | null
   keeps?: string | null
   met?: "spoke" | "phoned" | "not_home" | "declined" | null
+  person_id?: string | null
   promise?: string | null
   promise_by?: string | null
 }
 
 export type WriteEntryOfCase = {
+  confidential?: boolean
   done_at?: string | null
   heard?: string
   household?: string | null
   keeps?: string | null
   met?: "spoke" | "phoned" | "not_home" | "declined" | null
+  person_id?: string | null
   promise?: string | null
   promise_by?: string | null
 }

@@ -8,7 +8,7 @@ import { said } from './words'
 const ticks = (choices: object): string => Object.values(choices).map(each => `□ ${each}`).join('　')
 const forms = computed(() => [
   { title: said.title, lines: [said.address, ticks(said.kinds), said.text] },
-  { title: said.visit, lines: [said.address, ticks(round.metHow), round.heard, round.promise, round.promiseBy] },
+  { title: said.visit, lines: [said.address, ticks(round.metHow), round.heard, `${round.speaker}　${ticks([round.confidential])}`, round.promise, round.promiseBy] },
   { title: round.authorisation, note: round.authorise('＿＿＿＿', '＿＿＿＿'), lines: [said.address, round.matter, round.scope, round.until, round.originals, round.copies, ticks([round.returned])] },
   { title: care.agree, note: `${said.byPhone} ${care.rescue}`, lines: [care.elder, ...care.neighbours, `${care.days}　${ticks(care.weekdays)}`, care.hour, care.sign, care.kin] },
   { title: care.volunteers, lines: [said.address, care.teams, ticks([care.join, care.quit, care.signUp]), ...care.columns] },

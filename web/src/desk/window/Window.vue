@@ -68,7 +68,7 @@ const print = () => window.print()
             v-for="each in open"
             :key="each.commitment_id"
             :href="each.errand ? `/errands/${each.commitment_id}` : `/diary/${each.household}${each.kind === 'promise' ? `#${each.commitment_id}` : ''}`"
-            :title="each.about"
+            :title="each.confidential ? ofRound.confidential : each.about"
             note=""
             :state="each.errand?.office ? ofRound.withOffice(each.errand.office) : dayOf(each.due_on)"
           />

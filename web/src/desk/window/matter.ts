@@ -19,7 +19,7 @@ export async function takeMatter(matter: Matter, home: Doorstep): Promise<string
   const { household, person, kind, text, settled } = matter
   const { key, count, at } = tried
   let number = ''
-  if (settled) await call('/diary', { key, body: { household, heard: text } })
+  if (settled) await call('/diary', { key, body: { household, person_id: person, heard: text } })
   else if (kind === 'help') await call('/volunteers/tasks', { key, body: { place: household, about: text, on: localDay(3) } })
   else if (kind !== 'errand') {
     const body = { grid: home.grid, caller: person, channel: 'counter', text, category: CATEGORIES[kind] ?? null, occurred_at: at }

@@ -7,6 +7,7 @@ import { may } from '../../shell/session'
 import { dayOf } from '../../words/time'
 import { inWords } from '../../words/words'
 import End from '../round/End.vue'
+import { nameOfDweller } from './dwellers'
 import { said } from './words'
 
 /** A request or a task with its next step. Staff sign up the `person` who has asked them to. */
@@ -16,6 +17,7 @@ const isCarer = may('grid_worker') || may('clerk')
 const offer = ref({ team_id: '', task: '' })
 const hours = ref<Record<string, number | ''>>({})
 const isIn = computed(() => (isCarer ? shown.volunteers.some(each => each.person_id === person) : shown.joined))
+const unaccepted = computed(() => shown.volunteers.filter(each => shown.unaccepted?.includes(each.person_id)).map(nameOfDweller).join(' / '))
 const sending = attempt()
 const step = (name: string, body: object) => sending.run(() => take(`/volunteers/tasks/${shown.commitment_id}/${name}`, body).then(() => emit('changed')))
 const given = computed(() => Object.entries(hours.value).flatMap(([person_id, each]) => (each === '' ? [] : [{ person_id, minutes: Math.round(60 * each) }])))
@@ -26,6 +28,8 @@ const given = computed(() => Object.entries(hours.value).flatMap(([person_id, ea
     <div>
       <p class="label">{{ shown.about }}</p>
       <p class="soft">{{ [said.taskStates[shown.state], dayOf(shown.on), inWords(shown.address)].filter(Boolean).join(' · ') }}</p>
+      <p v-if="shown.joined && !shown.address" role="status">{{ said.addressLater }}</p>
+      <p v-if="unaccepted && shown.state === 'offered'" class="soft">{{ said.unaccepted(unaccepted) }}</p>
     </div>
     <form v-if="isCarer && shown.state === 'open'" class="stack" @submit.prevent="step('offer', offer)">
       <label class="field">{{ said.team }}<select v-model="offer.team_id" class="input" required><option v-for="each in teams" :key="each.team_id" :value="each.team_id">{{ each.name }}</option></select></label>

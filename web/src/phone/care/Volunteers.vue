@@ -11,6 +11,7 @@ import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 import Person from './Person.vue'
 import Task from './Task.vue'
+import Team from './Team.vue'
 import { said } from './words'
 
 /** 志愿服务: residents ask, join and sign up; staff organise, and do the same for whoever comes to them. */
@@ -33,7 +34,6 @@ const send = (path: string, body: object, then?: () => void) => sending.run(asyn
   isDone.value = true
 })
 const ask = () => send('tasks', { ...wish.value, ...(isCarer && { place: household.value ?? account.value?.grid }) }, form.clear)
-const join = (team: string, joins: boolean) => send(`teams/${team}/members`, { joins, person_id: person.value })
 </script>
 
 <template>
@@ -57,13 +57,7 @@ const join = (team: string, joins: boolean) => send(`teams/${team}/members`, { j
       </Listing>
       <template v-if="found?.teams.length">
         <h2>{{ said.teams }}</h2>
-        <ul class="card">
-          <li v-for="each in found.teams" :key="each.team_id" class="wrap">
-            <div class="team"><p class="label">{{ each.name }}</p><p class="soft">{{ said.members(each.members) }}</p></div>
-            <button v-if="isCarer ? person : !each.joined" type="button" class="button" @click="join(each.team_id, true)">{{ said.join }}</button>
-            <button v-if="isCarer ? person : each.joined" type="button" class="button plain" @click="join(each.team_id, false)">{{ said.quit }}</button>
-          </li>
-        </ul>
+        <ul class="stack"><Team v-for="each in found.teams" :key="each.team_id" :team="each" :person="person" @changed="reading.refresh" /></ul>
       </template>
       <form v-if="may('clerk')" class="wrap" @submit.prevent="send('teams', { name }, () => (name = ''))">
         <input v-model="name" class="input team" v-bind="FoundTeamLimits.name" required :aria-label="said.newTeam" :placeholder="said.newTeam">

@@ -76,6 +76,7 @@ void read()
       </section>
       <section v-if="data.record.notes?.length">
         <h2>{{ said.fields.home_notes }}</h2>
+        <p class="soft">{{ said.notesHow }}</p>
         <ul>
           <li v-for="(each, at) in data.record.notes" :key="at"><p>{{ each.text }}</p><p class="soft">{{ moment(each.at) }}</p></li>
         </ul>

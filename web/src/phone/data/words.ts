@@ -9,6 +9,7 @@ const zh = {
   seen: '谁看过原文',
   seenHow: '工作人员平时只看到一部分，例如“张*”。查看原文必须写明原因。',
   unseen: '没有人看过。',
+  notesHow: '这里只有记在您本人名下的内容，同住的人看不到。要查阅或更正别的记录，请当面找网格员。',
 
   register: '登记内容',
   notRegistered: '您没有登记为居民。请到社区服务中心登记。',
@@ -60,6 +61,7 @@ const en: typeof zh = {
   seen: 'Who has seen it without masks',
   seenHow: 'Staff usually see only a part, such as 张*. To see the original they must give a reason.',
   unseen: 'Nobody has.',
+  notesHow: 'Only what is noted in your name is here, and nobody else at home sees it. Ask your grid worker in person about other notes.',
 
   register: 'On the register',
   notRegistered: 'You are not on the register of residents. The service centre can add you.',

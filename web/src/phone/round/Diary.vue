@@ -3,17 +3,16 @@ import { readList } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { save } from '../../api/save'
 import { localDay } from '../../api/time'
-import { CorrectEntryLimits, type DiaryPage } from '../../api/types'
-import { take } from '../../desk/queue/step'
+import type { DiaryPage } from '../../api/types'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
+import { withoutConfidential } from './confidential'
+import Correction from './Correction.vue'
 import Entries from './Entries.vue'
 import { said } from './words'
 
-const diary = readList<DiaryPage>('/diary')
+const diary = readList<DiaryPage>('/diary', undefined, { stored: withoutConfidential })
 const sending = attempt()
-const correct = (id: string, { target }: Event) =>
-  sending.run(() => take(`/diary/${id}/corrections`, { heard: new FormData(target as HTMLFormElement).get('heard') }).then(diary.refresh))
 </script>
 
 <template>
@@ -23,13 +22,7 @@ const correct = (id: string, { target }: Event) =>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <Listing :reading="diary" :empty="!diary.answer.value?.items.length" :nothing="said.nothingWritten">
       <Entries v-slot="{ entry }" :items="diary.answer.value?.items ?? []" places>
-        <details v-if="entry.mine" :key="entry.heard" class="fold">
-          <summary>{{ said.correct }}</summary>
-          <form class="stack" @submit.prevent="correct(entry.entry_id, $event)">
-            <textarea name="heard" class="input" v-bind="CorrectEntryLimits.heard" required :aria-label="said.heard" v-text="entry.heard" />
-            <button class="button">{{ said.save }}</button>
-          </form>
-        </details>
+        <Correction v-if="entry.correctable" :key="entry.corrected_at ?? ''" :entry="entry" @corrected="diary.refresh" />
       </Entries>
     </Listing>
   </Frame>

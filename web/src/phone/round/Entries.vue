@@ -1,21 +1,32 @@
 <script setup lang="ts">
-import type { DiaryEntryView } from '../../api/types'
+import type { DiaryEntryView, EntryVersionView } from '../../api/types'
 import { dayOf, moment } from '../../words/time'
 import { inWords } from '../../words/words'
+import { nameOfDweller } from '../care/dwellers'
 import { said } from './words'
 
-/** Entries of the diary, with who wrote them. */
+/** Entries of the diary, with who wrote them, who spoke, and what they said before a correction. */
 defineProps<{ items: DiaryEntryView[]; places?: boolean }>()
+const speakerOf = ({ speaker }: DiaryEntryView | EntryVersionView) => speaker && said.saidBy(nameOfDweller(speaker))
 </script>
 
 <template>
   <ul>
     <li v-for="each in items" :key="each.entry_id" class="card">
-      <p class="soft">{{ moment(each.at) }} · {{ each.by }}</p>
+      <p class="soft">{{ moment(each.at) }} · {{ each.by }}<strong v-if="each.confidential"> · {{ said.confidential }}</strong></p>
       <p v-if="places && each.address" class="label">{{ inWords(each.address) }}</p>
       <p>{{ [each.met && said.metHow[each.met], each.heard].filter(Boolean).join('：') }}</p>
+      <p v-if="each.speaker" class="soft">{{ speakerOf(each) }}</p>
       <p v-if="each.promise" class="soft">{{ said.promised }}：{{ each.promise }}（{{ said.untilDay(dayOf(each.promise_by!)) }}）</p>
       <a v-if="each.case_id" :href="`/cases/${each.case_id}`">{{ said.itsCase }}</a>
+      <details v-if="each.earlier?.length" class="fold">
+        <summary>{{ said.versions(each.earlier.length) }}</summary>
+        <div v-for="(version, at) in each.earlier" :key="at" class="version">
+          <p>{{ version.heard }}</p>
+          <p class="soft">{{ [speakerOf(version), version.confidential && said.confidential, said.correctedBy(version.corrected_by, moment(version.corrected_at))].filter(Boolean).join(' · ') }}</p>
+        </div>
+      </details>
+      <p v-else-if="each.corrected_at" class="soft">{{ said.correctedAt(moment(each.corrected_at)) }}</p>
       <slot :entry="each" />
     </li>
   </ul>
@@ -29,5 +40,10 @@ ul {
 }
 .card {
   gap: var(--gap-1);
+}
+.version {
+  margin-bottom: var(--gap-2);
+  padding-left: var(--gap-3);
+  border-left: 2px solid var(--line);
 }
 </style>

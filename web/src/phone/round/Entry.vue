@@ -11,9 +11,11 @@ import { account } from '../../shell/session'
 import { nameOf } from '../../words/words'
 import Watches from '../care/Watches.vue'
 import Frame from '../Frame.vue'
+import { withoutConfidential } from './confidential'
 import End from './End.vue'
 import Entries from './Entries.vue'
 import Home from './Home.vue'
+import Speaker from './Speaker.vue'
 import { said as text } from './words'
 
 /** One entry of the diary: a visit to a household, or what somebody has heard on the way. */
@@ -26,6 +28,8 @@ const form = draft(`diary ${id.value} ${promised ?? ''}`, {
   household,
   met: null as string | null,
   heard: '',
+  person: null as string | null,
+  confidential: false,
   isKept: !!promised,
   promises: false,
   promise: '',
@@ -38,12 +42,13 @@ const fault = ref('')
 
 const homes = read<Doorsteps>(() => '/round/homes')
 const round = read<Round>(() => '/round')
-const earlier = read<DiaryPage>(() => (said.value.household ? `/diary?limit=3&household=${said.value.household}` : '/diary?limit=3'))
+const earlier = read<DiaryPage>(() => (said.value.household ? `/diary?limit=3&household=${said.value.household}` : '/diary?limit=3'), { stored: withoutConfidential })
 const home = computed(() => homes.answer.value?.items.find(({ code }) => code === said.value.household))
 const promise = computed(() => round.answer.value?.items.find(({ commitment_id: each }) => each === promised))
 /** What this page can end: the promise, or the regular visits. */
 const ending = computed(() => promised ?? (household && home.value?.visits))
 const visits = computed(() => round.answer.value?.items.find(each => each.kind === 'visit' && each.household === said.value.household))
+const isConfidential = computed(() => said.value.confidential || !!promise.value?.confidential)
 
 function faultOf(reports: boolean): string {
   const { met, heard, isKept, promises, promise: owed, promiseBy, everyDays, why } = said.value
@@ -59,15 +64,18 @@ async function submit(reports: boolean) {
   const { met, heard, isKept, promises, promise: owed, promiseBy, everyDays, why } = said.value
   // Keeping the entry clears the form.
   const [visited, address] = [said.value.household, nameOf(home.value)]
+  const confidential = isConfidential.value
   const title = heard.trim() || promise.value?.about || text.metHow[met!] || owed.trim()
   const entry: Made = {
     kind: 'diary',
     path: reports ? '/cases/{case_id}/diary' : '/diary',
-    title: [address, title].filter(Boolean).join(' · '),
+    title: confidential ? text.confidentialEntry : [address, title].filter(Boolean).join(' · '),
     body: {
       heard: heard.trim() || (isKept ? text.isKept : ''),
       ...(said.value.household && { household: said.value.household }),
       ...(met && said.value.household && { met }),
+      ...(said.value.person && { person_id: said.value.person }),
+      ...(confidential && { confidential }),
       ...(promises && { promise: owed.trim(), promise_by: promiseBy }),
       ...(isKept && { keeps: promised }),
     },
@@ -101,7 +109,7 @@ async function submit(reports: boolean) {
         <p v-if="visits" class="soft">{{ visits.about }}</p>
       </header>
       <p v-if="promise" class="card"><label class="tick"><input v-model="said.isKept" type="checkbox"><span>{{ text.isKept }}<small class="soft">{{ promise.about }}</small></span></label></p>
-      <Home v-if="!household" v-model="said.household" none />
+      <Home v-if="!household" v-model="said.household" none @update:model-value="said.person = null" />
       <fieldset v-if="said.household && !promised" class="field">
         <legend>{{ text.met }}</legend>
         <div class="choice">
@@ -114,6 +122,11 @@ async function submit(reports: boolean) {
         <label for="heard">{{ text.heard }}</label>
         <textarea id="heard" v-model="said.heard" class="input" rows="3" v-bind="WriteEntryLimits.heard" :placeholder="text.heardHow" />
       </div>
+      <Speaker v-if="said.household" v-model="said.person" :household="said.household" :confidential="isConfidential" />
+      <label class="tick">
+        <input type="checkbox" :checked="isConfidential" :disabled="promise?.confidential" @change="said.confidential = !said.confidential">
+        <span>{{ text.confidential }}<small class="soft">{{ text.confidentialHow }}</small></span>
+      </label>
       <div class="field">
         <label class="tick"><input v-model="said.promises" type="checkbox"><span>{{ text.promise }}</span></label>
         <div v-if="said.promises" class="promise">
@@ -129,6 +142,7 @@ async function submit(reports: boolean) {
           </label>
         </div>
         <input v-if="said.everyDays" v-model="said.why" class="input" v-bind="PlanVisitsLimits.about" :aria-label="text.why" :placeholder="text.whyHow">
+        <p v-if="said.everyDays && isConfidential" class="soft">{{ text.whyIsOpen }}</p>
       </fieldset>
       <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
       <div class="last">

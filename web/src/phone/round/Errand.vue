@@ -64,6 +64,7 @@ const print = () => window.print()
     <form v-if="isNew" novalidate @submit.prevent="take">
       <h1>{{ text.takeErrand }}</h1>
       <Person v-model="said.person" v-model:household="said.household" :label="text.home" />
+      <p v-if="said.household" class="soft">{{ said.person ? text.principalReads : text.choosePrincipal }}</p>
       <div class="field">
         <label for="about">{{ text.matter }}</label>
         <input id="about" v-model="said.about" class="input" v-bind="TakeErrandLimits.about" :placeholder="text.matterHow">

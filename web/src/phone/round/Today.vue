@@ -8,6 +8,7 @@ import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import { dayOf } from '../../words/time'
 import { inWords, words } from '../../words/words'
+import { readGridLedger } from '../care/dwellers'
 import Watches from '../care/Watches.vue'
 import { said as care } from '../care/words'
 import CheckRows from '../CheckRows.vue'
@@ -20,7 +21,10 @@ import { said } from './words'
 const checks = may('grid_worker') ? readList<CasePage>('/desks/checks?order=due') : null
 const round = read<Round>(() => '/round')
 const help = read<Volunteering>(() => '/volunteers').answer
-const requests = computed(() => help.value?.tasks.filter(({ state }) => state === 'open').length)
+const applicants = computed(() => help.value?.teams.flatMap(({ roster = [] }) => roster.filter(({ accepted }) => !accepted)).length ?? 0)
+const requests = computed(() => applicants.value + (help.value?.tasks.filter(({ state }) => state === 'open').length ?? 0))
+// Whoever spoke can then be named without a network.
+readGridLedger(true)
 
 const written = computed(() => entries.value.filter(({ kind, state }) => ['diary', 'visits', 'errand', 'watch'].includes(kind) && state !== 'arrived'))
 /** What has been written down already, and waits for a network. */
@@ -33,8 +37,8 @@ const errands = computed(() => items.value.filter(({ kind }) => kind === 'errand
 const DAYS = [said.today, said.tomorrow, said.dayAfter]
 const daysUntil = ({ due_on: day }: CommitmentView) => (Date.parse(day) - Date.parse(round.answer.value!.today)) / 86_400_000
 const whenOf = (each: CommitmentView) => (daysUntil(each) < 0 ? said.late : DAYS[daysUntil(each)] ?? dayOf(each.due_on))
-const noteOf = ({ kind, seen_on: seen, household }: CommitmentView, address: string) =>
-  kind === 'visit' ? (seen ? said.seen(dayOf(seen)) : said.neverSeen) : [said.promised, household && address].filter(Boolean).join(' · ')
+const noteOf = ({ kind, seen_on: seen, household, confidential }: CommitmentView, address: string) =>
+  kind === 'visit' ? (seen ? said.seen(dayOf(seen)) : said.neverSeen) : [said.promised, confidential && said.confidential, household && address].filter(Boolean).join(' · ')
 const named = ({ address }: CommitmentView) => inWords(address)
 const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) => `/diary/${household ?? 'new'}${kind === 'promise' ? `#${id}` : ''}`
 </script>

@@ -1,0 +1,63 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { attempt } from '../../api/attempt'
+import type { MemberView, TeamView } from '../../api/types'
+import { take } from '../../desk/queue/step'
+import { may } from '../../shell/session'
+import { nameOfDweller } from './dwellers'
+import { said } from './words'
+
+/** A team. Its leader and clerks accept members; staff sign up the `person` who has asked them to. */
+const { team, person } = defineProps<{ team: TeamView; person: string | null }>()
+const emit = defineEmits<{ changed: [] }>()
+const isCarer = may('grid_worker') || may('clerk')
+const waiting = computed(() => team.roster?.filter(each => !each.accepted) ?? [])
+const accepted = computed(() => team.roster?.filter(each => each.accepted) ?? [])
+const leader = computed(() => (team.leads ? said.youLead : team.leader ? said.ledBy(nameOfDweller(team.leader)) : (team.joined || may('clerk')) && said.noLeader))
+const sending = attempt()
+
+const step = (name: string, body: object) => sending.run(() => take(`/volunteers/teams/${team.team_id}/${name}`, body).then(() => emit('changed')))
+const join = (joins: boolean) => step('members', { joins, person_id: person })
+const accept = (member: MemberView) => step('acceptance', { person_id: member.person.person_id })
+const remove = (member: MemberView) => confirm(said.reallyRemove(nameOfDweller(member.person))) && step('acceptance', { person_id: member.person.person_id, accepts: false })
+</script>
+
+<template>
+  <li class="card">
+    <div class="wrap">
+      <div class="name"><p class="label">{{ team.name }}</p><p class="soft">{{ [said.members(team.members), leader].filter(Boolean).join(' · ') }}</p></div>
+      <button v-if="isCarer ? person : !team.joined" type="button" class="button" @click="join(true)">{{ said.join }}</button>
+      <button v-if="isCarer ? person : team.joined" type="button" class="button plain" @click="join(false)">{{ said.quit }}</button>
+    </div>
+    <p v-if="team.joined && !team.accepted" role="status">{{ team.leader ? said.awaitsLeader : said.awaitsCentre }}</p>
+    <template v-if="waiting.length">
+      <p class="soft">{{ said.acceptHow }}</p>
+      <div v-for="each in waiting" :key="each.person.person_id" class="wrap" role="group" :aria-label="nameOfDweller(each.person)">
+        <p class="name">{{ nameOfDweller(each.person) }}</p>
+        <button type="button" class="button main" @click="accept(each)">{{ said.accept }}</button>
+        <button type="button" class="button plain" @click="remove(each)">{{ said.decline }}</button>
+      </div>
+    </template>
+    <details v-if="accepted.length" class="fold">
+      <summary>{{ said.accepted(accepted.length) }}</summary>
+      <div v-for="each in accepted" :key="each.person.person_id" class="wrap" role="group" :aria-label="nameOfDweller(each.person)">
+        <p class="name">{{ nameOfDweller(each.person) }}</p>
+        <p v-if="each.person.person_id === team.leader?.person_id" class="soft">{{ said.leader }}</p>
+        <template v-else>
+          <button v-if="may('clerk')" type="button" class="button plain" @click="step('leader', { person_id: each.person.person_id })">{{ said.makeLeader }}</button>
+          <button type="button" class="button plain" @click="remove(each)">{{ said.remove }}</button>
+        </template>
+      </div>
+    </details>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+  </li>
+</template>
+
+<style scoped>
+.name {
+  flex: 1 1 5rem;
+}
+.fold > .wrap {
+  min-height: var(--touch);
+}
+</style>

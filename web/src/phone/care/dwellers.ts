@@ -1,0 +1,34 @@
+import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue'
+import { read, type Reading } from '../../api/answers'
+import { call } from '../../api/call'
+import type { Dweller, GridLedger, HomeLedger } from '../../api/types'
+import { may } from '../../shell/session'
+import { said } from './words'
+
+/** Read who lives in a grid worker's grids. The answer stays on the phone, for use without a network. */
+export const readGridLedger = (canWait = false): Reading<GridLedger> | null =>
+  may('grid_worker') ? read<GridLedger>(() => '/round/people', { isTold: true, canWait }) : null
+
+/** Read who lives in a household: from the grid's ledger, or for a clerk from the system. */
+export function readDwellers(household: () => string | null): { people: ComputedRef<Dweller[]>; fault: Ref<string> } {
+  const ledger = may('clerk') ? null : readGridLedger()
+  if (ledger) {
+    return {
+      people: computed(() => ledger.answer.value?.households[household() ?? ''] ?? []),
+      fault: computed(() => (household() && !ledger.answer.value && ledger.problem.value?.message) || ''),
+    }
+  }
+  const people = shallowRef<Dweller[]>([])
+  const fault = shallowRef('')
+  watch(household, async code => {
+    people.value = []
+    fault.value = ''
+    const found = code && (await call<HomeLedger>(`/round/homes/${code}`).catch((error: Error) => void (fault.value = error.message)))
+    if (found && code === household()) people.value = found.items
+  }, { immediate: true })
+  return { people: computed(() => people.value), fault }
+}
+
+/** Name somebody so that they can be told from the others at home. */
+export const nameOfDweller = ({ name, age, relation }: Dweller): string =>
+  [said.person(name, age), relation && said.relations[relation]].filter(Boolean).join(' · ')
