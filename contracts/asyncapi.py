@@ -145,6 +145,8 @@ def streams() -> dict[str, Messages]:
     """Return the messages of each stream, by the prefix of their routing keys."""
     followed = (*STREAMS.values(), topology.LIVE_STREAMS)
     prefixes = {pattern.removesuffix(".#") for patterns in followed for pattern in patterns}
+    # A subscription to a part of a stream is no stream of its own.
+    prefixes -= {each for each in prefixes for other in prefixes if each.startswith(f"{other}.")}
     return {
         prefix: _by_type(message for message in ALL if message.type.startswith(f"{prefix}."))
         for prefix in sorted(prefixes)
@@ -186,7 +188,9 @@ def _stream_channels() -> Iterable[tuple[str, Document]]:
 
 def _subscribed(patterns: Iterable[str]) -> Messages:
     prefixes = [pattern.removesuffix(".#") for pattern in patterns]
-    return _by_type(message for prefix in prefixes for message in streams()[prefix])
+    return _by_type(
+        message for prefix in prefixes for message in ALL if message.type.startswith(f"{prefix}.")
+    )
 
 
 def _inbox_channels() -> Iterable[tuple[str, Document]]:
@@ -269,7 +273,7 @@ def _inbox_operations() -> Iterable[tuple[str, Document]]:
             f"{service}.follows",
             _operation("receive", f"{service}.inbox", _subscribed(patterns), summary),
         )
-    summary = "live tells open pages which cases, orders and decisions have changed."
+    summary = "live tells open pages what has changed, and ends the streams of accounts that have changed."
     yield "live.follows", _operation("receive", "live", _subscribed(topology.LIVE_STREAMS), summary)
 
 

@@ -53,6 +53,12 @@ RETENTION = (
     ),
     Kept(
         database="registry",
+        table="sign_out",
+        holds="when a person was signed out on every device, why, and by whom",
+        why="older sessions must stay ended, and the person may ask what happened",
+    ),
+    Kept(
+        database="registry",
         table="person_deletion",
         holds="the id of a person who was deleted, and when",
         why="a backup must not bring them back",

@@ -36,7 +36,13 @@ CHANNELS_PER_CONNECTION = 64
 LARGEST_MESSAGE_BYTES = 8 * 2**20
 
 # What open pages are told of. Nobody waits long for a change: what is older is read from the API.
-LIVE_STREAMS = ("intake.case.#", "dispatch.work_order.#", "governance.decision.#", "notify.messages.#")
+LIVE_STREAMS = (
+    "intake.case.#",
+    "dispatch.work_order.#",
+    "governance.decision.#",
+    "notify.messages.#",
+    "registry.account.#",
+)
 LIVE_HELD, LIVE_HELD_MS = 10_000, 30_000
 
 # Services that answer RPC. Each has a queue for commands, which are batched, and one for queries.

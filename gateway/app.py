@@ -16,9 +16,11 @@ from chassis.decoding import prepare_types
 from chassis.principal import Principal
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
 from contracts.commands.registry import AccountView
+from contracts.commands.sessions import SessionStatus
 from contracts.events.registry import Tier
 from contracts.queries.organisation import GetReorganised
 from contracts.queries.registry import GetAccount, GetTime, ListCategories, ListDepartments, ListPlaces
+from contracts.queries.sessions import GetAccountRevision, GetSessionStatus
 from contracts.rpc import Query
 from contracts.vocabulary import Name
 from gateway import document, errors, limits, open311, requests
@@ -44,6 +46,7 @@ from gateway.media.video import Videos
 from gateway.method_override import MethodOverride
 from gateway.places import Places
 from gateway.policy import compile_policy
+from gateway.register import Register
 from gateway.reorganised import Reorganisations
 from gateway.repository import SqlFilters, SqlSessions
 from gateway.request_log import RequestLog
@@ -107,6 +110,7 @@ def install_services(
     holds: Holds | None = None,
     names: Cached[Mapping[str, Name]] | None = None,
     clock: SystemClock | None = None,
+    register: Register | None = None,
 ) -> None:
     """Make the objects that routes share. Tests can replace repositories, which use PostgreSQL."""
     database = Database(
@@ -138,6 +142,8 @@ def install_services(
                 lifetime=lifetime,
                 system_time=clock.now,
                 reorganisations=reorganisations,
+                register=register
+                or Register(partial(_ask_registry, rpc, GetAccountRevision()), partial(_status, rpc)),
             ),
             uploads=kept,
             transfers=Transfers(transfers or SqlTransfers(database), storage, kept),
@@ -205,6 +211,10 @@ def _time(rpc: Rpc, reorganisations: Reorganisations) -> datetime | None:
 def _account(rpc: Rpc, principal: Principal) -> AccountView | None:
     account_id = principal.account
     return None if account_id is None else _ask_registry(rpc, GetAccount(account_id=account_id), principal)
+
+
+def _status(rpc: Rpc, principal: Principal, last_sign_out: int) -> SessionStatus | None:
+    return _ask_registry(rpc, GetSessionStatus(last_sign_out=last_sign_out), principal)
 
 
 def _ask_registry(rpc: Rpc, query: Query[T], principal: Principal | None = None) -> T | None:

@@ -2,28 +2,34 @@
 
 from urllib.parse import urlsplit
 
-from flask import Request, g
+from flask import Request, Response, after_this_request, g
 
-from chassis.refusal import Forbidden
+from chassis.refusal import Forbidden, Unavailable
 from gateway.access import Access
 from gateway.app_services import app_services
 from gateway.headers import ACCOUNT
 from gateway.refusals import Unauthenticated
-from gateway.sessions import PROGRAM, Caller
+from gateway.sessions import PROGRAM
 
 COOKIE = "qiaotou_session"
 _SCHEME = "bearer "
 _SAFE = frozenset({"GET", "HEAD"})
+# A report may be an emergency, so it is accepted with its files although registry does not answer.
+_REPORTING = frozenset({"cases.report_case", "media.upload"})
+_UPLOADS = "uploads"
 
 
 def authorize(access: Access, asked: Request) -> None:
-    """Check that the caller of a request may use its route. Raises: Unauthenticated, Forbidden."""
+    """Check that the caller may use the route. Raises: Unauthenticated, Forbidden, Unavailable."""
     if not access.signed_in:
         return
-    found = _caller(asked)
+    token = _token(asked)
+    found = app_services().sessions.find(token)
+    if found is None:
+        raise _ended(token, asked)
     # Tabs of one browser share a cookie. Without this check, what one person has made offline could be sent
     # with the session of the next one.
-    if found is None or asked.headers.get(ACCOUNT, found.principal.subject) != found.principal.subject:
+    if not _speaks_for(asked, found.principal.subject):
         raise Unauthenticated
     # The key of a program only reports by Open311.
     if found.session.kind == PROGRAM:
@@ -31,19 +37,43 @@ def authorize(access: Access, asked: Request) -> None:
     g.caller = found
     if not access.allows(found.principal.roles):
         raise Forbidden
+    if not found.is_confirmed and asked.endpoint not in _REPORTING and asked.blueprint != _UPLOADS:
+        raise Unavailable
 
 
-def _caller(asked: Request) -> Caller | None:
+def _speaks_for(asked: Request, account_id: str) -> bool:
+    return asked.headers.get(ACCOUNT, account_id) == account_id
+
+
+def _ended(token: str, asked: Request) -> Unauthenticated:
+    """Return the refusal of a token without a session, with the reason if its client has to drop data."""
+    ended = app_services().sessions.ended(token)
+    if ended is None or not _speaks_for(asked, ended.account_id):
+        return Unauthenticated()
+    # A browser takes long to do this, so it is asked once: by the request with which the client signs out.
+    if asked.method == "DELETE":
+        after_this_request(_clear_cache)
+    return Unauthenticated(ended=ended.reason.value)
+
+
+def _clear_cache(response: Response) -> Response:
+    """Have the browser drop the photos that it has cached, which no script can."""
+    response.headers["Clear-Site-Data"] = '"cache"'
+    return response
+
+
+def _token(asked: Request) -> str:
+    """Return the token of a request, empty if it has none. Raises: Forbidden."""
     header = asked.headers.get("Authorization")
     if header is not None:
         # If there is a header, it alone counts, so that no forgotten cookie is used.
-        return app_services().sessions.find(header[len(_SCHEME) :].strip()) if _is_bearer(header) else None
+        return header[len(_SCHEME) :].strip() if _is_bearer(header) else ""
     token = asked.cookies.get(COOKIE)
     if token is None:
-        return None
+        return ""
     if asked.method not in _SAFE and not _from_our_page(asked):
         raise Forbidden("a browser's session is used from its own pages alone")
-    return app_services().sessions.find(token)
+    return token
 
 
 def _is_bearer(header: str) -> bool:

@@ -11,15 +11,20 @@ RETRY_S = 5.0
 
 
 class Cached(Generic[T]):
-    """A value that is read again after a minute.
+    """A value that is read again after `refresh_s`, a minute by default.
 
     `read` returns None if the service does not answer; then the old value stays.
     """
 
     def __init__(
-        self, read: Callable[[], T | None], *, monotonic: Callable[[], float] = time.monotonic
+        self,
+        read: Callable[[], T | None],
+        *,
+        refresh_s: float = REFRESH_S,
+        monotonic: Callable[[], float] = time.monotonic,
     ) -> None:
         self._read = read
+        self._refresh_s = refresh_s
         self._monotonic = monotonic
         self._value: T | None = None
         self._until = 0.0
@@ -31,7 +36,7 @@ class Cached(Generic[T]):
             if self._until < self._monotonic():
                 read = self._read()
                 self._value = self._value if read is None else read
-                self._until = self._monotonic() + (RETRY_S if read is None else REFRESH_S)
+                self._until = self._monotonic() + (RETRY_S if read is None else self._refresh_s)
             return self._value
 
     def expire(self) -> None:

@@ -23,6 +23,10 @@ sessions = sa.Table(
     sa.Column("used_at", _TIME),
     sa.Column("appointments", JSONB, nullable=False, server_default="[]"),
     sa.Column("reorganisations", sa.Integer, nullable=False, server_default="0"),
+    sa.Column("revision", sa.BigInteger, nullable=False, server_default="0"),
+    sa.Column("last_sign_out", sa.BigInteger, nullable=False, server_default="0"),
+    # Only where the client has to drop what it has stored.
+    sa.Column("end_reason", sa.Text),
     sa.CheckConstraint("kind IN ('staff', 'department', 'program')", name="sessions_kind"),
     sa.Index("sessions_of_account", "account_id"),
 )

@@ -7,7 +7,7 @@ from chassis.refusal import Field, Invalid, Refusal
 
 
 class Unauthenticated(Refusal):
-    """The request has no session, or the session has ended."""
+    """The request has no session, or the session has ended; `ended` may say why."""
 
     code: ClassVar[str] = "unauthenticated"
 

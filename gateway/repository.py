@@ -10,9 +10,10 @@ from sqlalchemy.dialects.postgresql import insert
 
 from chassis.data.engine import Database
 from contracts.appointments import Appointment
+from contracts.commands.sessions import SessionEnd
 from gateway.filters import MOST, SavedFilter
 from gateway.models import saved_filters, sessions
-from gateway.sessions import STAFF, Session
+from gateway.sessions import STAFF, EndedSession, Session
 
 _SESSION = [sessions.c[name] for name in Session.__struct_fields__]
 _OPEN = sa.select(*_SESSION).where(
@@ -25,7 +26,16 @@ _RECORD_USE = sa.text(
     " WHERE token_hash = :token_hash AND revoked_at IS NULL"
 )
 _REVOKE = sa.text(
-    "UPDATE sessions SET revoked_at = clock_timestamp() WHERE token_hash = :token_hash AND revoked_at IS NULL"
+    "UPDATE sessions SET revoked_at = clock_timestamp(), end_reason = :reason"
+    " WHERE token_hash = :token_hash AND revoked_at IS NULL"
+)
+# Sessions that have ended before get the reason too: their devices still hold data.
+_CLOSE = sa.text(
+    "UPDATE sessions SET revoked_at = coalesce(revoked_at, clock_timestamp()), end_reason = 'closed'"
+    " WHERE account_id = :account_id AND kind = 'staff'"
+)
+_ENDED = sa.text(
+    "SELECT account_id, end_reason FROM sessions WHERE token_hash = :token_hash AND end_reason IS NOT NULL"
 )
 _REVOKE_ALL = sa.text(
     "UPDATE sessions SET revoked_at = clock_timestamp() WHERE account_id = :account_id AND kind = :kind"
@@ -40,8 +50,8 @@ _LOCK_ACCOUNT = sa.text("SELECT pg_advisory_xact_lock(hashtext(:account_id))")
 _FILTER_NAMES = sa.text("SELECT name FROM saved_filters WHERE account_id = :account_id")
 _FILTER_KEY = "saved_filters_pkey"
 _REVOKE_AT = sa.text(
-    "UPDATE sessions SET revoked_at = clock_timestamp() WHERE scope ->> 'department' = :department"
-    " AND revoked_at IS NULL"
+    "UPDATE sessions SET revoked_at = clock_timestamp(), end_reason = 'closed'"
+    " WHERE scope ->> 'department' = :department AND revoked_at IS NULL"
 )
 _FORGET_SESSIONS = sa.text(
     "DELETE FROM sessions WHERE least(revoked_at, expires_at) < clock_timestamp() - CAST(:kept AS interval)"
@@ -78,18 +88,29 @@ class SqlSessions:
             connection.execute(_RECORD_USE, msgspec.structs.asdict(session))
 
     def record_place(self, session: Session) -> None:
-        """Store where somebody is after a reorganisation."""
+        """Store where somebody is after a reorganisation or a change of the register."""
         changed = sa.update(sessions).where(sessions.c.token_hash == session.token_hash)
-        names = ("scope", "appointments", "reorganisations")
+        names = ("scope", "display_name", "appointments", "reorganisations", "revision")
         with self._database.engine.begin() as connection:
             connection.execute(
                 changed.values({name: msgspec.to_builtins(getattr(session, name)) for name in names})
             )
 
-    def revoke(self, token_hash: bytes) -> None:
+    def revoke(self, token_hash: bytes, reason: SessionEnd | None = None) -> None:
         """End a session."""
         with self._database.engine.begin() as connection:
-            connection.execute(_REVOKE, {"token_hash": token_hash})
+            connection.execute(_REVOKE, {"token_hash": token_hash, "reason": reason and reason.value})
+
+    def close_account(self, account_id: str) -> None:
+        """End the sessions of an account that is closed for good."""
+        with self._database.engine.begin() as connection:
+            connection.execute(_CLOSE, {"account_id": account_id})
+
+    def ended(self, token_hash: bytes) -> EndedSession | None:
+        """Return a session that was ended for a reason."""
+        with self._database.reading() as connection:
+            row = connection.execute(_ENDED, {"token_hash": token_hash}).one_or_none()
+        return None if row is None else EndedSession(row.account_id, SessionEnd(row.end_reason))
 
     def revoke_all(self, account_id: str, *, kind: str) -> int:
         """End every session of an account; return their number."""

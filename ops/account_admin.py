@@ -59,7 +59,7 @@ class AccountAdmin:
         with self._registry() as database:
             account_id = _account(database, login)
             issued = self._issue(database, account_id, remove_second_factor=remove_second_factor)
-        self._end_sessions(account_id)
+        self._end_sessions(account_id, SqlSessions.revoke_staff)
         return issued
 
     def close(self, login: str, *, successor: str | None, unattended: bool) -> StaffAccount:
@@ -75,7 +75,7 @@ class AccountAdmin:
             if asked.successor is not None:
                 query = GetStaffAccount(account_id=asked.successor)
                 self._appoint(staff_queries.staff_account(database, AT_THE_MACHINE, query))
-        self._end_sessions(asked.account_id)
+        self._end_sessions(asked.account_id, SqlSessions.close_account)
         return closed
 
     def _issue(
@@ -94,9 +94,9 @@ class AccountAdmin:
                 appointments=account.appointments,
             )
 
-    def _end_sessions(self, account_id: UUID) -> None:
+    def _end_sessions(self, account_id: UUID, end: Callable[[SqlSessions, str], None]) -> None:
         with self._sessions() as sessions:
-            sessions.revoke_staff(str(account_id))
+            end(sessions, str(account_id))
         time.sleep(CACHED_S)
 
     @contextmanager

@@ -14,6 +14,7 @@ class AccountView(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
     """An account with its roles and its place, which are those of today if it has appointments.
 
     `shared_phone`: the resident signed in by a phone that others share, without proving who they are.
+    `revision` and `last_sign_out` are given when a resident signs in; see `GetSessionStatus`.
     """
 
     account_id: UUID
@@ -25,6 +26,8 @@ class AccountView(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
     department: str | None
     appointments: tuple[Appointment, ...] = ()
     shared_phone: bool = False
+    revision: int = 0
+    last_sign_out: int = 0
 
 
 class DemoLogin(msgspec.Struct, frozen=True, kw_only=True):

@@ -87,6 +87,13 @@ class AccountOpened(msgspec.Struct, frozen=True, kw_only=True):
     further_grids: tuple[str, ...] = ()
 
 
+class AccountSignedOut(msgspec.Struct, frozen=True, kw_only=True):
+    """All sessions of a resident's account have ended."""
+
+    type: ClassVar[str] = "registry.account.signed_out.v1"
+    account_id: UUID
+
+
 class PersonDeleted(msgspec.Struct, frozen=True, kw_only=True):
     """A person's data was deleted at their request. What refers to `person_id` stays, and names nobody."""
 
@@ -277,6 +284,7 @@ ALL = (
     DepartmentDefined,
     CategoryDefined,
     AccountOpened,
+    AccountSignedOut,
     PersonDeleted,
     CalendarPublished,
     WorkingHoursDefined,

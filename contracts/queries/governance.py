@@ -187,6 +187,14 @@ class ListVotes(GovernanceQuery[VotePage]):
     limit: PageSize = 20
 
 
+class ListVotesForCaller(GovernanceQuery[VotePage]):
+    """A page of the votes of your community and of those on whose roll you are, newest first."""
+
+    method: ClassVar[str] = "votes_for_caller"
+    cursor: Cursor | None = None
+    limit: PageSize = 20
+
+
 class ListOwnVotes(GovernanceQuery[OwnVotes]):
     """The votes that the caller is on the roll of."""
 

@@ -45,7 +45,27 @@ class Told(msgspec.Struct, frozen=True, kw_only=True):
     recipients: frozenset[str]
 
 
-AnyChange = Change | Decision | Told
+class AccountChange(msgspec.Struct, frozen=True, kw_only=True):
+    """The roles and the place of an account from now on. One that was signed out has none."""
+
+    account_id: UUID
+    roles: frozenset[str] = frozenset()
+    community: str | None = None
+    grid: str | None = None
+    department: str | None = None
+    further_grids: tuple[str, ...] = ()
+
+    def outdates(self, principal: Principal) -> bool:
+        """Return whether a stream of a principal has to end, so that its session is checked again."""
+        if principal.subject != str(self.account_id):
+            return False
+        scope, grids = principal.scope, {self.grid, *self.further_grids} - {None}
+        held = (principal.roles, scope.get("community"), scope.get("department"), set(principal.grids))
+        return held != (self.roles, self.community, self.department, grids)
+
+
+News = Change | Decision | Told
+AnyChange = News | AccountChange
 D = TypeVar("D")
 
 
@@ -55,10 +75,13 @@ class _Event(msgspec.Struct, Generic[D]):
     data: D
 
 
-_DECODERS: tuple[msgspec.json.Decoder[_Event[Change] | _Event[Decision] | _Event[Told]], ...] = (
+_DECODERS: tuple[
+    msgspec.json.Decoder[_Event[Change] | _Event[Decision] | _Event[Told] | _Event[AccountChange]], ...
+] = (
     msgspec.json.Decoder(_Event[Change]),
     msgspec.json.Decoder(_Event[Decision]),
     msgspec.json.Decoder(_Event[Told]),
+    msgspec.json.Decoder(_Event[AccountChange]),
 )
 
 
@@ -73,7 +96,7 @@ def read(body: bytes) -> list[AnyChange]:
     return changes
 
 
-def concerns(principal: Principal, change: AnyChange) -> bool:
+def concerns(principal: Principal, change: News) -> bool:
     """Return whether to send a change to a principal.
 
     Those of a case are for reporter, staff, departments and district roles; decisions for their community.
@@ -96,7 +119,7 @@ def _departments(change: Change) -> tuple[str | None, ...]:
     return (change.department, change.lead, *change.co_handlers)
 
 
-def message(change: AnyChange) -> bytes:
+def message(change: News) -> bytes:
     """Return a change as a server-sent event. Programs for cases ignore those that have a name."""
     if isinstance(change, Told):
         return b"event: told\ndata: {}\n\n"

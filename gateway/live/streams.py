@@ -15,7 +15,7 @@ import msgspec
 import structlog
 
 from chassis.principal import Principal
-from gateway.live.changes import AnyChange, concerns, message
+from gateway.live.changes import AccountChange, AnyChange, concerns, message
 
 log = structlog.get_logger()
 
@@ -144,6 +144,10 @@ class Streams:
                 self._overview_wanted()
 
     def _tell(self, change: AnyChange) -> None:
+        if isinstance(change, AccountChange):
+            for stream in [each for each in self._open.values() if change.outdates(each.principal)]:
+                self._drop(stream)
+            return
         event = message(change)
         for stream in list(self._open.values()):
             if concerns(stream.principal, change):

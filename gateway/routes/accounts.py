@@ -151,8 +151,9 @@ def close_account(body: dict[str, Any], account_id: UUID) -> Response:
     successor, this is refused if nobody else has the same role at the same place, unless `unattended` is set.
     """
     command = CloseAccount(command_id=command_id(principal().subject), account_id=account_id, **body)
-    with _ending_sessions(account_id):
+    with _ending_sessions(account_id, only_if_unknown=True):
         closed = carry_out(command)
+    app_services().sessions.close_account(str(account_id))
     if command.successor is not None:
         _appoint(ask(GetStaffAccount(account_id=command.successor)))
     return answer(closed)

@@ -37,8 +37,8 @@ def changes(query: dict[str, Any]) -> Response:
 
     An event does not say what has changed: read it again. With `overview`, whoever works
     for the whole district also gets an event `overview` after changes, at most once a second: what
-    `GET /figures/overview` returns. The stream ends after five minutes at most; browsers connect again by
-    themselves.
+    `GET /figures/overview` returns. The stream ends after five minutes at most, and when the account is
+    changed or signed out; browsers connect again by themselves.
     """
     wants_overview = bool(query["overview"])
     if wants_overview and not DISTRICT.allows(principal().roles):

@@ -18,6 +18,7 @@ from contracts.commands.people import (
     PersonRevealed,
     RowFault,
 )
+from contracts.commands.sessions import SignOutPerson
 from contracts.queries.homes import FindHomes, ListHomes
 from contracts.queries.registry import (
     CheckRows,
@@ -32,6 +33,7 @@ from contracts.queries.registry import (
     ListUnits,
     RevealPerson,
 )
+from contracts.queries.sessions import ListSignOuts
 from contracts.row_faults import row_fault
 from contracts.vocabulary import Role
 from gateway.access import only
@@ -92,6 +94,8 @@ routes.command(
     example={"reason": "与身份证核对，姓名写错", "name": "王晓花", "remove": ["phone"]},
 )
 routes.query(f"{_PERSON}/corrections", ListCorrections, _READERS, problems=("not_found",))
+routes.command(f"{_PERSON}/sign-outs", SignOutPerson, _EDITORS, problems=("not_found", "key_reused"))
+routes.query(f"{_PERSON}/sign-outs", ListSignOuts, _READERS, problems=("not_found",))
 routes.query("/rolls/<uuid:roll_id>/changes", ListRollChanges, _READERS, problems=("not_found",))
 routes.query(
     "/rolls/<uuid:roll_id>/entries",

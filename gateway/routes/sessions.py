@@ -169,7 +169,12 @@ def opened(found: AccountView, device: str | None) -> Response:
         shared_phone=found.shared_phone,
     )
     token, session = app_services().sessions.open(
-        account=account, kind=STAFF, device=device, appointments=found.appointments
+        account=account,
+        kind=STAFF,
+        device=device,
+        appointments=found.appointments,
+        revision=found.revision,
+        last_sign_out=found.last_sign_out,
     )
     response = answer(SessionOpened(token=token, expires_at=session.expires_at, account=account), status=201)
     _set_cookie(response, token, session)

@@ -3,9 +3,9 @@
 from typing import Any
 
 from contracts.commands import votes
-from contracts.queries.governance import GetVote, ListVoteActions, ListVotes
+from contracts.queries.governance import GetVote, ListVoteActions, ListVotes, ListVotesForCaller
 from contracts.vocabulary import Role
-from gateway.access import COMMITTEE, PUBLIC, only
+from gateway.access import COMMITTEE, PUBLIC, RESIDENT, only
 from gateway.open_data import Row, csv_route
 from gateway.routes.steps import WORDS
 from gateway.routing import Routes
@@ -47,6 +47,7 @@ def _row(vote: Row) -> Row:
 
 
 routes.query("/votes", ListVotes, PUBLIC, problems=("malformed_cursor",))
+routes.query("/me/votes", ListVotesForCaller, RESIDENT, problems=("malformed_cursor",))
 csv_route(routes, "/votes/csv", ListVotes, (*_SAME, *_COUNTED, *_OPTIONS, *_DECIDED), name="votes", row=_row)
 routes.query(VOTE, GetVote, PUBLIC, problems=("not_found",))
 routes.query(f"{VOTE}/actions", ListVoteActions, _LEADERS, problems=("not_found",))

@@ -69,6 +69,8 @@ from services.registry.roll import queries as roll_queries
 from services.registry.rounds import cards
 from services.registry.rounds import handlers as round_handlers
 from services.registry.rounds import queries as round_queries
+from services.registry.sessions import handlers as sessions
+from services.registry.sessions import queries as session_queries
 from services.registry.volunteers import handlers as volunteers
 from services.registry.volunteers import queries as volunteer_queries
 from services.registry.watches import handlers as watches
@@ -83,6 +85,7 @@ COMMANDS = CommandProcessor(
         *people.COMMANDS,
         *callers.COMMANDS,
         *corrections.COMMANDS,
+        *sessions.COMMANDS,
         *data_requests.COMMANDS,
         *importing.COMMANDS,
         *imports.COMMANDS,
@@ -110,6 +113,7 @@ QUERIES = QueryProcessor(
         *second_factor_queries.QUERIES,
         *provider_queries.QUERIES,
         *codes.QUERIES,
+        *session_queries.QUERIES,
         *organisation.QUERIES,
         *outlines.QUERIES,
         *locating.QUERIES,
@@ -187,6 +191,16 @@ class RegistryService:
     def forget_old_codes(self) -> None:
         """Drop the codes that no longer count."""
         codes.forget_old_codes(self.database)
+
+    @after_changes(seconds=1.0, eager=True)
+    def review_accounts(self) -> None:
+        """Let the accounts of residents follow the register."""
+        sessions.review_accounts(self.database)
+
+    @every(seconds=3600.0, first_only=True)
+    def review_absent(self) -> None:
+        """Find out who can no longer sign in for a vote."""
+        sessions.review_absent(self.database)
 
     @after_changes(seconds=1.0, eager=True)
     def import_files(self) -> None:

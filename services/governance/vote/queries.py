@@ -27,6 +27,7 @@ from contracts.queries.governance import (
     ListObjections,
     ListVoteActions,
     ListVotes,
+    ListVotesForCaller,
 )
 from contracts.vocabulary import Role
 from services.governance.decided_work import reads as works
@@ -80,6 +81,13 @@ def list_votes(database: Database, query: ListVotes) -> VotePage:
         raise Invalid(field="state", reason="not_one_of_these")
     with database.reading() as connection:
         return reads.page(connection, community=query.community, state=query.state, behind=behind, limit=most)
+
+
+def votes_for_caller(database: Database, principal: Principal, query: ListVotesForCaller) -> VotePage:
+    """Return a page of the votes that concern the caller. Raises: Forbidden, Invalid, MalformedCursor."""
+    behind, most, home = decode(query.cursor), checked(query.limit), principal.scope.get("community")
+    with database.reading() as connection:
+        return reads.page_for(connection, account_of(principal), home=home, behind=behind, limit=most)
 
 
 def get_vote(database: Database, query: GetVote) -> VoteView:
@@ -190,6 +198,7 @@ def _candidate(candidate: Candidate, vote: Vote) -> CandidateView:
 
 QUERIES = (
     answer_anyone(ListVotes, list_votes),
+    answer(ListVotesForCaller, votes_for_caller),
     answer_anyone(GetVote, get_vote),
     answer(ListVoteActions, vote_actions),
     answer(ListEntitlements, entitlements),

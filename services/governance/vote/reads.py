@@ -22,13 +22,18 @@ from services.governance.vote.repository import Votes
 from services.governance.vote.results import AllObjected
 from services.governance.vote.vote import Vote
 
-_PAGE = f"""
+_SUMMARIES = """
 SELECT id AS vote_id, place, community, subject, roll_kind, mode, title, state, rule ->> 'code' AS rule,
        drafted_at, opens_at, closes_at, published_at,
        CASE WHEN published_at IS NOT NULL OR state = 'failed_quorum' THEN totals END AS totals,
        CASE WHEN published_at IS NOT NULL OR state = 'failed_quorum' THEN outcome END AS outcome
 FROM vote
-WHERE (%(state)s::text IS NULL OR state = %(state)s) AND {page_clause("drafted_at")}
+"""
+_PAGE = f"{_SUMMARIES} WHERE (%(state)s::text IS NULL OR state = %(state)s) AND {page_clause('drafted_at')}"
+_PAGE_FOR = f"""
+{_SUMMARIES} WHERE (community = %(home)s::text OR roll_id = ANY(ARRAY(
+    SELECT roll_id FROM roll_entry WHERE electors @> ARRAY[CAST(%(account)s AS uuid)]
+))) AND {page_clause("drafted_at")}
 """  # noqa: S608 - nothing that is given is written into it
 _ROLL = (
     "SELECT id AS roll_id, kind, as_of, count, area_hundredths_m2, root, fault, answered_at, frozen_at "
@@ -75,7 +80,18 @@ def page(
 ) -> VotePage:
     """Return a page of votes, newest first."""
     given = {**parameters(community, behind, limit), "state": state}
-    found = direct.values(connection, VoteSummary, _PAGE, given)
+    return _paged(direct.values(connection, VoteSummary, _PAGE, given), limit)
+
+
+def page_for(
+    connection: Connection, account: UUID, *, home: str | None, behind: Cursor | None, limit: int
+) -> VotePage:
+    """Return a page of the votes of the community `home` and of those with `account` on their roll."""
+    given = {**parameters(None, behind, limit), "home": home, "account": account}
+    return _paged(direct.values(connection, VoteSummary, _PAGE_FOR, given), limit)
+
+
+def _paged(found: list[VoteSummary], limit: int) -> VotePage:
     items, further = CURSORS.page(found, limit, lambda last: Cursor(last.drafted_at, last.vote_id))
     return VotePage(items=items, next_cursor=further)
 

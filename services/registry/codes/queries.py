@@ -20,20 +20,22 @@ from contracts.commands.registry import AccountView
 from contracts.envelope import uuid7
 from contracts.queries.registry import ListPhoneHolders, RequestCode, SignInByCode
 from contracts.retention import period_of
-from contracts.vocabulary import Role
 from services.registry import metrics
-from services.registry.accounts.account import Account, check
+from services.registry.accounts.account import check
 from services.registry.accounts.handlers import define_account, posting_of
+from services.registry.accounts.repository import AccountStore
 from services.registry.codes import repository
 from services.registry.codes.errors import ProofNeeded, SeveralPersons, TooManyCodes, WrongCode, WrongProof
 from services.registry.codes.sink import sink
 from services.registry.delivery.message import Channel, Delivery, Template, TextMessage
 from services.registry.delivery.repository import Deliveries
 from services.registry.delivery.settings import configured
-from services.registry.people import masking, reads
+from services.registry.people import masking
 from services.registry.people.person import Person, is_phone
 from services.registry.people.repository import PersonStore
 from services.registry.people.settings import person_settings
+from services.registry.sessions import repository as sessions
+from services.registry.sessions.handlers import account_for
 
 DIGITS, TRIES, CODES_A_DAY = 6, 5, 10
 # The characters at the end of an identity number that prove who signs in.
@@ -91,7 +93,8 @@ def _sign_in(query: SignInByCode, uow: UnitOfWork) -> AccountView | Refusal:
         return SeveralPersons()
     person_id = query.person_id or next(iter(holders), None)
     person = uow.store(PersonStore).get(person_id) if person_id in holders else None
-    if person is None:
+    # A correction may have been committed while this waited for the person's row.
+    if person is None or not _still_holds(person, query.request_id, uow):
         return WrongCode()
     end = (query.id_number_end or "").upper()
     if not end and len(set(holders.values())) > 1:
@@ -103,6 +106,11 @@ def _sign_in(query: SignInByCode, uow: UnitOfWork) -> AccountView | Refusal:
     if end and (len(end) != PROOF or not (person.id_number or "").endswith(end)):
         return WrongProof()
     return msgspec.structs.replace(_admit(person, uow), shared_phone=not end)
+
+
+def _still_holds(person: Person, request_id: UUID, uow: UnitOfWork) -> bool:
+    phone_index = repository.phone_of(uow.connection, request_id)
+    return person.person_id in repository.holders(uow.connection, phone_index, on=local_day(uow.now))
 
 
 def phone_holders(database: Database, context: Context, query: ListPhoneHolders) -> PhoneHolders:
@@ -142,15 +150,15 @@ def _text_message(request_id: UUID, *, phone: str, code: str) -> Delivery:
 
 def _admit(person: Person, uow: UnitOfWork) -> AccountView:
     """Return a person's account as of today: a resident's, of the community where they live or own."""
-    account = Account(
-        account_id=person.person_id,
-        display_name=masking.name(person.name),
-        roles=(Role.RESIDENT,),
-        community=reads.community_of(uow.connection, person.person_id),
-    )
+    revision = sessions.revision(uow.connection)
+    known = uow.store(AccountStore).get(person.person_id)
+    (standing,) = sessions.standings(uow.connection, [person.person_id], on=local_day(uow.now))
+    account = account_for(person, standing)
     check(account, posting_of(account, uow))
-    define_account(account, uow)
-    return account.view("")
+    if define_account(account, uow) and known is not None:
+        uow.store(sessions.ChangedAccounts).append(account.account_id)
+    last_sign_out = sessions.last_sign_out(uow.connection, person.person_id)
+    return msgspec.structs.replace(account.view(""), revision=revision, last_sign_out=last_sign_out)
 
 
 def _hash(request_id: UUID, code: str) -> bytes:

@@ -52,6 +52,7 @@ _TRY = sa.text(
     "UPDATE login_code SET tries = tries + 1 WHERE request_id = :request_id AND used_at IS NULL "
     "AND tries < :tries AND requested_at > clock_timestamp() - :lifetime RETURNING phone_index, code_hash"
 )
+_PHONE = sa.text("SELECT phone_index FROM login_code WHERE request_id = :request_id")
 _USE = sa.text("UPDATE login_code SET used_at = clock_timestamp() WHERE request_id = :request_id")
 _FORGET = sa.text("DELETE FROM login_code WHERE requested_at <= clock_timestamp() - :window")
 
@@ -115,6 +116,11 @@ def try_code(connection: Connection, request_id: UUID, *, tries: int, lifetime: 
     given = {"request_id": request_id, "tries": tries, "lifetime": lifetime}
     row = connection.execute(_TRY, given).one_or_none()
     return None if row is None else Tried(bytes(row[0]), bytes(row[1]))
+
+
+def phone_of(connection: Connection, request_id: UUID) -> bytes:
+    """Return the hashes of the phone that a code was sent to."""
+    return bytes(connection.execute(_PHONE, {"request_id": request_id}).scalar_one())
 
 
 def use(connection: Connection, request_id: UUID) -> None:

@@ -35,8 +35,10 @@ from services.registry.people.repository import (
 )
 from services.registry.property.repository import OrganisationStore, Ownerships, UnitStore
 from services.registry.property.unit import Ownership, Unit, organisation_id_of, unit_id_of
+from services.registry.sessions.handlers import note_change, save_person
 
 _BY_FILE = "导入文件更正"
+_PERSONS_AT_ONCE = 1000
 
 
 def check_rows(database: Database, context: Context, query: CheckRows) -> ImportReport:
@@ -63,12 +65,20 @@ def import_rows(message: ImportRows, uow: UnitOfWork) -> ImportReport:
 
 def write(plan: Plan, uow: UnitOfWork, pace: Callable[[Iterable[Any]], Iterable[Any]] = iter) -> None:
     """Make the changes of a plan."""
+    _load([each.person.person_id for each in plan.changes], uow)
+    _load([each.person.person_id for each in plan.newcomers], uow)
     _make_room(plan.changes, uow)
     _correct(pace(plan.changes), uow)
     _settle(pace(plan.newcomers), uow)
     if plan.deeds:
         _convey(plan.deeds, uow)
     uow.after_commit(lambda: metrics.IMPORTED.labels(plan.report.kind).inc(plan.report.new))
+
+
+def _load(person_ids: list[UUID], uow: UnitOfWork) -> None:
+    """Read and lock those who are on record, in parts: other work goes on between two statements."""
+    for start in range(0, len(person_ids), _PERSONS_AT_ONCE):
+        uow.store(PersonStore).prefetch(person_ids[start : start + _PERSONS_AT_ONCE])
 
 
 def _make_room(changes: Iterable[Change], uow: UnitOfWork) -> None:
@@ -83,7 +93,7 @@ def _make_room(changes: Iterable[Change], uow: UnitOfWork) -> None:
 def _correct(changes: Iterable[Change], uow: UnitOfWork) -> None:
     """Put persons right, and keep on record what that replaces."""
     for person, before, residence, earlier in changes:
-        uow.store(PersonStore).put(person.person_id, person)
+        save_person(person, uow)
         if residence != before:
             correct_residence(uow.connection, before, residence)
         correction = Correction(
@@ -99,7 +109,7 @@ def _correct(changes: Iterable[Change], uow: UnitOfWork) -> None:
 def _settle(newcomers: Iterable[Known], uow: UnitOfWork) -> None:
     """Put on record who moves in."""
     for person, residence, _ in newcomers:
-        uow.store(PersonStore).put(person.person_id, person)
+        save_person(person, uow)
         if residence is not None:
             uow.store(ResidenceStore).put(person.person_id, residence)
 
@@ -122,6 +132,11 @@ def _convey(deeds: list[Deed], uow: UnitOfWork) -> None:
                 uow.store(Ownerships).append(msgspec.structs.replace(each, valid_to=since))
         for owner_id in new.keys() - {each.owner_id for each in before}:
             uow.store(Ownerships).append(_ownership(deed, new[owner_id], owner_id, since=since))
+        owners = {each.person_id for each in before} ^ {
+            persons.get(each.id_number or "") for each in deed.owners
+        }
+        for person_id in filter(None, owners):
+            note_change(person_id, uow)
 
 
 def _know(owner: Owner, persons: dict[str, UUID], uow: UnitOfWork) -> None:

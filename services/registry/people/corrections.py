@@ -30,6 +30,7 @@ from services.registry.people.person import Person, Residence, check, fit_reason
 from services.registry.people.repository import Corrections, PersonStore
 from services.registry.people.sealed import indexes
 from services.registry.people.settings import person_settings
+from services.registry.sessions.handlers import save_person
 
 MOST = 100
 
@@ -55,7 +56,7 @@ def correct_person(message: CorrectPerson, uow: UnitOfWork) -> PersonReceipt:
             repository.correct_residence(uow.connection, residences[0], latest)
             earlier |= replaced(residences[0], latest)
         lives_in = latest.household if latest.valid_to is None else None
-    uow.store(PersonStore).put(person.person_id, person)
+    save_person(person, uow)
     _record(message, earlier, reason, uow)
     return PersonReceipt(person_id=person.person_id, household=lives_in)
 

@@ -21,6 +21,7 @@ from services.registry.accounts.repository import AccountStore
 from services.registry.callers.repository import callers_with
 from services.registry.people.repository import PersonStore
 from services.registry.people.settings import person_settings
+from services.registry.sessions.repository import ChangedAccounts
 from services.registry.watches.events import report_deletion
 
 log = structlog.get_logger()
@@ -48,6 +49,7 @@ _STATEMENTS = (
     "DELETE FROM contact WHERE account_id = :person_id",
     "DELETE FROM announced_to WHERE person_id = :person_id",
     "DELETE FROM delivery WHERE next_at IS NOT NULL AND CAST(notice->>'person_id' AS uuid) = :person_id",
+    "DELETE FROM sign_out WHERE person_id = :person_id",
     "DELETE FROM login_code WHERE person_id = :person_id",
     "DELETE FROM residence WHERE person_id = :person_id",
     "DELETE FROM ownership WHERE person_id = :person_id",
@@ -109,6 +111,7 @@ def delete_person(uow: UnitOfWork, person_id: UUID, *, at: datetime) -> None:
             known.value, display_name=_NOBODY, roles=(), community=None, closed_at=uow.now
         )
         define_account(closed, uow)
+        uow.store(ChangedAccounts).append(person_id)
     subject = f"deletion:{person_id}"
     uow.outbox.event(PersonDeleted(person_id=person_id), subject=subject, sequence=1, ordering_key=subject)
     uow.after_commit(lambda: log.info("person.deleted"))

@@ -6,6 +6,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.processing.commands import CommandRoute, command
 from contracts.commands.people import MovePerson, PersonReceipt, RegisterPerson, Relation
+from contracts.commands.sessions import SignOutCause
 from services.registry.people import reads, repository
 from services.registry.people.authority import kept_community
 from services.registry.people.errors import (
@@ -19,6 +20,7 @@ from services.registry.people.identity import DoubtfulPerson, Known
 from services.registry.people.person import Person, Residence, Resident, check, move, renewed
 from services.registry.people.repository import EndedResidences, PersonStore, ResidenceStore
 from services.registry.people.settings import person_settings
+from services.registry.sessions.handlers import note_change, save_person
 
 
 def today(uow: UnitOfWork) -> date:
@@ -54,7 +56,7 @@ def register_person(message: RegisterPerson, uow: UnitOfWork) -> PersonReceipt:
         relation=message.relation,
         valid_from=message.since,
     )
-    uow.store(PersonStore).put(person.person_id, person)
+    save_person(person, uow)
     uow.store(ResidenceStore).put(person.person_id, residence)
     return PersonReceipt(person_id=person.person_id, household=residence.household)
 
@@ -98,6 +100,8 @@ def move_person(message: MovePerson, uow: UnitOfWork) -> PersonReceipt:
             uow.store(ResidenceStore).put(message.person_id, residence)
         else:
             uow.store(EndedResidences).append(residence)
+    leaves = message.household is None and resident.residence is not None
+    note_change(message.person_id, uow, cause=SignOutCause.LEFT if leaves else None)
     return PersonReceipt(person_id=message.person_id, household=message.household)
 
 

@@ -30,6 +30,7 @@ from services.registry.reorganisation.outcome import Outcome
 from services.registry.reorganisation.reorganisation import Done, Reorganisation, in_force
 from services.registry.reorganisation.repository import Reorganisations
 from services.registry.reorganisation.undoing import way_back
+from services.registry.sessions.repository import review_absent
 
 log = structlog.get_logger()
 
@@ -97,3 +98,5 @@ def _move_residents(outcome: Outcome, uow: UnitOfWork) -> None:
     for key, community in moved.items():
         if (known := accounts.get(key)) is not None:
             define_account(replace(known.value, community=community), uow)
+    # Owners who live elsewhere follow their property.
+    review_absent(uow.connection)

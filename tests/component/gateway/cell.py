@@ -23,6 +23,7 @@ from gateway.answers import Account
 from gateway.app import create_app, install_services
 from gateway.cached import Cached
 from gateway.clock import SystemClock
+from gateway.register import Register
 from gateway.sessions import DEPARTMENT, STAFF, Sessions
 from gateway.settings import GatewaySettings
 from tests.component.gateway.fakes import (
@@ -51,7 +52,9 @@ def _app() -> Flask:
 class Cell:
     """The application, what it stands on, and people who are signed in."""
 
-    def __init__(self, folder: Path, *, app: Flask | None = None, **settings: Any) -> None:
+    def __init__(
+        self, folder: Path, *, app: Flask | None = None, register: Register | None = None, **settings: Any
+    ) -> None:
         self.rpc = FakeRpc()
         self.rpc.tell("intake", "case_excerpts", CaseExcerpts(items=()))
         for listing in ("places", "categories", "departments"):
@@ -80,6 +83,7 @@ class Cell:
             holds=self.holds,
             names=Cached(lambda: NAMES),
             clock=SystemClock(lambda: THEN),
+            register=register or Register(),
         )
         self.client: FlaskClient = self.app.test_client()
 

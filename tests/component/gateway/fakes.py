@@ -14,6 +14,7 @@ from chassis.context import Context
 from chassis.refusal import NotFound
 from chassis.rpc_client import ServiceUnavailable
 from contracts.appointments import Appointment
+from contracts.commands.sessions import SessionEnd
 from contracts.rpc import Command, Query
 from gateway.filters import MOST, SavedFilter
 from gateway.holds import Hold
@@ -22,7 +23,7 @@ from gateway.media.inspection import FileType
 from gateway.media.transfer import Transfer
 from gateway.media.upload import Upload
 from gateway.media.video import RenderedVideo
-from gateway.sessions import Session
+from gateway.sessions import EndedSession, Session
 
 T = TypeVar("T")
 
@@ -95,6 +96,7 @@ class MemorySessions:
     def __init__(self) -> None:
         self.kept: dict[bytes, Session] = {}
         self.looked_up: dict[bytes, int] = defaultdict(int)
+        self.reasons: dict[bytes, EndedSession] = {}
 
     def add(self, session: Session) -> None:
         self.kept[session.token_hash] = session
@@ -103,8 +105,17 @@ class MemorySessions:
         self.looked_up[token_hash] += 1
         return self.kept.get(token_hash)
 
-    def revoke(self, token_hash: bytes) -> None:
-        self.kept.pop(token_hash, None)
+    def revoke(self, token_hash: bytes, reason: SessionEnd | None = None) -> None:
+        session = self.kept.pop(token_hash, None)
+        if session is not None and reason is not None:
+            self.reasons[token_hash] = EndedSession(session.account_id, reason)
+
+    def close_account(self, account_id: str) -> None:
+        for each in self.of_account(account_id):
+            self.revoke(each.token_hash, SessionEnd.CLOSED)
+
+    def ended(self, token_hash: bytes) -> EndedSession | None:
+        return self.reasons.get(token_hash)
 
     def record_use(self, session: Session) -> None:
         self.kept[session.token_hash] = session

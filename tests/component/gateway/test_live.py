@@ -15,6 +15,8 @@ from chassis.principal import Principal
 from chassis.refusal import Unavailable
 from contracts.envelope import join
 from contracts.events.governance import DecisionMoved
+from contracts.events.registry import AccountOpened, AccountSignedOut
+from contracts.vocabulary import Role
 from gateway.live.changes import Change, concerns, message, read
 from gateway.live.passing import passed_on
 from gateway.live.streams import LIFETIME_S, Streams
@@ -145,6 +147,26 @@ def test_a_page_that_has_gone_and_one_that_is_too_old_are_let_go(pages: Pages) -
     assert len(pages.streams) == 0
     assert old.recv(4096).endswith(b"retry: 3000\n\n")
     assert old.recv(4096) == b""
+
+
+@pytest.mark.parametrize(
+    ("event", "ends"),
+    [
+        (AccountSignedOut(account_id=REPORTER), True),
+        (AccountOpened(account_id=REPORTER, roles=()), True),
+        (AccountOpened(account_id=REPORTER, roles=(Role.RESIDENT,), community="c02"), True),
+        (AccountOpened(account_id=REPORTER, roles=(Role.RESIDENT,), community="c01"), False),
+        (AccountSignedOut(account_id=CASE), False),
+    ],
+    ids=["signed out", "closed", "moved", "unchanged", "somebody else"],
+)
+def test_a_stream_ends_with_the_account_that_it_was_opened_for(
+    pages: Pages, event: object, *, ends: bool
+) -> None:
+    browser = pages.connect(somebody("resident", subject=str(REPORTER), community="c01"))
+    pages.streams.tell([*read(msgspec.json.encode({"data": event})), CHANGE])
+    pages.streams.turn(0)
+    assert (len(pages.streams) == 0, b"data:" not in browser.recv(4096)) == (ends, ends)
 
 
 def test_without_the_process_that_serves_them_live_changes_are_unavailable(tmp_path: Path) -> None:

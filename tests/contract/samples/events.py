@@ -84,6 +84,7 @@ REGISTRY: tuple[Payload, ...] = (
     registry.AccountOpened(
         account_id=WORKER, roles=(Role.GRID_WORKER,), community="c01", grid="c01-g03", department=None
     ),
+    registry.AccountSignedOut(account_id=RESIDENT),
     registry.PersonDeleted(person_id=RESIDENT),
     registry.CalendarPublished(
         year=2012,

@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from contracts.commands import callers, imports, people
+from contracts.commands import callers, imports, people, sessions
 from contracts.commands.imports import ImportState
 from tests.contract.samples.common import AT, COMMAND, DAY, LATER, PERSON, UNIT, WORKER
 
@@ -19,6 +19,7 @@ COMMANDS = (
         phone="19900000001",
         address="四矿小区1号楼1单元101",
     ),
+    sessions.SignOutPerson(command_id=COMMAND, person_id=PERSON),
     people.MovePerson(
         command_id=COMMAND,
         person_id=PERSON,

@@ -16,6 +16,7 @@ from contracts.queries import (
     notify,
     own_data,
     registry,
+    sessions,
 )
 from contracts.queries.published import ListPublishedCases
 from contracts.traces import ListReceived, ListSent
@@ -165,6 +166,9 @@ QUERIES = (
     registry.ListRollChanges(roll_id=ORDER),
     registry.ListRollEntries(roll_id=ORDER, place="c02-g01", cursor="c02-g01~x", limit=50),
     registry.ListCorrections(person_id=WORKER),
+    sessions.ListSignOuts(person_id=WORKER),
+    sessions.GetAccountRevision(),
+    sessions.GetSessionStatus(last_sign_out=3),
     registry.ListUnits(place="c01-g03", **_PAGE),
     own_data.GetOwnRecord(),
     own_data.HandOutRecord(person_id=WORKER, reason="本人到窗口申请，已核对身份证"),
@@ -175,6 +179,7 @@ QUERIES = (
     *announcements.QUERIES,
     intake.ListOwnReports(cursor="WzFd"),
     governance.ListOwnVotes(),
+    governance.ListVotesForCaller(limit=5),
     governance.ListOwnStatements(),
     imports.GetImportKey(),
     imports.GetImportSample(kind=ImportKind.UNITS),

@@ -12,6 +12,7 @@ from click.testing import CliRunner
 from chassis.data.engine import Database
 from chassis.refusal import NotFound
 from contracts.appointments import Appointment
+from contracts.commands.sessions import SessionEnd
 from contracts.vocabulary import Role
 from gateway import tokens
 from gateway.answers import Account
@@ -23,7 +24,7 @@ from gateway.media.transfer import Transfer
 from gateway.media.upload import UNUSED_KEPT, Upload
 from gateway.models import metadata
 from gateway.repository import SqlFilters, SqlSessions
-from gateway.sessions import DEPARTMENT, STAFF, Sessions
+from gateway.sessions import DEPARTMENT, STAFF, EndedSession, Sessions
 
 CLERK = Account(
     account_id=str(uuid4()),
@@ -114,6 +115,17 @@ def test_the_database_never_sees_a_token(database: Database) -> None:
 def test_a_session_past_its_end_is_not_found(database: Database, lifetime: timedelta) -> None:
     token, _ = Sessions(SqlSessions(database), lifetime=lifetime).open(account=CLERK, kind=STAFF)
     assert Sessions(SqlSessions(database), lifetime=lifetime).find(token) is None
+
+
+def test_a_closed_account_is_named_as_the_reason_also_for_sessions_that_had_ended(database: Database) -> None:
+    sessions = Sessions(SqlSessions(database), lifetime=timedelta(hours=1))
+    (open_one, _), (revoked, session) = (sessions.open(account=CLERK, kind=STAFF) for _ in range(2))
+    sessions.revoke(session)
+    assert [sessions.ended(each) for each in (open_one, revoked)] == [None, None]
+    sessions.close_account(CLERK.account_id)
+    assert sessions.find(open_one) is None
+    closed = EndedSession(CLERK.account_id, SessionEnd.CLOSED)
+    assert [sessions.ended(each) for each in (open_one, revoked)] == [closed, closed]
 
 
 def test_a_revoked_session_is_not_found_by_another_process(database: Database) -> None:

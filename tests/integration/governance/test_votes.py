@@ -13,7 +13,7 @@ from chassis.refusal import Invalid
 from contracts.commands import votes as asks
 from contracts.commands.topics import TopicState
 from contracts.commands.votes import BallotMode
-from contracts.queries.governance import ListEntitlements, ListOwnVotes, ListVotes
+from contracts.queries.governance import ListEntitlements, ListOwnVotes, ListVotes, ListVotesForCaller
 from contracts.vocabulary import RollKind
 from services.governance.service import COMMANDS
 from services.governance.topic.repository import Topics
@@ -396,6 +396,24 @@ def test_votes_are_listed_newest_first_page_by_page(database: Database) -> None:
     assert ids == [an_id("three"), an_id("two"), an_id("one")]
     assert queries.list_votes(database, ListVotes(community="c02")).items == ()
     assert queries.list_votes(database, ListVotes(state="open")).items == ()
+
+
+def test_a_resident_who_has_moved_away_still_finds_the_vote_on_whose_roll_they_are(
+    database: Database,
+) -> None:
+    open_vote(database)
+
+    def listed(subject: str, **scope: str) -> int:
+        caller = Principal(subject=subject, roles=frozenset({"resident"}), scope=scope)
+        return len(queries.votes_for_caller(database, caller, ListVotesForCaller()).items)
+
+    on_roll, stranger = elector(0).subject, str(an_id("stranger"))
+    assert [listed(on_roll, community="c01"), listed(on_roll, community="c02"), listed(on_roll)] == [1, 1, 1]
+    assert [listed(stranger, community="c01"), listed(stranger, community="c02"), listed(stranger)] == [
+        1,
+        0,
+        0,
+    ]
 
 
 def test_a_state_that_no_vote_can_have_is_refused(database: Database) -> None:

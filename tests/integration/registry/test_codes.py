@@ -261,7 +261,7 @@ def test_who_is_on_a_roll_and_moves_away_can_still_sign_in_and_vote(
     request = ask(district)
     view = sign_in(district, request, sent_codes(codes_file)[request])
     assert isinstance(view, AccountView)
-    assert (view.account_id, view.community) == (HEAD, "c02")
+    assert (view.account_id, view.community) == (HEAD, None)
     with district.engine.begin() as connection:
         connection.execute(sa.text("UPDATE roll SET as_of = as_of - 181"))
     assert ask(district) not in sent_codes(codes_file)

@@ -13,6 +13,7 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Refusal
 from contracts.commands.people import ImportKind, ImportRows, Revealable
+from contracts.commands.sessions import SignOutPerson
 from contracts.queries.own_data import HandOutRecord
 from contracts.queries.registry import (
     CheckRows,
@@ -23,6 +24,7 @@ from contracts.queries.registry import (
     ListUnits,
     RevealPerson,
 )
+from contracts.queries.sessions import ListSignOuts
 from contracts.vocabulary import Role
 from gateway.policy import POLICY
 from services.registry.importing import handlers as importing
@@ -30,6 +32,7 @@ from services.registry.people import own_data, queries
 from services.registry.people.corrections import list_corrections
 from services.registry.property.queries import list_units
 from services.registry.service import COMMANDS
+from services.registry.sessions.queries import list_sign_outs
 from tests.support.messages import a_command, answer_of, rows
 from tests.unit.registry.neighbours import an_id_number, asking_for_deletion, correcting, moving, registering
 
@@ -88,6 +91,12 @@ ROUTES: dict[tuple[str, str], Ask] = {
         database, by, ListCorrections(person_id=person_id)
     ),
     ("POST", "/people/<uuid:person_id>/corrections"): told(lambda who: correcting(who, phone="19900000000")),
+    ("POST", "/people/<uuid:person_id>/sign-outs"): told(
+        lambda who: SignOutPerson(command_id=uuid4(), person_id=who)
+    ),
+    ("GET", "/people/<uuid:person_id>/sign-outs"): lambda database, by, person_id: list_sign_outs(
+        database, by, ListSignOuts(person_id=person_id)
+    ),
     ("POST", "/people/<uuid:person_id>/reveal"): revealed,
     ("POST", "/people/<uuid:person_id>/data"): handed_out,
     ("POST", "/people/<uuid:person_id>/residence"): told(lambda who: moving(who, None, date(2020, 1, 1))),
