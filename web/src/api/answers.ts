@@ -1,6 +1,6 @@
 import { nextTick, onScopeDispose, shallowRef, toValue, watch, type ShallowRef } from 'vue'
 import { fact, learn } from '../outbox/store'
-import { call, callerId, Problem } from './call'
+import { call, callerId, Problem, signedOut } from './call'
 
 interface Kept<Answer> {
   answer: Answer
@@ -76,7 +76,7 @@ export function read<Answer>(address: () => string, { ask = call, isTold, isPriv
       const found = await (canWait ? ask(asked) : urgently(ask(asked)))
       if (asked !== address()) return
       take(found)
-      if (!isPrivate) await learn(name, { answer: stored?.(found) ?? found, at: at.value })
+      if (!isPrivate && !signedOut.value) await learn(name, { answer: stored?.(found) ?? found, at: at.value })
     } catch (error) {
       const kept = at.value ? null : await fact<Kept<Answer>>(name)
       if (kept && !at.value) {

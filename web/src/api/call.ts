@@ -5,6 +5,8 @@ import { learnTime } from './time'
 let caller = ''
 /** The session has ended, or another tab has signed somebody else in. What waits is sent once its owner is back. */
 export const signedOut = shallowRef(false)
+/** Why the system has ended the session, if it says so: the person was signed out everywhere, or the account is closed. */
+export const endReason = shallowRef<'signed_out' | 'closed' | null>(null)
 
 /** Speak for an account from now on: the system refuses what a session of somebody else would carry out. */
 export function callAs(account: string): void {
@@ -72,7 +74,11 @@ export async function send(path: string, options: Options = {}): Promise<Respons
       ...(body && { body: isRaw ? body : JSON.stringify(body) }),
     })
     learnTime(response.headers.get('Qiaotou-Time'))
-    if (spokenFor && spokenFor === caller) heardOf(response.status, path, sentAt)
+    const reason = spokenFor && response.status === 401 ? await reasonOf(response) : null
+    if (spokenFor && spokenFor === caller) {
+      endReason.value ??= reason
+      heardOf(response.status, path, sentAt)
+    }
     return response
   } catch (error) {
     throw new Unreachable(words.unreachable, { cause: error })
@@ -81,11 +87,14 @@ export async function send(path: string, options: Options = {}): Promise<Respons
   }
 }
 
+const reasonOf = (response: Response): Promise<typeof endReason.value> =>
+  response.clone().json().then(({ fields }) => fields?.ended ?? null, () => null)
+
 /** When the system last answered that nobody is signed in. */
 let endedAt = -1
 
 function heardOf(status: number, path: string, sentAt: number): void {
-  if (status === 401) {
+  if (status === 401 || endReason.value) {
     signedOut.value = true
     endedAt = performance.now()
   }

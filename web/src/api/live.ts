@@ -18,6 +18,7 @@ let timer: ReturnType<typeof setTimeout> | undefined
 let heardAt = 0
 let again: ReturnType<typeof setTimeout> | undefined
 let following = false
+let reconnected = (): void => {}
 let takeOverview: ((overview: Overview) => void) | null = null
 
 function changed(): void {
@@ -67,7 +68,11 @@ function listen(): void {
     let before = false
     opened.onmessage = changed
     // What happened between two connections was told to nobody.
-    opened.onopen = () => (before ? changed() : (before = true))
+    opened.onopen = () => {
+      if (!before) return void (before = true)
+      changed()
+      reconnected()
+    }
     opened.onerror = () => {
       if (opened.readyState !== EventSource.CLOSED || opened !== source) return
       // The browser does not say why. If the session has ended, this answer does.
@@ -83,11 +88,14 @@ function listen(): void {
 document.addEventListener('visibilitychange', () => {
   if (!following) return
   listen()
-  if (source) changed()
+  if (!source) return
+  changed()
+  reconnected()
 })
 
-/** Keep what is shown up to date from now on, also after somebody has signed in again. */
-export function follow(): void {
+/** Keep what is shown up to date from now on, also after somebody has signed in again. A stream ends when its account changes. */
+export function follow(onReconnection: () => void): void {
+  reconnected = onReconnection
   following = true
   listen()
 }

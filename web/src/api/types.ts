@@ -3638,6 +3638,23 @@ export type SignOrder = {
   done_at?: string | null
 }
 
+export type SignOutCause = "died" | "left" | "phone_changed" | "requested"
+
+export type SignOutView = {
+  at: string
+  cause: SignOutCause
+  name: string | null
+  signed_out_by: string
+}
+
+export type SignOuts = {
+  items: SignOutView[]
+}
+
+export type SignedOut = {
+  person_id: string
+}
+
 export type SimilarCase = {
   case_id: string
   distance_m: number | null
@@ -5158,6 +5175,10 @@ export const HearingDraftsQueryLimits = {
 
 export const ListHomesQueryLimits = {
   place: { minlength: 1, maxlength: 64 },
+}
+
+export const VotesForCallerQueryLimits = {
+  cursor: { minlength: 1, maxlength: 512 },
 }
 
 export const ListMessagesQueryLimits = {

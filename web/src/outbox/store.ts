@@ -124,8 +124,11 @@ export const learnFiles = (draft: string, shots: Record<string, Shot[]>, added: 
 /** Return the names of the facts that begin so. */
 export const factsOf = async (prefix: string): Promise<string[]> => (await keys('facts')).filter(name => name.startsWith(prefix))
 
-/** Forget what belonged to an account that has signed out; what waits to be sent stays. */
-export const forget = async (prefix: string): Promise<void> => write((await factsOf(prefix)).map(name => factOf(name)))
+/** Delete entries and facts, and the files that only they need. */
+export async function erase(entries: Entry[], facts: string[]): Promise<void> {
+  await write([...entries.map(({ key }) => ({ store: 'entries' as const, key })), ...facts.map(name => factOf(name))])
+  await sweep()
+}
 
 /** Delete files that belong to nothing any more. */
 export async function sweep(): Promise<void> {

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { endReason } from '../api/call'
 import Renewal from './Renewal.vue'
 import { isForAnybody, page, path } from './router'
 import { account, recall, renewing } from './session'
@@ -8,12 +9,13 @@ import SignIn from './SignIn.vue'
 const ready = ref(false)
 void recall().finally(() => (ready.value = true))
 if (localStorage.elder) document.documentElement.dataset.elder = ''
+const isShown = computed(() => ready.value && !endReason.value)
 const isRenewed = computed(() => renewing.value && !isForAnybody.value)
 </script>
 
 <template>
-  <SignIn v-if="ready && !account && !isForAnybody" />
-  <template v-else-if="ready">
+  <SignIn v-if="isShown && !account && !isForAnybody" />
+  <template v-else-if="isShown">
     <Renewal v-if="isRenewed" />
     <!-- What has been typed stays while its writer signs in again. -->
     <div v-show="!isRenewed"><component :is="page" :key="(account?.account_id ?? '') + path" /></div>

@@ -4,12 +4,13 @@ import { call, Problem } from '../api/call'
 import { CodeSignInLimits, CredentialsLimits, type CodeRequested, type DemoLogin, type DemoLogins, type IdentityProviderView, type PhoneHolder, type PhoneHolders } from '../api/types'
 import { isFinal } from '../outbox/delivery'
 import { words } from '../words/words'
-import { account, leaveForProvider, signIn, signInByCode, TRIED_AGAIN_AFTER_MS } from './session'
+import { account, leaveForProvider, signIn, signInByCode, TRIED_AGAIN_AFTER_MS, type Farewell } from './session'
 
 let isOpen = true
 onScopeDispose(() => (isOpen = false))
 const asStaff = ref(localStorage.signedInAs === 'staff')
 const login = ref(account.value ? '' : (localStorage.login ?? ''))
+const farewell: Farewell | null = JSON.parse(sessionStorage.farewell ?? 'null')
 const password = ref('')
 const phone = ref('')
 const code = ref('')
@@ -97,6 +98,10 @@ async function attempt(enter: () => Promise<void>) {
         <h1>{{ words.qiaotou }}</h1>
         <p v-if="account" class="soft">{{ words.signedOut }}</p>
       </header>
+      <div v-if="farewell" class="farewell" role="status">
+        <p>{{ farewell.reason === 'closed' ? words.accountClosed : words.signedOutEverywhere }}</p>
+        <p v-if="farewell.lost">{{ words.unsentDeleted(farewell.lost) }}</p>
+      </div>
       <div class="choice" role="radiogroup" :aria-label="words.signIn">
         <label><input v-model="asStaff" class="unseen" type="radio" name="who" :value="false"><span class="button">{{ words.asResident }}</span></label>
         <label><input v-model="asStaff" class="unseen" type="radio" name="who" :value="true"><span class="button">{{ words.asStaff }}</span></label>
@@ -167,6 +172,14 @@ form {
   display: grid;
   gap: var(--gap-4);
   width: min(100%, 22rem);
+}
+.farewell {
+  display: grid;
+  gap: var(--gap-2);
+  padding: var(--gap-3) var(--gap-4);
+  border-radius: var(--round);
+  background: var(--lantern-pale);
+  color: var(--lantern);
 }
 .holder {
   display: flex;

@@ -1,13 +1,14 @@
-import { shallowRef } from 'vue'
-import { refreshAll } from '../api/answers'
-import { call, callAs, Problem } from '../api/call'
+import { shallowRef, watch } from 'vue'
+import { afterTheUrgent, refreshAll } from '../api/answers'
+import { call, callAs, callerId, endReason, Problem, signedOut } from '../api/call'
 import { follow } from '../api/live'
 import { now } from '../api/time'
 import type { Account, Categories, CategoryView, Me, Places, PlaceView, SessionOpened, SignInBegun } from '../api/types'
 import { isFinal } from '../outbox/delivery'
 import { attend } from '../outbox/outbox'
-import { fact, forget, learn } from '../outbox/store'
+import { fact, learn } from '../outbox/store'
 import { deviceName } from './device'
+import { eraseAll, eraseCopies, eraseOldAnswers } from './erasure'
 import { go, hasDesk, path } from './router'
 
 export const account = shallowRef<Account | null>(null)
@@ -80,9 +81,34 @@ export async function signOut(): Promise<void> {
     if (!(error instanceof Problem && error.status === 401)) throw error
   })
   await learn('account', undefined)
-  await forget('answer ')
+  await eraseCopies(callerId())
   location.assign('/')
 }
+
+/** What the sign-in page says after the system has ended a session. */
+export interface Farewell {
+  reason: NonNullable<typeof endReason.value>
+  /** How many unsent entries were deleted. */
+  lost: number
+}
+
+// A session may have expired before its account was closed, and then nobody says so. The open page keeps what it shows.
+watch(signedOut, hasEnded => hasEnded && !endReason.value && void eraseCopies(callerId()))
+
+watch(endReason, async reason => {
+  if (!reason) return
+  const owner = callerId()
+  account.value = null
+  await eraseCopies(owner)
+  const farewell: Farewell = { reason, lost: reason === 'closed' ? await eraseAll(owner) : 0 }
+  await learn('account', undefined)
+  sessionStorage.farewell = JSON.stringify(farewell)
+  if (reason === 'closed') localStorage.removeItem('login')
+  // The answer has the browser clear its cache of photos.
+  await call('/sessions/current', { method: 'DELETE', timeoutS: 5 }).catch(() => {})
+  // A new page also drops what is in memory.
+  location.replace('/')
+})
 
 /** They report and check where something is wrong, on whatever screen. */
 const WITHOUT_DESK = ['resident', 'grid_worker']
@@ -96,13 +122,23 @@ async function enter(who: Account): Promise<void> {
   // Whoever only runs the system has nothing to report.
   if (who.roles.join() === 'operator' && ['/', '/signed-in'].includes(path.value)) go('/accounts')
   renewing.value = false
+  sessionStorage.removeItem('farewell')
   refreshAll()
   await learn('account', who)
   void attend(who.account_id)
   void refreshFacts()
-  follow()
+  void afterTheUrgent().then(eraseOldAnswers)
+  follow(refreshAccount)
   // Asked once there is something to lose; Chrome decides by itself, Firefox asks the person.
   void navigator.storage?.persist?.()
+}
+
+/** A move changes the community of an account while its page is open. */
+async function refreshAccount(): Promise<void> {
+  const me = await call<Me>('/me').catch(() => null)
+  if (!me || !account.value || JSON.stringify(me.account) === JSON.stringify(account.value)) return
+  account.value = me.account
+  await learn('account', me.account)
 }
 
 /** Whether a category or a place is still offered. Ended ones name what was there. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import { call } from '../../api/call'
-import type { CorrectionPage, DataRequestItem, Homes, PersonView, RevealPage } from '../../api/types'
+import type { CorrectionPage, DataRequestItem, Homes, PersonView, RevealPage, SignOuts } from '../../api/types'
 import { moment } from '../../words/time'
 import { inChinese, nameOf } from '../../words/words'
 import { dayOf } from '../staff'
@@ -12,16 +12,18 @@ import Facts from './Facts.vue'
 import HandOut from './HandOut.vue'
 import { isKeeper } from './found'
 import Move from './Move.vue'
+import SignOut from './SignOut.vue'
 import { said } from './words'
 
 /** What is on record of somebody, what it was before, who has seen it without a mask; a correction, a move. */
 const props = defineProps<{ person: PersonView; requests: DataRequestItem[] }>()
 const emit = defineEmits<{ changed: []; deleted: []; choose: [key: string] }>()
 
-const STEPS = { correct: Correct, move: Move, handOut: HandOut, ask: Ask }
+const STEPS = { correct: Correct, move: Move, handOut: HandOut, ask: Ask, signOut: SignOut }
 const step = ref<keyof typeof STEPS>()
 const corrections = ref<CorrectionPage['items']>([])
 const reveals = ref<RevealPage['items']>([])
+const signOuts = ref<SignOuts['items']>([])
 const home = ref('')
 const done = ref('')
 
@@ -38,11 +40,13 @@ watch(
   async ({ person_id: id, household }) => {
     home.value = household ?? ''
     void readReveals()
-    const [changed, found] = await Promise.all([
+    const [changed, ended, found] = await Promise.all([
       call<CorrectionPage>(`/people/${id}/corrections`).catch(() => null),
+      call<SignOuts>(`/people/${id}/sign-outs`).catch(() => null),
       household ? call<Homes>(`/homes?place=${encodeURIComponent(household)}`).catch(() => null) : null,
     ])
     corrections.value = changed?.items ?? []
+    signOuts.value = ended?.items ?? []
     home.value = nameOf(found?.items[0]) || home.value
   },
   { immediate: true },
@@ -76,6 +80,7 @@ function finish(what: string, isDeleted = false) {
         <button v-if="!person.died_on" type="button" class="button" @click="step = 'move'">{{ said.moveOut }}</button>
         <button type="button" class="button" @click="step = 'handOut'">{{ said.handOut }}</button>
         <button type="button" class="button" @click="step = 'ask'">{{ said.noteRequest }}</button>
+        <button v-if="!person.died_on" type="button" class="button" @click="step = 'signOut'">{{ said.signOut }}</button>
       </template>
     </aside>
     <section v-if="corrections.length">
@@ -84,6 +89,15 @@ function finish(what: string, isDeleted = false) {
         <li v-for="each in corrections" :key="each.at">
           <p v-for="earlier in each.earlier" :key="earlier.field">{{ said.was(said.fields[earlier.field] ?? earlier.field, was(earlier.field, earlier.value)) }}</p>
           <p class="soft">{{ moment(each.at) }} · {{ each.reason }}</p>
+        </li>
+      </ol>
+    </section>
+    <section v-if="signOuts.length">
+      <h3>{{ said.signOuts }}</h3>
+      <ol>
+        <li v-for="each in signOuts" :key="each.at">
+          <p>{{ said.signOutCauses[each.cause] }}</p>
+          <p class="soft">{{ [moment(each.at), each.name].filter(Boolean).join(' · ') }}</p>
         </li>
       </ol>
     </section>
@@ -150,7 +164,7 @@ li {
   }
   aside {
     grid-column: 2;
-    grid-row: 2 / span 3;
+    grid-row: 2 / span 4;
   }
 }
 /* Large letters need the whole width. */

@@ -109,6 +109,15 @@ const zh = {
   note: '登记申请',
   isNoted: '申请已登记。',
 
+  // Signing somebody out
+  signOut: '退出所有设备',
+  signOutHow: '此人在所有手机和电脑上的登录立即失效，微信绑定一并解除。本人可以用验证码重新登录。',
+  signOutPhone: '手机丢失或号码已归别人的，请同时更正或删除电话，否则对方还能收到验证码。',
+  confirmSignOut: '确认退出',
+  isSignedOut: '已退出所有设备。',
+  signOuts: '退出登录记录',
+  signOutCauses: { phone_changed: '电话已更改', died: '已登记死亡', left: '已迁出本区', requested: '由工作人员退出' },
+
   // What was corrected
   history: '以前的内容',
   was: (what: string, value: string): string => `${what}原为${value}`,
@@ -216,6 +225,14 @@ const en: typeof zh = {
   theirWords: 'What they say',
   note: 'Note the request',
   isNoted: 'The request is noted.',
+
+  signOut: 'Sign out everywhere',
+  signOutHow: 'This ends their sessions on every phone and computer, and their WeChat link. They can sign in again with a code.',
+  signOutPhone: 'If the phone is lost or the number has passed to somebody else, also correct or remove the number: its holder still gets codes.',
+  confirmSignOut: 'Sign them out',
+  isSignedOut: 'Signed out everywhere.',
+  signOuts: 'Sign-outs',
+  signOutCauses: { phone_changed: 'The phone number was changed', died: 'A death was recorded', left: 'Left the district', requested: 'Signed out by staff' },
 
   history: 'Earlier values',
   was: (what, value) => `${what} was ${value}`,

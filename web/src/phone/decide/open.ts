@@ -2,15 +2,15 @@ import { computed, shallowRef, watch, type ComputedRef } from 'vue'
 import { readList, type List } from '../../api/answers'
 import { call } from '../../api/call'
 import type { Entitlements, VotePage, VoteSummary } from '../../api/types'
-import { account } from '../../shell/session'
+import { account, may } from '../../shell/session'
 import { keptBallots, sendKept } from './ballots'
 
 export const isOpen = ({ state }: VoteSummary): boolean => ['open', 'extended'].includes(state)
 
-/** The votes of one's own community, and those in which somebody can still cast a ballot. */
+/** The votes of one's own community and of the rolls that one is on, and those in which somebody can still cast a ballot. */
 export function votesOfMine(): { votes: List<VotePage>; waiting: ComputedRef<VoteSummary[]> } {
   const community = account.value?.community
-  const votes = readList<VotePage>(`/votes${community ? `?community=${community}` : ''}`)
+  const votes = readList<VotePage>(may('resident') ? '/me/votes' : `/votes${community ? `?community=${community}` : ''}`)
   const entitled = shallowRef(new Set<string>())
   void sendKept()
   watch(votes.answer, async page => {
