@@ -1,6 +1,7 @@
 """What was released is still true: add to it, and leave what is there. See CONTRIBUTING.md."""
 
 import json
+import re
 
 from contracts import asyncapi, department
 from gateway import openapi
@@ -9,6 +10,8 @@ from ops.compatibility.baselines import Baseline, baselines, corrections
 from ops.compatibility.breaks import report
 from tests.contract import goldens
 from tests.support.released import EVERY
+
+NARROWED = " narrowed: "
 
 
 def test_there_is_something_to_keep_to() -> None:
@@ -27,7 +30,18 @@ def test_the_http_api_does_what_it_did(released: Baseline) -> None:
 def test_every_correction_is_still_one() -> None:
     today = json.loads(openapi.PATH.read_bytes())
     breaks = [each for old in baselines() for each in http_api.breaks(old.read("openapi"), today)]
-    assert corrections().keys() <= {f"{each.where}: {each.what}" for each in breaks}
+    reported = {each for each in corrections() if NARROWED not in each}
+    assert reported <= {f"{each.where}: {each.what}" for each in breaks}
+
+
+def test_what_was_narrowed_is_a_released_operation() -> None:
+    released = {
+        f"{method.upper()} {re.sub(r'{[^}]*}', '{}', path)}"
+        for old in baselines()
+        for path, operations in old.read("openapi")["paths"].items()
+        for method in operations
+    }
+    assert {each.partition(NARROWED)[0] for each in corrections() if NARROWED in each} <= released
 
 
 @EVERY
