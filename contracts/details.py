@@ -162,6 +162,11 @@ REASONS = {
 _WRONG = Text("not right", "有误")
 
 SENTENCES = {
+    "a report of wrongdoing is always confidential": "检举控告一律保密，不能取消",
+    "the reporter has asked for confidentiality; only the reporter can lift it": (
+        "保密是上报人要求的，只能由上报人本人取消"
+    ),
+    "this case is not confidential": "这个案件没有设为保密",
     "a candidate cannot hold a mandate": "候选人不能受托投票",
     "a candidate has to be on the roll": "候选人须在选民名册上",
     "a candidate's code has lower-case letters, digits and hyphens": "候选人代码只用小写字母、数字和连字符",

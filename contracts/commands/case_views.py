@@ -16,7 +16,7 @@ class CaseBase(msgspec.Struct, frozen=True, kw_only=True):
     the step of `waits_for`. It is `provisional` if it depends on a year without a published calendar.
     With `danger`, the report says or sounds as if somebody's life was in danger.
     `card` is the last warning 黄牌/红牌 for it. `attempts` counts the visits of this cycle that reached
-    nobody.
+    nobody. Only its reporter, dispatchers and inspectors read a `confidential` report.
     """
 
     case_id: UUID
@@ -38,6 +38,7 @@ class CaseBase(msgspec.Struct, frozen=True, kw_only=True):
     card: str | None = None
     attempts: int = 0
     danger: bool = False
+    confidential: bool = False
 
 
 class CaseSummary(CaseBase, frozen=True, kw_only=True):
@@ -79,8 +80,9 @@ class HandledCases(msgspec.Struct, frozen=True, kw_only=True):
 class NearbyCase(msgspec.Struct, frozen=True, kw_only=True):
     """An open case that may be the same as a new report, without anything about its reporter.
 
-    Long numbers in the `excerpt` are left out. `distance_m` is None if either place is not known. `mine`
-    says whether the caller reported or supports the case. The gateway adds the `preview`.
+    `excerpt` and `picture` are empty unless the caller may read the report. For others `distance_m` is
+    that to a point within about 70 m of the case; it is None if either place is not known. `mine` says
+    whether the caller reported or supports the case. The gateway adds the `preview`.
     """
 
     case_id: UUID
@@ -92,6 +94,8 @@ class NearbyCase(msgspec.Struct, frozen=True, kw_only=True):
     mine: bool
     picture: UUID | None = None
     preview: str | None = None
+    grid: str = ""
+    state: str = ""
 
 
 class NearbyCases(msgspec.Struct, frozen=True, kw_only=True):
@@ -181,6 +185,10 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     a refusal, `lawful_channel` the responsible office, `cancelled_for` the reason of a cancellation.
     `tried` lists the attempts of a return visit. A closed case can be reopened until `reopen_until`.
     `actions` are the steps that the caller may take now.
+
+    Departments get phone and identity numbers masked. If the report is `withheld`, `text` is empty for a
+    supporter, and the dispatcher's redaction for departments and staff. Those who read a confidential report
+    itself get the `redaction` beside it.
     """
 
     kind: str | None
@@ -209,6 +217,8 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     tried: tuple[Attempt, ...] = ()
     reopen_until: datetime | None = None
     actions: tuple[CaseAction, ...] = ()
+    withheld: bool = False
+    redaction: Redaction | None = None
 
 
 class ReporterToCall(msgspec.Struct, frozen=True, kw_only=True):
@@ -216,6 +226,7 @@ class ReporterToCall(msgspec.Struct, frozen=True, kw_only=True):
 
     account_id: UUID
     number: str
+    confidential: bool = False
 
 
 class HeldEvidence(Evidence, frozen=True, kw_only=True):

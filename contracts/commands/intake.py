@@ -126,6 +126,19 @@ class ReportCase(CaseCommand):
         | None
     ) = UNSET
 
+    confidential: (
+        Annotated[
+            bool,
+            described(
+                "保密: only the reporter, dispatchers and inspectors read the report; others get what a "
+                "dispatcher writes in its place. Unless it is urgent or a danger, it waits for a dispatcher "
+                "even with a category. `anonymous` alone does not make it so; the category 检举控告 does."
+            ),
+        ]
+        | UnsetType
+        | None
+    ) = UNSET
+
     @property
     def grid_code(self) -> str | None:
         """The grid that the reporter names, else the one that was found."""
@@ -204,6 +217,37 @@ class SupportCase(CaseCommand):
     """
 
     method: ClassVar[str] = "support_case"
+    expected_version: Version | None = None
+
+
+class MarkConfidential(CaseCommand):
+    """设为保密: from now on only the reporter, dispatchers and inspectors read the report.
+
+    For the reporter, the grid worker and the clerk of the place, dispatchers and inspectors, in any state.
+    The cases that were split from the same report are marked too.
+    """
+
+    method: ClassVar[str] = "mark_confidential"
+    expected_version: Version | None = None
+
+
+class LiftConfidentiality(CaseCommand):
+    """取消保密: for the reporter, and for a dispatcher if the staff have set the mark; never of 检举控告."""
+
+    method: ClassVar[str] = "lift_confidentiality"
+    expected_version: Version | None = None
+
+
+class RedactCase(CaseCommand):
+    """写转办稿: write or correct what departments and local staff read in place of a confidential report.
+
+    Phone and identity numbers in it are masked.
+    """
+
+    method: ClassVar[str] = "redact_case"
+    text: _Words
+    with_place: Annotated[bool, described("Whether they get the report's address and point too.")] = False
+    with_files: Annotated[bool, described("Whether they get the files that the report has now.")] = False
     expected_version: Version | None = None
 
 
@@ -339,6 +383,9 @@ COMMANDS = (
     AddEvidence,
     CorrectPlace,
     SupportCase,
+    MarkConfidential,
+    LiftConfidentiality,
+    RedactCase,
     MergeCase,
     SplitCase,
     RefuseCase,

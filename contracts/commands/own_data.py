@@ -89,14 +89,19 @@ class OwnReport(msgspec.Struct, frozen=True, kw_only=True):
     score: int | None
     resolved: bool | None
     files: tuple[UUID, ...]
+    confidential: bool = False
 
 
 class JoinedReport(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody else's report that a person has joined 附议, or into which their own was merged."""
+    """Somebody else's report that a person has joined 附议, or into which their own was merged.
+
+    It is `confidential` if their own report is.
+    """
 
     case_id: UUID
     number: str
     since: datetime
+    confidential: bool = False
 
 
 class OwnReports(msgspec.Struct, frozen=True, kw_only=True):

@@ -79,6 +79,7 @@ class CaseReported(OpenCaseEvent, frozen=True, kw_only=True):
     reported_by: str
     occurred_at: datetime
     evidence: tuple[Evidence, ...] = ()
+    confidential: bool = False
 
 
 class CaseReporterAsked(OpenCaseEvent, frozen=True, kw_only=True):
@@ -167,6 +168,23 @@ class CaseSupported(OpenCaseEvent, frozen=True, kw_only=True):
     supporter_id: UUID
 
 
+class CaseConfidentialityChanged(OpenCaseEvent, frozen=True, kw_only=True):
+    """保密: the report was marked confidential, or the mark was lifted."""
+
+    type: ClassVar[str] = "intake.case.confidentiality_changed.v1"
+    confidential: bool
+    lead: str | None = None
+    co_handlers: tuple[str, ...] = ()
+
+
+class CaseRedacted(OpenCaseEvent, frozen=True, kw_only=True):
+    """转办稿: a dispatcher has written or corrected what departments read of a confidential report."""
+
+    type: ClassVar[str] = "intake.case.redacted.v1"
+    lead: str | None = None
+    co_handlers: tuple[str, ...] = ()
+
+
 class CaseHandedOver(OpenCaseEvent, frozen=True, kw_only=True):
     """交接: somebody of the staff has handed the case over to a colleague; the case does not change."""
 
@@ -232,10 +250,11 @@ class CaseAnswered(AcceptedCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseChecked(AcceptedCaseEvent, frozen=True, kw_only=True):
-    """核查通过: the return visit 回访 is next."""
+    """核查通过: the return visit 回访 is next; a dispatcher makes that of a `confidential` case."""
 
     type: ClassVar[str] = "intake.case.checked.v1"
     checked_by: UUID
+    confidential: bool = False
 
 
 class CaseReworked(AcceptedCaseEvent, frozen=True, kw_only=True):
@@ -295,6 +314,8 @@ ALL = (
     CasePlaceCorrected,
     CaseMoved,
     CaseSupported,
+    CaseConfidentialityChanged,
+    CaseRedacted,
     CaseHandedOver,
     CaseSettled,
     CaseClassified,

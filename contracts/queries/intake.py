@@ -71,6 +71,8 @@ class ListCases(IntakeQuery[CasePage]):
     cursor: Cursor | None = None
     limit: PageSize = 20
     ever_in: _EverIn | None = None
+    confidential: Annotated[bool, described("Only confidential cases, or only the others.")] | None = None
+    to_redact: Annotated[bool, described("Confidential, with a department, and not redacted yet.")] = False
 
 
 class ListOwnReports(IntakeQuery[OwnReports]):
@@ -113,7 +115,7 @@ class ListNearbyCases(IntakeQuery[NearbyCases]):
     """Open cases of the last 30 days that may be the same as what you are about to report.
 
     They are events and components within 300 m, or in the same grid if either place is not known, with the
-    same category or similar words.
+    same category or one that the words suggest. Confidential ones of others are left out.
     """
 
     method: ClassVar[str] = "nearby_cases"

@@ -222,12 +222,17 @@ class FindPersons(RegistryQuery[PersonPage]):
 
 
 class RevealPerson(RegistryQuery[PersonRevealed]):
-    """Unmasked data of a person. The request and its reason are recorded."""
+    """Unmasked data of a person. The request and its reason are recorded.
+
+    With `confidential` a dispatcher asks for the reporter of such a case; the community's staff do not see
+    that record.
+    """
 
     method: ClassVar[str] = "reveal_person"
     person_id: UUID
     fields: tuple[Revealable, ...]
     reason: str
+    confidential: bool = False
 
 
 class ListCorrections(RegistryQuery[CorrectionPage]):

@@ -49,7 +49,20 @@ def handed_out(person_id: UUID, reason: str) -> OwnData:
 
     The other services are asked in the person's name. Raises: RemoteRefusal.
     """
-    return _gathered(ask(HandOutRecord(person_id=person_id, reason=reason)), _asking_for(person_id))
+    record = ask(HandOutRecord(person_id=person_id, reason=reason))
+    return _without_confidential(_gathered(record, _asking_for(person_id)))
+
+
+def _without_confidential(data: OwnData) -> OwnData:
+    """Leave out confidential reports and the messages about them: whoever prints the file can read it."""
+    hidden = {each.case_id for each in data.reports if each.confidential}
+    hidden |= {each.case_id for each in data.joined if each.confidential}
+    return msgspec.structs.replace(
+        data,
+        reports=tuple(each for each in data.reports if each.case_id not in hidden),
+        joined=tuple(each for each in data.joined if each.case_id not in hidden),
+        messages=tuple(each for each in data.messages if each.case_id not in hidden),
+    )
 
 
 def open_cases_of(person_id: UUID) -> int:

@@ -26,7 +26,7 @@ from gateway.schemas.derived import query_of
 routes = Routes("desks", "Work lists.")
 
 _PROBLEMS = ("malformed_cursor",)
-_FIXED = ("state", "category", "lead", "mine", "archivable", "q")
+_FIXED = ("confidential", "to_redact", "state", "category", "lead", "mine", "archivable", "q")
 # More than this would hold up whoever opens a desk.
 _COUNTS_TIMEOUT_S = 1.0
 
@@ -70,9 +70,9 @@ def checks(query: dict[str, Any]) -> Response:
 def visits(query: dict[str, Any]) -> Response:
     """Return the checked cases of your community that wait for a return visit, with the attempts made.
 
-    They are listed oldest first by default.
+    They are listed oldest first by default. Confidential cases are left to the dispatcher.
     """
-    return answer(_cases("checked", community=_own("community"), **query))
+    return answer(_cases("checked", community=_own("community"), confidential=False, **query))
 
 
 @routes.view(

@@ -9,7 +9,7 @@ from contracts.commands.people import PersonRevealed, Revealable
 from contracts.queries.intake import GetReporterToCall
 from contracts.queries.registry import RevealPerson
 from contracts.vocabulary import Role
-from gateway.access import ARCHIVIST, CLERK, GRID_WORKER, only
+from gateway.access import ARCHIVIST, GRID_WORKER, only
 from gateway.app_services import ask
 from gateway.responses import answer
 from gateway.routes.reporter import REPORTERS, REPORTING
@@ -18,6 +18,8 @@ from gateway.routing import Routes
 
 routes = Routes("follow-up", "The steps after a department's answer.")
 
+# A dispatcher calls the reporter of a confidential case, the clerk any other.
+_CALLERS = only(Role.CLERK, Role.DISPATCHER)
 _CHECK = (*STEP, "evidence_missing", "too_far_away", "unknown_media", "handler_may_not_check", *WORDS)
 
 routes.command(
@@ -47,12 +49,12 @@ routes.command(
 routes.command(
     f"{CASE}/visits/attempts",
     intake.RecordAttempt,
-    CLERK,
+    _CALLERS,
     problems=(*STEP, "occurred_in_future"),
     example={"channel": "phone", "at": "2026-03-05T10:20:00+08:00"},
 )
 routes.command(
-    f"{CASE}/visits/unreachable", intake.RecordUnreachable, CLERK, problems=(*STEP, "too_few_attempts")
+    f"{CASE}/visits/unreachable", intake.RecordUnreachable, _CALLERS, problems=(*STEP, "too_few_attempts")
 )
 routes.command(
     f"{CASE}/place",
@@ -77,13 +79,16 @@ routes.command(f"{CASE}/archive", intake.ArchiveCase, ARCHIVIST, problems=STEP)
 @routes.view(
     "POST",
     f"{CASE}/contact",
-    CLERK,
+    _CALLERS,
     answer=PersonRevealed,
     keyed=False,
     problems=("not_found", "foreign_grid", "illegal_transition", "reporter_unknown"),
 )
 def contact_of_reporter(case_id: UUID) -> Response:
-    """Return name and phone of a reporter of your community, for the return visit; this is recorded."""
+    """Return name and phone of a reporter for the return visit; this is recorded.
+
+    For the clerk of the community; of a confidential case, for a dispatcher alone.
+    """
     reporter = ask(GetReporterToCall(case_id=case_id))
     return answer(
         ask(
@@ -91,6 +96,7 @@ def contact_of_reporter(case_id: UUID) -> Response:
                 person_id=reporter.account_id,
                 fields=(Revealable.NAME, Revealable.PHONE),
                 reason=f"回访案件 {reporter.number}",
+                confidential=reporter.confidential,
             )
         )
     )

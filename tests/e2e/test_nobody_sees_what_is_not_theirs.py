@@ -20,10 +20,9 @@ NOTE = f"住户希望傍晚来, 记号 {uuid4().hex[:8]}。"
 # Who may see everything of the district, and who sees nothing of this community and its departments.
 SEES_ALL = ("dispatcher", "inspector", "archivist", "operator")
 OUTSIDERS = ("resident", "worker-c01-g01", "clerk-c01", "committee-c01", "officer-sfj")
-# Neighbours read there what was reported around them, in whatever grid it lies.
-FOR_NEIGHBOURS = ("/cases/nearby",)
 PAGE = {"limit": 100}
 QUERY = {
+    "/cases/nearby": {"grid": THEIRS},
     "/figures/cases": {"figure": "closed"},
     "/homes": {"place": THEIRS},
     "/people": {"place": THEIRS},
@@ -101,7 +100,7 @@ def test_reading_tells_nobody_more_than_is_theirs(
             failed.append(path)
         if hidden.search(answer.text):
             told_a_number.append(path)
-        if (WORDS in answer.text or NOTE in answer.text) and path not in FOR_NEIGHBOURS:
+        if WORDS in answer.text or NOTE in answer.text:
             told_of_others.append(path)
     assert (failed, told_a_number) == ([], [])
     assert answered > 20

@@ -24,14 +24,16 @@ def resident(district: District, playwright: Playwright, tmp_path: Path) -> Iter
 
 
 def test_a_resident_joins_what_a_neighbour_has_reported(district: District, resident: Phone) -> None:
-    text = "健身广场的秋千链条断了一根，孩子容易摔伤。"
+    text = "健身广场的路灯坏了一盏，孩子容易摔伤。"
     worker = district.person(WORKER)
     sent = a_report(category="0202", text=text, point=POINT, evidence=[worker.photo()])
     case_id = worker.post("/cases", sent).json()["case_id"]
     worker.case_when(case_id, "classified")
     page = resident.context.pages[0]
-    page.fill("#text", "健身广场的秋千链条断了，很危险。")
-    neighbours = page.get_by_role("listitem").filter(has_text=text)
+    page.fill("#text", "健身广场的路灯不亮了。")
+    neighbours = page.get_by_role("listitem").filter(has_text="路灯故障").first
+    neighbours.wait_for()
+    assert text not in page.content()
     neighbours.get_by_role("button", name="我也遇到").click()
     page.get_by_role("heading", name="我的上报").wait_for()
     counted = eventually(

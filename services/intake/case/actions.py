@@ -5,11 +5,12 @@ from datetime import datetime
 from chassis.principal import Principal
 from chassis.refusal import Invalid, Refusal
 from contracts.commands.case_views import CaseAction
+from services.intake.case import confidentiality
 from services.intake.case.authority import acting
 from services.intake.case.case import Case
 from services.intake.case.errors import MasterNotOpen
 from services.intake.case.guards import Facts
-from services.intake.case.lifecycle import CASE, By, Step, roles_of
+from services.intake.case.lifecycle import CASE, By, Step
 from services.refusals import EvidenceMissing, OccurredInFuture, TextTooShort, UnknownCategory
 
 # What has to be handed in where a condition refuses a step without it.
@@ -25,12 +26,12 @@ def actions_of(case: Case, principal: Principal, *, follows: bool, now: datetime
     """Return the steps in the order of the table. Whoever `follows` a case need not join it."""
     steps = (step for step in CASE.commands_in(case.state) if not (follows and step is Step.SUPPORT))
     found = (_action(case, step, principal, now) for step in steps)
-    return tuple(each for each in found if each is not None)
+    return (*(each for each in found if each is not None), *confidentiality.actions_of(case, principal))
 
 
 def _action(case: Case, step: Step, principal: Principal, now: datetime) -> CaseAction | None:
     try:
-        by = acting(principal, roles_of(step, case.state), case.access_scope)
+        by = acting(principal, case.roles_for(step), case.access_scope)
     except Refusal:
         return None
     refusals = CASE.refusals(case.state, step, _facts(case, by, principal, now))
@@ -65,6 +66,7 @@ def _facts(case: Case, by: By, principal: Principal, now: datetime) -> Facts:
         place=case.point,
         handler_id=case.handler_id,
         anonymous=case.anonymous,
+        confidential=case.confidential,
         escalation=case.escalation,
         closure=case.closure,
         closed_at=case.closed_at,

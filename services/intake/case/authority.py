@@ -8,11 +8,16 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.vocabulary import Role
 from services.intake.case.errors import ForeignGrid
-from services.intake.case.lifecycle import By
+from services.intake.case.lifecycle import By, State, Step, roles_of
 
 COMMUNITY, DEPARTMENT = "community", "department"
 _SEES_DISTRICT = (Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR)
 _SEES_COMMUNITY = (Role.CLERK, Role.COMMITTEE)
+# Nobody of the community or of a department: a report may be about them.
+_READS_CONFIDENTIAL = (Role.DISPATCHER, Role.INSPECTOR)
+_RETURN_VISIT = frozenset(
+    {Step.RECORD_ATTEMPT, Step.RECORD_SATISFIED, Step.RECORD_DISSATISFIED, Step.RECORD_UNREACHABLE}
+)
 
 
 class AccessScope(msgspec.Struct, frozen=True, kw_only=True):
@@ -30,6 +35,14 @@ def own_account(principal: Principal) -> UUID:
     if account is None:
         raise Forbidden("only an account may do this")
     return account
+
+
+def roles_for(step: Step, state: State, *, confidential: bool) -> frozenset[By]:
+    """Return who may take a step; the return visit of a confidential case is not for the clerk."""
+    roles = roles_of(step, state)
+    if step not in _RETURN_VISIT:
+        return roles
+    return roles - {By.CLERK if confidential else By.DISPATCHER}
 
 
 def acting(principal: Principal, roles: frozenset[By], at: AccessScope) -> By:
@@ -69,7 +82,8 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
 
     The cases that `department` leads are listed for it; it reads them without their reporter. Those
     that `reporter_id` supports are listed too: its own were merged into them. `inherited` are the
-    communities that have ended and whose closed cases `community` keeps.
+    communities that have ended and whose closed cases `community` keeps. With `confidential`, confidential
+    reports are read too.
     """
 
     district: bool
@@ -78,6 +92,7 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
     reporter_id: UUID | None
     department: str | None
     inherited: tuple[str, ...] = ()
+    confidential: bool = False
 
     def sees(self, at: AccessScope) -> bool:
         """Return whether a case is among them."""
@@ -99,6 +114,7 @@ def visibility_of(principal: Principal) -> Visibility:
         reporter_id=principal.account,
         department=department_of(principal),
         inherited=principal.communities[1:] if principal.has(*_SEES_COMMUNITY) else (),
+        confidential=principal.has(*_READS_CONFIDENTIAL),
     )
 
 

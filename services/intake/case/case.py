@@ -17,8 +17,8 @@ from contracts.commands.intake import CaseReceipt, Channel
 from contracts.envelope import Payload
 from contracts.events.intake import CancelCause, CaseEvent, Closure
 from contracts.vocabulary import Evidence, Kind, LawfulChannel, Point, RefusalReason, Urgency
-from services.intake.case.authority import AccessScope, acting
-from services.intake.case.lifecycle import By, Row, State, Step, roles_of
+from services.intake.case.authority import AccessScope, acting, roles_for
+from services.intake.case.lifecycle import By, Row, State, Step
 from services.intake.case.seal import Seal
 from services.offline import counted_at
 
@@ -140,6 +140,14 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         """The present lead 主办 and co-handlers 协办."""
         return self.co_handlers if self.lead is None else (self.lead, *self.co_handlers)
 
+    def roles_for(self, step: Step) -> frozenset[By]:
+        """Return who may take a step with it."""
+        return roles_for(step, self.state, confidential=self.confidential)
+
+    def is_reported_by(self, account: UUID | None) -> bool:
+        """Return whether an account is its reporter."""
+        return self.reporter_id is not None and self.reporter_id == account
+
     def handled_by(self, department: str) -> bool:
         """Return whether a department is the lead 主办 or a co-handler 协办 now."""
         return department in self.departments
@@ -241,7 +249,7 @@ def mover_of(
 
     Raises: ForeignGrid, Forbidden, StaleVersion.
     """
-    by = acting(principal, roles_of(step, case.state), case.access_scope)
+    by = acting(principal, case.roles_for(step), case.access_scope)
     if expected_version is not None and expected_version != case.version:
         raise StaleVersion(expected=expected_version, actual=case.version)
     return Mover(by, now, principal.account).since(done_at, case)
@@ -284,13 +292,14 @@ def tell(
     emits: type[CaseEvent],
     detail: dict[str, str],
     event_fields: Values,
+    kind: Trigger = Trigger.TIMER,
 ) -> Decided:
-    """Record and emit the event of a timer that leaves the state as it is."""
+    """Record and emit the event of a step that has no row and leaves the state as it is."""
     mover = mover.after(case)
     noted = msgspec.structs.replace(
         case, updated_at=mover.now, version=case.version + 1, emitted=case.emitted + 1
     )
-    entry = _entry(noted, mover, kind=Trigger.TIMER, step=step, detail=detail)
+    entry = _entry(noted, mover, kind=kind, step=step, detail=detail)
     return Decided(noted, (event_of(emits, noted, mover.now, event_fields),), (entry,))
 
 
@@ -355,6 +364,8 @@ def _entry(
 def event_of(emits: type[Payload], case: Case, at: datetime, event_fields: Values) -> CaseEvent:
     """Return an event of a case: what each one says of it, and fields of its own."""
     make = cast("Callable[..., CaseEvent]", emits)
+    if hasattr(emits, "confidential"):
+        event_fields = {**event_fields, "confidential": case.confidential}
     return make(
         case_id=case.case_id,
         number=case.number,

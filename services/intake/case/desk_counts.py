@@ -35,7 +35,7 @@ _DESKS = {
     Desk.TRIAGE: _Waiting(Role.DISPATCHER, Filters(state=State.REPORTED)),
     Desk.CONFERENCE: _Waiting(Role.DISPATCHER, Filters(state=State.AWAITING_CONFERENCE)),
     Desk.CHECKS: _Waiting(Role.GRID_WORKER, Filters(state=State.ANSWERED)),
-    Desk.VISITS: _Waiting(Role.CLERK, Filters(state=State.CHECKED)),
+    Desk.VISITS: _Waiting(Role.CLERK, Filters(state=State.CHECKED, confidential=False)),
     Desk.ARCHIVE: _Waiting(Role.ARCHIVIST, Filters(archivable=True)),
 }
 # Whoever can get a case from a colleague.

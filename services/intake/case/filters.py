@@ -23,6 +23,7 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     It was reported from the day `since` up to, not including, `until`. If `unfinished`, it is neither closed
     nor set aside; if `archivable`, the archivist can archive it now. `handed_to` is the colleague to whom it
     was handed over last. `ever_in` is a community or a grid where it is, or was before a reorganisation.
+    A case `to_redact` is confidential, with a department, and has no redaction.
     """
 
     state: State | None = None
@@ -38,6 +39,8 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     archivable: bool = False
     handed_to: UUID | None = None
     ever_in: str | None = None
+    confidential: bool | None = None
+    to_redact: bool = False
 
 
 def asked_for(principal: Principal, asked: ListCases | ExportFilters, *, mine: bool = False) -> Filters:
@@ -64,6 +67,8 @@ def asked_for(principal: Principal, asked: ListCases | ExportFilters, *, mine: b
         archivable=isinstance(asked, ListCases) and asked.archivable,
         handed_to=own_account(principal) if is_handed else None,
         ever_in=_code(asked.ever_in, "ever_in") if isinstance(asked, ListCases) else None,
+        confidential=asked.confidential if isinstance(asked, ListCases) else None,
+        to_redact=isinstance(asked, ListCases) and asked.to_redact,
     )
 
 

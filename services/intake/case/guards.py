@@ -81,6 +81,7 @@ class Facts(msgspec.Struct, frozen=True, kw_only=True):
     corrected: frozenset[str] = frozenset()
     handler_id: UUID | None = None
     anonymous: bool = False
+    confidential: bool = False
     escalation: int = 0
     score: int = 0
     closure: Closure | None = None

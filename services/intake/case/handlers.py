@@ -22,6 +22,7 @@ from services.intake.case import (
     adding,
     archiving,
     checking,
+    confidentiality_handlers,
     correcting,
     external_events,
     merging,
@@ -139,6 +140,8 @@ def classify(asked: asks.ClassifyCase, uow: UnitOfWork) -> CaseReceipt:
         unknown_departments=unknown_departments(uow, _departments(asked)),
         now=uow.now,
     )
+    if decided.case.confidential and not case.confidential:
+        confidentiality_handlers.mark_split_cases(decided.case, uow)
     return save(decided, uow)
 
 
@@ -258,6 +261,7 @@ COMMANDS = (
         classify,
         loads=(_OF_CASE, _CATEGORY, (DepartmentStore, lambda asked: possible(*_departments(asked)))),
     ),
+    *confidentiality_handlers.COMMANDS,
     command(asks.ArchiveCase, archive, loads=(_OF_CASE, (StoredTimelines, attrgetter("case_id")))),
     *(command(asked, _decide(decision), loads=(_OF_CASE,)) for asked, decision in _DECISIONS.items()),
 )

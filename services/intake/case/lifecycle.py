@@ -66,6 +66,9 @@ class Step(StrEnum):
     RESOLUTION_DECLINED = "resolution.declined"  # 联席会议不再办理
     REOPEN = "reopen"  # 重新办理
     ARCHIVE = "archive"  # 归档
+    MARK_CONFIDENTIAL = "mark_confidential"  # 设为保密: possible in every state, and has no row
+    LIFT_CONFIDENTIALITY = "lift_confidentiality"  # 取消保密: the same
+    REDACT = "redact"  # 写转办稿: the same
     MOVE = "move"  # 随区划调整: by a reorganisation; changes no state and has no row
     REMIND = "remind"  # 催办: a limit runs out; changes no state and has no row
 
@@ -101,8 +104,9 @@ _DISPATCHER = frozenset({By.DISPATCHER})
 _CLASSIFIERS = frozenset({By.DISPATCHER, By.RULE})
 _GRID_WORKER = frozenset({By.GRID_WORKER})
 _AT_THE_PLACE = frozenset({By.GRID_WORKER, By.DISPATCHER})
-_CLERK = frozenset({By.CLERK})
-_VISITORS = frozenset({By.CLERK, By.REPORTER})
+# The clerk calls a reporter; a dispatcher does instead if the case is confidential (`authority.roles_for`).
+_CALLERS = frozenset({By.CLERK, By.DISPATCHER})
+_VISITORS = _CALLERS | _REPORTER
 _REOPENERS = frozenset({By.REPORTER, By.INSPECTOR})
 _TAKING_PART = frozenset({By.REPORTER, By.GRID_WORKER, By.CLERK, By.DISPATCHER, By.DEPARTMENT})
 _DISPATCH = frozenset({By.DISPATCH})
@@ -173,7 +177,7 @@ TABLE: tuple[Row, ...] = (
             emits=events.CaseClosed),
     command(State.ANSWERED, Step.FAIL_CHECK, State.CLASSIFIED, _GRID_WORKER, guard=_CHECK_GUARD,
             evidence=(guards.photo, guards.text_length), limit=_CHECK_LIMIT, emits=events.CaseReworked),
-    command(State.CHECKED, Step.RECORD_ATTEMPT, State.CHECKED, _CLERK,
+    command(State.CHECKED, Step.RECORD_ATTEMPT, State.CHECKED, _CALLERS,
             guard=(guards.not_in_future, guards.since_the_check)),
     command(State.CHECKED, Step.RECORD_DISSATISFIED, State.CLASSIFIED, _VISITORS, limit="3wd",
             when=guards.below_the_conference, evidence=(guards.text_length,), emits=events.CaseReopened),
@@ -184,7 +188,7 @@ TABLE: tuple[Row, ...] = (
     # 5 结案 close, 重新办理 reopen
     command(State.CHECKED, Step.RECORD_SATISFIED, State.CLOSED, _VISITORS, limit="3wd",
             evidence=(guards.scored,), emits=events.CaseClosed),
-    command(State.CHECKED, Step.RECORD_UNREACHABLE, State.CLOSED, _CLERK, limit="3wd",
+    command(State.CHECKED, Step.RECORD_UNREACHABLE, State.CLOSED, _CALLERS, limit="3wd",
             guard=(guards.enough_attempts,), emits=events.CaseClosed),
     fact(State.AWAITING_CONFERENCE, Step.RESOLUTION_DECLINED, State.CLOSED, _GOVERNANCE,
          emits=events.CaseClosed),

@@ -42,12 +42,13 @@ C = TypeVar("C", bound=Reported)
 
 
 class Sketch(NamedTuple):
-    """What is known of a report that is still being written."""
+    """What is known of a report that is still being written; `suggested` are categories by its words."""
 
     category: str | None = None
     point: Point | None = None
     grid: str | None = None
     pairs: frozenset[str] = frozenset()
+    suggested: frozenset[str] = frozenset()
 
 
 class Likely(NamedTuple, Generic[C]):
@@ -71,6 +72,8 @@ def _compared(case: C, sketch: Sketch, now: datetime) -> Likely[C] | None:
     if not is_near:
         return None
     words, same_category = _shared(sketch.pairs, pairs_of(case.text)), _same_category(case, sketch)
+    if case.category in sketch.suggested:
+        words = max(words, _ALIKE)
     if (sketch.category is not None or sketch.pairs) and not same_category and words < _ALIKE:
         return None
     closeness = 0.5 if away is None else 1 - away / NEAR_M

@@ -9,10 +9,12 @@ import msgspec
 from contracts.commands.intake import PageOrder
 from services.intake.case import guards
 from services.intake.case.authority import Visibility, own_part
+from services.intake.case.case import WRONGDOING
 from services.intake.case.cursor import Cursor
 from services.intake.case.filters import Filters
 from services.intake.case.lifecycle import STILL_OPEN, State
-from services.intake.case.search import SET_ASIDE, Sought, in_numbers, place_key
+from services.intake.case.masking import INDEXED_NUMBER
+from services.intake.case.search import CONFIDENTIAL, SET_ASIDE, Sought, in_numbers, place_key
 from services.intake.case.tags import tag
 
 # What is due first, as `waiting.due_of` says it; `wait` is the limit of the case's present state.
@@ -36,6 +38,17 @@ _HANDED = """c.case_id = ANY(ARRAY(
     )
 )) AND c.archived_at IS NULL AND c.aside_at IS NULL"""
 _EVER_IN = "(%(ever_in)s IN (c.community, c.grid) OR c.former_places ? %(ever_in)s)"
+# As `Case.confidential` says it.
+IS_CONFIDENTIAL = f"(c.confidential_by IS NOT NULL OR c.category IS NOT DISTINCT FROM '{WRONGDOING}')"
+_TO_REDACT = f"{IS_CONFIDENTIAL} AND c.redaction IS NULL AND c.lead IS NOT NULL AND {_UNFINISHED}"
+# What the caller may read of a text or an address, as in `disclosure.py`: a match would give the rest away.
+_READABLE = """CASE
+    WHEN w.keys && %(own_tags)s THEN w.{column}
+    WHEN NOT ({as_staff} OR {as_department}) THEN ''
+    WHEN w.keys && %(confidential_tags)s THEN {redacted}
+    WHEN {as_staff} THEN w.{column}
+    ELSE regexp_replace(w.{column}, %(indexed_number)s, ' ', 'g')
+END"""
 _FILTERED = ("state", "community", "grid", "category", "lead")
 _PERIOD = {"since": ">=", "until": "<"}
 _TAGGED = ("community", "grid", "category", "lead")
@@ -109,6 +122,10 @@ def passing(listing: Listing, behind: Cursor | None) -> str:
         terms.append(_HANDED)
     if listing.filters.ever_in is not None:
         terms.append(_EVER_IN)
+    if listing.filters.confidential is not None:
+        terms.append(IS_CONFIDENTIAL if listing.filters.confidential else f"NOT {IS_CONFIDENTIAL}")
+    if listing.filters.to_redact:
+        terms.append(_TO_REDACT)
     if behind is not None:
         terms.append(beyond("c", listing))
     return " AND ".join(terms) or "true"
@@ -125,14 +142,42 @@ def beyond(table: str, listing: Listing) -> str:
 def held(listing: Listing) -> str:
     """Return that every word stands in the case: in its text, its number, or an address that may be known."""
     known = "true" if listing.places.district else "w.keys && %(places)s"
+    text = _readable(listing.visibility, "text", redacted="w.redacted")
+    address = _readable(listing.visibility, "address", redacted="''")
     terms = []
     for number, word in enumerate(listing.sought.words):
-        where = [f"strpos(w.text, %(word_{number})s) > 0"]
+        where = [f"strpos({text}, %(word_{number})s) > 0"]
         if in_numbers(word):
             where.append(f"strpos(w.number, %(word_{number})s) > 0")
-        where.append(f"(strpos(w.address, %(word_{number})s) > 0 AND {known})")
+        where.append(f"(strpos({address}, %(word_{number})s) > 0 AND {known})")
         terms.append(f"({' OR '.join(where)})")
     return " AND ".join(terms)
+
+
+def _readable(visibility: Visibility, column: str, *, redacted: str) -> str:
+    if visibility.confidential:
+        return f"w.{column}"
+    # A department's own search has its cases alone, also those that it co-handles.
+    handles_all = visibility.department is not None and visibility.reporter_id is None
+    return _READABLE.format(
+        column=column,
+        redacted=redacted,
+        as_staff="true" if visibility.district else "w.keys && %(staff_tags)s",
+        as_department="true" if handles_all else "w.keys && %(department_tags)s",
+    )
+
+
+def _readable_given(visibility: Visibility) -> dict[str, Any]:
+    def tags(*columns: str) -> list[str]:
+        return [tag(each.column, each.value) for each in _named(visibility) if each.column in columns]
+
+    return {
+        "own_tags": tags("reporter_id"),
+        "staff_tags": tags("community", "grid"),
+        "department_tags": tags("lead"),
+        "confidential_tags": [CONFIDENTIAL, tag("category", WRONGDOING)],
+        "indexed_number": INDEXED_NUMBER,
+    }
 
 
 def keyed(listing: Listing, *, within: bool) -> str:
@@ -194,6 +239,7 @@ def given(listing: Listing) -> dict[str, Any]:
         parameters |= {f"key_{number}": [key, place_key(key)] for number, key in enumerate(sought.keys)}
         parameters |= {"keys": list(sought.keys), "tags": _tags_of(filters)}
         parameters |= {"visibility": _tags(visibility), "places": _tags(listing.places)}
+        parameters |= _readable_given(listing.visibility)
     return parameters
 
 

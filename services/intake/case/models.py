@@ -84,6 +84,7 @@ words = sa.Table(
     sa.Column("text", sa.Text, nullable=False),
     sa.Column("number", sa.Text, nullable=False),
     sa.Column("address", sa.Text, nullable=False),
+    sa.Column("redacted", sa.Text, nullable=False),
 )
 
 timeline = sa.Table(

@@ -1,9 +1,10 @@
 """The query for open cases near by, before somebody reports the same again."""
 
-import re
+import msgspec
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.commands.case_views import NearbyCase, NearbyCases
@@ -11,28 +12,59 @@ from contracts.queries.intake import ListNearbyCases
 from contracts.vocabulary import Point
 from services.intake.case import reads, validation
 from services.intake.case.case import Case
+from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Depth, depth_of, disclosed
 from services.intake.case.lifecycle import Step, roles_of
 from services.intake.case.likeness import LATELY, Likely, Sketch, likely
+from services.intake.case.masking import masked
 from services.intake.case.reads import Support
 from services.intake.case.search import pairs_of
-from services.intake.case.views import Depth, excerpt_of
+from services.intake.case.views import excerpt_of
+from services.intake.suggestion.suggesting import suggester_of
 
 MOST = 5
-# Phone and identity numbers; people write them with blanks and hyphens.
-_LONG_NUMBER = re.compile(r"\d(?:[\s-]?\d){6,}")
+# A thousandth of a degree is about 100 m: distances from a few places would give away the reporter's door.
+_ROUGH_DIGITS = 3
+_LEAST_SHARE = 0.2
 
 
 def nearby_cases(database: Database, principal: Principal, query: ListNearbyCases) -> NearbyCases:
-    """Return open cases that may be the same as a new report. Raises: Forbidden, Invalid."""
+    """Return open cases that may be the same as a new report. Raises: Forbidden, Invalid.
+
+    Only what the caller may read is compared: a match would confirm a guessed name.
+    """
     if not principal.has(*roles_of(Step.REPORT, None)):
         raise Forbidden
     sketch = Sketch(query.category, _point(query), query.grid, pairs_of(query.text or ""))
+    suggester = suggester_of(database)
     with database.reading() as connection:
         now = cell_now(connection)
-        cases = reads.open_near(connection, sketch, since=now - LATELY)
+        if query.text:
+            suggester.refresh(connection, local_day(now))
+            suggested = (
+                each.category for each in suggester.suggestions(query.text) if each.share >= _LEAST_SHARE
+            )
+            sketch = sketch._replace(suggested=frozenset(suggested))
+        cases = (
+            _as_seen(each, principal)
+            for each in reads.open_near(connection, sketch, since=now - LATELY)
+            if not each.confidential or each.is_reported_by(principal.account)
+        )
         found = likely(cases, sketch, now=now, most=MOST)
         support = reads.support_of_each(connection, [each.case.case_id for each in found], principal.account)
     return NearbyCases(items=tuple(_shown(each, support[each.case.case_id], principal) for each in found))
+
+
+def _as_seen(case: Case, principal: Principal) -> Case:
+    """Return what the caller may know of a case, with a rough point in place of one that is not for them."""
+    depth = depth_of(principal, case) or OF_OTHER_RESIDENTS
+    seen = disclosed(case, depth)
+    if depth.exactly or case.point is None:
+        return seen
+    rough = Point(
+        longitude_deg=round(case.point.longitude_deg, _ROUGH_DIGITS),
+        latitude_deg=round(case.point.latitude_deg, _ROUGH_DIGITS),
+    )
+    return msgspec.structs.replace(seen, point=rough)
 
 
 def _point(query: ListNearbyCases) -> Point | None:
@@ -46,10 +78,12 @@ def _shown(found: Likely[Case], support: Support, principal: Principal) -> Nearb
     return NearbyCase(
         case_id=case.case_id,
         category=case.category or "",
-        excerpt=_LONG_NUMBER.sub("…", excerpt.excerpt),
+        excerpt=masked(excerpt.excerpt),
         distance_m=None if found.distance_m is None else round(found.distance_m),
         reported_at=case.reported_at,
         supporters=support.number,
-        mine=support.own or (case.reporter_id is not None and case.reporter_id == principal.account),
+        mine=support.own or case.is_reported_by(principal.account),
         picture=excerpt.picture,
+        grid=case.grid,
+        state=case.state,
     )

@@ -13,6 +13,7 @@ from contracts.commands.own_data import JoinedReport, OwnReport, OwnReports
 from contracts.queries.intake import ListOwnReports
 from services.intake.case.authority import own_account
 from services.intake.case.case import Case, Stage
+from services.intake.case.list_terms import IS_CONFIDENTIAL
 from services.intake.case.repository import CaseStore
 
 _PAGE = 100
@@ -21,10 +22,11 @@ WHERE reporter_id = %(account)s
 AND (%(reported_at)s::timestamptz IS NULL OR (reported_at, case_id) < (%(reported_at)s, %(case_id)s))
 ORDER BY reported_at DESC, case_id DESC LIMIT %(limit)s
 """
-_JOINED = """
-SELECT case_id, number, since FROM case_supporter JOIN cases USING (case_id)
-WHERE account_id = %(account)s ORDER BY since DESC, case_id
-"""
+_JOINED = f"""
+SELECT s.case_id, joined.number, s.since, s.from_case <> s.case_id AND {IS_CONFIDENTIAL} AS confidential
+FROM case_supporter AS s JOIN cases AS joined USING (case_id) JOIN cases AS c ON c.case_id = s.from_case
+WHERE s.account_id = %(account)s ORDER BY s.since DESC, s.case_id
+"""  # noqa: S608 - our own words
 
 
 class _Cursor(NamedTuple):

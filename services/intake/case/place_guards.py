@@ -32,8 +32,8 @@ def within_reach(facts: Facts) -> None:
 
 
 def public_matter(facts: Facts) -> None:
-    """An event or a component, which others may know of. Raises: NotFound."""
-    if facts.kind not in VISIBLE_KINDS:
+    """An event or a component, which is not confidential. Raises: NotFound."""
+    if facts.kind not in VISIBLE_KINDS or facts.confidential:
         raise NotFound
 
 

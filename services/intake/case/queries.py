@@ -43,25 +43,23 @@ from services.intake.case import list_reads, reads
 from services.intake.case.actions import actions_of
 from services.intake.case.authority import (
     acting,
-    department_of,
-    knows_the_place,
     places_known_to,
     visibility_of,
 )
 from services.intake.case.case import Case
 from services.intake.case.cursor import CURSORS, Cursor
+from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Depth, department_depth, depth_of
 from services.intake.case.errors import ReporterUnknown
 from services.intake.case.filters import asked_for
 from services.intake.case.handled import handled_cases
-from services.intake.case.lifecycle import CASE, Step, roles_of
+from services.intake.case.lifecycle import CASE, Step
 from services.intake.case.list_terms import Listing
 from services.intake.case.nearby import nearby_cases
-from services.intake.case.views import Depth, entry_shown, evidence_held, evidence_shown, excerpt_of, view_of
+from services.intake.case.views import entry_shown, evidence_held, evidence_shown, excerpt_of, view_of
 
 WAIT_S = 2.0
 _LOOK_AGAIN_S = 0.03
 LIMIT_MAX = 100
-_AS_SUPPORTER = Depth(inside=False)
 
 
 class Found(NamedTuple):
@@ -78,7 +76,7 @@ def get_case(database: Database, principal: Principal, query: GetCase) -> CaseVi
     """
     _awaited(database, query.case_id, query.min_version)
     with database.reading() as connection:
-        found = _found(connection, principal, query.case_id, to_departments=Depth(exactly=True))
+        found = _found(connection, principal, query.case_id, to_departments=True)
         return _view(connection, found, principal)
 
 
@@ -89,21 +87,21 @@ def reporter_to_call(database: Database, principal: Principal, query: GetReporte
     """
     with database.reading() as connection:
         case = _found(connection, principal, query.case_id).case
-    acting(principal, roles_of(Step.RECORD_ATTEMPT, case.state), case.access_scope)
+    acting(principal, case.roles_for(Step.RECORD_ATTEMPT), case.access_scope)
     if Step.RECORD_ATTEMPT not in CASE.commands_in(case.state):
         raise IllegalTransition(case.state, Step.RECORD_ATTEMPT)
     if case.reporter_id is None:
         raise ReporterUnknown
-    return ReporterToCall(account_id=case.reporter_id, number=case.number)
+    return ReporterToCall(account_id=case.reporter_id, number=case.number, confidential=case.confidential)
 
 
 def case_for_department(database: Database, principal: Principal, query: GetCaseForDepartment) -> CaseView:
     """Return what the lead and the co-handlers need: all but who reported. Raises: NotFound."""
     with database.reading() as connection:
         case = reads.case_of(connection, query.case_id)
-        if case is None or not _handles(principal, case):
+        if case is None or (depth := department_depth(principal, case)) is None:
             raise NotFound
-        return _view(connection, Found(case, Depth(exactly=True)), principal)
+        return _view(connection, Found(case, depth), principal)
 
 
 def evidence_of(database: Database, principal: Principal, query: GetEvidence) -> Evidence:
@@ -185,7 +183,7 @@ def case_excerpts(database: Database, principal: Principal, query: ListExcerpts)
     seen = ((case, _depth(principal, case)) for case in cases)
     return CaseExcerpts(
         items=tuple(
-            excerpt_of(case, depth or _AS_SUPPORTER)
+            excerpt_of(case, depth or OF_OTHER_RESIDENTS)
             for case, depth in seen
             if depth is not None or case.case_id in supported
         )
@@ -210,37 +208,40 @@ def _awaited(database: Database, case_id: UUID, min_version: int | None) -> None
 
 
 def _found(
-    connection: Connection, principal: Principal, case_id: UUID, *, to_departments: Depth | None = None
+    connection: Connection, principal: Principal, case_id: UUID, *, to_departments: bool = False
 ) -> Found:
-    """Return a case that the caller may see, and how deep; departments only as said. Raises: NotFound."""
+    """Return a case that the caller may see, and how deep; departments only if said. Raises: NotFound."""
     case = reads.case_of(connection, case_id)
     if case is None:
         raise NotFound
-    if visibility_of(principal).sees(case.access_scope):
-        return Found(case, Depth(exactly=knows_the_place(principal, case.access_scope)))
-    if to_departments is not None and _handles(principal, case):
-        return Found(case, to_departments)
+    depth = _depth(principal, case) if to_departments else depth_of(principal, case)
+    if depth is not None:
+        return Found(case, depth)
     if reads.support_of(connection, case_id, principal.account).own:
-        return Found(case, _AS_SUPPORTER)
+        return Found(case, OF_OTHER_RESIDENTS)
     raise NotFound
 
 
 def _depth(principal: Principal, case: Case) -> Depth | None:
     """Return how deep somebody sees into a case by role and place, None where by these not at all."""
-    if visibility_of(principal).sees(case.access_scope):
-        return Depth(exactly=knows_the_place(principal, case.access_scope))
-    return Depth(exactly=True) if _handles(principal, case) else None
+    return depth_of(principal, case) or department_depth(principal, case)
 
 
 def _with_excerpt(summary: CaseSummary, case: Case, principal: Principal) -> CaseSummary:
-    excerpt = excerpt_of(case, _depth(principal, case) or _AS_SUPPORTER)
-    mine = case.reporter_id is not None and case.reporter_id == principal.account
-    return msgspec.structs.replace(summary, **msgspec.structs.asdict(excerpt), mine=mine)
+    excerpt = excerpt_of(case, _depth(principal, case) or OF_OTHER_RESIDENTS)
+    return msgspec.structs.replace(
+        summary,
+        **msgspec.structs.asdict(excerpt),
+        mine=case.is_reported_by(principal.account),
+        confidential=case.confidential,
+    )
 
 
 def _files_of(database: Database, principal: Principal, case_id: UUID) -> Found:
+    """Return a case for its files; a department is not told where they were taken."""
     with database.reading() as connection:
-        return _found(connection, principal, case_id, to_departments=Depth())
+        case, depth = _found(connection, principal, case_id, to_departments=True)
+    return Found(case, depth_of(principal, case) or depth._replace(exactly=False))
 
 
 def _view(connection: Connection, found: Found, principal: Principal) -> CaseView:
@@ -248,11 +249,6 @@ def _view(connection: Connection, found: Found, principal: Principal) -> CaseVie
     view = view_of(found.case, principal, found.depth, around)
     follows, now = view.mine or around.supported, cell_now(connection)
     return msgspec.structs.replace(view, actions=actions_of(found.case, principal, follows=follows, now=now))
-
-
-def _handles(principal: Principal, case: Case) -> bool:
-    department = department_of(principal)
-    return department is not None and case.handled_by(department)
 
 
 def _order(asked: PageOrder | None, behind: Cursor | None) -> PageOrder:

@@ -17,6 +17,7 @@ from contracts.vocabulary import Evidence, Urgency
 from services.intake.case import validation
 from services.intake.case.authority import AccessScope, acting, own_account
 from services.intake.case.case import (
+    WRONGDOING,
     Case,
     Decided,
     Mover,
@@ -59,6 +60,7 @@ def report(asked: ReportCase, principal: Principal, named: ReportContext, *, now
 
     A danger to life is first read by a dispatcher, unless the category is an urgent one.
     """
+    is_confidential = asked.confidential is True or asked.category == WRONGDOING
     if asked.danger is True and named.category and named.category.urgency is not Urgency.URGENT:
         asked, named = msgspec.structs.replace(asked, category=None), named._replace(category=None)
     by = acting(principal, roles_of(Step.REPORT, None), _place_of(named.grid))
@@ -82,13 +84,20 @@ def report(asked: ReportCase, principal: Principal, named: ReportContext, *, now
     reporter_id = None if asked.anonymous else _reporter(asked, principal, by)
     case = _new_case(asked, named, channel=asked.channel, by=by, reporter_id=reporter_id, now=now)
     case = msgspec.structs.replace(case, danger=asked.danger is True or speaks_of_danger(case.text))
+    if is_confidential:
+        case = msgspec.structs.replace(case, confidential_by=By.REPORTER)
     named_by_reporter = {} if category is None else {"category": category.code}
     detail = {"channel": case.channel, **named_by_reporter}
     account = None if asked.anonymous else own_account(principal)
     decided = begun(case, row, account=account, evidence=evidence, detail=detail, now=now)
-    if asked.category is None:
+    if asked.category is None or _waits_for_redaction(case):
         return decided
     return followed_by(decided, lambda reported: classify_by_rule(reported, category, now=now))
+
+
+def _waits_for_redaction(case: Case) -> bool:
+    """A confidential report passes the dispatcher, unless help cannot wait."""
+    return case.confidential and case.urgency not in {None, Urgency.URGENT} and not case.danger
 
 
 def _reporter(asked: ReportCase, principal: Principal, by: By) -> UUID:

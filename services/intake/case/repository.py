@@ -47,7 +47,7 @@ _REMINDERS_DUE = sa.text(
 _DELETE_WAITS = "DELETE FROM case_wait WHERE case_id = ANY(%(ids)s)"
 _REINDEX = (
     "ON CONFLICT (case_id) DO UPDATE SET keys = EXCLUDED.keys, text = EXCLUDED.text, "
-    "address = EXCLUDED.address"
+    "address = EXCLUDED.address, redacted = EXCLUDED.redacted"
 )
 
 
@@ -66,9 +66,9 @@ class CaseStore(TableStore[UUID, Case], table=cases, lock="UPDATE"):
         super().save_many(changes)
         anew = [
             {"case_id": each.key, "reported_at": each.new.reported_at}
-            | msgspec.structs.asdict(search.findable(search.told_of(each.new)))
+            | msgspec.structs.asdict(_findable(each.new))
             for each in changes
-            if each.old is None or not search.found_alike(*map(search.told_of, (each.old, each.new)))
+            if each.old is None or not _found_alike(each.old, each.new)
         ]
         bulk.insert(self.connection, words, anew, on_conflict=_REINDEX)
 
@@ -84,6 +84,18 @@ class CaseStore(TableStore[UUID, Case], table=cases, lock="UPDATE"):
     def lock_unlocked(self, ids: list[UUID]) -> list[Case]:
         """Lock and read those of the cases that are not locked elsewhere."""
         return self.lock_where(_NOT_LOCKED, {"ids": ids})
+
+
+def _findable(case: Case) -> search.Findable:
+    found = search.findable(search.told_of(case))
+    if not case.confidential:
+        return found
+    return search.as_confidential(found, "" if case.redaction is None else case.redaction.text)
+
+
+def _found_alike(old: Case, new: Case) -> bool:
+    disclosed_alike = (old.confidential, old.redaction) == (new.confidential, new.redaction)
+    return disclosed_alike and search.found_alike(search.told_of(old), search.told_of(new))
 
 
 class Timeline(TableJournal[Entry], table=timeline):

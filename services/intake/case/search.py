@@ -25,6 +25,7 @@ _RUN = pattern(r"[^\W_]+")
 _DIGITS = pattern(r"[0-9]{3,}")
 _PAIR, _TRIPLE = 2, 3
 _OF_THE_PLACE = "@"
+CONFIDENTIAL = tag("report", "confidential")
 SET_ASIDE = frozenset({State.MERGED, State.REFUSED, State.CANCELLED})
 
 
@@ -46,13 +47,15 @@ class Told(NamedTuple):
 class Findable(msgspec.Struct, frozen=True, kw_only=True):
     """What a case is found by: `keys` lead to it; the plain text, number and address are looked at.
 
-    A key that the address alone holds is marked: it counts for those who may know the place.
+    A key that the address alone holds is marked: it counts for those who may know the place. `redacted`
+    is the redaction of a confidential report.
     """
 
     keys: tuple[str, ...]
     text: str
     number: str
     address: str
+    redacted: str = ""
 
 
 class Sought(msgspec.Struct, frozen=True, kw_only=True):
@@ -79,6 +82,13 @@ def findable(case: Told) -> Findable:
     there = {*_pairs(address), *_triples(address)} - said
     keys = sorted({*said, *map(place_key, there), *_tags(case)})
     return Findable(keys=tuple(keys), text=text, number=case.number, address=address)
+
+
+def as_confidential(found: Findable, redaction: str) -> Findable:
+    """Return what a case is found by once it is confidential: by the words of its redaction too."""
+    redacted = plain(redaction)
+    keys = sorted({*found.keys, *_pairs(redacted), *_triples(redacted), CONFIDENTIAL})
+    return msgspec.structs.replace(found, keys=tuple(keys), redacted=redacted)
 
 
 def sought(typed: str) -> Sought:

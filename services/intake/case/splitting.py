@@ -9,7 +9,7 @@ from contracts.vocabulary import Evidence
 from services.intake.case import validation
 from services.intake.case.case import Case, CaseId, Decided, Stage, advance, mover_of
 from services.intake.case.guards import Facts
-from services.intake.case.lifecycle import State, Step, transition
+from services.intake.case.lifecycle import By, State, Step, transition
 from services.intake.case.reporting import begun
 from services.intake.reference.values import Grid
 
@@ -67,6 +67,7 @@ def _reported_apart(
         updated_at=case.reported_at,
         state_since=case.reported_at,
         split_with=(case.case_id,),
+        confidential_by=case.confidential_by or (By.DISPATCHER if case.confidential else None),
         **{name: getattr(case, name) for name in _SAME},
     )
     shown = (each for each in case.documents if each.stage is Stage.REPORT)

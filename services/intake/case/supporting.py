@@ -17,7 +17,8 @@ def support(
     """附议: the state stays; None for its reporter and for who supports the case already."""
     case = joined.case
     mover = mover_of(case, Step.SUPPORT, principal, asked.expected_version, now=now)
-    row = transition(case.state, Step.SUPPORT, Facts(by=mover.by, now=now, kind=case.kind))
+    facts = Facts(by=mover.by, now=now, kind=case.kind, confidential=case.confidential)
+    row = transition(case.state, Step.SUPPORT, facts)
     account = own_account(principal)
     if account in {case.reporter_id, *(each.account_id for each in joined.supporters)}:
         return None

@@ -24,11 +24,12 @@ from services.intake.case.alike import alike
 from services.intake.case.authority import places_known_to, visibility_of
 from services.intake.case.case import Case
 from services.intake.case.cursor import Cursor
+from services.intake.case.disclosure import Depth
 from services.intake.case.filters import asked_for
 from services.intake.case.lifecycle import SIX_STEPS, State, Step, roles_of
 from services.intake.case.queries import LIMIT_MAX
 from services.intake.case.repository import WaitStore
-from services.intake.case.views import Depth, excerpt_of
+from services.intake.case.views import excerpt_of
 from services.intake.case.waiting import Wait, due_of
 from services.intake.suggestion.suggesting import suggester_of
 

@@ -72,6 +72,11 @@ def answer_due(asked_at: datetime, calendar: Calendar) -> Due:
     return due(asked_at, usual, calendar)
 
 
+def waited_for(case: Case) -> By:
+    """Return who has to act in a state with a time limit."""
+    return By.DISPATCHER if case.confidential and case.state is State.CHECKED else _WAITS_FOR[case.state]
+
+
 def wait_of(case: Case, calendar: Calendar, *, known_at: datetime | None = None) -> Wait | None:
     """Return the time limit of a case that has just changed its state, None where there is none.
 
@@ -85,7 +90,7 @@ def wait_of(case: Case, calendar: Calendar, *, known_at: datetime | None = None)
     return Wait(
         case_id=case.case_id,
         state=case.state,
-        waits_for=_WAITS_FOR[case.state],
+        waits_for=waited_for(case),
         since=since,
         due_at=ends.at,
         yellow_at=yellow_at(since, ends.at, limit, calendar),

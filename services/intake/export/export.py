@@ -19,7 +19,7 @@ from contracts.commands.exports import (
 )
 from contracts.commands.intake import PageOrder
 from contracts.vocabulary import Role
-from services.intake.case.authority import COMMUNITY, Visibility, own_account, places_known_to
+from services.intake.case.authority import COMMUNITY, Visibility, own_account, places_known_to, visibility_of
 from services.intake.case.cursor import Cursor
 from services.intake.case.filters import Filters, asked_for
 from services.intake.case.list_terms import Listing
@@ -151,6 +151,7 @@ def _exported_to(principal: Principal) -> Visibility:
         grids=(),
         reporter_id=None,
         department=None,
+        confidential=visibility_of(principal).confidential,
     )
     if not visibility.district and visibility.community is None:
         raise Forbidden("exports are for dispatchers, inspectors and clerks")

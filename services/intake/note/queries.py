@@ -15,7 +15,8 @@ from services.distance import square
 from services.intake.case import reads
 from services.intake.case.authority import acting, works_at
 from services.intake.case.case import Case
-from services.intake.case.lifecycle import Step, roles_of
+from services.intake.case.disclosure import may_read
+from services.intake.case.lifecycle import Step
 from services.intake.case.repository import CaseStore
 from services.intake.case.views import EXCERPT_CHARACTERS
 from services.intake.note.repository import notes_on
@@ -38,10 +39,12 @@ _LOOKED_AT = 50
 
 
 def notes_on_case(database: Database, principal: Principal, query: ListNotes) -> views.Notes:
-    """Return the notes on a case. Raises: NotFound."""
+    """Return the notes on a case; who may not read its report gets those by and to them. Raises: NotFound."""
     with database.reading() as connection:
-        _case(connection, principal, query.case_id)
+        case = _case(connection, principal, query.case_id)
         found = notes_on(connection, query.case_id)
+    if not may_read(principal, case):
+        found = [each for each in found if principal.account in {each.by, each.to}]
     items = tuple(
         views.Note(note_id=each.note_id, at=each.at, by=each.by, to=each.to, text=each.text) for each in found
     )
@@ -55,7 +58,7 @@ def earlier_cases(database: Database, principal: Principal, query: ListEarlierCa
     """
     with database.reading() as connection:
         case = _case(connection, principal, query.case_id)
-        place = _of_place(connection, case)
+        place = _of_place(connection, case) if may_read(principal, case) else []
         reporter = _of_reporter(connection, case) if _may_call(principal, case) else None
     return views.EarlierCases(
         place=_shown(place, principal), reporter=None if reporter is None else _shown(reporter, principal)
@@ -72,7 +75,7 @@ def _case(connection: Connection, principal: Principal, case_id: UUID) -> Case:
 def _may_call(principal: Principal, case: Case) -> bool:
     """Return whether somebody may know the reporter: whoever makes the return visit."""
     try:
-        acting(principal, roles_of(Step.RECORD_ATTEMPT, case.state), case.access_scope)
+        acting(principal, case.roles_for(Step.RECORD_ATTEMPT), case.access_scope)
     except Forbidden:
         return False
     return True
@@ -93,7 +96,7 @@ def _of_reporter(connection: Connection, case: Case) -> list[Case]:
 
 
 def _shown(cases: Iterable[Case], principal: Principal) -> tuple[views.EarlierCase, ...]:
-    seen = [case for case in cases if works_at(principal, case.access_scope)]
+    seen = [case for case in cases if works_at(principal, case.access_scope) and may_read(principal, case)]
     return tuple(
         views.EarlierCase(
             case_id=case.case_id,

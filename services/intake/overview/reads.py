@@ -10,6 +10,7 @@ from chassis.data import direct
 from contracts.commands.overview import CurrentCase, Movement
 from contracts.queries.intake import ListCurrentCases
 from services.intake.case.lifecycle import SIX_STEPS, STILL_OPEN, State, Step
+from services.intake.case.list_terms import IS_CONFIDENTIAL
 from services.intake.case.views import EXCERPT_CHARACTERS
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
 
@@ -34,11 +35,14 @@ _BY_TIME = """
 SELECT {time}, headline + others + disputes + petitions + spot, headline, headline_closed FROM {table}
 WHERE scope = %(scope)s AND grp = %(group)s AND {time} >= %(since)s
 """
-_BEHIND = """
-SELECT now.*, c.number, c.category, left(c.text, %(excerpt)s) AS excerpt
-FROM (SELECT * FROM current_case WHERE {terms} ORDER BY reported_at, case_id LIMIT %(limit)s) AS now
+# The overview is shown on walls, so nobody gets a confidential report here.
+_BEHIND = f"""
+SELECT now.*, c.number, c.category, left(
+    CASE WHEN {IS_CONFIDENTIAL} THEN coalesce(c.redaction ->> 'text', '') ELSE c.text END, %(excerpt)s
+) AS excerpt
+FROM (SELECT * FROM current_case WHERE {{terms}} ORDER BY reported_at, case_id LIMIT %(limit)s) AS now
 JOIN cases AS c USING (case_id) ORDER BY now.reported_at, case_id
-"""
+"""  # noqa: S608 - our own words
 _AT_STEP = {
     step: [state for state, its_step in SIX_STEPS.items() if its_step == step] for step in SIX_STEPS.values()
 }

@@ -89,6 +89,7 @@ STAYS: dict[AnyTemplate, str] = {
     Template.SUPPORTED_ENDED: _JOINED,
     Template.SUPPORTED_CLOSED: _JOINED,
     Template.TO_CLASSIFY: _AT_WORK,
+    Template.TO_REDACT: _AT_WORK,
     Template.TO_CHECK: _AT_WORK,
     Template.TO_VISIT: _AT_WORK,
     Template.TO_CONFERENCE: _AT_WORK,

@@ -48,6 +48,19 @@ def _danger(event: Told) -> bool:
     return isinstance(event, CaseEvent) and event.danger
 
 
+def _confidential(event: Told) -> bool:
+    return getattr(event, "confidential", False)
+
+
+def _not_confidential(event: Told) -> bool:
+    return not _confidential(event)
+
+
+def _to_redact(event: Told) -> bool:
+    """Return whether a confidential case needs a dispatcher who is not asked to classify it anyway."""
+    return _confidential(event) and getattr(event, "category", None) is not None
+
+
 def _withdrawn(event: Told) -> bool:
     return isinstance(event, intake.CaseCancelled) and event.cause is intake.CancelCause.WITHDRAWN
 
@@ -79,6 +92,7 @@ RULES: dict[type[Told], tuple[Rule, ...]] = {
         Rule(To.DISPATCHER, Template.DANGER, _danger),
         Rule(To.GRID_WORKER, Template.DANGER, _danger),
         Rule(To.DISPATCHER, Template.TO_CLASSIFY, _came_without_category),
+        Rule(To.DISPATCHER, Template.TO_REDACT, _to_redact),
     ),
     intake.CaseReporterAsked: (Rule(To.REPORTER, Template.ASKED),),
     intake.CaseReporterAnswered: (Rule(To.DISPATCHER, Template.REPORTER_ANSWERED),),
@@ -99,6 +113,8 @@ RULES: dict[type[Told], tuple[Rule, ...]] = {
     ),
     intake.CasePlaceCorrected: (Rule(To.GRID_WORKER, Template.MOVED_TO_GRID, _to_another_grid),),
     intake.CaseSupported: (),
+    intake.CaseConfidentialityChanged: (Rule(To.DISPATCHER, Template.TO_REDACT, _to_redact),),
+    intake.CaseRedacted: (),
     intake.CaseHandedOver: (Rule(To.COLLEAGUE, Template.HANDED_OVER),),
     intake.CaseSplit: (),
     intake.CaseSettled: (Rule(To.REPORTER, Template.SETTLED), Rule(To.ARCHIVIST, Template.TO_ARCHIVE)),
@@ -115,7 +131,11 @@ RULES: dict[type[Told], tuple[Rule, ...]] = {
         Rule(To.REPORTER, Template.ANSWERED),
         Rule(To.SUPPORTERS, Template.SUPPORTED_ANSWERED),
     ),
-    intake.CaseChecked: (Rule(To.CLERK, Template.TO_VISIT), Rule(To.REPORTER, Template.CHECKED)),
+    intake.CaseChecked: (
+        Rule(To.CLERK, Template.TO_VISIT, _not_confidential),
+        Rule(To.DISPATCHER, Template.TO_VISIT, _confidential),
+        Rule(To.REPORTER, Template.CHECKED),
+    ),
     intake.CaseReworked: (Rule(To.REPORTER, Template.REWORKED),),
     intake.CaseReopened: (
         Rule(To.REPORTER, Template.REOPENED),

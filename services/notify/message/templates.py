@@ -12,6 +12,7 @@ class Template(StrEnum):
     """The key of a text, here and in clients that have texts of their own."""
 
     REPORTED = "case.reported"
+    TO_REDACT = "case.to_redact"
     TO_CLASSIFY = "case.to_classify"
     DANGER = "case.danger"
     DANGER_ORDER = "order.danger"
@@ -83,6 +84,10 @@ UNCLASSIFIED = Text("待分类", "not yet classified")
 CATALOGUE: dict[Template, Text] = {
     Template.REPORTED: Text(
         "您反映的问题已收到，编号 {number}。", "We have received your report. Its number is {number}."
+    ),
+    Template.TO_REDACT: Text(
+        "案件 {number} 是保密件，请写转办稿。",
+        "Case {number} is confidential; please write the version for its department.",
     ),
     Template.TO_CLASSIFY: Text(
         "新上报的案件 {number} 没有类别，请分类。", "New case {number} has no category; please classify it."

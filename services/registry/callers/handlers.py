@@ -40,9 +40,9 @@ def note_caller(asked: NoteCaller, uow: UnitOfWork) -> CallerNoted:
 def reveal(uow: UnitOfWork, asked: RevealPerson, reason: str) -> PersonRevealed:
     """Return a caller's name and phone, and put on record who was told, and why.
 
-    Raises: Forbidden for others than a clerk, UnknownPerson.
+    Raises: Forbidden for others than a clerk or a dispatcher, UnknownPerson.
     """
-    if not uow.principal.has(Role.CLERK):
+    if not uow.principal.has(Role.CLERK, Role.DISPATCHER):
         raise Forbidden
     caller = uow.store(Callers).get(asked.person_id)
     if caller is None or caller.expires_at <= uow.now:

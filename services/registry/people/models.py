@@ -28,6 +28,7 @@ corrections = sa.Table(
     sa.Column("person_id", UUID, nullable=False),
     sa.Column("corrected_by", sa.Text, nullable=False),
     sa.Column("reason", sa.Text, nullable=False),
+    sa.Column("confidential", sa.Boolean),
     sa.Column("earlier", BYTEA, nullable=False),
 )
 

@@ -55,7 +55,9 @@ def own_record(database: Database, principal: Principal, _query: GetOwnRecord) -
     with database.reading() as connection:
         offers = party_queries.views(connection, party.offers_of(connection, principal.account))
         notes = rounds.notes_of(connection, principal.account, grids=None)
-        return msgspec.structs.replace(_record(connection, principal.account), offers=offers, notes=notes)
+        seen_by = reads.reveals(connection, principal.account, limit=_ALL, confidential=True)
+        record = _record(connection, principal.account)
+    return msgspec.structs.replace(record, offers=offers, notes=notes, seen_by=seen_by)
 
 
 def hand_out_record(database: Database, context: Context, query: HandOutRecord) -> PersonRecord:
@@ -106,7 +108,7 @@ def _record(connection: Connection, person_id: UUID) -> PersonRecord:
             )
             for each, earlier in repository.corrections_of(connection, person_id, limit=_ALL)
         ),
-        seen_by=reads.reveals(connection, person_id, limit=_ALL),
+        seen_by=reads.reveals(connection, person_id, limit=_ALL, confidential=False),
         volunteered=services_of(connection, person_id),
         requests=requests_of(connection, person_id),
     )

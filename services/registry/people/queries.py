@@ -16,6 +16,7 @@ from contracts.commands.people import (
     PersonPage,
     PersonRevealed,
     PersonView,
+    Revealable,
     RevealPage,
 )
 from contracts.envelope import uuid7
@@ -78,7 +79,8 @@ def reveal(database: Database, context: Context, query: RevealPerson) -> PersonR
     Raises: Forbidden, UnknownPerson, ReasonMissing, Invalid.
     """
     principal, person_id = context.required(), query.person_id
-    community = kept_community(principal)
+    is_for_confidential = _calls_confidential_reporter(principal, query)
+    community = None if is_for_confidential else kept_community(principal)
     wanted = sorted(set(query.fields))
     if not wanted:
         raise Invalid("at least one", field="fields")
@@ -87,15 +89,29 @@ def reveal(database: Database, context: Context, query: RevealPerson) -> PersonR
         row = reads.person(uow.connection, person_id)
         if row is None:
             return callers.reveal(uow, query, why)
-        if reads.community_of(uow.connection, person_id) != community:
+        if not is_for_confidential and reads.community_of(uow.connection, person_id) != community:
             raise UnknownPerson
         repository.note_reveal(
-            uow.connection, person_id=person_id, revealed_to=principal.subject, fields=wanted, reason=why
+            uow.connection,
+            person_id=person_id,
+            revealed_to=principal.subject,
+            fields=wanted,
+            reason=why,
+            confidential=is_for_confidential,
         )
     # Only what is on record is told.
     metrics.REVEALS.inc()
     found = person_of(row, person_settings().vault)
     return PersonRevealed(person_id=person_id, **{field: getattr(found, field) for field in wanted})
+
+
+def _calls_confidential_reporter(principal: Principal, query: RevealPerson) -> bool:
+    """Return whether a dispatcher asks whom to call about a confidential case; intake has named them."""
+    return (
+        query.confidential
+        and principal.has(Role.DISPATCHER)
+        and {*query.fields} <= {Revealable.NAME, Revealable.PHONE}
+    )
 
 
 def find_caller(database: Database, principal: Principal, query: FindCaller) -> CallerFound:
@@ -126,7 +142,10 @@ def reveals(database: Database, principal: Principal, query: ListReveals) -> Rev
     with database.reading() as connection:
         if not sees(principal, reads.community_of(connection, query.person_id)):
             raise UnknownPerson
-        return RevealPage(items=reads.reveals(connection, query.person_id, limit=MOST_REVEALS))
+        audits = principal.has(Role.INSPECTOR)
+        return RevealPage(
+            items=reads.reveals(connection, query.person_id, limit=MOST_REVEALS, confidential=audits)
+        )
 
 
 def reseal(database: Database) -> int:

@@ -52,7 +52,8 @@ _WITH_NUMBER = sa.text(
 _COMMUNITY_OF_PLACE = sa.text("SELECT place_above(:code, 'community')")
 _REVEALS = sa.text("""
 WITH seen AS (
-    SELECT at, person_id, revealed_to, fields, reason FROM reveal WHERE person_id = :person_id
+    SELECT at, person_id, revealed_to, fields, reason FROM reveal
+    WHERE person_id = :person_id AND (:confidential OR confidential IS NULL)
     UNION ALL SELECT at, caller_id, revealed_to, fields, reason FROM caller_reveal
     WHERE caller_id = :person_id ORDER BY at DESC LIMIT :limit
 )
@@ -98,7 +99,10 @@ def community_of_place(connection: Connection, code: str) -> str | None:
     return found
 
 
-def reveals(connection: Connection, person_id: UUID, *, limit: int) -> tuple[RevealView, ...]:
-    """Return who was shown a person's data, newest first."""
-    rows = connection.execute(_REVEALS, {"person_id": person_id, "limit": limit}).mappings()
+def reveals(
+    connection: Connection, person_id: UUID, *, limit: int, confidential: bool
+) -> tuple[RevealView, ...]:
+    """Return who was shown a person's data, newest first; with `confidential`, also for such a report."""
+    given = {"person_id": person_id, "limit": limit, "confidential": confidential}
+    rows = connection.execute(_REVEALS, given).mappings()
     return tuple(msgspec.convert(row, RevealView) for row in rows)

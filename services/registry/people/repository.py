@@ -51,8 +51,8 @@ _HOUSEHOLDS = sa.text(
 _LEFT = sa.text("SELECT max(valid_to) FROM residence WHERE person_id = :person_id")
 _KNOWN = sa.text("SELECT count(*) FROM person WHERE person_id = ANY(:ids)")
 _REVEAL = sa.text(
-    "INSERT INTO reveal (person_id, revealed_to, fields, reason) "
-    "VALUES (:person_id, :revealed_to, :fields, :reason)"
+    "INSERT INTO reveal (person_id, revealed_to, fields, reason, confidential) "
+    "VALUES (:person_id, :revealed_to, :fields, :reason, :confidential)"
 )
 _END = "ON CONFLICT (person_id, valid_from) DO UPDATE SET valid_to = EXCLUDED.valid_to"
 
@@ -203,8 +203,14 @@ def are_known(connection: Connection, person_ids: Collection[UUID]) -> bool:
 
 
 def note_reveal(
-    connection: Connection, *, person_id: UUID, revealed_to: str, fields: Sequence[str], reason: str
+    connection: Connection,
+    *,
+    person_id: UUID,
+    revealed_to: str,
+    fields: Sequence[str],
+    reason: str,
+    confidential: bool = False,
 ) -> None:
-    """Record that personal data was shown to somebody."""
+    """Record that personal data was shown to somebody, perhaps for a `confidential` report."""
     given = {"person_id": person_id, "revealed_to": revealed_to, "fields": list(fields), "reason": reason}
-    connection.execute(_REVEAL, given)
+    connection.execute(_REVEAL, given | {"confidential": confidential or None})

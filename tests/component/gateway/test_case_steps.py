@@ -23,6 +23,11 @@ STEPS = [
     Taken("/evidence", "department", {}, intake.AddEvidence, {"evidence": ()}),
     Taken("/place", "grid_worker", {"reason": REASON}, intake.CorrectPlace, {"reason": REASON, "grid": None}),
     Taken("/support", "resident", {}, intake.SupportCase, {}),
+    Taken("/confidentiality", "resident", {}, intake.MarkConfidential, {}),
+    Taken("/confidentiality/lifting", "resident", {}, intake.LiftConfidentiality, {}),
+    Taken(
+        "/redaction", "dispatcher", {"text": REASON}, intake.RedactCase, {"text": REASON, "with_place": False}
+    ),
     Taken("/merge", "dispatcher", {"master": str(MASTER)}, intake.MergeCase, {"master_id": MASTER}),
     Taken(
         "/refusal",

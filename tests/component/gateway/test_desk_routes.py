@@ -55,7 +55,7 @@ CERTIFIED = {"grid": "c01-g01", "category": "0204", "text": "在南门外增设�
     ("desk", "role", "said"),
     [
         ("checks", "grid_worker", {"state": "answered", "grid": "c01-g01"}),
-        ("visits", "clerk", {"state": "checked", "community": "c01"}),
+        ("visits", "clerk", {"state": "checked", "community": "c01", "confidential": False}),
         ("archive", "archivist", {"state": "closed", "archivable": True}),
     ],
 )

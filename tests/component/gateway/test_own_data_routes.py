@@ -116,3 +116,19 @@ def test_registry_learns_how_many_reports_of_the_person_are_not_settled(known: C
     path = f"/people/{PERSON}/data-requests/{ORDER}/answer"
     known.post(path, {"agreed": True}, token=known.token("clerk", community="c02"))
     assert known.rpc.last().command.open_cases == 1
+
+
+def test_the_file_that_staff_hand_out_has_no_confidential_report_and_no_message_about_it(known: Cell) -> None:
+    (report,), (joined,) = own_data.REPORTS.items, own_data.REPORTS.joined
+    secret = OwnReports(
+        items=(msgspec.structs.replace(report, case_id=CASE, confidential=True),),
+        joined=(msgspec.structs.replace(joined, confidential=True),),
+        next_cursor=None,
+    )
+    known.rpc.tell("intake", "own_reports", secret)
+    committee = known.token("committee", community="c02")
+    handed = known.post(f"/people/{PERSON}/data", {"reason": "本人到窗口申请"}, token=committee, key=None)
+    data = inside(handed.get_data(as_text=True))
+    assert (data["reports"], data["joined"], data["messages"]) == ([], [], [])
+    own = known.get("/me/data", token=known.token("resident")).get_json()
+    assert [len(own[part]) for part in ("reports", "joined", "messages")] == [1, 1, 1]

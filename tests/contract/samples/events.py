@@ -125,6 +125,8 @@ INTAKE: tuple[Payload, ...] = (
     intake.CaseMoved(**_CASE, from_community="o01", from_grid="c01-g03"),
     intake.CasePlaceCorrected(**_CASE, from_grid="c01-g02"),
     intake.CaseSupported(**_CASE, supporter_id=RESIDENT),
+    intake.CaseConfidentialityChanged(**_CASE, confidential=True, lead="CGJ"),
+    intake.CaseRedacted(**_CASE, lead="CGJ"),
     intake.CaseHandedOver(**_CASE, to=WORKER),
     intake.CaseSettled(
         **_CASE,

@@ -39,6 +39,8 @@ QUERIES = (
         mine=True,
         archivable=True,
         handed_over=True,
+        confidential=True,
+        to_redact=True,
         q="路灯",
         since=DAY,
         until=DAY,
@@ -158,7 +160,9 @@ QUERIES = (
     registry.GetCalendarYear(year=2012),
     registry.GetPerson(person_id=WORKER),
     registry.ListPersons(place="c01-g03", **_PAGE),
-    registry.RevealPerson(person_id=WORKER, fields=(Revealable.PHONE,), reason="电话回访, 核实漏水情况"),
+    registry.RevealPerson(
+        person_id=WORKER, fields=(Revealable.PHONE,), reason="电话回访, 核实漏水情况", confidential=True
+    ),
     registry.FindPersons(name="王小花", phone="12000000000", id_number="990303197001010011"),
     homes.FindHomes(address="1号楼101"),
     homes.ListHomes(place="c02-g01-s01"),

@@ -97,7 +97,11 @@ def test_a_neighbour_finds_what_is_reported_already_and_joins_it(intake: Intake)
 
     found = near(NEIGHBOUR)
     assert (found.case_id, found.distance_m, found.supporters, found.mine) == (case.case_id, 111, 0, False)
-    assert (found.excerpt, found.picture) == ("路灯不亮，请打 … 联系我，晚上很黑。", PHOTO.media_id)
+    assert (found.excerpt, found.picture, found.grid, found.state) == ("", None, "c01-g01", "classified")
+    assert (near(WORKER).excerpt, near(WORKER).picture) == (
+        "路灯不亮，请打 **** 联系我，晚上很黑。",
+        PHOTO.media_id,
+    )
     assert RESIDENT.subject not in repr(found)
     for _ in range(2):
         joining = SupportCase(command_id=uuid4(), case_id=case.case_id)

@@ -113,17 +113,15 @@ def test_who_reported_the_merged_case_reads_the_master_but_not_where_and_by_whom
         )
 
 
-def test_a_supporter_is_shown_what_was_done_about_it(intake: Intake) -> None:
+def test_a_supporter_gets_no_photo_of_the_result_which_may_show_the_reporters_home(intake: Intake) -> None:
     master, case = answered(intake, category="0202"), reported(intake, NEIGHBOUR)
     merge(intake, case, master)
     listing = queries.evidence_listing(intake.database, NEIGHBOUR, ListEvidence(case_id=master.case_id))
-    assert ([each.media_id for each in listing.items], listing.exactly) == ([DONE.media_id], False)
-    assert (
+    assert (listing.items, listing.exactly) == ((), False)
+    with pytest.raises(NotFound):
         queries.evidence_of(
             intake.database, NEIGHBOUR, GetEvidence(case_id=master.case_id, media_id=DONE.media_id)
         )
-        == DONE
-    )
 
 
 def test_the_list_of_ones_own_has_what_one_supports(intake: Intake) -> None:

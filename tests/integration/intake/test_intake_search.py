@@ -119,13 +119,14 @@ def test_a_case_is_searched_by_those_alone_who_see_it(intake: Intake) -> None:
         assert found(intake, principal, "路灯") == ([case.case_id] if seen else [])
 
 
-def test_whose_report_was_merged_finds_the_case_that_goes_on(intake: Intake) -> None:
+def test_whose_report_was_merged_finds_the_case_that_goes_on_by_its_number_alone(intake: Intake) -> None:
     master = reported(intake, RESIDENT, text="街口的路灯不亮了，请来看看。", category=None)
     own = reported(intake, NEIGHBOUR, text="街口的灯泡坏了两天，请来看看。", category=None)
     assert found(intake, NEIGHBOUR, "路灯") == []
     intake.ask((a_merging(own, master), DISPATCHER))
-    assert found(intake, NEIGHBOUR, "路灯") == [master.case_id]
-    assert found(intake, NEIGHBOUR, "来看", mine=True) == [own.case_id, master.case_id]
+    assert found(intake, NEIGHBOUR, "路灯") == []
+    assert found(intake, NEIGHBOUR, master.number[-6:]) == [master.case_id]
+    assert found(intake, NEIGHBOUR, "来看", mine=True) == [own.case_id]
     assert found(intake, NEIGHBOUR, "来看", state="merged") == [own.case_id]
     assert found(intake, DISPATCHER, "灯泡", state="merged") == [own.case_id]
 

@@ -9,11 +9,13 @@ import pytest
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import SHARED_PHONE, Principal
-from chassis.refusal import Refusal
+from chassis.refusal import Forbidden, Refusal
 from contracts.commands.own_data import PersonRecord
+from contracts.commands.people import Revealable
 from contracts.queries.own_data import GetOwnRecord, HandOutRecord
+from contracts.queries.registry import ListReveals, RevealPerson
 from contracts.vocabulary import Role
-from services.registry.people import own_data
+from services.registry.people import own_data, queries
 from services.registry.service import COMMANDS
 from tests.support.messages import a_command
 from tests.unit.registry.neighbours import an_id_number, correcting, registering
@@ -64,3 +66,24 @@ def test_who_shares_a_phone_and_proves_nothing_sees_nobodys_record(
 def test_an_account_that_is_not_on_the_register_has_no_record(estate: Database) -> None:
     stranger = Principal(subject=str(UUID(int=1)), roles=frozenset({Role.RESIDENT}))
     assert own(estate, stranger) == PersonRecord(person=None)
+
+
+def test_the_community_does_not_learn_whom_a_dispatcher_called_about_a_confidential_report(
+    estate: Database, flower: Principal
+) -> None:
+    person_id = UUID(flower.subject)
+    dispatcher = Context(
+        principal=Principal(subject="dispatcher", roles=frozenset({Role.DISPATCHER})), correlation_id="t"
+    )
+    asked = RevealPerson(
+        person_id=person_id, fields=(Revealable.PHONE,), reason="回访案件 1", confidential=True
+    )
+    assert queries.reveal(estate, dispatcher, asked).phone == PHONE
+    for more in ({"confidential": False}, {"fields": (Revealable.ID_NUMBER,)}):
+        with pytest.raises(Forbidden):
+            queries.reveal(estate, dispatcher, msgspec.structs.replace(asked, **more))
+    assert [each.reason for each in own(estate, flower).seen_by] == ["回访案件 1"]
+    assert queries.reveals(estate, CLERK, ListReveals(person_id=person_id)).items == ()
+    handing = HandOutRecord(person_id=person_id, reason=REASON)
+    handed = own_data.hand_out_record(estate, Context(principal=CLERK, correlation_id="t"), handing)
+    assert [each.reason for each in handed.seen_by] == [REASON]

@@ -78,7 +78,7 @@ def test_every_step_that_is_allowed_is_offered_to_somebody_and_no_other(
 ) -> None:
     case = a_case(state=state, **changes)
     found = {step for who in EVERYBODY for step in offered(case, who)}
-    assert found == {step for step in ASKED_FOR if is_allowed(case, step)}
+    assert found == {Step.MARK_CONFIDENTIAL, *(step for step in ASKED_FOR if is_allowed(case, step))}
 
 
 def test_an_action_says_what_it_needs() -> None:

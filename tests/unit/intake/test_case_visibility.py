@@ -10,9 +10,10 @@ from contracts.vocabulary import Card, MediaKind, Urgency
 from services.intake.case import return_visit, triage
 from services.intake.case.authority import department_of, knows_the_place, visibility_of
 from services.intake.case.case import Document, Stage
+from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Depth
 from services.intake.case.guards import REOPENING_PERIOD
 from services.intake.case.lifecycle import State
-from services.intake.case.views import Around, Depth, entry_shown, excerpt_of, view_of
+from services.intake.case.views import Around, entry_shown, excerpt_of, view_of
 from services.intake.case.waiting import wait_of
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.asked import ANSWER, QUESTION, a_question, a_refusal, a_withdrawal
@@ -103,16 +104,16 @@ def test_a_view_says_the_place_only_exactly_and_never_the_reporter() -> None:
     assert str(CASE.reporter_id) not in repr(own)
 
 
-def test_whoever_supports_a_case_reads_it_without_the_place_and_what_its_reporter_handed_in() -> None:
+def test_whoever_supports_a_case_gets_neither_its_words_nor_its_pictures_nor_its_address() -> None:
     photos = [
         Document(**msgspec.structs.asdict(a_photo(stage)), stage=Stage(stage), cycle=1)
         for stage in ("report", "result", "check")
     ]
     case = a_case(documents=tuple(photos), question=QUESTION, answer=ANSWER)
-    seen = view_of(case, NEIGHBOUR, Depth(inside=False), Around(supporters=2))
-    assert (seen.text, seen.supporters, seen.mine) == (case.text, 2, False)
+    seen = view_of(case, NEIGHBOUR, OF_OTHER_RESIDENTS, Around(supporters=2))
+    assert (seen.text, seen.supporters, seen.mine) == ("", 2, False)
     assert (seen.address, seen.point, seen.question, seen.answer) == (None, None, None, None)
-    assert [each.media_id for each in seen.evidence] == [an_id("result"), an_id("check")]
+    assert (seen.evidence, seen.withheld) == ((), True)
     assert str(case.reporter_id) not in repr(seen)
     inside = view_of(case, RESIDENT, Depth(exactly=True), Around())
     assert (inside.question, inside.answer, len(inside.evidence)) == (QUESTION, ANSWER, 3)
@@ -125,18 +126,18 @@ def test_an_excerpt_is_how_a_report_begins_with_its_first_picture() -> None:
     assert (excerpt.excerpt, excerpt.address) == ("路灯不亮。" * 16, "桥头街 8 号")
     assert excerpt.picture == photo.media_id
     assert excerpt_of(case, Depth()).address is None
-    assert excerpt_of(case, Depth(inside=False)).picture is None
+    assert excerpt_of(case, OF_OTHER_RESIDENTS).picture is None
 
 
 def test_a_supporter_is_not_told_what_people_have_said_on_the_way() -> None:
     checked = a_case(state=State.CHECKED)
     entry = return_visit.record_dissatisfied(checked, a_bad_answer(), CLERK, now=NOW).entries[0]
     assert entry_shown(entry, Depth()).detail == {"reason": a_bad_answer().reason, "channel": "phone"}
-    assert entry_shown(entry, Depth(inside=False)).detail == {"channel": "phone"}
+    assert entry_shown(entry, OF_OTHER_RESIDENTS).detail == {}
     asked = triage.ask_reporter(
         reported(category=None).case, a_question(), DISPATCHER, CHINA, now=NOW
     ).entries[0]
-    assert set(entry_shown(asked, Depth(inside=False)).detail) == {"due_at"}
+    assert entry_shown(asked, OF_OTHER_RESIDENTS).detail == {}
 
 
 def test_a_view_shows_how_a_case_ended_and_until_when_it_may_be_reopened() -> None:

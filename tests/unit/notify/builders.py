@@ -54,6 +54,7 @@ _MORE: dict[type[Any], dict[str, Any]] = {
     intake.CaseReminded: {"state": "answered", "waits_for": "grid_worker", "card": Card.YELLOW, "due_at": AT},
     intake.CasePlaceCorrected: {"from_grid": "c01-g02"},
     intake.CaseSupported: {"supporter_id": SUPPORTER},
+    intake.CaseConfidentialityChanged: {"confidential": True},
     intake.CaseHandedOver: {"to": COLLEAGUE},
     intake.CaseSplit: {"other_id": MASTER},
     intake.CaseSettled: {

@@ -43,6 +43,8 @@ EXPECTED: list[tuple[type[Told], set[tuple[UUID, str]]]] = [
     (intake.CasePlaceCorrected, {(WORKER, "case.moved_to_grid")}),
     (intake.CaseSupported, set()),
     (intake.CaseHandedOver, {(COLLEAGUE, "case.handed_over")}),
+    (intake.CaseConfidentialityChanged, {(DISPATCHER, "case.to_redact")}),
+    (intake.CaseRedacted, set()),
     (intake.CaseSplit, set()),
     (intake.CaseSettled, {(REPORTER, "case.settled"), (ARCHIVIST, "case.to_archive")}),
     (intake.CaseReworked, {(REPORTER, "case.reworked")}),

@@ -40,7 +40,7 @@ OF_A_HEARING = dict.fromkeys(
 )
 ASKED_FOR: dict[StrEnum, None] = dict.fromkeys(
     row.step for row in (*case.TABLE, *work_order.TABLE) if row.kind is Trigger.COMMAND
-)
+) | dict.fromkeys((case.Step.MARK_CONFIDENTIAL, case.Step.LIFT_CONFIDENTIALITY, case.Step.REDACT))
 
 
 @pytest.mark.parametrize("step", ASKED_FOR)

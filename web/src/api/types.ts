@@ -526,6 +526,7 @@ export type CaseSummary = {
   case_id: string
   category: string | null
   community: string
+  confidential?: boolean
   cycle: number
   danger?: boolean
   due_at?: string | null
@@ -560,6 +561,7 @@ export type CaseView = {
   closure?: string | null
   co_handlers: string[]
   community: string
+  confidential?: boolean
   cycle: number
   danger?: boolean
   due_at?: string | null
@@ -576,6 +578,7 @@ export type CaseView = {
   point: Point | null
   provisional?: boolean
   question?: string | null
+  redaction?: Redaction | null
   refusal?: string | null
   reopen_until?: string | null
   reported_at: string
@@ -592,6 +595,7 @@ export type CaseView = {
   urgency: string | null
   version: number
   waits_for?: string | null
+  withheld?: boolean
 }
 
 export type CastBallot = {
@@ -2060,6 +2064,7 @@ export type JoinTeam = {
 
 export type JoinedReport = {
   case_id: string
+  confidential?: boolean
   number: string
   since: string
 }
@@ -2322,10 +2327,12 @@ export type NearbyCase = {
   category: string
   distance_m: number | null
   excerpt: string
+  grid?: string
   mine: boolean
   picture?: string | null
   preview?: string | null
   reported_at: string
+  state?: string
   supporters: number
 }
 
@@ -2622,6 +2629,7 @@ export type OwnReport = {
   category: string | null
   channel: string
   community: string
+  confidential?: boolean
   files: string[]
   grid: string
   number: string
@@ -3152,6 +3160,18 @@ export type RecoveryCodes = {
   codes: string[]
 }
 
+export type RedactCase = {
+  text: string
+  with_files?: boolean
+  with_place?: boolean
+}
+
+export type Redaction = {
+  files?: string[]
+  place?: boolean
+  text: string
+}
+
 export type RedirectOrder = {
   department: string
 }
@@ -3342,6 +3362,7 @@ export type ReportCase = {
   caller?: string | null
   category?: string | null
   channel: "app" | "web" | "counter" | "hotline" | "phone" | "door"
+  confidential?: boolean | null
   danger?: boolean | null
   evidence?: string[]
   grid?: string | null
@@ -3999,6 +4020,7 @@ export type TriageItem = {
   case_id: string
   category: string | null
   community: string
+  confidential?: boolean
   cycle: number
   danger?: boolean
   due_at?: string | null
@@ -4878,6 +4900,10 @@ export const RecordStudyLimits = {
 
 export const RecountVoteLimits = {
   reason: { minlength: 0, maxlength: 5000 },
+}
+
+export const RedactCaseLimits = {
+  text: { minlength: 1, maxlength: 5000 },
 }
 
 export const RedirectOrderLimits = {

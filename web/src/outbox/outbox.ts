@@ -92,7 +92,8 @@ const isSame = (one: Form | null, other: Form | null): boolean => JSON.stringify
 function withFiles(entry: Entry, shots: Record<string, Shot[]>, corrected: Entry | undefined): [Entry[], store.Bytes[]] {
   const all = Object.entries(shots).flatMap(([field, each]) => each.map(shot => ({ field, shot })))
   if (corrected) entry.keptAt = corrected.keptAt
-  const slow = entry.kind === 'evidence' ? [] : all.filter(({ shot }) => isSlow(shot))
+  // Nothing can be added to an anonymous report afterwards.
+  const slow = entry.kind === 'evidence' || entry.body.anonymous ? [] : all.filter(({ shot }) => isSlow(shot))
   entry.attachments = all.filter(each => !slow.includes(each)).map(({ field, shot }) => attachmentOf(field, shot, corrected))
   // A video follows by itself, so that its upload holds nothing up.
   const later = slow.map(({ shot }) => laterOf(entry, shot))

@@ -13,7 +13,7 @@ export type State = 'waiting' | 'refused' | 'arrived'
 
 /** What kinds of work can be done without a network. */
 export type Kind =
-  | 'report' | 'settle' | 'evidence' | 'withdraw' | 'answer' | 'support'
+  | 'report' | 'settle' | 'evidence' | 'withdraw' | 'answer' | 'support' | 'confidentiality'
   | 'check' | 'failCheck' | 'satisfied' | 'dissatisfied' | 'reopen'
   | 'sign' | 'complete' | 'topic' | 'statement' | 'diary' | 'visits' | 'errand' | 'watch'
 

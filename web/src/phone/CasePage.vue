@@ -17,6 +17,7 @@ import { nameAt, words } from '../words/words'
 import AddEvidence from './AddEvidence.vue'
 import CheckForm from './CheckForm.vue'
 import { Origin } from './care/origin'
+import Confidentiality from './Confidentiality.vue'
 import Frame from './Frame.vue'
 import ReporterForm from './ReporterForm.vue'
 import { markSeen } from './seen'
@@ -74,6 +75,7 @@ const spoken = computed(() => [caseTitle(view.value?.text, view.value?.category)
           </dl>
           <OnMap :point="view.point" :grid="view.grid" />
           <Speak :text="spoken" />
+          <Confidentiality :case="view" />
         </section>
 
         <AddEvidence v-if="view.actions?.some(({ step }) => step === 'add_evidence')" :case="view" />

@@ -35,6 +35,7 @@ async function correct({ form, key }: Entry) {
         :state="stateOf(entry)"
         :tone="entry.state === 'refused' ? 'late' : 'waits'"
       >
+        <p v-if="entry.body.anonymous && entry.number" class="soft">{{ words.sentAnonymously(entry.number) }}</p>
         <template v-if="entry.problem"><p class="soft">{{ entry.problem.title }}</p><p class="soft">{{ entry.problem.detail }}</p></template>
         <template #actions>
           <div v-if="entry.problem" class="actions">

@@ -4,8 +4,10 @@ import { call } from '../api/call'
 import { NearbyCasesQueryLimits, type NearbyCase, type NearbyCases, type Point } from '../api/types'
 import { keep } from '../outbox/outbox'
 import { go } from '../shell/router'
-import { may } from '../shell/session'
-import { words } from '../words/words'
+import { may, places } from '../shell/session'
+import { since } from '../words/time'
+import { caseTitle } from '../words/title'
+import { nameOf, words } from '../words/words'
 
 /** What others have reported near by: joining it is quicker, and shows how many it concerns. */
 const props = defineProps<{ category: string | null; point: Point | null; grid: string | null; text: string }>()
@@ -40,8 +42,11 @@ async function look(): Promise<void> {
   found.value = (answer?.items ?? []).filter(({ mine }) => !mine).slice(0, MOST)
 }
 
-async function join({ case_id: caseId, excerpt }: NearbyCase): Promise<void> {
-  await keep({ kind: 'support', path: `/cases/${caseId}/support`, title: excerpt, body: {}, caseId })
+const whereOf = ({ grid, distance_m: metres }: NearbyCase): string =>
+  metres === null ? nameOf(places.value.find(({ code }) => code === grid)) : words.metres(metres)
+
+async function join({ case_id: caseId, excerpt, category }: NearbyCase): Promise<void> {
+  await keep({ kind: 'support', path: `/cases/${caseId}/support`, title: caseTitle(excerpt, category), body: {}, caseId })
   emit('joined')
   go('/records')
 }
@@ -54,8 +59,9 @@ async function join({ case_id: caseId, excerpt }: NearbyCase): Promise<void> {
       <li v-for="each in found" :key="each.case_id">
         <img v-if="each.preview" :src="each.preview" alt="" width="48" height="48">
         <div>
-          <p>{{ each.excerpt }}</p>
-          <p class="soft">{{ [each.distance_m !== null && words.metres(each.distance_m), words.supporters(each.supporters + 1)].filter(Boolean).join(' · ') }}</p>
+          <p>{{ caseTitle(each.excerpt, each.category) }}</p>
+          <p class="soft">{{ [whereOf(each), since(Date.parse(each.reported_at)), words.supporters(each.supporters + 1)].filter(Boolean).join(' · ') }}</p>
+          <p class="soft">{{ words.states[each.state ?? ''] }}</p>
         </div>
         <button v-if="canJoin" type="button" class="button" @click="join(each)">{{ words.join }}</button>
       </li>

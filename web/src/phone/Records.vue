@@ -10,10 +10,10 @@ import Frame from './Frame.vue'
 import Kept from './Kept.vue'
 
 const cases = readList<CasePage>('/cases?mine=true')
-/** What the list of the system does not have yet. */
+/** What the list of the system does not have yet, or never will: an anonymous report is nobody's. */
 const kept = computed(() => {
   const known = new Set(cases.answer.value?.items.map(each => each.case_id))
-  return entries.value.filter(({ state, caseId, kind }) => state !== 'arrived' || (kind === 'report' && !!caseId && !known.has(caseId) && !cases.answer.value))
+  return entries.value.filter(({ state, caseId, kind, body }) => state !== 'arrived' || !!body.anonymous || (kind === 'report' && !!caseId && !known.has(caseId) && !cases.answer.value))
 })
 </script>
 

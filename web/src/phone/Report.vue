@@ -33,13 +33,15 @@ interface Said {
   grid: string | null
   point: Point | null
   danger: boolean
+  confidential: boolean
+  anonymous: boolean
   settled: boolean
   confirmed: boolean
 }
 /** A correction has an address and a draft of its own. */
 const form = draft<Said>(
   ['report', id.value].filter(Boolean).join(' '),
-  { text: '', address: '', category: null, grid: null, point: null, danger: false, settled: false, confirmed: false },
+  { text: '', address: '', category: null, grid: null, point: null, danger: false, confidential: false, anonymous: false, settled: false, confirmed: false },
   ['evidence', 'after'],
 )
 const { said, shots } = form
@@ -132,9 +134,10 @@ async function submit() {
     ...(address.trim() && { address: address.trim() }),
   }
   const { evidence, after } = shots.value
+  const secrecy = said.value.anonymous ? { anonymous: true, confidential: true } : said.value.confidential && { confidential: true }
   const made: Pick<Made, 'kind' | 'path' | 'body' | 'shots'> = isSettled.value
     ? { kind: 'settle', path: '/cases/on-the-spot', body: { ...common, confirmed: true }, shots: { before: evidence!, after: after! } }
-    : { kind: 'report', path: '/cases', body: { ...common, ...(danger && { danger }), channel: 'app' }, shots: { evidence: evidence! } }
+    : { kind: 'report', path: '/cases', body: { ...common, ...(danger && { danger }), ...secrecy, channel: 'app' }, shots: { evidence: evidence! } }
   await keep({ ...made, title: caseTitle(common.text, common.category), times: { occurred_at: Date.now() }, draft: form })
   go('/records')
 }
@@ -206,6 +209,11 @@ async function submit() {
         <label for="address">{{ words.where }}</label>
         <input id="address" v-model="said.address" class="input" v-bind="ReportCaseLimits.address" :placeholder="words.whereHow">
         <button type="button" class="button chosen" @click="choosing = 'place'">{{ said.point ? words.placeMarked : words.markPlace }}</button>
+      </div>
+
+      <div v-if="!isSettled" class="field">
+        <label v-if="!said.anonymous" class="tick"><input v-model="said.confidential" type="checkbox"><span>{{ words.confidential }}<small v-if="said.confidential" class="soft">{{ words.confidentialHow }}</small></span></label>
+        <label v-if="!simple || said.anonymous" class="tick"><input v-model="said.anonymous" type="checkbox"><span>{{ words.anonymous }}<small v-if="said.anonymous" class="soft">{{ words.anonymousHow }}</small></span></label>
       </div>
 
       <div class="last"><button class="button main" :disabled="unready > 0">{{ words.report }}</button></div>

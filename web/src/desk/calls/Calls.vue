@@ -16,7 +16,7 @@ import { said } from './words'
 
 /** A report for somebody who calls the hotline, or comes to the counter. Their phone is never kept on this device. */
 const channels = may('clerk') ? ['phone', 'counter'] : ['hotline']
-const empty = () => ({ phone: '', name: '', isOther: false, text: '', danger: false, place: [] as string[], address: '', category: [] as string[], channel: channels[0]! })
+const empty = () => ({ phone: '', name: '', isOther: false, text: '', danger: false, confidential: false, anonymous: false, place: [] as string[], address: '', category: [] as string[], channel: channels[0]! })
 
 /** What was sent without an answer: it is sent again as it was, so that it is carried out once. */
 interface Tried {
@@ -34,7 +34,7 @@ const reported = ref<CaseReceipt | null>(null)
 let tried: Tried | null = null
 
 const resident = computed(() => (holder.value && holder.value !== 'several' ? holder.value : null))
-const isResident = computed(() => !!resident.value && !given.value.isOther)
+const isResident = computed(() => !!resident.value && !given.value.isOther && !given.value.anonymous)
 const buildings = computed(() => {
   const { community } = account.value!
   const grids = places.value.filter(each => each.tier === 'grid' && isOffered(each) && (!community || each.parent === community))
@@ -76,11 +76,12 @@ async function submit() {
 }
 
 async function report(grid: string) {
-  const { phone, name, isOther, text, address, category, channel, danger } = given.value
+  const { phone, name, isOther, text, address, category, channel, danger, anonymous } = given.value
   const same = JSON.stringify(given.value)
   if (tried?.given !== same) tried = { given: same, note: uuid(), report: uuid(), at: new Date(now()).toISOString() }
-  const caller = await callerOf(isOther ? null : holder.value, phone, name.trim(), tried.note)
-  const body = { grid, caller, channel, text: text.trim(), address: address.trim(), category: category[0] ?? null, occurred_at: tried.at, ...(danger && { danger }) }
+  const caller = anonymous ? null : await callerOf(isOther ? null : holder.value, phone, name.trim(), tried.note)
+  const secrecy = anonymous ? { anonymous, confidential: true } : given.value.confidential && { confidential: true }
+  const body = { ...secrecy, grid, caller, channel, text: text.trim(), address: address.trim(), category: category[0] ?? null, occurred_at: tried.at, ...(danger && { danger }) }
   reported.value = await call<CaseReceipt>('/cases', { key: tried.report, body })
   given.value = { ...empty(), channel }
   holder.value = tried = null
@@ -103,7 +104,7 @@ async function report(grid: string) {
             <label v-for="each in channels" :key="each"><input v-model="given.channel" class="unseen" type="radio" name="channel" :value="each"><span class="button">{{ ofForms.values.channel![each] }}</span></label>
           </div>
         </fieldset>
-        <div class="pair">
+        <div v-if="!given.anonymous" class="pair">
           <div class="field">
             <label for="phone">{{ said.phone }}</label>
             <input id="phone" v-model="given.phone" class="input" type="tel" v-bind="PhoneNumberLimits.phone" autocomplete="off" required aria-describedby="phone-how" @change="lookUp">
@@ -124,6 +125,10 @@ async function report(grid: string) {
           <p id="text-how" class="soft">{{ said.textHow }}</p>
         </div>
         <label class="tick"><input v-model="given.danger" type="checkbox"><span>{{ said.danger }}<small class="soft">{{ said.dangerHow }}</small></span></label>
+        <div class="pair">
+          <label class="tick"><input v-model="given.anonymous" type="checkbox"><span>{{ said.anonymous }}<small class="soft">{{ said.anonymousHow }}</small></span></label>
+          <label v-if="!given.anonymous" class="tick"><input v-model="given.confidential" type="checkbox"><span>{{ said.confidential }}<small class="soft">{{ said.confidentialHow }}</small></span></label>
+        </div>
         <div class="pair">
           <div class="field">
             <label for="place">{{ said.place }}</label>

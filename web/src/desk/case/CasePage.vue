@@ -10,6 +10,8 @@ import { nameAt } from '../../words/words'
 import { useChoice } from '../choice'
 import { Origin } from '../../phone/care/origin'
 import { caseTitle } from '../../words/title'
+import Notice from '../confidential/Notice.vue'
+import { withRedaction } from '../confidential/redaction'
 import Frame from '../Frame.vue'
 import Actions from '../forms/Actions.vue'
 import { usualStep } from '../forms/form'
@@ -96,7 +98,7 @@ const print = () => window.print()
             <h3 v-if="!isActing">{{ said.mayNow }}</h3>
             <p v-if="!isActing && !usualStep(view)" class="soft">{{ view.waits_for ? said.waitsFor(said.roles[view.waits_for] ?? '') : said.nothingLeft }}</p>
             <Colleague v-if="isActing" :id="of" />
-            <Actions v-model="step" :view="view" @done="recorded" />
+            <Actions v-model="step" :view="step === 'redact' ? withRedaction(view) : view" @done="recorded" />
           </section>
           <div class="later">
             <Origin :case-id="view.case_id" :urgent="!!view.danger" />
@@ -107,6 +109,7 @@ const print = () => window.print()
         <div class="whole">
           <Course :view="view" :entries="entries" :late="isLate" :who="who" />
           <p v-if="rest" class="text">{{ rest }}</p>
+          <Notice v-if="view.confidential && (view.text || !view.withheld)" :view="view" />
           <Pictures :files="files?.items ?? []" />
           <Orders :orders="orders?.items ?? []" :ledger="ledger?.items ?? []" :department-of="departmentOf" @done="recorded" />
           <Notes :of="of" />

@@ -8,7 +8,7 @@ import { said } from './words'
 /** Everything that has happened to a case, day by day, with what people said. */
 const props = defineProps<{ entries: TimelineEntry[]; who: (entry: TimelineEntry) => string }>()
 
-const SPOKEN = ['question', 'answer', 'afar_reason'] as const
+const SPOKEN = ['question', 'answer', 'afar_reason', 'text'] as const
 const days = computed(() => daysOf(props.entries, date))
 
 /** What was said; the reason of a refusal is a code, which the case itself names. */

@@ -29,6 +29,7 @@ const zh = {
   course: '办理进度',
   ahead: ['', '4个工作小时内', '部门签收后', '部门办结后', '回访满意后', '结案15天内'],
   deeds: {
+    mark_confidential: '设为保密', lift_confidentiality: '取消保密', redact: '写转办稿',
     report: '上报', settle_on_spot: '当场解决', 'resolution.certified': '决议交办', classify: '分类', ask_reporter: '请上报人补充', answer_question: '补充说明',
     add_evidence: '补充佐证', support: '附议', correct_place: '更正地点', give_up: '逾期未补充', merge: '并案', split: '分件', refuse: '不予受理', withdraw: '撤回', 'work_order.offered': '派给部门',
     'work_order.returned': '部门退回', 'work_order.recalled': '收回', 'work_order.signed': '签收', 'work_order.extended': '准予延期', 'work_order.suspended': '挂起',
@@ -125,6 +126,7 @@ const en: typeof zh = {
   course: 'Progress',
   ahead: ['', 'Within 4 working hours', 'Once a department signs', 'Once the work is done', 'Once the reporter is satisfied', 'Within 15 days of closing'],
   deeds: {
+    mark_confidential: 'Marked confidential', lift_confidentiality: 'Mark lifted', redact: 'Version written',
     report: 'Reported', settle_on_spot: 'Settled on the spot', 'resolution.certified': 'Assigned by a resolution', classify: 'Classified', ask_reporter: 'Reporter asked', answer_question: 'Reporter answered',
     add_evidence: 'Evidence added', support: 'Supported', correct_place: 'Place corrected', give_up: 'No answer in time', merge: 'Merged', split: 'Split', refuse: 'Refused', withdraw: 'Withdrawn', 'work_order.offered': 'Sent to a department',
     'work_order.returned': 'Returned', 'work_order.recalled': 'Recalled', 'work_order.signed': 'Signed', 'work_order.extended': 'Extended', 'work_order.suspended': 'Suspended',

@@ -3,6 +3,7 @@ import { bilingual } from '../../words/words'
 const zh = {
   steps: {
     withdraw: '撤回', ask_reporter: '请上报人补充', answer_question: '补充情况', add_evidence: '补充佐证', support: '附议', correct_place: '更正地点',
+    mark_confidential: '设为保密', lift_confidentiality: '取消保密', redact: '写转办稿',
     merge: '并案', split: '分件', refuse: '不予受理', classify: '分类派遣', pass_check: '核查通过', fail_check: '核查不通过', record_attempt: '没有接通',
     record_satisfied: '上报人满意', record_unreachable: '联系不上，结案', record_dissatisfied: '上报人不满意', reopen: '重新办理', archive: '归档',
     sign: '签收', return: '退回', redirect: '改派', recall: '收回', ask_extension: '申请延期', grant_extension: '准予延期', deny_extension: '不予延期',
@@ -18,6 +19,8 @@ const zh = {
   /** What the step leads to. */
   outcomes: {
     withdraw: '撤回后不再办理。', ask_reporter: '上报人有2个工作日回复，逾期未补充则办理结束。', support: '以后的进展也会通知您。',
+    mark_confidential: '从现在起，部门、社区和网格员只能看到调度员写的转办稿。', lift_confidentiality: '部门、社区和网格员将能看到原文和照片。',
+    redact: '部门、社区和网格员只看到这段文字，被反映的人可能就在其中。请写清什么事、在哪里，不要写能认出上报人的内容。',
     merge: '本案的上报人成为主案的附议人，以后在主案办理。', split: '另立一件，上报人、时间和佐证相同，两件互相关联。', refuse: '上报人会收到原因和应联系的单位。', classify: '工单随即派给主办部门。不选主办时，由该类别的责任部门办理。',
     pass_check: '接下来请上报人评价。', fail_check: '部门重新处理，时限为原来的一半。', record_attempt: '分在两天、共三次未接通后，可以结案。', record_satisfied: '案件随即结案。',
     record_unreachable: '案件随即结案，不计入满意率。', record_dissatisfied: '部门重新处理；第三次不满意时提交联席会议。', reopen: '案件重新派给部门。',
@@ -40,6 +43,7 @@ const zh = {
     'contact.channel': '怎样联系了上报人', 'contact.at': '联系时间', 'contact.note': '上报人的意见', 'refuse.channel': '应联系的单位', 'complete.text': '处置结果',
     'complete_part.text': '处置结果', 'ask_extension.text': '延期理由', 'return.text': '退回理由', 'redirect.department': '改派给', 'excuse_part.department': '免去哪个部门',
     title: '会议名称', held_on: '召开日期', members: '应到人数', present: '实到人数', departments: '到会部门', due_on: '办完日期', 'adopt_resolution.text': '决议', 'certify_resolution.text': '决议',
+    'redact.text': '转办稿', with_place: '附上具体位置吗（可能是上报人的住处）', with_files: '附上上报人的照片和文件吗',
     'split.text': '第二件事是什么', 'fail_check.reason': '还有什么问题', 'record_dissatisfied.reason': '还有什么没解决', 'reopen.reason': '现在是什么情况',
     topic_id: '对应的议题', place: '表决范围', mode: '投票方式', roll_kind: '谁来投票', important: '属重要事项，须先经党组织研究', topic_subject: '事项类别', 'draft.title': '标题', 'draft.text': '表决的问题', 'edit.title': '标题', 'edit.text': '表决的问题', 'correct_notice.title': '新的标题', 'correct_notice.text': '新的问题', registration_id: '谁的意见', studied_on: '研究日期', 'record_study.text': '党组织的意见',
     rule: '规则', as_of: '以哪天为准', opens_at: '开始投票', closes_at: '结束投票', extended_until: '人数不足时延长到', items: '交办事项', upheld: '异议成立吗', 'answer_objection.reason': '答复',
@@ -96,6 +100,7 @@ const zh = {
 const en: typeof zh = {
   steps: {
     withdraw: 'Withdraw', ask_reporter: 'Ask the reporter', answer_question: 'Answer', add_evidence: 'Add evidence', support: 'Support', correct_place: 'Correct the place',
+    mark_confidential: 'Mark as confidential', lift_confidentiality: 'Lift confidentiality', redact: 'Write the department’s version',
     merge: 'Merge', split: 'Split', refuse: 'Refuse', classify: 'Classify', pass_check: 'Pass the check', fail_check: 'Fail the check', record_attempt: 'Nobody answered',
     record_satisfied: 'Reporter satisfied', record_unreachable: 'Cannot be reached: close', record_dissatisfied: 'Reporter not satisfied', reopen: 'Reopen', archive: 'Archive',
     sign: 'Sign', return: 'Return', redirect: 'Redirect', recall: 'Recall', ask_extension: 'Ask for an extension', grant_extension: 'Grant extension', deny_extension: 'Deny extension',
@@ -110,6 +115,8 @@ const en: typeof zh = {
   },
   outcomes: {
     withdraw: 'Nobody will work on it any more.', ask_reporter: 'The reporter has 2 working days to answer; after that the case ends.', support: 'You will hear of further progress.',
+    mark_confidential: 'From now on, departments, the community and the grid worker read only a dispatcher’s version.', lift_confidentiality: 'Departments, the community and the grid worker will see the report and its photos.',
+    redact: 'Departments, the community and the grid worker read only this, and the report may be about one of them. Say what is wrong and where, and nothing that points to the reporter.',
     merge: 'The reporter becomes a supporter of the main case, where the work goes on.', split: 'A second case with the same reporter, time and evidence. Each leads to the other.', refuse: 'The reporter is told why, and whom to contact.', classify: 'The order goes out at once. Without a lead, the category’s own department leads.',
     pass_check: 'The reporter is then asked for an opinion.', fail_check: 'The department does it again, in half the time.', record_attempt: 'After three calls on two days the case can be closed.', record_satisfied: 'This closes the case.',
     record_unreachable: 'This closes the case. It does not count for satisfaction.', record_dissatisfied: 'The department does it again. The third time, it goes to the joint conference.', reopen: 'The case goes back to a department.',
@@ -126,6 +133,7 @@ const en: typeof zh = {
     'hearing.dispatch': 'Each item becomes a case for its department at once.', 'hearing.archive': 'This ends the hearing.',
   },
   fields: {
+    'redact.text': 'Version for the department', with_place: 'Pass on the exact place? It may be the reporter’s home', with_files: 'Pass on the reporter’s photos and files?',
     category: 'Category', lead: 'Lead department', co_handlers: 'Co-handlers', department: 'Department', master: 'Main case', grid: 'Grid', days: 'Further days',
     reason: 'Reason', review_on: 'Review date', text: 'Explanation', question: 'What do you need to know?', legal_basis: 'Legal basis', suggested: 'Who should have it', evidence: 'Photos or documents',
     point: 'Position', afar_reason: 'Why you are not on the spot', address: 'Exact place', at: 'Time', channel: 'Channel', resolved: 'Is the problem solved?', score: 'Satisfaction',

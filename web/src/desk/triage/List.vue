@@ -5,6 +5,7 @@ import type { TriageItem, TriagePage } from '../../api/types'
 import { since } from '../../words/time'
 import { caseTitle } from '../../words/title'
 import { named } from '../../words/words'
+import { said as ofConfidential } from '../confidential/words'
 import { refusals } from './decisions'
 import { said } from './words'
 
@@ -34,6 +35,7 @@ watch(
         <span class="soft place">{{ placeOf(each) }}</span>
         <span v-if="refusals.has(each.case_id)" class="mark late">{{ said.returned }}</span>
         <span v-else-if="each.danger" class="mark danger">{{ said.danger }}</span>
+        <span v-else-if="each.confidential && !each.held_by && !isLate(each)" class="mark held">{{ ofConfidential.confidential }}</span>
         <span v-else-if="each.held_by" class="mark held">{{ said.heldBy(each.held_by) }}</span>
         <span v-else class="mark" :class="{ late: isLate(each) }">{{ dueOf(each) }}</span>
       </button>

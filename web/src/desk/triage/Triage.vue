@@ -9,6 +9,9 @@ import Finder from '../../ui/Finder.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf, words } from '../../words/words'
 import Cap from '../Cap.vue'
+import AtTriage from '../confidential/AtTriage.vue'
+import Waiting from '../confidential/Waiting.vue'
+import { said as ofConfidential } from '../confidential/words'
 import ActionForm from '../forms/ActionForm.vue'
 import Frame from '../Frame.vue'
 import { useKeys } from '../keys'
@@ -89,8 +92,17 @@ function take(step: Step, body: Record<string, unknown>, what: string, on: reado
   choose(next?.case_id)
 }
 
-const classify = (category: string) =>
-  take('classification', { category }, said.done.classification(nameOf(categories.value.find(({ code }) => code === category)) || category))
+const confidentiality = ref<InstanceType<typeof AtTriage>>()
+
+/** A confidential report gets its version for the department first, unless help cannot wait. */
+function classify(category: string) {
+  const chosen = categories.value.find(({ code }) => code === category)
+  const send = (on?: TriageItem[]) => take('classification', { category }, said.done.classification(nameOf(chosen) || category), on)
+  const item = current.value
+  if (selected.size || isGone.value || !item?.confidential || view.value?.redaction || item.danger || chosen?.urgency === 'U') return send()
+  asking.value = null
+  confidentiality.value?.write(version => send([{ ...item, version }]))
+}
 
 function merge() {
   if (selected.size > 1) {
@@ -126,6 +138,7 @@ useKeys([
   { keys: ['a'], name: () => said.ask, does: ask('question') },
   { keys: ['r'], name: () => said.refuse, does: ask('refusal') },
   { keys: ['s'], name: () => said.split, does: () => canSplit.value && (splitting.value = true) },
+  { keys: ['w'], name: () => ofConfidential.write, does: () => current.value?.confidential && confidentiality.value?.write() },
   { keys: ['z'], name: () => said.undo, does: takeBack },
   { keys: ['j', 'arrowdown'], name: () => said.next, does: () => move(1) },
   { keys: ['k', 'arrowup'], name: () => said.previous, does: () => move(-1) },
@@ -144,6 +157,7 @@ useKeys([
           <button type="button" class="button plain" :aria-label="said.previous" @click="move(-1)">↑ <Cap of="k" /></button>
           <button type="button" class="button plain" :aria-label="said.next" @click="move(1)">↓ <Cap of="j" /></button>
         </header>
+        <Waiting />
         <List :items="items" :names="names" :current="current?.case_id ?? ''" :selected="selected" @choose="choose" @select="select" />
       </section>
 
@@ -154,6 +168,7 @@ useKeys([
           <Colleague v-else :id="current.case_id" :key="current.case_id" />
           <Report :item="current" :names="names" :opened="opened.get(current.case_id)" />
           <Similar v-if="similar.length" v-model="marked" :cases="similar" :opened="opened" @merge="merge" />
+          <AtTriage :id="current.case_id" ref="confidentiality" :key="`of ${current.case_id}`" :view="view" />
         </div>
         <div v-else-if="reading.answer.value && !reading.answer.value.next_cursor" class="done"><h2>{{ said.allDone }}</h2><p class="soft">{{ said.allDoneHow }}</p></div>
 

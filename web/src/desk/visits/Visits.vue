@@ -12,7 +12,7 @@ import Visit from './Visit.vue'
 
 /** 回访: whom the clerk asks about the result, call by call; each outcome is one key. */
 const own = account.value?.community
-const ASKED = { state: 'checked', order: 'due', ...(own && { community: own }) }
+const ASKED = { state: 'checked', order: 'due', confidential: 'false', ...(own && { community: own }) }
 const VIEWS = { all: { name: said.views.all, parameters: ASKED } }
 const filter = ref<Record<string, string>>(ASKED)
 const cases = readList<CasePage>(() => `/cases?${new URLSearchParams(filter.value)}`, 50)

@@ -56,6 +56,7 @@ const print = () => window.print()
           <textarea id="text" v-model="given.text" class="input" rows="3" v-bind="ReportCaseLimits.text" required />
         </div>
         <label class="tick"><input v-model="given.settled" type="checkbox"><span>{{ said.settled }}</span></label>
+        <label v-if="!given.settled && !['help', 'errand'].includes(given.kind)" class="tick"><input v-model="given.confidential" type="checkbox"><span>{{ said.confidential }}</span></label>
         <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
         <div class="wrap"><button class="button main" :disabled="sending.busy">{{ said.save }}</button><p role="status">{{ given.household ? '' : taken }}</p></div>
       </form>

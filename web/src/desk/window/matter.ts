@@ -4,7 +4,7 @@ import type { CaseReceipt, Doorstep } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { goWith } from '../../shell/prefill'
 
-export const blank = () => ({ household: null as string | null, person: null as string | null, kind: 'question', text: '', settled: false })
+export const blank = () => ({ household: null as string | null, person: null as string | null, kind: 'question', text: '', settled: false, confidential: false })
 type Matter = ReturnType<typeof blank>
 
 /** Without a category, the centre finds one. */
@@ -22,7 +22,7 @@ export async function takeMatter(matter: Matter, home: Doorstep): Promise<string
   if (settled) await call('/diary', { key, body: { household, person_id: person, heard: text } })
   else if (kind === 'help') await call('/volunteers/tasks', { key, body: { place: household, about: text, on: localDay(3) } })
   else if (kind !== 'errand') {
-    const body = { grid: home.grid, caller: person, channel: 'counter', text, category: CATEGORIES[kind] ?? null, occurred_at: at }
+    const body = { grid: home.grid, caller: person, channel: 'counter', text, category: CATEGORIES[kind] ?? null, occurred_at: at, ...(matter.confidential && { confidential: true }) }
     number = (await call<CaseReceipt>('/cases', { key, body })).number
   }
   await call('/window/contacts', { key: count, body: { settled } })

@@ -1,0 +1,47 @@
+"""Masking phone and identity numbers in a text, as people type them. Pure."""
+
+import re
+
+MASK = "****"
+_CHINESE_DIGITS = {"〇": "0", "幺": "1", **dict(zip("零一二三四五六七八九", "0123456789", strict=True))}
+_FULL_WIDTH = {chr(code + 0xFEE0): chr(code) for code in range(ord("!"), ord("~") + 1)}
+# One character for one, so that a match has the same place in the text itself.
+_PLAIN = str.maketrans(_CHINESE_DIGITS | _FULL_WIDTH)
+
+_GAP = r"[\s\-‐‑‒–—―−_.·/()\u200b]{0,3}"
+_NEXT = rf"(?:{_GAP}[0-9])"
+_KEPT = (
+    r"[0-9]{6}-[0-9]{8}-[0-9]{6}",  # the number of a case
+    r"(?:19|20)[0-9]{2}(?:[-./][0-9]{1,2}){2}",  # a date
+    r"(?:19|20)[0-9]{2}-(?:19|20)[0-9]{2}(?=年)",
+    r"[0-9]{7,9}(?=[元块]|平方)",
+    r"[0-9]{2,3}\.[0-9]{5,7}",  # degrees of a position
+)
+_MASKED = (
+    rf"[0-9]{_NEXT}{{5}}{_GAP}(?:1{_GAP}9|2{_GAP}0){_NEXT}{{9,10}}(?:{_GAP}[Xx])?",  # an identity number
+    rf"[0-9]{{6}}{_NEXT}{{9,13}}(?:{_GAP}[Xx])?",  # an old one of 15 digits, or one that is mistyped
+    rf"(?:(?:00)?86{_GAP})?1{_GAP}[3-9]{_NEXT}{{8,10}}",  # a mobile, also with a digit too few or too many
+    rf"(?:0|86){_NEXT}{{9,11}}",  # a landline with its area code
+    rf"[48]00{_NEXT}{{7}}",
+    rf"[2-9][0-9]{{2,3}}{_GAP}[0-9]{{4}}",  # a landline without it
+    r"[0-9]{7,}[Xx]?",
+)
+_NUMBER = re.compile(rf"(?<![0-9])(?:(?P<kept>{'|'.join(_KEPT)})|{'|'.join(_MASKED)})(?![0-9])")
+_DIGITS_ONLY = str.maketrans(_FULL_WIDTH)
+
+# For PostgreSQL, on a text as the search index has it. It matches at least what `masked` hides.
+_INDEXED_DIGIT = f"[0-9{''.join(_CHINESE_DIGITS)}]"
+INDEXED_NUMBER = f"{_INDEXED_DIGIT}( ?{_INDEXED_DIGIT}){{6,}}( ?x)?"
+
+
+def masked(text: str) -> str:
+    """Return a text without its phone and identity numbers; dates, amounts and flats stay."""
+    # Digits go first: in "张三13800000000" the name is no part of the number.
+    return _masked(_masked(text, _DIGITS_ONLY), _PLAIN)
+
+
+def _masked(text: str, spelling: dict[int, str]) -> str:
+    found = [each for each in _NUMBER.finditer(text.translate(spelling)) if each["kept"] is None]
+    for each in reversed(found):
+        text = text[: each.start()] + MASK + text[each.end() :]
+    return text

@@ -1,0 +1,17 @@
+"""The words of a case's redaction, by which departments and local staff find a confidential case."""
+
+from alembic import op
+
+revision = "0023"
+down_revision = "0022"
+branch_labels = None
+depends_on = None
+
+
+def upgrade() -> None:
+    # A constant default rewrites no row.
+    op.execute("ALTER TABLE case_words ADD COLUMN IF NOT EXISTS redacted text NOT NULL DEFAULT ''")
+
+
+def downgrade() -> None:
+    op.execute("ALTER TABLE case_words DROP COLUMN redacted")

@@ -1,0 +1,102 @@
+"""A confidential report goes from a phone past the dispatcher, and the department reads another text."""
+
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Page, Playwright, expect
+
+from tests.e2e.conftest import District, SitDown
+from tests.e2e.desk import check
+from tests.e2e.district import GRID, WORKER, a_report, eventually
+from tests.e2e.neighbours import heads_of, signed_in
+from tests.e2e.phone import Phone, has_no_barriers, write
+from tests.e2e.sorting import choose
+from tests.e2e.walking import Trail
+
+pytestmark = pytest.mark.slow
+
+NAME = "赵示例"
+VERSION = "有居民反映公交站旁的路灯不亮。"
+
+
+def write_version(desk: Page) -> None:
+    desk.get_by_label("转办稿", exact=True).fill(VERSION)
+    check(desk)
+    desk.get_by_role("dialog").get_by_role("button", name="写转办稿").click()
+
+
+def test_an_anonymous_report_reaches_its_department_in_the_dispatchers_words(
+    district: District, playwright: Playwright, tmp_path: Path, sit_down: SitDown
+) -> None:
+    phone = Phone(playwright, district.base, tmp_path / "phone")
+    page = phone.sign_in("resident")
+    write(page, f"我是{NAME}，门口的路灯不亮。", district.photo)
+    page.get_by_label("匿名").check()
+    has_no_barriers(page)
+    with page.expect_response(lambda response: response.url.endswith("/api/v1/cases")) as sent:
+        page.locator("form button.main").click()
+    case_id, number = (sent.value.json()[name] for name in ("case_id", "number"))
+    page.get_by_text(f"匿名上报，编号{number}").wait_for()
+    phone.context.close()
+
+    desk = sit_down("dispatcher", "/desk/triage")
+    choose(desk, case_id)
+    desk.get_by_text("还没有转办稿").wait_for()
+    check(desk)
+    desk.keyboard.press("Enter")
+    desk.get_by_role("combobox").fill("ldgz")
+    desk.keyboard.press("Enter")
+    write_version(desk)
+
+    dispatcher, officer = district.person("dispatcher"), district.person("officer-cgj")
+    (order,) = eventually(lambda: dispatcher.get(f"/cases/{case_id}/orders").json()["items"], bool)
+    path = f"/department/orders/{order['order_id']}"
+    seen = officer.get(path).json()
+    assert (seen["excerpt"], seen["case"]["text"], seen["case"]["point"]) == (VERSION, VERSION, None)
+    (photo,) = dispatcher.get(f"/cases/{case_id}").json()["evidence"]
+    assert officer.get(f"{path}/evidence").json()["items"] == []
+    assert officer.get(f"{path}/media/{photo['media_id']}").status_code == 404
+
+    desk.goto(f"{district.base}/cases/{case_id}")
+    desk.get_by_role("button", name="写转办稿").click()
+    expect(desk.get_by_label("转办稿", exact=True)).to_have_value(VERSION)
+    check(desk)
+
+
+def test_a_report_that_is_marked_later_comes_back_to_the_dispatcher_for_its_version(
+    district: District, playwright: Playwright, tmp_path: Path, sit_down: SitDown
+) -> None:
+    text = f"我是{NAME}，车棚旁的路灯不亮。"
+    case_id = district.person("resident").post("/cases", a_report(grid=GRID, text=text)).json()["case_id"]
+    phone = Phone(playwright, district.base, tmp_path / "phone")
+    phone.sign_in("resident")
+    page = phone.open(f"/cases/{case_id}")
+    page.on("dialog", lambda question: question.accept())
+    page.get_by_role("button", name="设为保密").click()
+    page.get_by_role("button", name="取消保密").wait_for()
+    phone.context.close()
+    assert NAME not in district.person(WORKER).get(f"/cases/{case_id}").text
+
+    desk = sit_down("dispatcher", "/desk/triage")
+    waiting = desk.get_by_role("region", name="保密件待办").get_by_role("button").filter(has_text=text)
+    waiting.wait_for()
+    waiting.click()
+    write_version(desk)
+    expect(waiting).to_have_count(0)
+
+
+def test_the_dispatcher_and_not_the_clerk_calls_whoever_made_a_confidential_report(
+    district: District, sit_down: SitDown
+) -> None:
+    (number,), text = heads_of("c02-g01", at_most=1), "楼前的路灯不亮，请不要告诉社区是谁说的。"
+    reporter = signed_in(district, number)
+    case_id = reporter.post("/cases", a_report(grid="c02-g01", text=text)).json()["case_id"]
+    Trail(district).checked(case_id)
+    assert reporter.post(f"/cases/{case_id}/confidentiality", {}).ok
+    assert district.person("clerk-c02").post(f"/cases/{case_id}/contact").status_code == 403
+    desk = sit_down("dispatcher", "/desk/triage")
+    desk.get_by_role("button").filter(has_text=text).filter(has_text="等您回访").click()
+    desk.get_by_role("dialog").locator("button.main").click()
+    desk.get_by_role("link", name=number).wait_for()
+    desk.locator("section.heard button").first.click()
+    reporter.case_when(case_id, "closed")

@@ -1,0 +1,51 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { allows } from '../../api/actions'
+import { refreshAll } from '../../api/answers'
+import type { CaseReceipt, CaseView } from '../../api/types'
+import Sheet from '../../ui/Sheet.vue'
+import Cap from '../Cap.vue'
+import { take } from '../queue/step'
+import Notice from './Notice.vue'
+import Redact from './Redact.vue'
+import { said } from './words'
+
+/** The confidentiality of the report that is open at the triage desk. */
+const props = defineProps<{ id: string; view: CaseView | undefined }>()
+
+const isWriting = ref(false)
+const fault = ref('')
+let afterwards: ((version: number) => void) | undefined
+
+/** Open the form; `then` is a decision that has waited for it. */
+function write(then?: (version: number) => void) {
+  afterwards = then
+  isWriting.value = true
+}
+
+function written({ version }: CaseReceipt) {
+  isWriting.value = false
+  afterwards?.(version)
+  refreshAll()
+}
+
+const mark = () => take(`/cases/${props.id}/confidentiality`).then(refreshAll, (error: Error) => (fault.value = error.message))
+defineExpose({ write })
+</script>
+
+<template>
+  <div class="confidentiality">
+    <Notice v-if="view?.confidential" :view="view">
+      <button type="button" class="button" @click="write()">{{ view.redaction ? said.correct : said.write }} <Cap of="w" /></button>
+    </Notice>
+    <button v-else-if="view && allows(view, 'mark_confidential')" type="button" class="button plain" @click="mark">{{ said.mark }}</button>
+    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+    <Sheet v-model="isWriting" :title="said.write"><Redact v-if="isWriting" :id="id" @done="written" /></Sheet>
+  </div>
+</template>
+
+<style scoped>
+.confidentiality {
+  grid-column: 1 / -1;
+}
+</style>

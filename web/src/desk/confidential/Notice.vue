@@ -1,0 +1,35 @@
+<script setup lang="ts">
+import type { CaseView } from '../../api/types'
+import { said } from './words'
+
+/** That a case is confidential, and what others read in place of its report. */
+defineProps<{ view: CaseView }>()
+</script>
+
+<template>
+  <section class="confidential" :aria-label="said.confidential">
+    <p><strong>{{ said.confidential }}</strong> {{ view.withheld ? said.withheld : said.readers }}</p>
+    <div v-if="view.redaction">
+      <p class="soft">{{ said.redaction }}</p>
+      <p class="redaction">{{ view.redaction.text }}</p>
+      <p class="soft">{{ said.passedOn(!!view.redaction.place, view.redaction.files?.length ?? 0) }}</p>
+    </div>
+    <p v-else-if="!view.withheld">{{ said.noRedaction }}</p>
+    <slot />
+  </section>
+</template>
+
+<style scoped>
+.confidential {
+  display: grid;
+  justify-items: start;
+  gap: var(--gap-2);
+  padding: var(--gap-3) var(--gap-4);
+  border-radius: var(--round);
+  background: var(--river-pale);
+}
+.redaction {
+  overflow-wrap: anywhere;
+  white-space: pre-wrap;
+}
+</style>

@@ -1,0 +1,43 @@
+<script setup lang="ts">
+import { read } from '../../api/answers'
+import type { CaseReceipt, CaseView } from '../../api/types'
+import Listing from '../../ui/Listing.vue'
+import ActionForm from '../forms/ActionForm.vue'
+import { said as ofForms } from '../forms/words'
+import { withRedaction } from './redaction'
+
+/** A confidential report, and the form for what others read in its place. */
+const props = defineProps<{ id: string }>()
+const emit = defineEmits<{ done: [receipt: CaseReceipt] }>()
+const found = read<CaseView>(() => `/cases/${props.id}`)
+const view = found.answer
+</script>
+
+<template>
+  <Listing :reading="found" :empty="false" nothing="">
+    <div v-if="view" class="redact">
+      <blockquote>
+        <p v-for="each in [view.text, view.answer].filter(Boolean)" :key="each!">{{ each }}</p>
+        <p v-if="view.address" class="soft">{{ view.address }}</p>
+      </blockquote>
+      <p class="soft">{{ ofForms.outcomes.redact }}</p>
+      <ActionForm :key="view.redaction?.text ?? ''" :view="withRedaction(view)" step="redact" is-fixed @done="emit('done', $event as CaseReceipt)" />
+    </div>
+  </Listing>
+</template>
+
+<style scoped>
+.redact {
+  display: grid;
+  gap: var(--gap-3);
+}
+blockquote {
+  max-height: 30vh;
+  margin: 0;
+  padding-left: var(--gap-3);
+  overflow: auto;
+  border-left: 3px solid var(--line);
+  overflow-wrap: anywhere;
+  white-space: pre-wrap;
+}
+</style>

@@ -1,0 +1,79 @@
+<script setup lang="ts">
+import { computed, defineAsyncComponent, ref } from 'vue'
+import { read, refreshAll } from '../../api/answers'
+import type { CasePage } from '../../api/types'
+import Sheet from '../../ui/Sheet.vue'
+import { caseTitle } from '../../words/title'
+import Redact from './Redact.vue'
+import { said } from './words'
+
+/** Confidential cases that have left the triage desk and still need the dispatcher. */
+const Visit = defineAsyncComponent(() => import('../visits/Visit.vue'))
+const toRedact = read<CasePage>(() => '/cases?to_redact=true&order=due', { canWait: true }).answer
+const toVisit = read<CasePage>(() => '/cases?confidential=true&state=checked&order=due', { canWait: true }).answer
+
+const items = computed(() => [
+  ...(toRedact.value?.items ?? []).map(each => ({ ...each, isVisit: false })),
+  ...(toVisit.value?.items ?? []).map(each => ({ ...each, isVisit: true })),
+])
+const chosen = ref<(typeof items.value)[number] | null>(null)
+
+function done() {
+  chosen.value = null
+  refreshAll()
+}
+</script>
+
+<template>
+  <section v-if="items.length || chosen" class="waiting" :aria-label="said.waiting">
+    <h3>{{ said.waiting }}</h3>
+    <ul>
+      <li v-for="each in items" :key="`${each.case_id} ${each.isVisit}`">
+        <button type="button" @click="chosen = each">
+          <span>{{ caseTitle(each.excerpt, each.category) }}</span>
+          <small>{{ each.isVisit ? said.toVisit : said.toRedact }}</small>
+        </button>
+      </li>
+    </ul>
+    <Sheet :model-value="!!chosen" :title="chosen?.isVisit ? said.visit : said.write" @update:model-value="chosen = null">
+      <Visit v-if="chosen?.isVisit" :id="chosen.case_id" @done="done" />
+      <Redact v-else-if="chosen" :id="chosen.case_id" @done="done" />
+    </Sheet>
+  </section>
+</template>
+
+<style scoped>
+.waiting {
+  padding: var(--gap-2) var(--gap-4);
+  background: var(--lantern-pale);
+}
+h3 {
+  margin: 0;
+  font-size: var(--size-m);
+}
+.waiting > ul {
+  max-height: 30vh;
+  overflow: auto;
+}
+li button {
+  display: flex;
+  align-items: center;
+  gap: var(--gap-2);
+  width: 100%;
+  min-height: 2.75rem;
+  padding: 0;
+  border: 0;
+  background: none;
+  text-align: left;
+  cursor: pointer;
+}
+li span {
+  flex: 1;
+  overflow: hidden;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+small {
+  color: var(--lantern);
+}
+</style>

@@ -1,0 +1,36 @@
+import { bilingual } from '../../words/words'
+
+const zh = {
+  confidential: '保密件',
+  readers: '原文只有上报人、调度员和督查员能看到。',
+  withheld: '您看到的是区指导中心的转办稿，不是原文。',
+  redaction: '部门、社区和网格员看到的转办稿',
+  noRedaction: '还没有转办稿。写好以前，部门看不到内容。',
+  passedOn: (place: boolean, files: number): string => [place ? '附具体位置' : '不附具体位置（紧急件除外）', files ? `附${files}个文件` : '不附照片和文件'].join('，'),
+  write: '写转办稿',
+  correct: '修改转办稿',
+  mark: '设为保密',
+  waiting: '保密件待办',
+  toRedact: '已派出，等转办稿',
+  toVisit: '等您回访',
+  visit: '保密件回访',
+}
+
+const en: typeof zh = {
+  confidential: 'Confidential',
+  readers: 'Only the reporter, dispatchers and inspectors read the report itself.',
+  withheld: 'You see the guidance centre’s version, not the report itself.',
+  redaction: 'What departments, the community and the grid worker read',
+  noRedaction: 'There is no version for the department yet; until then it cannot read what this is about.',
+  passedOn: (place, files) => [place ? 'With the exact place' : 'Without the exact place, unless urgent', files ? `with ${files} of the files` : 'without photos and files'].join('; '),
+  write: 'Write the department’s version',
+  correct: 'Correct the version',
+  mark: 'Mark as confidential',
+  waiting: 'Confidential cases for you',
+  toRedact: 'Sent; needs its version',
+  toVisit: 'Call the reporter',
+  visit: 'Return visit of a confidential case',
+}
+
+/** The texts about confidential reports. */
+export const said = bilingual(zh, en)
