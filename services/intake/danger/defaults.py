@@ -1,0 +1,14 @@
+"""The danger rules that a district has until it saves its own."""
+
+from functools import cache
+from pathlib import Path
+
+import msgspec
+
+from contracts.commands.danger import DangerRules
+
+
+@cache
+def default_rules() -> DangerRules:
+    """Return the rules of `rules.toml`."""
+    return msgspec.toml.decode(Path(__file__).with_name("rules.toml").read_bytes(), type=DangerRules)

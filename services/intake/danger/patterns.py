@@ -1,0 +1,124 @@
+"""The notation of danger rules, translated to regular expressions. Pure.
+
+    燃气*泄漏、漏气 + 楼道、家里 - 轮胎
+
+`、` or a comma separates alternatives. `*` stands for a few characters of the same clause, and `{人}` for any
+word of that list. What follows `+` must stand nearby too, and what follows `-` must not.
+"""
+
+import re
+import unicodedata
+from collections.abc import Iterable, Mapping
+from typing import NamedTuple
+
+CLAUSE_ENDS = ",.;!?。\n"
+GAP, LATIN_GAP = 6, 24
+# Each gap and each list multiplies the ways in which a word can match.
+MOST_GAPS, MOST_LISTS = 2, 3
+MOST_CONDITIONS, LONGEST_EXPRESSION = 5, 20_000
+_ALTERNATIVES = re.compile("[、,]")
+_OPERATOR = re.compile(r"(\+|(?<![a-z0-9])-|-(?![a-z0-9]))")
+_PIECE = re.compile(r"(\*|\{[^{}]*\})")
+_NOTHING = "(?!)"
+
+Lists = Mapping[str, tuple[str, ...]]
+
+
+class NotationError(ValueError):
+    """A line cannot be read; `cause` is a key of `contracts.details.VALUES`."""
+
+    def __init__(self, cause: str) -> None:
+        super().__init__(cause)
+        self.cause = cause
+
+
+class Line(NamedTuple):
+    """One line of a rule: the words for the event, and what must and must not stand near them."""
+
+    event: re.Pattern[str]
+    required: tuple[re.Pattern[str], ...]
+    excluded: tuple[re.Pattern[str], ...]
+
+    @property
+    def size(self) -> int:
+        """The length of its expressions, to which the time of a search is proportional."""
+        return sum(len(each.pattern) for each in (self.event, *self.required, *self.excluded))
+
+
+def normalised(text: str) -> str:
+    """Return a text in lower case, with plain letters, digits and punctuation for full-width ones."""
+    return unicodedata.normalize("NFKC", text).lower().replace("’", "'")
+
+
+def words_of(text: str) -> tuple[str, ...]:
+    """Return the alternatives that a text lists."""
+    found = (each.strip() for line in normalised(text).splitlines() for each in _ALTERNATIVES.split(line))
+    return tuple(each for each in found if each)
+
+
+def any_of(words: Iterable[str]) -> re.Pattern[str]:
+    """Return the pattern of plain words; the longest one wins."""
+    return re.compile(_alternatives(words))
+
+
+def line_of(text: str, lists: Lists) -> Line:
+    """Read one line of a rule. Raises: NotationError."""
+    event, *rest = _OPERATOR.split(normalised(text))
+    if len(rest) > 2 * MOST_CONDITIONS:
+        raise NotationError("rules_too_large")
+    parts = [(sign, _pattern(words, lists)) for sign, words in zip(rest[::2], rest[1::2], strict=True)]
+    return Line(
+        event=_pattern(event, lists),
+        required=tuple(pattern for sign, pattern in parts if sign == "+"),
+        excluded=tuple(pattern for sign, pattern in parts if sign == "-"),
+    )
+
+
+def _pattern(text: str, lists: Lists) -> re.Pattern[str]:
+    words = words_of(text)
+    if not words:
+        raise NotationError("words_missing")
+    expressions, length = [], 0
+    for word in words:
+        expressions.append(_word(word, lists))
+        length += len(expressions[-1])
+        if length > LONGEST_EXPRESSION:
+            raise NotationError("rules_too_large")
+    return re.compile("|".join(expressions))
+
+
+def _word(word: str, lists: Lists) -> str:
+    """Return the expression of one alternative; each gap is a group, so that it can be read for a denial."""
+    if word.count("*") > MOST_GAPS or word.startswith("*") or word.endswith("*"):
+        raise NotationError("gaps_misplaced")
+    if word.count("{") > MOST_LISTS:
+        raise NotationError("rules_too_large")
+    gap = f"([^{CLAUSE_ENDS}]{{0,{LATIN_GAP if word.isascii() else GAP}}}?)"
+    pieces = (each.strip() for each in _PIECE.split(word))
+    return "".join(gap if each == "*" else _piece(each, lists) for each in pieces if each)
+
+
+def _piece(piece: str, lists: Lists) -> str:
+    if piece.startswith("{") and piece.endswith("}"):
+        if piece[1:-1] not in lists:
+            raise NotationError("list_unknown")
+        return f"(?:{_alternatives(lists[piece[1:-1]])})"
+    if "{" in piece or "}" in piece:
+        raise NotationError("brace_alone")
+    return _literal(piece)
+
+
+def _alternatives(words: Iterable[str]) -> str:
+    return "|".join(_literal(each) for each in sorted(set(words), key=lambda w: (-len(w), w))) or _NOTHING
+
+
+def _literal(word: str) -> str:
+    """Return the expression of plain characters. A Latin word or a number matches only as a whole."""
+    first, rest = re.escape(word[0]), re.escape(word[1:])
+    # The look-behind follows the first character, so that the search can still skip to that character.
+    begins = f"{first}(?<![a-z0-9].)" if _is_latin(word[0]) else first
+    return begins + rest + ("(?![a-z0-9])" if _is_latin(word[-1]) else "")
+
+
+def _is_latin(character: str) -> bool:
+    return character.isascii() and character.isalnum()

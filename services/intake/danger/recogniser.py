@@ -1,0 +1,183 @@
+"""Whether a text speaks of a present danger to life, by a district's rules. Pure.
+
+Every rule is tried at every place of the text, and only the words around that place can take a match back.
+No score is added up, so an address or a long story does not dilute a danger.
+"""
+
+import re
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from chassis.refusal import Refusal
+from contracts.commands.danger import ContextWords, DangerRule, DangerRules
+from services.intake.danger.patterns import (
+    CLAUSE_ENDS,
+    Line,
+    NotationError,
+    any_of,
+    line_of,
+    normalised,
+    words_of,
+)
+from services.intake.danger.resemblance import resembling_passage
+
+# Distances in Chinese characters.
+NEARBY, BEFORE, AFTER, NEXT_TO = 40, 16, 20, 1
+_LETTERS_PER_CHARACTER = 3
+# Of all expressions together: about three times the built-in rules.
+_LARGEST = 250_000
+_CLAUSE_END = re.compile(f"[{CLAUSE_ENDS}]")
+_HAN = re.compile("[\u4e00-\u9fff]")
+# People type blanks in place of commas, and sometimes inside of words.
+_BLANKS = re.compile("(?<=[\u4e00-\u9fff])[ \t]+(?=[\u4e00-\u9fff])")
+_BLANK = "□"
+_DATE = re.compile("[0-9一二三四五六七八九十两半年月份日号周春夏秋冬天初底早晚上下午夜里点多的时候 ]*")
+
+
+class UnreadableRule(Refusal):
+    """A line of a rule does not follow the notation, or the rules are too large."""
+
+    code = "unreadable_rule"
+
+
+class Recognition(NamedTuple):
+    """The words that speak of a danger, and the rule that they meet; None if they resemble the examples."""
+
+    words: str
+    rule: str | None = None
+    category: str | None = None
+
+
+class _Place(NamedTuple):
+    """A match with the text around it; `scale` widens distances in Latin script."""
+
+    match: re.Match[str]
+    scale: int
+
+    def around(self, distance: int) -> str:
+        reach = distance * self.scale
+        return self.match.string[max(0, self.match.start() - reach) : self.match.end() + reach]
+
+    def before(self, distance: int) -> str:
+        start = self.match.start()
+        return self.match.string[max(0, start - distance * self.scale) : start]
+
+    def after(self, distance: int) -> str:
+        end = self.match.end()
+        return self.match.string[end : end + distance * self.scale]
+
+
+class Recogniser:
+    """A district's rules, compiled. Raises: UnreadableRule."""
+
+    def __init__(self, rules: DangerRules) -> None:
+        self.other_category = rules.category
+        self._with_examples = rules.examples
+        self._lines = list(_lines_of(rules))
+        self._context = _Context(rules.context)
+        self._spellings = {
+            wrong: normalised(each.name) for each in rules.misspellings for wrong in words_of(each.words)
+        }
+        self._misspelt = any_of(self._spellings)
+        self._harmless = any_of(words_of(rules.context.harmless))
+
+    def recognise(self, *texts: str) -> Recognition | None:
+        """Return the first rule that one of the texts meets, else a passage that resembles the examples."""
+        plain = [normalised(each) for each in texts if each]
+        readings = dict.fromkeys(_BLANKS.sub(joint, each) for each in plain for joint in (",", ""))
+        found = next(filter(None, (self._first(self._corrected(each)) for each in readings)), None)
+        if found is None and self._with_examples:
+            passages = (resembling_passage(self._corrected(each)) for each in plain)
+            return next((Recognition(each) for each in passages if each), None)
+        return found
+
+    def _corrected(self, text: str) -> str:
+        spelt = self._misspelt.sub(lambda found: self._spellings[found[0]], text)
+        return self._harmless.sub(lambda found: _BLANK * len(found[0]), spelt)
+
+    def _first(self, text: str) -> Recognition | None:
+        for rule, line in self._lines:
+            for match in line.event.finditer(text):
+                place = _Place(match, 1 if _HAN.search(match[0]) else _LETTERS_PER_CHARACTER)
+                if _fits(line, place) and self._context.is_present(place):
+                    return Recognition(match[0], rule.name, rule.category)
+        return None
+
+
+def _lines_of(rules: DangerRules) -> Iterator[tuple[DangerRule, Line]]:
+    lists, size = {normalised(each.name).strip(): words_of(each.words) for each in rules.lists}, 0
+    for rule in rules.rules:
+        for number, text in enumerate(rule.lines, start=1):
+            try:
+                line = line_of(text, lists)
+            except NotationError as error:
+                raise UnreadableRule(rule=rule.name, line=number, why=error.cause) from error
+            size += line.size
+            if size > _LARGEST:
+                raise UnreadableRule(rule=rule.name, line=number, why="rules_too_large")
+            yield rule, line
+
+
+def _fits(line: Line, place: _Place) -> bool:
+    nearby, close = place.around(NEARBY), place.around(BEFORE)
+    return all(each.search(nearby) for each in line.required) and not any(
+        each.search(close) for each in line.excluded
+    )
+
+
+class _Context:
+    """The words that say whether an event is real and present."""
+
+    def __init__(self, words: ContextWords) -> None:
+        self._denial, self._possibility, self._topic = _patterns(words.denial, words.possibility, words.topic)
+        self._past, self._recent, self._over = _patterns(words.past, words.recent, words.over)
+        self._present, self._urgency = _patterns(words.present, words.urgency)
+
+    def is_present(self, place: _Place) -> bool:
+        """Return whether the matched event is happening; a call for help outweighs a doubt about that."""
+        if self._is_denied(place) or self._is_topic(place):
+            return False
+        if self._urgency.search(place.around(NEARBY)):
+            return True
+        return not (self._is_possibility(place) or self._is_past(place) or self._is_over(place))
+
+    def _is_denied(self, place: _Place) -> bool:
+        if any(self._denial.search(gap) for gap in place.match.groups("")):
+            return True
+        clause = _last_clause(place.before(BEFORE))
+        return any(len(clause) - each.end() < NEXT_TO * place.scale for each in self._denial.finditer(clause))
+
+    def _is_topic(self, place: _Place) -> bool:
+        following = self._topic.search(_CLAUSE_END.split(place.after(BEFORE))[0])
+        return following is not None and following.start() <= NEXT_TO * place.scale
+
+    def _is_possibility(self, place: _Place) -> bool:
+        return self._holds(self._possibility, _last_clause(place.before(BEFORE)), place)
+
+    def _is_past(self, place: _Place) -> bool:
+        earlier, clause = ["", *_CLAUSE_END.split(place.before(NEARBY))][-2:]
+        # A date often stands apart: "去年冬天，楼里起火".
+        is_date = _DATE.fullmatch(self._recent.sub("", self._past.sub("", earlier)))
+        lead = (earlier if is_date else "") + clause[-BEFORE * place.scale :]
+        if self._holds(self._past, lead, place):
+            return True
+        return bool(self._recent.search(lead)) and not self._present.search(place.around(NEARBY))
+
+    def _is_over(self, place: _Place) -> bool:
+        following = place.after(AFTER)
+        ended = self._over.search(following)
+        return ended is not None and not self._present.search(following, ended.end())
+
+    def _holds(self, marker: re.Pattern[str], lead: str, place: _Place) -> bool:
+        """Return whether a marker stands before the event or in its gaps, and no word for 'now' after it."""
+        text = lead + "".join(place.match.groups(""))
+        ends = [each.end() for each in marker.finditer(text)]
+        return bool(ends) and not self._present.search(text[ends[-1] :] + place.match[0])
+
+
+def _patterns(*lists: str) -> list[re.Pattern[str]]:
+    return [any_of(words_of(each)) for each in lists]
+
+
+def _last_clause(text: str) -> str:
+    return _CLAUSE_END.split(text)[-1]

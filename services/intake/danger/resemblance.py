@@ -1,0 +1,57 @@
+"""Whether a passage of a text resembles the examples of emergencies. Pure, once the weights are read.
+
+People often describe an emergency without naming it. A linear model over characters finds many of these. It
+scores every passage by itself, and the best one counts.
+"""
+
+import math
+import re
+from collections.abc import Iterator, Mapping
+from functools import cache
+from itertools import pairwise
+from pathlib import Path
+
+WEIGHTS = Path(__file__).with_name("weights.tsv")
+# In tokens: a Chinese character, a Latin word or a number.
+PASSAGE, STRIDE = 48, 8
+BIAS = "*"
+_TOKEN = re.compile("[\u4e00-\u9fff]|[a-z']+|[0-9]+")
+# Zero would be even odds. A long text has many passages, and so many chances to sound alarming by accident.
+_ENOUGH, _ENOUGH_IF_LONG = 0.3, 3.0
+_SHORT, _LONG = 30, 90
+
+
+def resembling_passage(text: str) -> str | None:
+    """Return the passage of a normalised text that most resembles an emergency, None if none does enough."""
+    score, passage = best_passage(text, weights())
+    length = min(1.0, max(0.0, (len(text) - _SHORT) / (_LONG - _SHORT)))
+    return passage if score > _ENOUGH + length * (_ENOUGH_IF_LONG - _ENOUGH) else None
+
+
+def best_passage(text: str, known: Mapping[str, float]) -> tuple[float, str]:
+    """Return the highest score of a passage, as the logarithm of the odds, and that passage."""
+    return max((score_of(features, known), passage) for passage, features in passages(text))
+
+
+def score_of(features: frozenset[str], known: Mapping[str, float]) -> float:
+    """Return the score of one passage."""
+    return math.fsum(known.get(each, 0.0) for each in features)
+
+
+def passages(text: str) -> Iterator[tuple[str, frozenset[str]]]:
+    """Yield overlapping passages with their features: tokens and pairs of tokens."""
+    found = list(_TOKEN.finditer(text))
+    tokens = ["0" if each[0].isdigit() else each[0] for each in found]
+    pairs = [one + other for one, other in pairwise(tokens)]
+    last = max(0, len(tokens) - PASSAGE)
+    for start in (*range(0, last, STRIDE), last):
+        end = min(start + PASSAGE, len(tokens))
+        passage = text[found[start].start() : found[end - 1].end()] if found else ""
+        yield passage, frozenset((BIAS, *tokens[start:end], *pairs[start : end - 1]))
+
+
+@cache
+def weights() -> dict[str, float]:
+    """Return the weight of each feature, as `training.py` has written them."""
+    rows = (line.split("\t") for line in WEIGHTS.read_text(encoding="utf-8").splitlines())
+    return {feature: float(weight) for feature, weight in rows}

@@ -1,0 +1,71 @@
+"""Learns the weights of `resemblance.py` from `examples.txt`: `python -m services.intake.danger.training`.
+
+The model is a logistic regression over the best passage of each example. Features are scaled by their
+log-count ratio (Wang and Manning, Baselines and Bigrams, 2012), which helps with few examples.
+"""
+
+import math
+import random
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+from services.intake.danger.patterns import normalised
+from services.intake.danger.resemblance import BIAS, WEIGHTS, passages, score_of
+
+EXAMPLES = Path(__file__).with_name("examples.txt")
+_ROUNDS, _RATE, _FEWEST_USES, _SMALLEST = 12, 0.05, 2, 0.02
+
+
+class Example(NamedTuple):
+    """A text as the features of its passages."""
+
+    is_danger: bool
+    passages: list[frozenset[str]]
+
+
+def examples() -> Iterator[Example]:
+    """Yield the examples; a line begins with `+` for a danger and with `-` for none."""
+    for line in EXAMPLES.read_text(encoding="utf-8").splitlines():
+        if line.startswith(("+", "-")):
+            yield Example(line[0] == "+", [features for _, features in passages(normalised(line[2:]))])
+
+
+def learn(given: Sequence[Example]) -> dict[str, float]:
+    """Return the weight of each feature; the same examples give the same weights."""
+    scales, order = _scales(given), list(given)
+    weights: dict[str, float] = defaultdict(float)
+    chance = random.Random(0)  # noqa: S311 - it only orders the examples
+    for _ in range(_ROUNDS):
+        chance.shuffle(order)
+        for example in order:
+            best = max(example.passages, key=lambda each: score_of(each, weights))
+            error = example.is_danger - (1 + math.tanh(score_of(best, weights) / 2)) / 2
+            for feature in best & scales.keys():
+                weights[feature] += _RATE * error * scales[feature]
+    return weights
+
+
+def table() -> str:
+    """Return the contents of `weights.tsv`."""
+    weights = learn(list(examples()))
+    return "".join(
+        f"{each}\t{weights[each]:.2f}\n" for each in sorted(weights) if abs(weights[each]) >= _SMALLEST
+    )
+
+
+def _scales(given: Sequence[Example]) -> dict[str, float]:
+    dangers, others = Counter[str](), Counter[str]()
+    for example in given:
+        (dangers if example.is_danger else others).update(frozenset[str]().union(*example.passages))
+    balance = others.total() / dangers.total()
+    return {
+        each: abs(math.log(balance * (dangers[each] + 1) / (others[each] + 1)))
+        for each, uses in (dangers + others).items()
+        if uses >= _FEWEST_USES
+    } | {BIAS: 1.0}
+
+
+if __name__ == "__main__":
+    WEIGHTS.write_text(table(), encoding="utf-8")
