@@ -50,6 +50,7 @@ FROM_FIELDS: tuple[tuple[str, Text], ...] = (
     ("payload_too_large", Text("at most {megapixels} million pixels", "照片最多{megapixels}00万像素")),
     ("unfit_reference", Text("check {item}", "请核对{item}")),
     ("unfit_plan", Text("{item}: {why}", "请检查{item}：{why}")),
+    ("unreadable_rule", Text("rule “{rule}”, line {line}: {why}", "规则“{rule}”第{line}行：{why}")),
     ("illegal_transition", Text("possible now: {possible}", "现在可以办理：{possible}")),
     ("slips_not_taken", Text("possible now: {possible}", "现在可以办理：{possible}")),
     ("too_early", Text("possible from {not_before}", "{not_before}起可以办理")),
@@ -61,6 +62,11 @@ FROM_FIELDS: tuple[tuple[str, Text], ...] = (
 # Values of fields that a sentence names.
 VALUES = {
     **PLAN_FAULTS,
+    "words_missing": Text("write words on both sides of + and -", "+ 和 - 的两边都要有词"),
+    "list_unknown": Text("it names a word list that does not exist", "花括号里的词表不存在"),
+    "brace_alone": Text("a brace has no partner", "花括号不成对"),
+    "gaps_misplaced": Text("* can only stand inside a word, at most twice", "* 只能写在词的中间，最多两个"),
+    "rules_too_large": Text("too many words or lists; use fewer", "词或词表太多，请删减"),
     "photo": Text("photo", "照片"),
     "video": Text("video", "视频"),
     "document": Text("document", "文件"),

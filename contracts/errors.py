@@ -545,6 +545,9 @@ CODES: dict[str, Problem] = {
         "This community is new; its residents elect their representatives before these can meet",
         "本社区刚成立，须先选出居民代表，才能召开居民代表会议",
     ),
+    "unreadable_rule": Problem(
+        422, "A line of the rules cannot be read; correct it", "规则里有一行写法不对，请修改"
+    ),
     # Reorganisations and money.
     "unfit_plan": Problem(422, "The plan does not fit the district; correct it", "方案与现状不符，请修改"),
     "another_reorganisation": Problem(

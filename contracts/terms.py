@@ -79,6 +79,8 @@ _LIFE_CYCLES: Mapping[str, tuple[_Words, _Words]] = {
             "support": ("附议", "Support"),
             "split": ("分件", "Split"),
             "correct_place": ("更正地点", "Correct the place"),
+            "confirm_danger": ("确认危险", "Confirm the danger"),
+            "dismiss_danger": ("排除危险", "Dismiss the danger"),
             "give_up": ("逾期未补充", "Reporter did not answer"),
             "merge": ("并案", "Merge"),
             "refuse": ("不予受理", "Refuse"),

@@ -15,6 +15,7 @@ from contracts.commands.case_views import (
     TriageItem,
     TriagePage,
 )
+from contracts.commands.danger import OpenDangers
 from contracts.commands.governance import Agenda, AgendaItem
 from contracts.commands.orders import OrderPage, OrderView
 from contracts.queries.intake import ListExcerpts
@@ -45,6 +46,12 @@ def triage(page: TriagePage) -> TriagePage:
     )
     items = _with_colleagues(_with_previews(page.items))
     return msgspec.structs.replace(page, items=items, names=_names(codes))
+
+
+def dangers(found: OpenDangers) -> OpenDangers:
+    """Return open dangers with the names of their places and departments."""
+    codes = (code for each in found.items for code in (each.community, each.grid, each.lead))
+    return msgspec.structs.replace(found, names=_names(codes))
 
 
 def nearby(found: NearbyCases) -> NearbyCases:

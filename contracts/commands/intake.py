@@ -50,13 +50,17 @@ class PageOrder(StrEnum):
 
 
 class CaseReceipt(msgspec.Struct, frozen=True, kw_only=True):
-    """The state of a case after a command. `version` is the ETag."""
+    """The state of a case after a command. `version` is the ETag.
+
+    A new report has `danger` if a life may be in danger: show the reporter 119, 120 and 110.
+    """
 
     case_id: UUID
     number: str
     state: str
     cycle: int
     version: int
+    danger: bool | UnsetType = UNSET
 
 
 _PersonsChannel = Annotated[Channel, one_of(*(each for each in Channel if each is not Channel.MEETING))]

@@ -72,7 +72,10 @@ class OpenCaseEvent(CaseEvent, frozen=True, kw_only=True):
 
 
 class CaseReported(OpenCaseEvent, frozen=True, kw_only=True):
-    """上报: a case was reported, with or without a category."""
+    """上报: a case was reported, with or without a category.
+
+    If `suspected`, its danger was only recognised in the words, and a dispatcher has yet to confirm it.
+    """
 
     type: ClassVar[str] = "intake.case.reported.v1"
     channel: str
@@ -80,6 +83,7 @@ class CaseReported(OpenCaseEvent, frozen=True, kw_only=True):
     occurred_at: datetime
     evidence: tuple[Evidence, ...] = ()
     confidential: bool = False
+    suspected: bool = False
 
 
 class CaseReporterAsked(OpenCaseEvent, frozen=True, kw_only=True):
@@ -94,6 +98,25 @@ class CaseReporterAnswered(OpenCaseEvent, frozen=True, kw_only=True):
 
     type: ClassVar[str] = "intake.case.reporter_answered.v1"
     evidence: tuple[Evidence, ...] = ()
+
+
+class CaseDangerConfirmed(OpenCaseEvent, frozen=True, kw_only=True):
+    """确认危险: by a dispatcher, or because none has answered in five minutes; the state does not change.
+
+    If `alerted`, the grid worker and the `lead` have been told of the danger before.
+    """
+
+    type: ClassVar[str] = "intake.case.danger_confirmed.v1"
+    lead: str | None
+    alerted: bool
+
+
+class CaseDangerDismissed(OpenCaseEvent, frozen=True, kw_only=True):
+    """排除危险: no life is in danger. If `alerted`, the grid worker and the `lead` were told that one is."""
+
+    type: ClassVar[str] = "intake.case.danger_dismissed.v1"
+    lead: str | None
+    alerted: bool
 
 
 class CaseCancelled(OpenCaseEvent, frozen=True, kw_only=True):
@@ -306,6 +329,8 @@ ALL = (
     CaseReported,
     CaseReporterAsked,
     CaseReporterAnswered,
+    CaseDangerConfirmed,
+    CaseDangerDismissed,
     CaseCancelled,
     CaseMerged,
     CaseSplit,

@@ -19,6 +19,7 @@ from contracts.commands.case_views import (
     Timeline,
     TriagePage,
 )
+from contracts.commands.danger import DangerRules, DangerRulesView, DangerTrial, OpenDangers
 from contracts.commands.desks import DeskCounts
 from contracts.commands.exports import ExportChunk, ExportView, ReportedSince, ReportedUntil
 from contracts.commands.figures import FigureCases, Figures, LogHead, LogLeaves, Ranking, Workload
@@ -26,7 +27,7 @@ from contracts.commands.intake import PageOrder
 from contracts.commands.notes import EarlierCases, Notes, ReadyReplies
 from contracts.commands.overview import CurrentCases, Overview
 from contracts.commands.own_data import OwnReports
-from contracts.limits import Code, Cursor, PageSize, Search, Version, described, limited, one_of
+from contracts.limits import LONGEST_TEXT, Code, Cursor, PageSize, Search, Version, described, limited, one_of
 from contracts.rpc import A, Query
 from contracts.vocabulary import Evidence
 
@@ -96,6 +97,27 @@ class ListTriage(IntakeQuery[TriagePage]):
     order: Annotated[str, one_of("oldest", "due")] | None = None
     cursor: Cursor | None = None
     limit: PageSize = 20
+
+
+class ListDangers(IntakeQuery[OpenDangers]):
+    """The dangers to life that no dispatcher has confirmed or dismissed, also those with a department."""
+
+    method: ClassVar[str] = "list_dangers"
+
+
+class GetDangerRules(IntakeQuery[DangerRulesView]):
+    """The rules by which dangers are recognised: those in force, or the version with this `number`."""
+
+    method: ClassVar[str] = "danger_rules"
+    number: Version | None = None
+
+
+class TryDangerRules(IntakeQuery[DangerTrial]):
+    """Whether a text counts as a danger; without `rules`, by those in force."""
+
+    method: ClassVar[str] = "try_danger_rules"
+    text: Annotated[str, limited(minLength=1, maxLength=LONGEST_TEXT)]
+    rules: DangerRules | None = None
 
 
 class CountDesks(IntakeQuery[DeskCounts]):

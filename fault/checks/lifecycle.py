@@ -64,9 +64,16 @@ _JOINED = {
 _OPEN = {
     state: {"correct_place": state} | _JOINED.get(state, {}) for state in _MOVING_STEPS if state != "closed"
 }
+# A danger is confirmed or dismissed until a department has answered.
+_DANGER = {
+    state: {"confirm_danger": state, "dismiss_danger": state}
+    for state in ("reported", "awaiting_reporter", "classified", "in_progress", "suspended")
+}
 # The target of each step from each state. Evidence may be added until a case is archived.
 TRANSITIONS = {
-    state: steps if not state else steps | {"add_evidence": state} | _OPEN.get(state, {})
+    state: steps
+    if not state
+    else steps | {"add_evidence": state} | _OPEN.get(state, {}) | _DANGER.get(state, {})
     for state, steps in _MOVING_STEPS.items()
 }
 # A reminder is a line of the timeline that changes no state.

@@ -4,7 +4,13 @@ from collections.abc import Iterable, Sequence
 
 from prometheus_client import Counter, Gauge, Histogram
 
-from contracts.events.intake import CaseEvent, CaseMoved, CaseReminded
+from contracts.events.intake import (
+    CaseDangerConfirmed,
+    CaseDangerDismissed,
+    CaseEvent,
+    CaseMoved,
+    CaseReminded,
+)
 
 _MINUTE, _HOUR, _DAY = 60, 3600, 86400
 _UP_TO_DAYS = (
@@ -47,7 +53,7 @@ def count_steps(events: Sequence[CaseEvent], waited_s: float) -> None:
         step = step_of(event)
         STEPS.labels(step, event.community).inc()
         # These leave no state.
-        if not isinstance(event, CaseReminded | CaseMoved):
+        if not isinstance(event, CaseReminded | CaseMoved | CaseDangerConfirmed | CaseDangerDismissed):
             STEP_SECONDS.labels(step).observe(waited_s)
             waited_s = 0.0
 

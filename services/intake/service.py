@@ -21,6 +21,7 @@ from services.intake import metrics
 from services.intake.archive import queries as archive_queries
 from services.intake.archive.keeping import append_all_seals
 from services.intake.case import (
+    danger_handlers,
     desk_counts,
     handlers,
     moving,
@@ -31,6 +32,7 @@ from services.intake.case import (
     week,
     workload,
 )
+from services.intake.danger import handlers as danger_rules
 from services.intake.export import handlers as export_handlers
 from services.intake.export import queries as export_queries
 from services.intake.figures import queries as figure_queries
@@ -50,6 +52,8 @@ COMMANDS = CommandProcessor(
     "intake",
     (
         *handlers.COMMANDS,
+        *danger_handlers.COMMANDS,
+        *danger_rules.COMMANDS,
         *export_handlers.COMMANDS,
         *note_handlers.COMMANDS,
         *replies.COMMANDS,
@@ -63,6 +67,8 @@ QUERIES = QueryProcessor(
         *queries.QUERIES,
         *workload.QUERIES,
         *triage_desk.QUERIES,
+        *danger_handlers.QUERIES,
+        *danger_rules.QUERIES,
         *desk_counts.QUERIES,
         *own_reports.QUERIES,
         *export_queries.QUERIES,
@@ -117,6 +123,11 @@ class IntakeService:
     def watch_limits(self) -> None:
         """Send reminders of time limits, and cancel cases whose reporter has not answered in time."""
         timers.watch_all_limits(self.database)
+
+    @when_due
+    def confirm_dangers(self) -> None:
+        """Count the dangers as confirmed that no dispatcher has answered in five minutes."""
+        danger_handlers.confirm_all_overdue(self.database)
 
     @when_due
     def move_cases(self) -> None:

@@ -11,6 +11,8 @@ from chassis.processing.events import EventRoute, on
 from contracts.events.intake import (
     AcceptedCaseEvent,
     CaseClassified,
+    CaseDangerConfirmed,
+    CaseDangerDismissed,
     CaseMerged,
     CaseMoved,
     CasePlaceCorrected,
@@ -87,6 +89,14 @@ def case_moved(event: CasePlaceCorrected | CaseMoved, uow: UnitOfWork) -> None:
         keep(msgspec.structs.replace(order, **place, version=order.version + 1), uow)
 
 
+def danger_answered(event: CaseDangerConfirmed | CaseDangerDismissed, uow: UnitOfWork) -> None:
+    """确认危险 or 排除危险: the order stands first in its department's list, or does so no longer."""
+    memory = uow.store(Cases).get(event.case_id)
+    order = None if memory is None else uow.store(Orders).get(memory.order_id)
+    if order is not None and order.danger is not event.danger:
+        keep(msgspec.structs.replace(order, danger=event.danger, version=order.version + 1), uow)
+
+
 def _begin(
     event: AcceptedCaseEvent,
     uow: UnitOfWork,
@@ -151,6 +161,8 @@ EVENTS: tuple[EventRoute, ...] = (
     on(CaseReworked, case_reworked, loads=_LOADS),
     on(CaseReopened, case_reopened, loads=_LOADS),
     on(CaseMerged, case_merged, loads=((Cases, lambda event: event.case_id),)),
+    on(CaseDangerConfirmed, danger_answered, loads=((Cases, lambda event: event.case_id),)),
+    on(CaseDangerDismissed, danger_answered, loads=((Cases, lambda event: event.case_id),)),
     on(CaseMoved, case_moved, loads=((Cases, lambda event: event.case_id),)),
     on(CasePlaceCorrected, case_moved, loads=((Cases, lambda event: event.case_id),)),
 )

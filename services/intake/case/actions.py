@@ -5,6 +5,7 @@ from datetime import datetime
 from chassis.principal import Principal
 from chassis.refusal import Invalid, Refusal
 from contracts.commands.case_views import CaseAction
+from contracts.commands.danger import DangerStatus
 from services.intake.case import confidentiality
 from services.intake.case.authority import acting
 from services.intake.case.case import Case
@@ -68,6 +69,8 @@ def _facts(case: Case, by: By, principal: Principal, now: datetime) -> Facts:
         anonymous=case.anonymous,
         confidential=case.confidential,
         escalation=case.escalation,
+        danger=case.danger,
+        danger_confirmed=case.danger_status is DangerStatus.CONFIRMED,
         closure=case.closure,
         closed_at=case.closed_at,
         documents_present=True,

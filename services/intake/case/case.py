@@ -13,6 +13,7 @@ from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from chassis.refusal import StaleVersion
 from contracts.commands.case_views import Attempt, Redaction, TimelineEntry
+from contracts.commands.danger import DangerStatus
 from contracts.commands.intake import CaseReceipt, Channel
 from contracts.envelope import Payload
 from contracts.events.intake import CancelCause, CaseEvent, Closure
@@ -53,6 +54,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     are the other cases out of the same report, `former_places` its communities and grids before
     reorganisations. `confidential_by` is who has marked it confidential, and `redaction` what the
     dispatcher has written for those who may not read it then.
+    At `danger_due_at` a danger that no dispatcher has answered counts as confirmed.
     """
 
     case_id: CaseId
@@ -100,6 +102,8 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     version: int = 0
     emitted: int = 0
     danger: bool = False
+    danger_status: DangerStatus | None = None
+    danger_due_at: datetime | None = None
     split_with: tuple[UUID, ...] = ()
     former_places: tuple[str, ...] = ()
     confidential_by: By | None = None

@@ -66,6 +66,7 @@ class Facts(msgspec.Struct, frozen=True, kw_only=True):
     occurred_at: datetime | None = None
     text: str = ""
     danger: bool = False
+    danger_confirmed: bool = False
     evidence: tuple[Evidence, ...] = ()
     files: int = 0
     before: tuple[Evidence, ...] = ()
@@ -112,6 +113,21 @@ def due_for_the_conference(facts: Facts) -> bool:
 def limit_passed(facts: Facts) -> bool:
     """The time limit of the state has passed."""
     return facts.due_at is not None and facts.now > facts.due_at
+
+
+def in_danger(facts: Facts) -> bool:
+    """The case counts as a danger to life."""
+    return facts.danger
+
+
+def danger_unconfirmed(facts: Facts) -> bool:
+    """No dispatcher has confirmed a danger."""
+    return not facts.danger_confirmed
+
+
+def danger_unanswered(facts: Facts) -> bool:
+    """A danger has waited five minutes for a dispatcher."""
+    return facts.danger and limit_passed(facts)
 
 
 def rested(facts: Facts) -> bool:
@@ -169,7 +185,8 @@ def matter_described(facts: Facts) -> None:
 
 def shown_where_visible(facts: Facts) -> None:
     """A grid worker shows what is visible and not urgent in a photo or video. Raises: EvidenceMissing."""
-    if facts.by != Role.GRID_WORKER or facts.kind not in VISIBLE_KINDS or facts.urgency is Urgency.URGENT:
+    is_urgent = facts.danger or facts.urgency is Urgency.URGENT
+    if facts.by != Role.GRID_WORKER or facts.kind not in VISIBLE_KINDS or is_urgent:
         return
     if not _has_picture(facts.evidence):
         raise EvidenceMissing(missing="photo_or_video")

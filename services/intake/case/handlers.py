@@ -18,6 +18,7 @@ from contracts.commands import intake as asks
 from contracts.commands.intake import CaseReceipt
 from contracts.events.governance import ResolutionAdopted, ResolutionCertified, ResolutionDeclined
 from contracts.events.registry import WatchEscalated
+from contracts.limits import LONGEST_TEXT
 from services.intake.case import (
     adding,
     archiving,
@@ -47,6 +48,7 @@ from services.intake.case.repository import (
     WaitStore,
 )
 from services.intake.case.seal import SALT_BYTES
+from services.intake.danger.repository import recogniser_of
 from services.intake.reference.repository import (
     CategoryStore,
     DepartmentStore,
@@ -63,7 +65,10 @@ def report(asked: asks.ReportCase, uow: UnitOfWork) -> CaseReceipt:
     """上报."""
     _unused(uow, asked.case_id)
     named = _report_context(uow, asked.grid_code, asked.category)
-    return save(reporting.report(asked, uow.principal, named, now=uow.now), uow)
+    recognised = recogniser_of(uow).recognise(asked.text[:LONGEST_TEXT], asked.address[:LONGEST_TEXT])
+    decided = reporting.report(asked, uow.principal, named._replace(recognised=bool(recognised)), now=uow.now)
+    receipt = save(decided, uow)
+    return msgspec.structs.replace(receipt, danger=True) if decided.case.danger else receipt
 
 
 def settle_on_spot(asked: asks.SettleOnSpot, uow: UnitOfWork) -> CaseReceipt:
@@ -78,6 +83,13 @@ def ask_reporter(asked: asks.AskReporter, uow: UnitOfWork) -> CaseReceipt:
     case = case_of_command(uow, asked.case_id)
     calendar = uow.store(WorkingYears).calendar
     return save(triage.ask_reporter(case, asked, uow.principal, calendar, now=uow.now), uow)
+
+
+def answer_question(answer: asks.AnswerQuestion, uow: UnitOfWork) -> CaseReceipt:
+    """上报人补充."""
+    case = case_of_command(uow, answer.case_id)
+    recognised = bool(recogniser_of(uow).recognise(answer.text[:LONGEST_TEXT]))
+    return save(triage.answer_question(case, answer, uow.principal, recognised=recognised, now=uow.now), uow)
 
 
 def correct_place(asked: asks.CorrectPlace, uow: UnitOfWork) -> CaseReceipt:
@@ -111,6 +123,8 @@ def merge(asked: asks.MergeCase, uow: UnitOfWork) -> CaseReceipt:
         now=uow.now,
     )
     supporters.put(asked.master_id, merging_.supporters)
+    if merging_.master is not None:
+        save(merging_.master, uow)
     return save(merging_.decided, uow)
 
 
@@ -223,7 +237,6 @@ _NEW = (_OF_CASE, _PLACE, _CATEGORY)
 _REPORT = (_OF_CASE, (PlaceStore, lambda asked: possible(asked.grid_code)), _CATEGORY)
 _DECISIONS: dict[type[asks.CaseCommand], Callable[..., Decided]] = {
     asks.WithdrawCase: triage.withdraw,
-    asks.AnswerQuestion: triage.answer_question,
     asks.AddEvidence: adding.add_evidence,
     asks.RefuseCase: triage.refuse,
     asks.PassCheck: checking.pass_check,
@@ -238,6 +251,7 @@ COMMANDS = (
     command(asks.ReportCase, report, loads=_REPORT),
     command(asks.SettleOnSpot, settle_on_spot, loads=_NEW),
     command(asks.AskReporter, ask_reporter, loads=(_OF_CASE,)),
+    command(asks.AnswerQuestion, answer_question, loads=(_OF_CASE,)),
     command(asks.SupportCase, support, loads=(_OF_CASE, (SupporterStore, attrgetter("case_id")))),
     command(asks.CorrectPlace, correct_place, loads=(_OF_CASE, _PLACE)),
     command(

@@ -43,6 +43,8 @@ class Step(StrEnum):
     ADD_EVIDENCE = "add_evidence"  # 补充佐证
     SUPPORT = "support"  # 附议
     CORRECT_PLACE = "correct_place"  # 更正地点
+    CONFIRM_DANGER = "confirm_danger"  # 确认危险
+    DISMISS_DANGER = "dismiss_danger"  # 排除危险
     GIVE_UP = "give_up"  # 逾期未补充
     MERGE = "merge"  # 并案
     SPLIT = "split"  # 分件
@@ -127,6 +129,8 @@ _ON_THE_WAY = (
 )
 # Before that nobody knows whether a case concerns others.
 _CLASSIFIED: tuple[State, ...] = _ON_THE_WAY[2:]
+# Until a department has answered, the danger of a case can be confirmed or dismissed.
+UNRESOLVED: tuple[State, ...] = _ON_THE_WAY[:5]
 
 # fmt: off
 TABLE: tuple[Row, ...] = (
@@ -207,6 +211,13 @@ TABLE: tuple[Row, ...] = (
     *(command(state, Step.CORRECT_PLACE, state, _AT_THE_PLACE, guard=(place_guards.new_grid_known,),
               evidence=(place_guards.another_place, guards.text_length), emits=events.CasePlaceCorrected)
       for state in _ON_THE_WAY),
+    # 确认危险 confirm a danger, 排除危险 dismiss it
+    *(command(state, Step.CONFIRM_DANGER, state, _DISPATCHER, when=guards.danger_unconfirmed,
+              emits=events.CaseDangerConfirmed) for state in UNRESOLVED),
+    *(timer(state, Step.CONFIRM_DANGER, state, _SYSTEM, when=guards.danger_unanswered,
+            emits=events.CaseDangerConfirmed) for state in UNRESOLVED[:2]),
+    *(command(state, Step.DISMISS_DANGER, state, _DISPATCHER, when=guards.in_danger,
+              emits=events.CaseDangerDismissed) for state in UNRESOLVED),
     # 6 归档 archive
     command(State.CLOSED, Step.ARCHIVE, State.ARCHIVED, frozenset({By.ARCHIVIST}), when=guards.settled,
             evidence=(guards.all_documents,), emits=events.CaseArchived),

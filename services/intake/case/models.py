@@ -68,6 +68,8 @@ cases = sa.Table(
     sa.Column("version", sa.Integer, nullable=False),
     sa.Column("emitted", sa.Integer, nullable=False),
     sa.Column("danger", sa.Boolean, nullable=False),
+    sa.Column("danger_status", sa.Text),
+    sa.Column("danger_due_at", _TIME),
     sa.Column("split_with", JSONB, nullable=False),
     sa.Column("former_places", JSONB, nullable=False),
     sa.Column("confidential_by", sa.Text),

@@ -9,12 +9,13 @@ import msgspec
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from chassis.refusal import Invalid
+from contracts.commands.danger import DangerStatus
 from contracts.commands.intake import Channel, ReportCase, SettleOnSpot
 from contracts.events.governance import ResolutionCertified
 from contracts.events.intake import Closure
 from contracts.events.registry import WatchEscalated
-from contracts.vocabulary import Evidence, Urgency
-from services.intake.case import validation
+from contracts.vocabulary import Evidence
+from services.intake.case import danger, validation
 from services.intake.case.authority import AccessScope, acting, own_account
 from services.intake.case.case import (
     WRONGDOING,
@@ -26,10 +27,9 @@ from services.intake.case.case import (
     followed_by,
     with_documents,
 )
-from services.intake.case.danger import speaks_of_danger
+from services.intake.case.classification import classify_by_rule, waits_for_dispatcher
 from services.intake.case.guards import Facts
 from services.intake.case.lifecycle import By, Row, State, Step, roles_of, transition
-from services.intake.case.triage import classify_by_rule
 from services.intake.reference.values import Category, Grid
 
 _TEXT = "text"
@@ -48,21 +48,23 @@ _NO_SIGN = (
 
 
 class ReportContext(NamedTuple):
-    """The number of a new case, and the grid and category that its report names."""
+    """The number of a new case, and the grid and category that its report names.
+
+    If `recognised`, the words of the report speak of a danger to life.
+    """
 
     number: str = ""
     grid: Grid | None = None
     category: Category | None = None
+    recognised: bool = False
 
 
 def report(asked: ReportCase, principal: Principal, named: ReportContext, *, now: datetime) -> Decided:
     """上报, and 分类 by rule where the reporter names the category.
 
-    A danger to life is first read by a dispatcher, unless the category is an urgent one.
+    A danger to life or a confidential report is first read by a dispatcher, unless the category is urgent.
     """
     is_confidential = asked.confidential is True or asked.category == WRONGDOING
-    if asked.danger is True and named.category and named.category.urgency is not Urgency.URGENT:
-        asked, named = msgspec.structs.replace(asked, category=None), named._replace(category=None)
     by = acting(principal, roles_of(Step.REPORT, None), _place_of(named.grid))
     if asked.channel is Channel.MEETING:
         raise Invalid(field="channel")
@@ -75,7 +77,7 @@ def report(asked: ReportCase, principal: Principal, named: ReportContext, *, now
         place_named=bool(asked.grid_code or asked.building),
         occurred_at=validation.checked_instant(asked.occurred_at, "occurred_at", now=now),
         text=validation.cleaned(asked.text, _TEXT),
-        danger=asked.danger is True,
+        danger=asked.danger is True or named.recognised,
         evidence=evidence,
         kind=None if category is None else category.kind,
         urgency=None if category is None else category.urgency,
@@ -83,21 +85,16 @@ def report(asked: ReportCase, principal: Principal, named: ReportContext, *, now
     row = transition(None, Step.REPORT, facts)
     reporter_id = None if asked.anonymous else _reporter(asked, principal, by)
     case = _new_case(asked, named, channel=asked.channel, by=by, reporter_id=reporter_id, now=now)
-    case = msgspec.structs.replace(case, danger=asked.danger is True or speaks_of_danger(case.text))
     if is_confidential:
         case = msgspec.structs.replace(case, confidential_by=By.REPORTER)
+    case = danger.of_report(case, ticked=asked.danger is True, recognised=named.recognised, now=now)
     named_by_reporter = {} if category is None else {"category": category.code}
     detail = {"channel": case.channel, **named_by_reporter}
     account = None if asked.anonymous else own_account(principal)
     decided = begun(case, row, account=account, evidence=evidence, detail=detail, now=now)
-    if asked.category is None or _waits_for_redaction(case):
+    if asked.category is None or waits_for_dispatcher(case) or (case.danger and category is None):
         return decided
     return followed_by(decided, lambda reported: classify_by_rule(reported, category, now=now))
-
-
-def _waits_for_redaction(case: Case) -> bool:
-    """A confidential report passes the dispatcher, unless help cannot wait."""
-    return case.confidential and case.urgency not in {None, Urgency.URGENT} and not case.danger
 
 
 def _reporter(asked: ReportCase, principal: Principal, by: By) -> UUID:
@@ -193,9 +190,8 @@ def of_watch(fact: WatchEscalated, named: ReportContext, *, now: datetime) -> De
     row = transition(None, Step.REPORT, facts)
     case = _new_case(asked, named, channel=asked.channel, by=By.SYSTEM, reporter_id=None, now=now)
     detail = {"channel": case.channel, **({} if case.category is None else {"category": case.category})}
-    decided = begun(
-        msgspec.structs.replace(case, danger=True), row, account=None, evidence=(), detail=detail, now=now
-    )
+    alerted = msgspec.structs.replace(case, danger=True, danger_status=DangerStatus.ALERTED)
+    decided = begun(alerted, row, account=None, evidence=(), detail=detail, now=now)
     if named.category is None:
         return decided
     return followed_by(decided, lambda reported: classify_by_rule(reported, named.category, now=now))
@@ -262,6 +258,7 @@ def begun(
         event_fields={
             "channel": case.channel,
             "reported_by": case.reported_by,
+            "suspected": case.danger_status is DangerStatus.SUSPECTED,
             "occurred_at": case.occurred_at,
             "evidence": evidence,
         },

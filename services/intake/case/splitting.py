@@ -25,6 +25,8 @@ _SAME = (
     "reporter_id",
     "reported_at",
     "danger",
+    "danger_status",
+    "danger_due_at",
 )
 
 

@@ -1,10 +1,10 @@
 """The steps of a report before it goes to a department: 分类, or what takes its place. Pure."""
 
 from datetime import datetime
+from functools import partial
 
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
-from chassis.refusal import Invalid
 from chassis.working_calendar import Calendar
 from contracts.commands.intake import (
     AnswerQuestion,
@@ -13,19 +13,20 @@ from contracts.commands.intake import (
     RefuseCase,
     WithdrawCase,
 )
-from contracts.events.intake import CancelCause, Classifier
-from services.intake.case import validation
+from contracts.events.intake import CancelCause
+from services.intake.case import danger, validation
 from services.intake.case.case import (
     Case,
     Decided,
     Mover,
     Stage,
     advance,
+    followed_by,
     mover_of,
     not_yet_in,
     with_documents,
 )
-from services.intake.case.danger import speaks_of_danger
+from services.intake.case.classification import classified
 from services.intake.case.guards import Facts
 from services.intake.case.lifecycle import By, Step, transition
 from services.intake.case.waiting import Wait, answer_due
@@ -66,8 +67,10 @@ def ask_reporter(
     )
 
 
-def answer_question(case: Case, asked: AnswerQuestion, principal: Principal, *, now: datetime) -> Decided:
-    """上报人补充: the case can be classified again."""
+def answer_question(
+    case: Case, asked: AnswerQuestion, principal: Principal, *, recognised: bool = False, now: datetime
+) -> Decided:
+    """上报人补充: the case can be classified again. If `recognised`, the answer speaks of a danger."""
     mover = mover_of(case, Step.ANSWER_QUESTION, principal, asked.expected_version, now=now)
     answer = validation.cleaned(asked.text, "text")
     evidence = not_yet_in(case, validation.checked_evidence(asked.evidence))
@@ -80,7 +83,7 @@ def answer_question(case: Case, asked: AnswerQuestion, principal: Principal, *, 
         changes={
             "answer": answer,
             "documents": with_documents(case, evidence, Stage.REPORT),
-            "danger": case.danger or speaks_of_danger(answer),
+            **danger.of_answer(case, recognised=recognised, now=now),
         },
         detail={"answer": answer},
         event_fields={"evidence": evidence},
@@ -118,12 +121,6 @@ def refuse(case: Case, asked: RefuseCase, principal: Principal, *, now: datetime
     )
 
 
-def classify_by_rule(case: Case, category: Category | None, *, now: datetime) -> Decided:
-    """分类 by the category that was named: its department takes the lead."""
-    facts = Facts(by=By.RULE, now=now, category=category)
-    return _classified(case, facts, Mover(By.RULE, now), lead=None, co_handlers=())
-
-
 def classify(
     case: Case,
     asked: ClassifyCase,
@@ -133,38 +130,11 @@ def classify(
     unknown_departments: tuple[str, ...] = (),
     now: datetime,
 ) -> Decided:
-    """分类 by the dispatcher, who may designate the lead and name co-handlers."""
+    """分类 by the dispatcher, who may designate the lead and name co-handlers; it confirms a danger."""
     mover = mover_of(case, Step.CLASSIFY, principal, asked.expected_version, now=now)
     facts = Facts(by=mover.by, now=now, category=category, unknown_departments=unknown_departments)
-    return _classified(case, facts, mover, lead=asked.lead, co_handlers=asked.co_handlers)
-
-
-def _classified(
-    case: Case, facts: Facts, mover: Mover, *, lead: str | None, co_handlers: tuple[str, ...]
-) -> Decided:
-    row = transition(case.state, Step.CLASSIFY, facts)
-    category = facts.category
-    assert category is not None, "a classification without a known category is refused"
-    chosen = lead or category.department
-    if chosen in co_handlers or len(set(co_handlers)) < len(co_handlers):
-        raise Invalid(field="co_handlers")
-    by_whom = Classifier.RULE if facts.by == By.RULE else Classifier.DISPATCHER
-    return advance(
-        case,
-        row,
-        mover,
-        changes={
-            "category": category.code,
-            "kind": category.kind,
-            "urgency": category.urgency,
-            "lead": chosen,
-            "co_handlers": co_handlers,
-        },
-        detail={"category": category.code, "lead": chosen, "co_handlers": ",".join(co_handlers)},
-        event_fields={
-            "lead": chosen,
-            "co_handlers": co_handlers,
-            "designated": lead is not None,
-            "by": by_whom,
-        },
+    classify_it = partial(
+        classified, facts=facts, mover=mover, lead=asked.lead, co_handlers=asked.co_handlers
     )
+    confirmed = danger.confirmed_by_step(case, mover) if case.danger else None
+    return classify_it(case) if confirmed is None else followed_by(confirmed, classify_it)

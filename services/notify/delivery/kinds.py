@@ -75,6 +75,8 @@ _STEP = "a step on the way, and the next message says more"
 _JOINED = "the recipient has only joined somebody else's report"
 STAYS: dict[AnyTemplate, str] = {
     Template.REPORTED: _BY_THEMSELVES,
+    Template.REPORTED_DANGER: _BY_THEMSELVES,
+    Template.NO_DANGER: _AT_WORK,
     Template.WITHDRAWN: _BY_THEMSELVES,
     Template.SETTLED: _BY_THEMSELVES,
     Template.CLASSIFIED: _STEP,

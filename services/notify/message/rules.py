@@ -13,6 +13,7 @@ from services.notify.reference.relations import Relation
 
 Told = CaseEvent | WorkOrderEvent
 CARDS = (intake.CaseReminded, dispatch.WorkOrderCardShown)
+DANGER_ANSWERS = (intake.CaseDangerConfirmed, intake.CaseDangerDismissed)
 PARTIES = (dispatch.WorkOrderCardShown, dispatch.WorkOrderPartExcused)
 
 
@@ -61,6 +62,19 @@ def _to_redact(event: Told) -> bool:
     return _confidential(event) and getattr(event, "category", None) is not None
 
 
+def _danger_in_force(event: Told) -> bool:
+    """Return whether a report's danger needs no dispatcher to confirm it."""
+    return isinstance(event, intake.CaseReported) and event.danger and not event.suspected
+
+
+def _alerted(event: Told) -> bool:
+    return isinstance(event, DANGER_ANSWERS) and event.alerted
+
+
+def _not_alerted(event: Told) -> bool:
+    return not _alerted(event)
+
+
 def _withdrawn(event: Told) -> bool:
     return isinstance(event, intake.CaseCancelled) and event.cause is intake.CancelCause.WITHDRAWN
 
@@ -88,14 +102,26 @@ def _red_for_another(event: Told) -> bool:
 
 RULES: dict[type[Told], tuple[Rule, ...]] = {
     intake.CaseReported: (
+        Rule(To.REPORTER, Template.REPORTED_DANGER, _danger),
         Rule(To.REPORTER, Template.REPORTED),
         Rule(To.DISPATCHER, Template.DANGER, _danger),
-        Rule(To.GRID_WORKER, Template.DANGER, _danger),
+        Rule(To.GRID_WORKER, Template.DANGER, _danger_in_force),
         Rule(To.DISPATCHER, Template.TO_CLASSIFY, _came_without_category),
         Rule(To.DISPATCHER, Template.TO_REDACT, _to_redact),
     ),
     intake.CaseReporterAsked: (Rule(To.REPORTER, Template.ASKED),),
-    intake.CaseReporterAnswered: (Rule(To.DISPATCHER, Template.REPORTER_ANSWERED),),
+    intake.CaseReporterAnswered: (
+        Rule(To.DISPATCHER, Template.DANGER, _danger),
+        Rule(To.DISPATCHER, Template.REPORTER_ANSWERED),
+    ),
+    intake.CaseDangerConfirmed: (
+        Rule(To.GRID_WORKER, Template.DANGER, _not_alerted),
+        Rule(To.LEAD, Template.DANGER_ORDER, _not_alerted),
+    ),
+    intake.CaseDangerDismissed: (
+        Rule(To.GRID_WORKER, Template.NO_DANGER, _alerted),
+        Rule(To.LEAD, Template.NO_DANGER, _alerted),
+    ),
     intake.CaseCancelled: (
         Rule(To.REPORTER, Template.WITHDRAWN, _withdrawn),
         Rule(To.REPORTER, Template.NOT_ANSWERED, _not_answered),
@@ -215,6 +241,8 @@ def relations(to: To, event: Told) -> tuple[Relation, ...]:
 def _departments(to: To, event: Told) -> tuple[str, ...]:
     if isinstance(event, intake.CaseClassified):
         return (event.lead,)
+    if isinstance(event, DANGER_ANSWERS):
+        return () if event.lead is None else (event.lead,)
     if not isinstance(event, WorkOrderEvent):
         return ()
     if to is To.LEAD:

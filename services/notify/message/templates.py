@@ -14,7 +14,9 @@ class Template(StrEnum):
     REPORTED = "case.reported"
     TO_REDACT = "case.to_redact"
     TO_CLASSIFY = "case.to_classify"
+    REPORTED_DANGER = "case.reported_danger"
     DANGER = "case.danger"
+    NO_DANGER = "case.no_danger"
     DANGER_ORDER = "order.danger"
     CLASSIFIED = "case.classified"
     STARTED = "case.started"
@@ -91,6 +93,14 @@ CATALOGUE: dict[Template, Text] = {
     ),
     Template.TO_CLASSIFY: Text(
         "新上报的案件 {number} 没有类别，请分类。", "New case {number} has no category; please classify it."
+    ),
+    Template.REPORTED_DANGER: Text(
+        "已收到您的上报 {number}。如有生命危险，请立即拨打119、120或110，不要等待答复。",
+        "We have your report {number}. If a life is in danger, call 119, 120 or 110 now; do not wait for us.",
+    ),
+    Template.NO_DANGER: Text(
+        "案件 {number} 已排除生命危险，按普通案件办理。",
+        "No life is in danger in case {number}; it goes on as an ordinary case.",
     ),
     Template.DANGER: Text(
         "紧急：案件 {number} 可能危及生命，请立即查看。",

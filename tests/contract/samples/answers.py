@@ -27,6 +27,7 @@ from tests.contract.samples import (
     bundles,
     civic,
     community,
+    danger,
     elections,
     organisation,
     own_data,
@@ -310,6 +311,7 @@ ANSWERS = {
         *community.ANSWERS,
         *organisation.REGISTRY_ANSWERS,
         *announcements.ANSWERS,
+        *danger.ANSWERS,
         *reference.ANSWERS,
         registry.AccountView(
             account_id=WORKER,

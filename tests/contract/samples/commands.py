@@ -10,6 +10,7 @@ from tests.contract.samples import (
     assembled,
     civic,
     community,
+    danger,
     elections,
     organisation,
     own_data,
@@ -119,6 +120,7 @@ COMMANDS = {
         intake.LiftConfidentiality(**_CASE),
         intake.RedactCase(**_CASE, text="有居民反映楼下搭建彩钢房", with_place=True, with_files=True),
         intake.MergeCase(**_CASE, master_id=MASTER),
+        *danger.COMMANDS,
         intake.SplitCase(**_CASE, second_id=MASTER, text="另外小区南门的井盖也坏了"),
         intake.RefuseCase(**_CASE, reason=RefusalReason.IN_COURT, channel=LawfulChannel.COURT),
         intake.ClassifyCase(

@@ -119,6 +119,8 @@ INTAKE: tuple[Payload, ...] = (
     intake.CaseReporterAnswered(**_CASE, evidence=EVIDENCE),
     intake.CaseCancelled(**_CASE, cause=intake.CancelCause.WITHDRAWN),
     intake.CaseMerged(**_CASE, master_id=MASTER),
+    intake.CaseDangerConfirmed(**_CASE, lead="RQS", alerted=False),
+    intake.CaseDangerDismissed(**_CASE, lead=None, alerted=True),
     intake.CaseSplit(**_CASE, other_id=MASTER),
     intake.CaseRefused(**_CASE, reason=RefusalReason.IN_COURT, channel=LawfulChannel.COURT),
     intake.CaseReminded(**_CASE, state="answered", waits_for="grid_worker", card=Card.YELLOW, due_at=LATER),

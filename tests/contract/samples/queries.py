@@ -21,7 +21,7 @@ from contracts.queries import (
 from contracts.queries.published import ListPublishedCases
 from contracts.traces import ListReceived, ListSent
 from contracts.vocabulary import DeliveryChannel
-from tests.contract.samples import accounts, announcements, community, organisation, reference, rounds
+from tests.contract.samples import accounts, announcements, community, danger, organisation, reference, rounds
 from tests.contract.samples.common import AT, CASE, DAY, EXPORT, ORDER, PHOTO, POINT, TOPIC, VOTE, WORKER
 
 _PAGE = {"cursor": "WzFd", "limit": 50}
@@ -181,6 +181,7 @@ QUERIES = (
     *community.QUERIES,
     *organisation.QUERIES,
     *announcements.QUERIES,
+    *danger.QUERIES,
     intake.ListOwnReports(cursor="WzFd"),
     governance.ListOwnVotes(),
     governance.ListVotesForCaller(limit=5),

@@ -13,6 +13,7 @@ from chassis.refusal import Invalid, NotFound
 from contracts.commands import dispatch as asked
 from contracts.commands.dispatch import StatementKind
 from contracts.department import AskExtension, AskSuspension, ReturnOrder
+from contracts.events.intake import CaseDangerConfirmed, CaseDangerDismissed
 from contracts.events.registry import DepartmentDefined
 from contracts.queries.dispatch import (
     CountDesks,
@@ -113,6 +114,15 @@ def test_what_is_due_first_comes_first_and_a_danger_before_it(database: Database
         assert seen == expected
         assert cursor is None
     assert queries.get_order(database, officer(), GetOrder(order_id=order_of("danger"))).danger
+
+
+def test_an_order_follows_the_dispatchers_answer_to_its_danger(database: Database) -> None:
+    several(database, "leak")
+    given = msgspec.structs.asdict(classified(case_id=an_id("leak")))
+    for kind, danger in ((CaseDangerConfirmed, True), (CaseDangerDismissed, False)):
+        fields = {name: given.get(name) for name in kind.__struct_fields__}
+        hear(database, kind(**fields | {"danger": danger, "alerted": False}))
+        assert queries.get_order(database, officer(), GetOrder(order_id=order_of("leak"))).danger is danger
 
 
 def test_a_list_that_was_begun_cannot_be_turned_round(database: Database) -> None:

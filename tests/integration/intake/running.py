@@ -13,7 +13,8 @@ from chassis.principal import Principal
 from chassis.processing.commands import CommandProcessor, Outcome, Request
 from chassis.processing.events import EventProcessor
 from contracts import envelope
-from services.intake.case import handlers
+from services.intake.case import danger_handlers, handlers
+from services.intake.danger import handlers as danger_rules
 from services.intake.export import handlers as export_handlers
 from services.intake.note import handlers as note_handlers
 from services.intake.reference import handlers as reference_handlers
@@ -27,7 +28,14 @@ class Intake:
         self.database = database
         self.commands = CommandProcessor(
             "intake",
-            (*handlers.COMMANDS, *export_handlers.COMMANDS, *note_handlers.COMMANDS, *replies.COMMANDS),
+            (
+                *handlers.COMMANDS,
+                *danger_handlers.COMMANDS,
+                *danger_rules.COMMANDS,
+                *export_handlers.COMMANDS,
+                *note_handlers.COMMANDS,
+                *replies.COMMANDS,
+            ),
         )
         self.events = EventProcessor("intake", (*reference_handlers.EVENTS, *handlers.EVENTS))
         self._sequences: dict[tuple[str, str], int] = {}

@@ -4,6 +4,7 @@ from datetime import timedelta
 from typing import Any, TypeVar
 
 from contracts.commands import intake
+from contracts.commands.danger import ConfirmDanger, DismissDanger
 from contracts.commands.intake import Channel
 from contracts.events.governance import ResolutionCertified
 from contracts.vocabulary import LawfulChannel, RefusalReason
@@ -46,6 +47,14 @@ def a_support(**fields: Any) -> intake.SupportCase:
 
 def a_merging(**fields: Any) -> intake.MergeCase:
     return asked(intake.MergeCase, {"master_id": an_id("master")}, fields)
+
+
+def a_confirmation(**fields: Any) -> ConfirmDanger:
+    return asked(ConfirmDanger, {}, fields)
+
+
+def a_dismissal(**fields: Any) -> DismissDanger:
+    return asked(DismissDanger, {}, fields)
 
 
 def a_split(**fields: Any) -> intake.SplitCase:

@@ -10,6 +10,7 @@ from services.intake.case import (
     archiving,
     checking,
     correcting,
+    danger,
     external_events,
     merging,
     return_visit,
@@ -24,7 +25,9 @@ from services.intake.case.waiting import Wait
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.asked import (
     a_certification,
+    a_confirmation,
     a_correction,
+    a_dismissal,
     a_failed_check,
     a_merging,
     a_question,
@@ -153,6 +156,12 @@ MOVES: dict[Step, Move] = {
     Step.ADD_EVIDENCE: added,
     Step.SUPPORT: supported,
     Step.CORRECT_PLACE: corrected,
+    Step.CONFIRM_DANGER: lambda life: danger.confirm(
+        life.case, a_confirmation(), DISPATCHER, danger.Destinations(), now=life.clock
+    ),
+    Step.DISMISS_DANGER: lambda life: danger.dismiss(
+        life.case, a_dismissal(), DISPATCHER, None, now=life.clock
+    ),
     Step.GIVE_UP: gave_up,
     Step.MERGE: merged,
     Step.SPLIT: split_off,

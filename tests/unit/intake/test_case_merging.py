@@ -46,7 +46,7 @@ def a_supporter(name: str, case: str = "an older case") -> Supporter:
 
 @pytest.mark.parametrize("case", [reported(category=None).case, a_case()])
 def test_a_case_goes_on_as_its_master(case: Case) -> None:
-    decided, _ = merge(case)
+    decided = merge(case).decided
     after = decided.case
     assert (after.state, after.master_id, after.aside_at) == (State.MERGED, an_id("master"), LATER)
     (event,) = decided.events
@@ -56,7 +56,7 @@ def test_a_case_goes_on_as_its_master(case: Case) -> None:
 
 
 def test_the_reporter_becomes_a_supporter_and_supporters_come_along() -> None:
-    decided, supporters = merge(a_case(), along=(a_supporter("third"),), there=(a_supporter("second"),))
+    decided, supporters, _ = merge(a_case(), along=(a_supporter("third"),), there=(a_supporter("second"),))
     assert [(each.account_id, each.from_case) for each in supporters] == [
         (an_id("second"), an_id("an older case")),
         (an_id("resident"), decided.case.case_id),

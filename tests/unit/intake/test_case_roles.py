@@ -14,6 +14,7 @@ from services.intake.case import (
     archiving,
     checking,
     correcting,
+    danger,
     external_events,
     reporting,
     return_visit,
@@ -101,6 +102,14 @@ COMMANDS: dict[Step, tuple[Principal, Move]] = {
         DISPATCHER,
         lambda case, who: split(case, asked.a_split(), who, GRID, "second", now=NOW).first,
     ),
+    Step.CONFIRM_DANGER: (
+        DISPATCHER,
+        lambda case, who: danger.confirm(case, asked.a_confirmation(), who, danger.Destinations(), now=NOW),
+    ),
+    Step.DISMISS_DANGER: (
+        DISPATCHER,
+        lambda case, who: danger.dismiss(case, asked.a_dismissal(), who, None, now=NOW),
+    ),
     Step.REFUSE: (DISPATCHER, lambda case, who: triage.refuse(case, asked.a_refusal(), who, now=NOW)),
     Step.CLASSIFY: (DISPATCHER, classify),
     Step.PASS_CHECK: (WORKER, lambda case, who: checking.pass_check(case, a_check(), who, now=NOW)),
@@ -133,6 +142,8 @@ def a_limit_passes(case: Case, step: Step) -> None:
     """Let the timer take a step."""
     if step is Step.ARCHIVE:
         archiving.archive_rested(case, (), salt=bytes(32), now=LATER)
+    elif step is Step.CONFIRM_DANGER:
+        danger.time_out(case, danger.Destinations(), now=LATER)
     else:
         wait = wait_of(case, CHINA)
         assert wait is not None
@@ -162,6 +173,8 @@ def test_the_table_says_who_takes_a_step(row: Any, monkeypatch: pytest.MonkeyPat
     )
     if (row.step, row.target) == (Step.PASS_CHECK, State.CLOSED):
         case = a_case(state=row.source, reporter_id=None)
+    if row.step in (Step.CONFIRM_DANGER, Step.DISMISS_DANGER):
+        case = a_case(state=row.source, danger=True, danger_due_at=NOW)
     usual, move = COMMANDS.get(row.step, (DISPATCHER, None))
 
     def attempt(principal: Principal) -> None:

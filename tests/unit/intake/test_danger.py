@@ -1,97 +1,162 @@
-from pathlib import Path
+"""What becomes of a report that is ticked or recognised as a danger to life."""
+
+from datetime import timedelta
 
 import msgspec
 import pytest
 
-from contracts.commands.intake import AnswerQuestion
+from chassis.refusal import Forbidden, IllegalTransition
+from contracts.commands.danger import DangerStatus
+from contracts.events.intake import CaseClassified, CaseDangerConfirmed, CaseDangerDismissed
 from contracts.vocabulary import Kind, Urgency
-from services.intake.case import danger, triage
-from services.intake.case.danger import speaks_of_danger
-from services.intake.case.lifecycle import State
-from services.intake.case.waiting import limit_of
-from tests.unit.intake.builders import LAMP, NOW, RESIDENT, a_case, an_id, reported
-
-LINES = (Path(__file__).parent / "data" / "danger.txt").read_text(encoding="utf-8").splitlines()
-LEAK = msgspec.structs.replace(LAMP, code="0402", kind=Kind.EVENT, urgency=Urgency.URGENT)
-DANGERS = [line[2:] for line in LINES if line.startswith("+")]
-OTHERS = [line[2:] for line in LINES if line.startswith("-")]
-# What reporters say when they are asked where or since when.
-ANSWERS = (
-    "是桥头街口东边的第二盏路灯。",
-    "三号楼东侧第二盏，旁边是公交站。",
-    "大概有五六米长，就在公交站旁边。",
-    "我家在四楼，水是从五楼漏下来的。",
-    "没有受伤，就是路面坏了。",
-    "东边第一个井盖，靠近邮局。",
-    "车牌不清楚，是一辆白色面包车。",
-    "电话是对的，下午在家。",
-    "在三号楼二单元门口。",
-    "是上周五开始的，物业说不归他们管。",
-    "每天晚上十点以后都在唱歌。",
-    "就是小区东门那个垃圾桶。",
-    "不是今天才这样，已经有半个月了。",
-    "从南往北数第四棵树，树枝断了一半。",
-    "是六号楼的电梯，按钮不亮，能用。",
-    "我说的是自来水公司门口那条沟。",
+from services.intake.case import danger, merging, reporting, triage
+from services.intake.case.danger import Destinations
+from services.intake.case.errors import MasterNotOpen
+from services.intake.case.lifecycle import By, State
+from services.intake.case.merging import SupportedCase
+from services.intake.case.reporting import ReportContext
+from tests.unit.intake.asked import a_confirmation, a_dismissal, a_merging, an_answer
+from tests.unit.intake.builders import (
+    DISPATCHER,
+    GRID,
+    LAMP,
+    NOW,
+    NUMBER,
+    RESIDENT,
+    WORKER,
+    a_case,
+    a_report,
+    reported,
 )
+from tests.unit.intake.test_case_reporting import classify
+
+LEAK = msgspec.structs.replace(LAMP, code="0402", kind=Kind.EVENT, urgency=Urgency.URGENT, department="RQS")
+RESCUE = msgspec.structs.replace(LEAK, code="0490", department="YJJ")
+IN_TIME, TOO_LATE = NOW + timedelta(minutes=5), NOW + timedelta(minutes=5, seconds=1)
 
 
-@pytest.mark.parametrize("text", DANGERS)
-def test_no_danger_to_life_is_missed(text: str) -> None:
-    assert speaks_of_danger(text)
+def recognised(category=LAMP, **fields):
+    report = a_report(category=category and category.code, **fields)
+    return reporting.report(report, RESIDENT, ReportContext(NUMBER, GRID, category, recognised=True), now=NOW)
 
 
-def test_few_other_reports_sound_like_a_danger() -> None:
-    alarms = [text for text in OTHERS if speaks_of_danger(text)]
-    assert len(alarms) <= len(OTHERS) / 8, alarms
+def test_an_ordinary_report_has_no_danger_and_goes_to_its_department() -> None:
+    case = reported(danger=False).case
+    assert (case.danger, case.danger_status, case.state) == (False, None, State.CLASSIFIED)
+
+
+def test_a_recognised_danger_waits_for_the_dispatcher_with_the_category_that_was_named() -> None:
+    case, (event,) = recognised()[:2]
+    assert (case.state, case.category, case.lead) == (State.REPORTED, LAMP.code, None)
+    assert (case.danger_status, case.danger_due_at) == (DangerStatus.SUSPECTED, IN_TIME)
+    assert (event.danger, event.suspected) == (True, True)
+
+
+def test_a_ticked_danger_needs_no_confirmation_and_passes_the_dispatcher_too() -> None:
+    case, (event,) = reported(danger=True)[:2]
+    assert (case.state, case.category, case.danger_status) == (
+        State.REPORTED,
+        LAMP.code,
+        DangerStatus.ALERTED,
+    )
+    assert (event.danger, event.suspected) == (True, False)
+
+
+@pytest.mark.parametrize("decided", [recognised(LEAK), reported(danger=True, category=LEAK)])
+def test_an_urgent_category_is_dispatched_at_once_and_still_shown_to_the_dispatcher(decided) -> None:
+    assert (decided.case.state, decided.case.lead) == (State.CLASSIFIED, "RQS")
+    assert (decided.case.danger_status, decided.case.danger_due_at) == (DangerStatus.ALERTED, None)
+    assert not decided.events[0].suspected
+
+
+def test_a_danger_is_accepted_although_its_category_has_been_closed() -> None:
+    report = a_report(category="0299", danger=True)
+    case = reporting.report(report, RESIDENT, ReportContext(NUMBER, GRID, None), now=NOW).case
+    assert (case.state, case.danger) == (State.REPORTED, True)
 
 
 @pytest.mark.parametrize(
-    "text",
+    ("to", "lead"),
     [
-        "二楼的灭火器已经过期，请更换。",
-        "The fire extinguisher is past its date.",
-        "路灯不亮, 夜间行走不便, 请尽快维修。",
+        (Destinations(LEAK, LAMP, RESCUE), "RQS"),
+        (Destinations(None, LAMP, RESCUE), LAMP.department),
+        (Destinations(None, None, RESCUE), "YJJ"),
+        (Destinations(), None),
     ],
 )
-def test_the_same_words_without_a_danger_are_none(text: str) -> None:
-    assert not speaks_of_danger(text)
+def test_a_confirmation_sends_a_danger_to_the_department_for_its_kind(to, lead) -> None:
+    decided = danger.confirm(recognised().case, a_confirmation(), DISPATCHER, to, now=NOW)
+    assert (decided.case.lead, decided.case.danger_status) == (lead, DangerStatus.CONFIRMED)
+    assert decided.case.danger_due_at is None
+    assert not decided.events[0].alerted
+    assert all(each.danger for each in decided.events)
 
 
-def test_the_answer_to_a_question_is_no_danger() -> None:
-    assert [text for text in ANSWERS if speaks_of_danger(text)] == []
+def test_a_danger_counts_as_confirmed_after_five_minutes_and_stays_before_the_dispatcher() -> None:
+    decided = danger.time_out(recognised().case, Destinations(LEAK), now=TOO_LATE)
+    assert [type(each) for each in decided.events] == [CaseDangerConfirmed, CaseClassified]
+    assert (decided.case.lead, decided.case.danger_status) == ("RQS", DangerStatus.ALERTED)
+    assert decided.entries[0].role is By.SYSTEM
 
 
-def test_the_examples_of_the_tests_are_not_learned() -> None:
-    examples = (Path(danger.__file__).parent / "danger.txt").read_text(encoding="utf-8").splitlines()
-    assert not {line[2:] for line in examples} & {*DANGERS, *OTHERS, *ANSWERS}
+def test_a_ticked_danger_is_dispatched_after_five_minutes_without_waking_the_worker_again() -> None:
+    decided = danger.time_out(reported(danger=True).case, Destinations(named=LAMP), now=TOO_LATE)
+    assert decided.case.state is State.CLASSIFIED
+    assert decided.events[0].alerted
 
 
-def test_a_reporter_who_says_so_is_believed_and_words_are_heard_without_it() -> None:
-    assert reported(danger=True).case.danger
-    assert reported(danger=False, text="楼道里有很浓的煤气味，头晕。").case.danger
-    assert not reported().case.danger
+def test_the_timer_leaves_a_withdrawn_danger_alone() -> None:
+    withdrawn = msgspec.structs.replace(recognised().case, state=State.CANCELLED)
+    case, events, entries = danger.time_out(withdrawn, Destinations(LEAK), now=TOO_LATE)[:3]
+    assert (case.state, case.danger_due_at, events, entries) == (State.CANCELLED, None, (), ())
 
 
-def test_a_danger_is_read_at_the_centre_before_it_waits_days_at_a_department() -> None:
-    lamp, leak = reported(danger=True), reported(danger=True, category=LEAK)
-    assert (lamp.case.state, lamp.case.category) == (State.REPORTED, None)
-    assert (leak.case.state, leak.case.category) == (State.CLASSIFIED, LEAK.code)
-    assert reported(danger=False).case.state is State.CLASSIFIED
+def test_a_dismissed_report_goes_where_it_would_have_gone() -> None:
+    decided = danger.dismiss(recognised().case, a_dismissal(), DISPATCHER, LAMP, now=NOW)
+    assert [type(each) for each in decided.events] == [CaseDangerDismissed, CaseClassified]
+    assert (decided.case.lead, decided.case.danger_due_at) == (LAMP.department, None)
+    assert not any(each.danger for each in decided.events)
+
+
+def test_a_dismissed_confidential_report_still_waits_for_the_dispatcher() -> None:
+    case = msgspec.structs.replace(recognised().case, confidential_by=By.REPORTER)
+    assert danger.dismiss(case, a_dismissal(), DISPATCHER, LAMP, now=NOW).case.state is State.REPORTED
+
+
+def test_a_wrong_dismissal_or_a_missed_danger_is_put_right_and_the_department_is_told() -> None:
+    dismissed = danger.dismiss(recognised().case, a_dismissal(), DISPATCHER, LAMP, now=NOW).case
+    for case in (dismissed, reported().case):
+        (event,) = danger.confirm(case, a_confirmation(), DISPATCHER, Destinations(LEAK), now=NOW).events
+        assert (event.danger, event.lead, event.alerted) == (True, LAMP.department, False)
+
+
+def test_only_a_dispatcher_answers_a_danger_and_only_once() -> None:
+    case = recognised().case
+    with pytest.raises(Forbidden):
+        danger.dismiss(case, a_dismissal(), WORKER, None, now=NOW)
+    confirmed = danger.confirm(case, a_confirmation(), DISPATCHER, Destinations(), now=NOW).case
+    with pytest.raises(IllegalTransition):
+        danger.confirm(confirmed, a_confirmation(), DISPATCHER, Destinations(), now=NOW)
+
+
+def test_classifying_a_danger_confirms_it() -> None:
+    decided = classify(recognised().case, now=NOW)
+    assert [type(each) for each in decided.events] == [CaseDangerConfirmed, CaseClassified]
+    assert (decided.case.danger_status, decided.case.danger_due_at) == (DangerStatus.CONFIRMED, None)
 
 
 def test_a_danger_can_come_out_with_the_answer_to_a_question() -> None:
-    asked = a_case(state=State.AWAITING_REPORTER, question="请问具体在什么位置?")
-    words = AnswerQuestion(
-        command_id=an_id("answer"), case_id=asked.case_id, text="在三楼，现在着火了，有人困在里面。"
-    )
-    assert triage.answer_question(asked, words, RESIDENT, now=NOW).case.danger
+    waiting = a_case(state=State.AWAITING_REPORTER, question="请问具体在什么位置?")
+    case = triage.answer_question(waiting, an_answer(), RESIDENT, recognised=True, now=NOW).case
+    assert (case.danger, case.danger_status, case.danger_due_at) == (True, DangerStatus.SUSPECTED, IN_TIME)
+    assert not triage.answer_question(waiting, an_answer(), RESIDENT, now=NOW).case.danger
 
 
-def test_a_danger_changes_no_limit() -> None:
-    calm, urgent = reported(category=None), reported(category=None, danger=True)
-    assert limit_of(urgent.case.state, urgent.case.urgency) == limit_of(calm.case.state, calm.case.urgency)
-
-
-def test_a_danger_is_heard_among_other_sentences() -> None:
-    assert speaks_of_danger("您好，我是三号楼的住户。楼道里有很浓的煤气味！请尽快派人来，谢谢。")
+def test_a_danger_is_not_lost_in_a_merge() -> None:
+    merged, at_work = SupportedCase(recognised().case, ()), a_case(state=State.IN_PROGRESS, lead="CGJ")
+    master = merging.merge(merged, SupportedCase(at_work, ()), a_merging(), DISPATCHER, now=NOW).master
+    assert (master.case.danger, master.events[0].lead, master.events[0].alerted) == (True, "CGJ", False)
+    with pytest.raises(MasterNotOpen):
+        merging.merge(
+            merged, SupportedCase(a_case(state=State.CHECKED), ()), a_merging(), DISPATCHER, now=NOW
+        )

@@ -56,6 +56,8 @@ _MORE: dict[type[Any], dict[str, Any]] = {
     intake.CaseSupported: {"supporter_id": SUPPORTER},
     intake.CaseConfidentialityChanged: {"confidential": True},
     intake.CaseHandedOver: {"to": COLLEAGUE},
+    intake.CaseDangerConfirmed: {"lead": "CGJ", "alerted": False},
+    intake.CaseDangerDismissed: {"lead": "CGJ", "alerted": True},
     intake.CaseSplit: {"other_id": MASTER},
     intake.CaseSettled: {
         "closure": intake.Closure.SELF,

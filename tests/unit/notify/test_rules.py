@@ -46,6 +46,8 @@ EXPECTED: list[tuple[type[Told], set[tuple[UUID, str]]]] = [
     (intake.CaseConfidentialityChanged, {(DISPATCHER, "case.to_redact")}),
     (intake.CaseRedacted, set()),
     (intake.CaseSplit, set()),
+    (intake.CaseDangerConfirmed, {(WORKER, "case.danger"), (OFFICER, "order.danger")}),
+    (intake.CaseDangerDismissed, {(WORKER, "case.no_danger"), (OFFICER, "case.no_danger")}),
     (intake.CaseSettled, {(REPORTER, "case.settled"), (ARCHIVIST, "case.to_archive")}),
     (intake.CaseReworked, {(REPORTER, "case.reworked")}),
     (intake.CaseClassified, {(REPORTER, "case.classified")}),
@@ -223,3 +225,15 @@ def test_the_people_of_other_places_are_never_told() -> None:
     strangers = {person for people in list(DISTRICT.values())[-3:] for person in people}
     everybody = {note.person for kind in RULES for note in told(an_event(kind))}
     assert not strangers & everybody
+
+
+def test_a_suspected_danger_wakes_the_dispatcher_alone_and_the_reporter_is_told_whom_to_call() -> None:
+    suspected = whom(an_event(intake.CaseReported, danger=True, suspected=True))
+    assert suspected == {(DISPATCHER, "case.danger"), (REPORTER, "case.reported_danger")}
+    assert whom(an_event(intake.CaseReported, danger=True)) == suspected | {(WORKER, "case.danger")}
+    assert whom(an_event(intake.CaseReporterAnswered, danger=True)) == {(DISPATCHER, "case.danger")}
+
+
+def test_nobody_is_woken_twice_or_told_of_a_false_alarm_that_never_reached_them() -> None:
+    assert whom(an_event(intake.CaseDangerConfirmed, alerted=True)) == set()
+    assert whom(an_event(intake.CaseDangerDismissed, alerted=False)) == set()

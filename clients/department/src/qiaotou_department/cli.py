@@ -92,9 +92,7 @@ def sign(*, order_id: UUID, timeout_s: float, lang: str, as_json: bool) -> None:
 
 
 @main.command("return")
-@click.option(
-    "--reason", required=True, help="Why it belongs to another department (1 to 5,000 characters)."
-)
+@click.option("--reason", required=True, help="Why it belongs to another department (1 to 5,000 characters).")
 @click.option("--legal-basis", required=True, help="职责依据: the rule that says so.")
 @click.option("--suggested", help="Code of the department that should have it.")
 @step

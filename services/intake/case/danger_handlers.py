@@ -1,0 +1,127 @@
+"""The dispatcher's answers to dangers, the timer that answers in their place, and the list of open ones."""
+
+from collections.abc import Callable
+from operator import attrgetter
+
+from chassis.context import Context
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
+from chassis.principal import Principal, the_system
+from chassis.processing.commands import command
+from chassis.processing.queries import answer
+from chassis.refusal import Forbidden
+from contracts.commands.danger import ConfirmDanger, DismissDanger, OpenDanger, OpenDangers
+from contracts.commands.intake import CaseReceipt
+from contracts.envelope import uuid7
+from contracts.queries.intake import ListDangers
+from contracts.vocabulary import Role
+from services.intake.case import danger
+from services.intake.case.case import Case
+from services.intake.case.danger import Destinations
+from services.intake.case.lifecycle import UNRESOLVED, State
+from services.intake.case.persistence import case_of_command, save
+from services.intake.case.repository import CaseStore
+from services.intake.danger.recogniser import Recogniser, Recognition
+from services.intake.danger.repository import current_recogniser, recogniser_of
+from services.intake.reference.repository import CategoryStore, category_of
+from services.intake.reference.values import Category
+
+_BATCH = _MOST_LISTED = 100
+_OVERDUE = "WHERE danger_due_at < %(now)s ORDER BY danger_due_at LIMIT %(limit)s FOR UPDATE SKIP LOCKED"
+# The first line is the condition of the index `cases_danger_unanswered`.
+_UNANSWERED = """
+WHERE danger_status IN ('suspected', 'alerted') AND closed_at IS NULL AND aside_at IS NULL
+AND state = ANY(%(states)s)
+ORDER BY danger_due_at NULLS LAST, reported_at DESC, case_id LIMIT %(limit)s
+"""
+
+
+def confirm(confirmation: ConfirmDanger, uow: UnitOfWork) -> CaseReceipt:
+    """确认危险."""
+    case = case_of_command(uow, confirmation.case_id)
+    to = _destinations_in(uow, case)
+    return save(danger.confirm(case, confirmation, uow.principal, to, now=uow.now), uow)
+
+
+def dismiss(dismissal: DismissDanger, uow: UnitOfWork) -> CaseReceipt:
+    """排除危险."""
+    case = case_of_command(uow, dismissal.case_id)
+    named = category_of(uow, case.category)
+    return save(danger.dismiss(case, dismissal, uow.principal, named, now=uow.now), uow)
+
+
+def confirm_all_overdue(database: Database) -> None:
+    """Count the dangers as confirmed that nobody has answered in time, batch by batch."""
+    while _confirm_overdue(database) == _BATCH:
+        pass
+
+
+def list_dangers(database: Database, principal: Principal, _query: ListDangers) -> OpenDangers:
+    """Return the dangers that no dispatcher has answered. Raises: Forbidden."""
+    if not principal.has(Role.DISPATCHER):
+        raise Forbidden
+    with database.reading() as connection:
+        given = {"states": [each.value for each in UNRESOLVED], "limit": _MOST_LISTED}
+        cases = CaseStore.read(connection, _UNANSWERED, given)
+        if not cases:
+            return OpenDangers(items=())
+        recogniser, today = current_recogniser(connection), local_day(cell_now(connection))
+        in_force = {
+            each.code: each for each in CategoryStore.read(connection, "", {}) if each.in_force(today)
+        }
+    return OpenDangers(items=tuple(_listed(case, recogniser, in_force) for case in cases))
+
+
+def _confirm_overdue(database: Database) -> int:
+    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+        overdue = uow.store(CaseStore).lock_where(_OVERDUE, {"now": uow.now, "limit": _BATCH})
+        for case in overdue:
+            save(danger.time_out(case, _destinations_in(uow, case), now=uow.now), uow)
+        return len(overdue)
+
+
+def _destinations_in(uow: UnitOfWork, case: Case) -> Destinations:
+    recogniser = recogniser_of(uow)
+    return _destinations(
+        case, _recognition(case, recogniser), recogniser, lambda code: category_of(uow, code)
+    )
+
+
+def _recognition(case: Case, recogniser: Recogniser) -> Recognition | None:
+    return recogniser.recognise(case.text, case.address, case.answer or "")
+
+
+def _destinations(
+    case: Case, found: Recognition | None, recogniser: Recogniser, category: Callable[[str], Category | None]
+) -> Destinations:
+    codes = (found and found.category, case.category, recogniser.other_category)
+    return Destinations(*(category(code) if code else None for code in codes))
+
+
+def _listed(case: Case, recogniser: Recogniser, categories: dict[str, Category]) -> OpenDanger:
+    assert case.danger_status is not None, "only cases with a danger are listed"
+    found = _recognition(case, recogniser)
+    destination = _destinations(case, found, recogniser, categories.get).first
+    return OpenDanger(
+        case_id=case.case_id,
+        number=case.number,
+        version=case.version,
+        state=case.state,
+        status=case.danger_status,
+        text="\n".join(filter(None, (case.text, case.answer))),
+        address=case.address,
+        community=case.community,
+        grid=case.grid,
+        reported_at=case.reported_at,
+        confirms_at=case.danger_due_at,
+        rule=None if found is None else found.rule,
+        words=None if found is None else found.words,
+        lead=destination.department if destination and case.state is State.REPORTED else case.lead,
+    )
+
+
+_OF_CASE = ((CaseStore, attrgetter("case_id")),)
+COMMANDS = (command(ConfirmDanger, confirm, loads=_OF_CASE), command(DismissDanger, dismiss, loads=_OF_CASE))
+QUERIES = (answer(ListDangers, list_dangers),)

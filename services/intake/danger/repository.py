@@ -1,0 +1,104 @@
+"""The versions of the danger rules in PostgreSQL."""
+
+from datetime import datetime
+from functools import cache, lru_cache
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import JSONB, TIMESTAMP
+from sqlalchemy.dialects.postgresql import UUID as ID
+
+from chassis.data import direct
+from chassis.data.store import Store
+from chassis.data.table_store import TableStore
+from chassis.data.unit_of_work import UnitOfWork
+from contracts.commands.danger import DangerRules
+from services.intake.danger.defaults import default_rules
+from services.intake.danger.recogniser import Recogniser
+
+BUILT_IN = 1
+metadata = sa.MetaData()
+
+versions = sa.Table(
+    "danger_rules",
+    metadata,
+    sa.Column("version", sa.Integer, primary_key=True),
+    sa.Column("saved_at", TIMESTAMP(timezone=True), nullable=False),
+    sa.Column("saved_by", ID, nullable=False),
+    sa.Column("rules", JSONB, nullable=False),
+)
+
+_LATEST = "SELECT version, saved_at FROM danger_rules ORDER BY version DESC LIMIT 1"
+# A version's number alone is not enough: after a restore it can be given again.
+Stamp = tuple[int, datetime]
+_rules_in_force: dict[Stamp, DangerRules] = {}
+
+
+class SavedRules(msgspec.Struct, frozen=True, kw_only=True):
+    """One version of the rules, with who saved it."""
+
+    version: int
+    saved_at: datetime
+    saved_by: UUID
+    rules: DangerRules
+
+
+class RuleVersions(TableStore[int, SavedRules], table=versions):
+    """The saved versions by number."""
+
+
+class CurrentRecogniser(Store[str, Recogniser]):
+    """The rules in force, looked up once for a batch of messages."""
+
+    def load_many(self, keys: list[str]) -> dict[str, Recogniser]:
+        """Return the recogniser of the latest version under every key."""
+        return dict.fromkeys(keys, current_recogniser(self.connection))
+
+
+def recogniser_of(uow: UnitOfWork) -> Recogniser:
+    """Return the rules in force for a unit of work."""
+    found = uow.store(CurrentRecogniser).get("current")
+    assert found is not None, "there are always rules"
+    return found
+
+
+def current_recogniser(connection: Connection) -> Recogniser:
+    """Return the rules in force; they are read and compiled only when they have changed."""
+    stamp = _latest(connection)
+    if stamp is None:
+        return default_recogniser()
+    rules = _rules_in_force.get(stamp)
+    if rules is None:
+        rules = RuleVersions.find(connection, [stamp[0]])[stamp[0]].rules
+        _rules_in_force.clear()
+        _rules_in_force[stamp] = rules
+    return compiled(rules)
+
+
+@cache
+def default_recogniser() -> Recogniser:
+    """Return the built-in rules, compiled."""
+    return Recogniser(default_rules())
+
+
+@lru_cache(maxsize=4)
+def compiled(rules: DangerRules) -> Recogniser:
+    """Return rules compiled, which takes a fifth of a second the first time. Raises: UnreadableRule."""
+    return Recogniser(rules)
+
+
+def latest_version(connection: Connection) -> int:
+    """Return the number of the version in force."""
+    stamp = _latest(connection)
+    return BUILT_IN if stamp is None else stamp[0]
+
+
+def lock_versions(connection: Connection) -> None:
+    """Make other saves wait until the end of the transaction; reading goes on."""
+    direct.execute(connection, "LOCK TABLE danger_rules IN SHARE ROW EXCLUSIVE MODE", {})
+
+
+def _latest(connection: Connection) -> Stamp | None:
+    return next(((version, at) for version, at in direct.rows(connection, _LATEST, {})), None)

@@ -1,0 +1,28 @@
+"""How far a case's danger has been looked at, and when it counts as confirmed."""
+
+from alembic import op
+
+from chassis.data import online
+
+revision = "0024"
+down_revision = "0023"
+branch_labels = None
+depends_on = None
+
+
+def upgrade() -> None:
+    op.execute(
+        "ALTER TABLE cases ADD COLUMN IF NOT EXISTS danger_status text, "
+        "ADD COLUMN IF NOT EXISTS danger_due_at timestamptz"
+    )
+    online.build_index(op, "cases_danger_due", "cases (danger_due_at) WHERE danger_due_at IS NOT NULL")
+    online.build_index(
+        op,
+        "cases_danger_unanswered",
+        "cases (reported_at) WHERE danger_status IN ('suspected', 'alerted') "
+        "AND closed_at IS NULL AND aside_at IS NULL",
+    )
+
+
+def downgrade() -> None:
+    op.execute("ALTER TABLE cases DROP COLUMN danger_status, DROP COLUMN danger_due_at")

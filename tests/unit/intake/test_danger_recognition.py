@@ -1,0 +1,207 @@
+"""Which words count as a danger to life, by the built-in rules and by a district's own."""
+
+import time
+from pathlib import Path
+
+import msgspec
+import pytest
+
+from contracts.commands.danger import DangerRule, WordList
+from contracts.limits import LONGEST_TEXT
+from services.intake.danger import resemblance, training
+from services.intake.danger.defaults import default_rules
+from services.intake.danger.recogniser import Recogniser, UnreadableRule
+from services.intake.danger.repository import default_recogniser
+from services.registry import reference_data
+
+DATA = Path(__file__).parent / "data"
+ADDRESS = "您好，我是城东区幸福大道阳光花园小区八号楼二单元的业主，去年搬来的，物业费一直按时交，"
+CLOSING = "，希望有关部门尽快安排人员核实处理并回复，谢谢。"
+# What reporters say when they are asked where or since when.
+ANSWERS = (
+    "是桥头街口东边的第二盏路灯。",
+    "三号楼东侧第二盏，旁边是公交站。",
+    "大概有五六米长，就在公交站旁边。",
+    "我家在四楼，水是从五楼漏下来的。",
+    "没有受伤，就是路面坏了。",
+    "东边第一个井盖，靠近邮局。",
+    "车牌不清楚，是一辆白色面包车。",
+    "电话是对的，下午在家。",
+    "在三号楼二单元门口。",
+    "是上周五开始的，物业说不归他们管。",
+    "每天晚上十点以后都在唱歌。",
+    "就是小区东门那个垃圾桶。",
+    "不是今天才这样，已经有半个月了。",
+    "从南往北数第四棵树，树枝断了一半。",
+    "是六号楼的电梯，按钮不亮，能用。",
+    "我说的是自来水公司门口那条沟。",
+)
+
+
+def labelled(name: str, sign: str) -> list[str]:
+    lines = (DATA / name).read_text(encoding="utf-8").splitlines()
+    return [line[2:] for line in lines if line.startswith(sign)]
+
+
+def alarms(texts) -> list[str]:
+    return [text for text in texts if default_recogniser().recognise(text)]
+
+
+def own(*lines: str, **more) -> Recogniser:
+    rule = DangerRule(name="矿井", category="0403", lines=lines)
+    return Recogniser(msgspec.structs.replace(default_rules(), rules=(rule,), examples=False, **more))
+
+
+def test_nine_in_ten_dangers_that_were_written_without_sight_of_the_rules_are_recognised() -> None:
+    dangers, look_alikes = labelled("unseen_dangers.txt", "+"), labelled("unseen_dangers.txt", "-")
+    assert (len(dangers), len(look_alikes)) == (100, 100)
+    assert len(alarms(dangers)) >= 90
+    assert len(alarms(look_alikes)) <= 5
+
+
+def test_no_plainly_worded_danger_is_missed() -> None:
+    dangers = labelled("danger.txt", "+")
+    assert alarms(dangers) == dangers
+
+
+def test_everyday_reports_and_answers_raise_hardly_any_alarm() -> None:
+    assert len(alarms(labelled("danger.txt", "-"))) <= 2
+    assert alarms(ANSWERS) == []
+
+
+@pytest.mark.parametrize(
+    ("text", "rule"),
+    [
+        ("着火了", "火灾"),
+        ("家里燃气泄露", "燃气泄漏"),
+        ("楼道里有媒气味", "燃气泄漏"),
+        ("锅炉房爆炸了", "爆炸"),
+        ("孩子误喝了农药", "中毒、有毒物质泄漏"),
+        ("后山发生泥石流", "洪水、山体滑坡"),
+        ("高压线掉在路上", "触电、电线掉落"),
+        ("老房子塌了", "坍塌、坠物"),
+        ("电梯困人", "电梯困人"),
+        ("小孩被锁在车里", "人员被困"),
+        ("有人晕倒", "受伤、急病"),
+        ("有个学生掉河里了", "溺水、坠井"),
+        ("我爷爷走失了", "失联、走失"),
+        ("有人拿着菜刀追人", "暴力"),
+        ("有人要跳楼", "自杀、自伤"),
+        ("救命", "呼救"),
+        ("I smell gas", "燃气泄漏"),
+    ],
+)
+def test_a_named_danger_is_recognised_wherever_it_stands(text: str, rule: str) -> None:
+    longest = ADDRESS * 50 + text + CLOSING * 100
+    for whole in (text, ADDRESS + text, text + CLOSING, longest):
+        assert default_recogniser().recognise(whole).rule == rule
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "检查过了，没有漏气",
+        "燃气没有泄漏，是表坏了",
+        "去年着过火，墙还是黑的",
+        "去年冬天，车棚起火，想问怎么重建",
+        "楼道堆了纸箱，万一着火怎么办",
+        "火灾演练什么时候举行",
+        "燃气灶打不着火",
+        "钥匙丢了，进不了门",
+        "路灯坏了",
+        "The fire extinguisher is past its date.",
+        "The lamp at the gate of building 3 has been dark for two nights.",
+    ],
+)
+def test_a_denial_a_past_event_or_a_worry_is_no_danger(text: str) -> None:
+    assert default_recogniser().recognise(text) is None
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "去年着过火，现在又着火了",
+        "去年刚装的燃气管漏气了",
+        "没有着火，但是煤气味很重",
+        "不知道是不是燃气泄漏",
+        "昨天开始燃气泄漏，到现在还在漏",
+        "燃气 泄漏",
+        "ＳＯＳ",
+    ],
+)
+def test_a_rule_still_applies_beside_a_denial_or_a_date(text: str) -> None:
+    assert default_recogniser().recognise(text).rule
+
+
+def test_a_danger_that_is_only_described_is_recognised_by_the_examples_unless_they_are_turned_off() -> None:
+    text = "我爸歪在椅子上怎么摇都不睁眼"
+    assert default_recogniser().recognise(text) == (text, None, None)
+    assert Recogniser(msgspec.structs.replace(default_rules(), examples=False)).recognise(text) is None
+
+
+@pytest.mark.parametrize(
+    ("line", "met", "not_met"),
+    [
+        ("透水、冒顶", "井下冒顶", "井下停电"),
+        ("瓦斯*超限", "瓦斯浓度超限", "瓦斯正常，车速超限"),
+        ("{孩子}*下井", "有个娃下井了", "工人下井了"),
+        ("透水 + 矿、井", "三号井透水", "透水砖碎了"),
+        ("透水 - 砖", "三号井透水", "透水砖碎了"),
+        ("cave-in", "A CAVE-IN at the pit", "the cave-inspector"),
+        ("(.*)$[a", "有(.)$[a", "任何文字"),
+    ],
+)
+def test_a_district_writes_rules_in_a_notation_in_which_words_stay_words(line, met, not_met) -> None:
+    assert own(line).recognise(met).category == "0403"
+    assert own(line).recognise(not_met) is None
+
+
+@pytest.mark.parametrize(
+    ("line", "why"),
+    [
+        ("透水 +", "words_missing"),
+        ("、", "words_missing"),
+        ("{矿工}被困", "list_unknown"),
+        ("{人被困", "brace_alone"),
+        ("*透水", "gaps_misplaced"),
+        ("井*下*透*水", "gaps_misplaced"),
+        ("{人}{人}{人}{人}", "rules_too_large"),
+        ("、".join(["{人}"] * 400), "rules_too_large"),
+    ],
+)
+def test_a_line_that_cannot_be_read_is_named_with_the_cause(line: str, why: str) -> None:
+    with pytest.raises(UnreadableRule) as refused:
+        own("冒顶", line)
+    assert refused.value.fields == {"rule": "矿井", "line": 2, "why": why}
+
+
+def test_a_district_adds_its_own_misspellings() -> None:
+    assert (
+        own("透水", misspellings=(WordList(name="透水", words="偷水"),)).recognise("偷水了").words == "透水"
+    )
+
+
+@pytest.mark.parametrize("piece", [ADDRESS, "没有着火", "有人", "a fire drill "])
+def test_the_time_grows_no_faster_than_the_text(piece: str) -> None:
+    def took_s(length: int) -> float:
+        began = time.process_time()
+        default_recogniser().recognise((piece * length)[:length])
+        return time.process_time() - began
+
+    assert min(took_s(LONGEST_TEXT) for _ in range(2)) < 30 * max(took_s(LONGEST_TEXT // 10), 0.002)
+
+
+def test_every_built_in_rule_leads_to_an_urgent_category() -> None:
+    urgent = {each.code for each in reference_data.read().categories if each.urgency == "U"}
+    assert {default_rules().category, *(each.category for each in default_rules().rules)} <= urgent
+
+
+def test_no_text_of_the_tests_is_among_the_examples() -> None:
+    examples = {line[2:] for line in training.EXAMPLES.read_text(encoding="utf-8").splitlines()}
+    tested = [labelled(name, sign) for name in ("danger.txt", "unseen_dangers.txt") for sign in "+-"]
+    assert not examples & set(ANSWERS).union(*tested)
+
+
+@pytest.mark.slow
+def test_the_weights_are_those_that_the_examples_give() -> None:
+    assert resemblance.WEIGHTS.read_text(encoding="utf-8") == training.table()
