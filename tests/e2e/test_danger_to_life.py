@@ -1,15 +1,20 @@
-"""A danger to life is asked for at the report, and stands first at the triage desk."""
+"""A danger to life, ticked or recognised, stands first at the triage desk, where its rules are edited."""
 
 from pathlib import Path
 
-from playwright.sync_api import Playwright
+import pytest
+from playwright.sync_api import Page, Playwright, expect
 
 from tests.e2e.conftest import District
+from tests.e2e.desk import check
 from tests.e2e.district import a_report, eventually
-from tests.e2e.phone import Phone, found, write
+from tests.e2e.phone import WAIT_MS, Phone, found, write
 
 CALM = "花坛边上的长椅有一条木板松了，坐着会晃。"
 TEXT = "井口没有盖板，边上围了很多人，请快点派人过来。"
+GAS = "楼道里有很浓的煤气味"
+# A key counts only once the danger has been on the screen for a moment.
+READING_MS = 800
 
 
 def test_who_reports_a_danger_is_told_whom_to_call_and_is_read_first(
@@ -29,4 +34,52 @@ def test_who_reports_a_danger_is_told_whom_to_call_and_is_read_first(
     dangers = [each["case_id"] for each in items if each["danger"]]
     assert case_id in dangers
     assert [each["case_id"] for each in items[: len(dangers)]] == dangers
+    page.goto(district.base)
+    write(page, GAS)
+    page.locator("form button.main").click()
+    expect(page.get_by_text("不要等待答复")).to_be_visible(timeout=WAIT_MS)
+    assert page.get_by_role("link", name="119").get_attribute("href") == "tel:119"
     phone.context.close()
+    dismiss_all(district)
+
+
+def dismiss_all(district: District) -> None:
+    dispatcher = district.person("dispatcher")
+    for each in dispatcher.get("/desks/dangers").json()["items"]:
+        dispatcher.post(f"/cases/{each['case_id']}/danger/dismissal")
+
+
+@pytest.mark.slow
+def test_the_dispatcher_confirms_or_dismisses_a_danger_with_one_key(district: District, triage: Page) -> None:
+    dismiss_all(district)
+    resident, dispatcher = district.person("resident"), district.person("dispatcher")
+    for key, expected in (("y", (True, "RQS")), ("f", (False, "ZJJ"))):
+        case_id = resident.post("/cases", a_report(text=GAS, category="0305")).json()["case_id"]
+        expect(triage.locator(f"[data-danger='{case_id}'] mark")).to_have_text("煤气味", timeout=WAIT_MS)
+        check(triage)
+        triage.wait_for_timeout(READING_MS)
+        triage.keyboard.press(key)
+        case = dispatcher.case_when(case_id, "classified")
+        assert (case["danger"], case["lead"]) == expected
+    triage.get_by_role("button", name="按错了").click()
+    eventually(lambda: dispatcher.get(f"/cases/{case_id}").json()["danger"], bool)
+
+
+@pytest.mark.slow
+def test_a_rule_is_changed_tried_and_saved_at_the_desk(district: District, triage: Page) -> None:
+    triage.get_by_role("link", name="危险识别规则").click()
+    triage.get_by_role("button", name="新增规则").click()
+    triage.fill("#lines", "风门*敞开 +")
+    triage.fill("#sentence", "主巷的风门一直敞开")
+    triage.get_by_role("button", name="试一试").click()
+    expect(triage.get_by_role("alert")).to_contain_text("规则“新规则”第1行", timeout=WAIT_MS)
+    triage.fill("#lines", "风门*敞开")
+    triage.wait_for_timeout(READING_MS)
+    triage.reload()
+    expect(triage.locator("#lines")).to_have_value("风门*敞开", timeout=WAIT_MS)
+    check(triage)
+    triage.get_by_role("button", name="保存并生效").click()
+    expect(triage.get_by_text("已保存。")).to_be_visible(timeout=WAIT_MS)
+    report = a_report(text="主巷的风门一直敞开", category=None)
+    assert district.person("resident").post("/cases", report).json()["danger"] is True
+    dismiss_all(district)

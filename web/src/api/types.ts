@@ -514,6 +514,7 @@ export type CasePage = {
 export type CaseReceipt = {
   case_id: string
   cycle: number
+  danger?: boolean
   number: string
   state: string
   version: number
@@ -828,6 +829,30 @@ export type ContactView = {
   channel: DeliveryChannel
 }
 
+export type ContextWords = {
+  denial: string
+  harmless: string
+  over: string
+  past: string
+  possibility: string
+  present: string
+  recent: string
+  topic: string
+  urgency: string
+}
+
+export type ContextWordsGiven = {
+  denial: string
+  harmless: string
+  over: string
+  past: string
+  possibility: string
+  present: string
+  recent: string
+  topic: string
+  urgency: string
+}
+
 export type ConveneAssembly = {
   agenda: AgendaPoint[]
   counts: AssemblyCounts
@@ -977,6 +1002,55 @@ export type CurrentCase = {
 export type CurrentCases = {
   items: CurrentCase[]
   next_cursor: string | null
+}
+
+export type DangerRule = {
+  category: string | null
+  lines: string[]
+  name: string
+}
+
+export type DangerRuleGiven = {
+  category: string | null
+  lines: string[]
+  name: string
+}
+
+export type DangerRules = {
+  category: string | null
+  context: ContextWords
+  examples: boolean
+  lists: WordList[]
+  misspellings: WordList[]
+  rules: DangerRule[]
+}
+
+export type DangerRulesGiven = {
+  category: string | null
+  context: ContextWordsGiven
+  examples: boolean
+  lists: WordListGiven[]
+  misspellings: WordListGiven[]
+  rules: DangerRuleGiven[]
+}
+
+export type DangerRulesReceipt = {
+  version: number
+}
+
+export type DangerRulesView = {
+  latest: number
+  rules: DangerRules
+  saved_at: string | null
+  version: number
+}
+
+export type DangerStatus = "alerted" | "confirmed" | "dismissed" | "suspected"
+
+export type DangerTrial = {
+  danger: boolean
+  rule: string | null
+  words: string | null
 }
 
 export type DataRequestItem = {
@@ -2476,6 +2550,28 @@ export type OpenCases = {
   total: number
 }
 
+export type OpenDanger = {
+  address: string
+  case_id: string
+  community: string
+  confirms_at: string | null
+  grid: string
+  lead: string | null
+  number: string
+  reported_at: string
+  rule: string | null
+  state: string
+  status: DangerStatus
+  text: string
+  version: number
+  words: string | null
+}
+
+export type OpenDangers = {
+  items: OpenDanger[]
+  names?: Record<string, Name>
+}
+
 export type Operations = {
   alerts: Watched[]
   at: string
@@ -3527,6 +3623,10 @@ export type RunOff = {
   seats: number
 }
 
+export type SaveDangerRules = {
+  rules: DangerRulesGiven
+}
+
 export type SaveListing = {
   facility?: FacilityGiven | null
   name: string
@@ -4051,6 +4151,11 @@ export type TriagePage = {
   next_cursor: string | null
 }
 
+export type TryDangerRules = {
+  rules?: DangerRulesGiven | null
+  text: string
+}
+
 export type Undelivered = {
   case_number: string | null
   channel: DeliveryChannel
@@ -4269,6 +4374,16 @@ export type WithdrawReorganisation = {
   reason: string
 }
 
+export type WordList = {
+  name: string
+  words: string
+}
+
+export type WordListGiven = {
+  name: string
+  words: string
+}
+
 export type WorkItem = {
   category: string
   grid: string
@@ -4483,6 +4598,30 @@ export const ContactRecordLimits = {
   channel: { minlength: 1, maxlength: 64 },
 }
 
+export const ContextWordsLimits = {
+  denial: { minlength: 0, maxlength: 2000 },
+  harmless: { minlength: 0, maxlength: 2000 },
+  over: { minlength: 0, maxlength: 2000 },
+  past: { minlength: 0, maxlength: 2000 },
+  possibility: { minlength: 0, maxlength: 2000 },
+  present: { minlength: 0, maxlength: 2000 },
+  recent: { minlength: 0, maxlength: 2000 },
+  topic: { minlength: 0, maxlength: 2000 },
+  urgency: { minlength: 0, maxlength: 2000 },
+}
+
+export const ContextWordsGivenLimits = {
+  denial: { minlength: 0, maxlength: 2000 },
+  harmless: { minlength: 0, maxlength: 2000 },
+  over: { minlength: 0, maxlength: 2000 },
+  past: { minlength: 0, maxlength: 2000 },
+  possibility: { minlength: 0, maxlength: 2000 },
+  present: { minlength: 0, maxlength: 2000 },
+  recent: { minlength: 0, maxlength: 2000 },
+  topic: { minlength: 0, maxlength: 2000 },
+  urgency: { minlength: 0, maxlength: 2000 },
+}
+
 export const ConveneAssemblyLimits = {
   rule: { minlength: 1, maxlength: 64 },
 }
@@ -4533,6 +4672,26 @@ export const CredentialsLimits = {
   device: { minlength: 1, maxlength: 80 },
   login: { minlength: 1, maxlength: 128 },
   password: { minlength: 1, maxlength: 1024 },
+}
+
+export const DangerRuleLimits = {
+  category: { minlength: 1, maxlength: 64 },
+  lines: { minlength: 0, maxlength: 2000 },
+  name: { minlength: 1, maxlength: 40 },
+}
+
+export const DangerRuleGivenLimits = {
+  category: { minlength: 1, maxlength: 64 },
+  lines: { minlength: 0, maxlength: 2000 },
+  name: { minlength: 1, maxlength: 40 },
+}
+
+export const DangerRulesLimits = {
+  category: { minlength: 1, maxlength: 64 },
+}
+
+export const DangerRulesGivenLimits = {
+  category: { minlength: 1, maxlength: 64 },
 }
 
 export const DeclineItemLimits = {
@@ -5043,6 +5202,10 @@ export const TakeErrandLimits = {
   scope: { minlength: 2, maxlength: 200 },
 }
 
+export const TryDangerRulesLimits = {
+  text: { minlength: 1, maxlength: 5000 },
+}
+
 export const VoidVoteLimits = {
   reason: { minlength: 2, maxlength: 5000 },
 }
@@ -5053,6 +5216,16 @@ export const WithdrawCandidateLimits = {
 
 export const WithdrawReorganisationLimits = {
   reason: { minlength: 2, maxlength: 200 },
+}
+
+export const WordListLimits = {
+  name: { minlength: 1, maxlength: 40 },
+  words: { minlength: 0, maxlength: 2000 },
+}
+
+export const WordListGivenLimits = {
+  name: { minlength: 1, maxlength: 40 },
+  words: { minlength: 0, maxlength: 2000 },
 }
 
 export const WorkItemLimits = {

@@ -40,6 +40,8 @@ const DESKS: readonly Desk[] = [
   { name: 'community', to: '/desk/community', roles: ['clerk', 'committee', 'inspector'], page: () => import('./community/Community.vue') },
   { name: 'organisation', to: '/desk/organisation', roles: ['clerk', 'committee', 'dispatcher', 'inspector', 'department'], page: () => import('./organisation/Organisation.vue') },
   { name: 'cockpit', to: '/cockpit', roles: DISTRICT, page: () => import('../cockpit/Page.vue') },
+  // Reached from the triage desk and from the reference data.
+  { name: 'reference', to: '/desk/danger-rules', roles: [], page: () => import('./danger/Rules.vue') },
   // On a projector, without tabs.
   { name: 'decisions', to: '/desk/floor', roles: [], page: () => import('./hearing/Screen.vue') },
   // On a wall, without tabs.

@@ -1,13 +1,14 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import { allows } from '../api/actions'
 import { read } from '../api/answers'
 import { now } from '../api/time'
 import type { CaseView, EvidenceFiles, OrderPage, Timeline } from '../api/types'
 import { entries } from '../outbox/outbox'
 import { id } from '../shell/router'
-import { categories, places } from '../shell/session'
+import { categories, may, places } from '../shell/session'
 import OnMap from '../map/OnMap.vue'
+import Emergency from '../ui/Emergency.vue'
 import Listing from '../ui/Listing.vue'
 import Loop from '../ui/Loop.vue'
 import Speak from '../ui/Speak.vue'
@@ -18,12 +19,14 @@ import AddEvidence from './AddEvidence.vue'
 import CheckForm from './CheckForm.vue'
 import { Origin } from './care/origin'
 import Confidentiality from './Confidentiality.vue'
+import { isLiveDanger } from './danger'
 import Frame from './Frame.vue'
 import ReporterForm from './ReporterForm.vue'
 import { markSeen } from './seen'
 
 /** One case in plain words: where it stands, what happens next, what I can do now. */
 const of = id.value
+const Dangers = defineAsyncComponent(() => import('../desk/danger/Dangers.vue'))
 const found = read<CaseView>(() => `/cases/${of}`)
 const course = read<Timeline>(() => `/cases/${of}/timeline`)
 const files = read<EvidenceFiles>(() => `/cases/${of}/evidence`)
@@ -56,6 +59,8 @@ const spoken = computed(() => [caseTitle(view.value?.text, view.value?.category)
         </header>
         <p v-for="entry in pending" :key="entry.key" class="pending" role="status">{{ words.entryKinds[entry.kind] }} · {{ words.isKept }}</p>
 
+        <Emergency v-if="view.mine && isLiveDanger(view)" :reason="words.dangerHeard" />
+        <Dangers v-if="may('dispatcher')" :only="of" />
         <Origin :case-id="view.case_id" :urgent="!!view.danger" />
         <CheckForm v-if="allows(view, 'pass_check')" :case="view" />
         <ReporterForm v-if="view.mine" :case="view" />

@@ -2,10 +2,12 @@
 import { computed } from 'vue'
 import { readList } from '../api/answers'
 import type { CasePage } from '../api/types'
-import { entries } from '../outbox/outbox'
+import { connection, entries } from '../outbox/outbox'
+import Emergency from '../ui/Emergency.vue'
 import Listing from '../ui/Listing.vue'
 import { words } from '../words/words'
 import CaseRows from './CaseRows.vue'
+import { isLiveDanger } from './danger'
 import Frame from './Frame.vue'
 import Kept from './Kept.vue'
 
@@ -15,11 +17,15 @@ const kept = computed(() => {
   const known = new Set(cases.answer.value?.items.map(each => each.case_id))
   return entries.value.filter(({ state, caseId, kind, body }) => state !== 'arrived' || !!body.anonymous || (kind === 'report' && !!caseId && !known.has(caseId) && !cases.answer.value))
 })
+const hasDanger = computed(() => cases.answer.value?.items.some(each => each.mine && isLiveDanger(each)))
+/** Without a network nobody reads a report, so nobody recognises a danger in it. */
+const isUnsent = computed(() => kept.value.some(({ kind, state, body }) => kind === 'report' && (body.danger || state === 'refused' || (state === 'waiting' && connection.value === 'unreachable'))))
 </script>
 
 <template>
   <Frame>
     <h1>{{ words.records }}</h1>
+    <Emergency v-if="hasDanger || isUnsent" :reason="hasDanger ? words.dangerHeard : words.dangerUnsent" />
     <Kept :entries="kept" />
     <Listing :reading="cases" :empty="!cases.answer.value?.items.length && !kept.length" :nothing="words.nothingYet">
       <CaseRows :page="cases.answer.value" />

@@ -7,6 +7,7 @@ import { unready } from '../outbox/photo'
 import { prefilled } from '../shell/prefill'
 import { go, id } from '../shell/router'
 import { account, categories, isOffered, may, places } from '../shell/session'
+import Emergency from '../ui/Emergency.vue'
 import Finder from '../ui/Finder.vue'
 import Photos from '../ui/Photos.vue'
 import Sheet from '../ui/Sheet.vue'
@@ -19,8 +20,6 @@ import Nearby from './Nearby.vue'
 import { whereAmI } from './place'
 
 const OFFERED = 3
-/** Fire, ambulance, police. */
-const EMERGENCY = ['119', '120', '110']
 
 /** What a resident can vote on now; fetched after the form. */
 const Waiting = defineAsyncComponent(() => import('./decide/Waiting.vue'))
@@ -190,9 +189,7 @@ async function submit() {
 
       <div v-if="!isSettled" class="field">
         <label class="tick"><input v-model="said.danger" type="checkbox"><span>{{ words.danger }}</span></label>
-        <p v-if="said.danger" role="status">
-          {{ words.dangerFirst }} <a v-for="number in EMERGENCY" :key="number" class="button" :href="`tel:${number}`">{{ number }}</a>
-        </p>
+        <Emergency v-if="said.danger" :reason="words.dangerFirst" />
       </div>
 
       <Nearby v-if="!id && !isSettled" :category="said.category" :point="said.point" :grid="grid" :text="said.text" @joined="form.clear()" />

@@ -80,6 +80,9 @@ export const en: typeof zh = {
   inWords: 'In words',
   inWordsHow: 'Where, what, and for how long',
   danger: 'Somebody’s life is in danger',
+  emergency: { 119: 'Fire', 120: 'Ambulance', 110: 'Police' },
+  dangerHeard: 'A life may be in danger. Call for help now; do not wait for our answer:',
+  dangerUnsent: 'This has not arrived yet. If somebody is in danger, call:',
   dangerFirst: 'Call for help first:',
   where: 'Exact place',
   whereHow: 'For example: the gate of building 3',
@@ -142,6 +145,7 @@ export const en: typeof zh = {
   happened: {
     mark_confidential: 'Marked as confidential', lift_confidentiality: 'Confidentiality lifted', redact: 'Version for the department written',
     report: 'Reported', settle_on_spot: 'Settled on the spot', 'resolution.certified': 'Assigned by a meeting', classify: 'Sorted',
+    confirm_danger: 'Treated as an emergency', dismiss_danger: 'Treated as an ordinary matter',
     ask_reporter: 'You were asked for details', answer_question: 'Details added', give_up: 'No reply, so the case ended', merge: 'Merged', split: 'Split in two',
     refuse: 'Not accepted', withdraw: 'Withdrawn', 'work_order.offered': 'Sent to the department', 'work_order.returned': 'Returned by the department',
     'work_order.recalled': 'Being reassigned', 'work_order.signed': 'Department has taken it on', 'work_order.extended': 'Deadline extended',

@@ -66,6 +66,9 @@ export const zh = {
   inWords: '说明',
   inWordsHow: '哪里、什么情况、多久了',
   danger: '有人有生命危险',
+  emergency: { 119: '火警', 120: '急救', 110: '报警' },
+  dangerHeard: '您说的情况可能有生命危险，请马上打电话求助，不要等待答复：',
+  dangerUnsent: '还没有送达。如果有人有危险，请直接打电话：',
   dangerFirst: '请先拨打急救或报警电话：',
   where: '具体位置',
   whereHow: '如：3号楼门口',
@@ -146,6 +149,7 @@ export const zh = {
   late: '已超期',
   happened: {
     report: '上报', settle_on_spot: '当场解决', 'resolution.certified': '会议交办', classify: '已分类', ask_reporter: '请您补充情况',
+    confirm_danger: '按紧急情况处置', dismiss_danger: '按普通事项办理',
     answer_question: '补充了情况', give_up: '没有收到补充，办理结束', merge: '并案', split: '分为两件', refuse: '不予受理', withdraw: '撤回',
     'work_order.offered': '派给部门', 'work_order.returned': '部门退回', 'work_order.recalled': '重新安排部门', 'work_order.signed': '部门签收',
     'work_order.extended': '延期', 'work_order.suspended': '暂停办理', 'work_order.resumed': '恢复办理', 'work_order.completed': '部门处理完毕',

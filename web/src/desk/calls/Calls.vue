@@ -98,6 +98,7 @@ async function report(grid: string) {
       </header>
       <form @submit.prevent="submit">
         <p v-if="reported" class="done" role="status">{{ said.done(reported.number) }} <a v-if="may('clerk')" :href="`/cases/${reported.case_id}`">{{ said.see }}</a></p>
+        <p v-if="reported?.danger" class="fault" role="alert">{{ said.dangerHeard }}</p>
         <fieldset v-if="channels.length > 1">
           <legend class="label">{{ said.channel }}</legend>
           <div class="choice">

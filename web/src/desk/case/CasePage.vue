@@ -4,7 +4,7 @@ import { read, refreshAll } from '../../api/answers'
 import { now } from '../../api/time'
 import type { CaseView, EvidenceFiles, Ledger, OrderPage, Timeline, TimelineEntry } from '../../api/types'
 import { id } from '../../shell/router'
-import { categories } from '../../shell/session'
+import { categories, may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import { nameAt } from '../../words/words'
 import { useChoice } from '../choice'
@@ -12,6 +12,7 @@ import { Origin } from '../../phone/care/origin'
 import { caseTitle } from '../../words/title'
 import Notice from '../confidential/Notice.vue'
 import { withRedaction } from '../confidential/redaction'
+import Dangers from '../danger/Dangers.vue'
 import Frame from '../Frame.vue'
 import Actions from '../forms/Actions.vue'
 import { usualStep } from '../forms/form'
@@ -81,6 +82,7 @@ const print = () => window.print()
 
 <template>
   <Frame :title="title">
+    <Dangers v-if="may('dispatcher')" :only="of" />
     <Listing :reading="found" :empty="false" nothing="">
       <div v-if="view" class="case">
         <header>

@@ -31,6 +31,7 @@ const zh = {
   deeds: {
     mark_confidential: '设为保密', lift_confidentiality: '取消保密', redact: '写转办稿',
     report: '上报', settle_on_spot: '当场解决', 'resolution.certified': '决议交办', classify: '分类', ask_reporter: '请上报人补充', answer_question: '补充说明',
+    confirm_danger: '确认危险', dismiss_danger: '排除危险',
     add_evidence: '补充佐证', support: '附议', correct_place: '更正地点', give_up: '逾期未补充', merge: '并案', split: '分件', refuse: '不予受理', withdraw: '撤回', 'work_order.offered': '派给部门',
     'work_order.returned': '部门退回', 'work_order.recalled': '收回', 'work_order.signed': '签收', 'work_order.extended': '准予延期', 'work_order.suspended': '挂起',
     'work_order.resumed': '恢复办理', 'work_order.completed': '办结反馈', pass_check: '核查通过', fail_check: '核查不通过', record_attempt: '回访未接通',
@@ -128,6 +129,7 @@ const en: typeof zh = {
   deeds: {
     mark_confidential: 'Marked confidential', lift_confidentiality: 'Mark lifted', redact: 'Version written',
     report: 'Reported', settle_on_spot: 'Settled on the spot', 'resolution.certified': 'Assigned by a resolution', classify: 'Classified', ask_reporter: 'Reporter asked', answer_question: 'Reporter answered',
+    confirm_danger: 'Danger confirmed', dismiss_danger: 'Danger dismissed',
     add_evidence: 'Evidence added', support: 'Supported', correct_place: 'Place corrected', give_up: 'No answer in time', merge: 'Merged', split: 'Split', refuse: 'Refused', withdraw: 'Withdrawn', 'work_order.offered': 'Sent to a department',
     'work_order.returned': 'Returned', 'work_order.recalled': 'Recalled', 'work_order.signed': 'Signed', 'work_order.extended': 'Extended', 'work_order.suspended': 'Suspended',
     'work_order.resumed': 'Resumed', 'work_order.completed': 'Completed', pass_check: 'Passed the check', fail_check: 'Failed the check', record_attempt: 'Nobody answered',

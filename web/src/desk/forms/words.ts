@@ -2,6 +2,7 @@ import { bilingual } from '../../words/words'
 
 const zh = {
   steps: {
+    confirm_danger: '确认危险', dismiss_danger: '不是危险',
     withdraw: '撤回', ask_reporter: '请上报人补充', answer_question: '补充情况', add_evidence: '补充佐证', support: '附议', correct_place: '更正地点',
     mark_confidential: '设为保密', lift_confidentiality: '取消保密', redact: '写转办稿',
     merge: '并案', split: '分件', refuse: '不予受理', classify: '分类派遣', pass_check: '核查通过', fail_check: '核查不通过', record_attempt: '没有接通',
@@ -18,6 +19,7 @@ const zh = {
   } as Record<string, string>,
   /** What the step leads to. */
   outcomes: {
+    confirm_danger: '立即通知网格员和部门，夜里也通知。', dismiss_danger: '按普通案件继续办理。',
     withdraw: '撤回后不再办理。', ask_reporter: '上报人有2个工作日回复，逾期未补充则办理结束。', support: '以后的进展也会通知您。',
     mark_confidential: '从现在起，部门、社区和网格员只能看到调度员写的转办稿。', lift_confidentiality: '部门、社区和网格员将能看到原文和照片。',
     redact: '部门、社区和网格员只看到这段文字，被反映的人可能就在其中。请写清什么事、在哪里，不要写能认出上报人的内容。',
@@ -99,6 +101,7 @@ const zh = {
 
 const en: typeof zh = {
   steps: {
+    confirm_danger: 'Confirm a danger', dismiss_danger: 'Not a danger',
     withdraw: 'Withdraw', ask_reporter: 'Ask the reporter', answer_question: 'Answer', add_evidence: 'Add evidence', support: 'Support', correct_place: 'Correct the place',
     mark_confidential: 'Mark as confidential', lift_confidentiality: 'Lift confidentiality', redact: 'Write the department’s version',
     merge: 'Merge', split: 'Split', refuse: 'Refuse', classify: 'Classify', pass_check: 'Pass the check', fail_check: 'Fail the check', record_attempt: 'Nobody answered',
@@ -114,6 +117,7 @@ const en: typeof zh = {
     'hearing.record_follow_up': 'Record progress', 'hearing.archive': 'Archive', 'hearing.cancel': 'Cancel the hearing',
   },
   outcomes: {
+    confirm_danger: 'The grid worker and the department are alerted at once, also at night.', dismiss_danger: 'It goes on as an ordinary case.',
     withdraw: 'Nobody will work on it any more.', ask_reporter: 'The reporter has 2 working days to answer; after that the case ends.', support: 'You will hear of further progress.',
     mark_confidential: 'From now on, departments, the community and the grid worker read only a dispatcher’s version.', lift_confidentiality: 'Departments, the community and the grid worker will see the report and its photos.',
     redact: 'Departments, the community and the grid worker read only this, and the report may be about one of them. Say what is wrong and where, and nothing that points to the reporter.',

@@ -85,6 +85,7 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
           <button v-if="kind === 'category' || kind === 'place'" type="button" class="button" @click="choose(keyOf(kind, NEW))">{{ said.add }}</button>
           <button type="button" class="button" @click="choose(FILE)">{{ said.fromFile }}</button>
           <button type="button" class="button" @click="choose(REPLIES)">{{ said.replies }}</button>
+          <a class="button" href="/desk/danger-rules">{{ said.dangerRules }}</a>
         </div>
         <div class="count">
           <span class="soft" role="status">{{ items ? said.count(rows.length) : '' }}</span>

@@ -12,6 +12,7 @@ import Cap from '../Cap.vue'
 import AtTriage from '../confidential/AtTriage.vue'
 import Waiting from '../confidential/Waiting.vue'
 import { said as ofConfidential } from '../confidential/words'
+import Dangers from '../danger/Dangers.vue'
 import ActionForm from '../forms/ActionForm.vue'
 import Frame from '../Frame.vue'
 import { useKeys } from '../keys'
@@ -151,6 +152,7 @@ useKeys([
 <template>
   <Frame :title="said.title">
     <div class="triage">
+      <Dangers class="first" />
       <section class="list" :aria-label="said.title">
         <header>
           <h2><span role="status">{{ heading }}</span></h2>
@@ -159,6 +161,7 @@ useKeys([
         </header>
         <Waiting />
         <List :items="items" :names="names" :current="current?.case_id ?? ''" :selected="selected" @choose="choose" @select="select" />
+        <a class="button plain rules" href="/desk/danger-rules">{{ said.dangerRules }}</a>
       </section>
 
       <section class="detail" :aria-label="current?.number ?? said.title">
@@ -205,9 +208,17 @@ useKeys([
 .triage {
   display: grid;
   height: 100%;
-  grid-template: minmax(0, 1fr) / clamp(15rem, 28vw, 25rem) minmax(0, 1fr);
+  grid-template: 'first first' auto 'list detail' minmax(0, 1fr) / clamp(15rem, 28vw, 25rem) minmax(0, 1fr);
+}
+.first {
+  grid-area: first;
+}
+.rules {
+  display: flex;
+  margin: var(--gap-2);
 }
 .list {
+  grid-area: list;
   min-height: 0;
   overflow: auto;
   border-right: 1px solid var(--line);
@@ -232,6 +243,7 @@ useKeys([
   padding: 0 var(--gap-1);
 }
 .detail {
+  grid-area: detail;
   display: grid;
   min-height: 0;
   background: var(--paper);
@@ -308,7 +320,7 @@ blockquote {
 @media (max-width: 47.99rem) {
   .triage {
     height: auto;
-    grid-template: auto auto / minmax(0, 1fr);
+    grid-template: 'first' auto 'list' auto 'detail' auto / minmax(0, 1fr);
   }
   .list {
     position: static;

@@ -8,6 +8,7 @@ const zh = {
 
   // The list
   danger: '危及人身',
+  dangerRules: '危险识别规则',
   heldBy: (name: string): string => `${name}正在办理`,
   dueIn: (when: string): string => `${when}到期`,
   late: (when: string): string => `${when}已到期`,
@@ -98,6 +99,7 @@ const en: typeof zh = {
   allDoneHow: 'New reports appear here by themselves.',
 
   danger: 'Danger to life',
+  dangerRules: 'Danger rules',
   heldBy: name => `${name} is working on it`,
   dueIn: when => `due ${when}`,
   late: when => `was due ${when}`,

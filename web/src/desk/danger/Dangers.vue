@@ -1,0 +1,152 @@
+<script setup lang="ts">
+import { computed, onScopeDispose, ref, shallowReactive, shallowRef, watch } from 'vue'
+import { read, refreshAll } from '../../api/answers'
+import { attempt } from '../../api/attempt'
+import { call } from '../../api/call'
+import { now } from '../../api/time'
+import type { OpenDanger, OpenDangers } from '../../api/types'
+import { uuid } from '../../outbox/ids'
+import { since } from '../../words/time'
+import { named } from '../../words/words'
+import Cap from '../Cap.vue'
+import { useKeys } from '../keys'
+import { t } from './words'
+
+/** The dangers that no dispatcher has answered, one at a time. With `only`, that of one case, and without keys. */
+const props = defineProps<{ only?: string }>()
+
+/** A key that was meant for the danger before must not answer the next one. */
+const READING_MS = 700
+const TOLD_MS = 15_000
+
+const reading = read<OpenDangers>(() => '/desks/dangers', { isPrivate: true })
+const answered = shallowReactive(new Map<string, number>())
+const open = computed(() =>
+  (reading.answer.value?.items ?? []).filter(each => each.version > (answered.get(each.case_id) ?? 0) && (props.only ?? each.case_id) === each.case_id),
+)
+const first = computed(() => open.value[0])
+const nameOf = (code: string): string => named(reading.answer.value?.names, code)
+
+let shownAt = 0
+watch(() => first.value?.case_id, () => (shownAt = Date.now()))
+
+const clock = ref(now())
+const ticking = setInterval(() => (clock.value = now()), 1000)
+onScopeDispose(() => clearInterval(ticking))
+
+const standing = computed(() => {
+  const { status, state, lead, confirms_at: at } = first.value!
+  if (state !== 'reported') return lead ? t.isWith(nameOf(lead)) : t.waitsForReporter
+  const leftS = at ? Math.max(0, Math.round((Date.parse(at) - clock.value) / 1000)) : null
+  const next = lead ? t.goesTo(nameOf(lead)) : t.needsCategory
+  return [status === 'alerted' && t.workerKnows, next, leftS !== null && t.confirmsIn(Math.floor(leftS / 60), leftS % 60)].filter(Boolean).join(' ')
+})
+
+/** The text, split around the words by which it was recognised. */
+const pieces = computed(() => {
+  const { text, words } = first.value!
+  const at = words ? text.indexOf(words) : -1
+  return at < 0 ? [text, '', ''] : [text.slice(0, at), words!, text.slice(at + words!.length)]
+})
+
+const sending = attempt()
+const told = shallowRef<{ danger: OpenDanger; isConfirmed: boolean }>()
+watch(told, (_now, _before, onCleanup) => {
+  const timer = setTimeout(() => (told.value = undefined), TOLD_MS)
+  onCleanup(() => clearTimeout(timer))
+})
+
+function answer(danger: OpenDanger, isConfirmed: boolean) {
+  void sending.run(async () => {
+    try {
+      await call(`/cases/${danger.case_id}/danger/${isConfirmed ? 'confirmation' : 'dismissal'}`, { key: uuid(), body: {} })
+      answered.set(danger.case_id, danger.version)
+      told.value = { danger, isConfirmed }
+    } finally {
+      refreshAll()
+    }
+  })
+}
+
+const byKey = (isConfirmed: boolean) => () => first.value && Date.now() - shownAt > READING_MS && answer(first.value, isConfirmed)
+if (!props.only) {
+  useKeys([
+    { keys: ['y'], name: () => t.confirm, does: byKey(true) },
+    { keys: ['f'], name: () => t.dismiss, does: byKey(false) },
+  ])
+}
+</script>
+
+<template>
+  <div class="dangers">
+    <section v-if="first" :aria-label="t.title" :data-danger="first.case_id">
+      <div class="about">
+        <h2 role="alert">{{ first.status === 'suspected' ? t.suspected : t.title }}<template v-if="first.rule"> · {{ first.rule }}</template><small v-if="open.length > 1">{{ t.more(open.length - 1) }}</small></h2>
+        <template v-if="!only">
+          <p class="text" tabindex="0">{{ pieces[0] }}<mark v-if="pieces[1]">{{ pieces[1] }}</mark>{{ pieces[2] }}<template v-if="!first.text">{{ t.noWords }}</template></p>
+          <p>{{ [nameOf(first.community), nameOf(first.grid), first.address, since(Date.parse(first.reported_at))].filter(Boolean).join(' · ') }} · <a :href="`/cases/${first.case_id}`">{{ t.openCase }}</a></p>
+        </template>
+        <p>{{ standing }}</p>
+      </div>
+      <div class="answers">
+        <button type="button" class="button main" :disabled="sending.busy" @click="answer(first, true)">{{ t.confirm }} <Cap v-if="!only" of="y" /></button>
+        <button type="button" class="button" :disabled="sending.busy" @click="answer(first, false)">{{ t.dismiss }} <Cap v-if="!only" of="f" /></button>
+      </div>
+    </section>
+    <p v-if="sending.fault" class="fault line" role="alert">{{ sending.fault }}</p>
+    <p v-else-if="told" class="line" role="status">
+      {{ (told.isConfirmed ? t.confirmed : t.dismissed)(told.danger.number) }}
+      <button type="button" class="button plain" @click="answer(told.danger, !told.isConfirmed)">{{ told.isConfirmed ? t.dismissInstead : t.confirmInstead }}</button>
+    </p>
+  </div>
+</template>
+
+<style scoped>
+.dangers:empty {
+  display: none;
+}
+section {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--gap-3) var(--gap-6);
+  padding: var(--gap-3) var(--gap-4);
+  border-left: 6px solid var(--seal);
+  background: var(--seal-pale);
+}
+.about {
+  display: grid;
+  flex: 1 1 16rem;
+  gap: var(--gap-1);
+  min-width: 0;
+}
+h2 {
+  color: var(--seal);
+}
+h2 small {
+  margin-left: var(--gap-3);
+  font-size: var(--size-s);
+}
+.text {
+  max-height: 4.8em;
+  overflow: auto;
+  font-size: var(--size-l);
+  overflow-wrap: anywhere;
+}
+mark {
+  background: var(--seal);
+  color: var(--paper);
+}
+a {
+  text-decoration: underline;
+}
+.answers {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--gap-2);
+}
+.line {
+  padding: var(--gap-1) var(--gap-4);
+  border-bottom: 1px solid var(--line);
+}
+</style>

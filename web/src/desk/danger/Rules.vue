@@ -1,0 +1,191 @@
+<script setup lang="ts">
+import { computed, ref, shallowRef, watch } from 'vue'
+import { read } from '../../api/answers'
+import { attempt } from '../../api/attempt'
+import { call } from '../../api/call'
+import type { DangerRulesView, DangerTrial } from '../../api/types'
+import { draft } from '../../outbox/draft'
+import { uuid } from '../../outbox/ids'
+import { categories, isOffered, may } from '../../shell/session'
+import { moment } from '../../words/time'
+import { nameOf, words } from '../../words/words'
+import { useChoice } from '../choice'
+import PickField from '../forms/PickField.vue'
+import Panes from '../Panes.vue'
+import Rows, { type Row } from '../Rows.vue'
+import { brokenLine, rulesOf, typedOf, type Typed } from './rules'
+import { t } from './words'
+
+/** The rules by which dangers are recognised: read them, change them, try a sentence, save. */
+const SECTIONS = ['lists', 'misspellings', 'context', 'settings'] as const
+
+const { chosen, choose } = useChoice()
+const saved = read<DangerRulesView>(() => '/danger-rules', { isPrivate: true })
+/** Changes that are not saved yet, and the version that they began with. */
+const form = draft<{ typed: Typed | null; version: number }>('danger rules', { typed: null, version: 0 }, [])
+const edit = form.said
+const inForce = computed(() => saved.answer.value && typedOf(saved.answer.value.rules))
+const typed = ref<Typed | null>(null)
+const isChanged = computed(() => JSON.stringify(typed.value) !== JSON.stringify(inForce.value))
+const canSave = may('dispatcher') || may('operator')
+
+watch([() => saved.answer.value?.version, () => edit.value.typed], () => (typed.value = edit.value.typed ?? JSON.parse(JSON.stringify(inForce.value))))
+watch(
+  typed,
+  () => {
+    if (!inForce.value || isChanged.value === !!edit.value.typed) return
+    edit.value = isChanged.value ? { typed: typed.value, version: saved.answer.value!.version } : { typed: null, version: 0 }
+  },
+  { deep: true },
+)
+
+const kinds = computed(() => categories.value.filter(each => each.parent && isOffered(each)).map(each => ({ key: each.code, name: nameOf(each), hint: '' })))
+const rows = computed<Row[]>(() => [
+  ...(typed.value?.rules ?? []).map((each, at) => ({ key: `${at + 1}`, name: each.name || t.newRule, hint: kinds.value.find(({ key }) => key === each.category[0])?.name ?? '' })),
+  ...SECTIONS.map(key => ({ key, name: t.sections[key], hint: '' })),
+])
+const shown = computed(() => chosen.value || '1')
+const rule = computed(() => typed.value?.rules[Number(shown.value) - 1])
+
+function add() {
+  choose(`${typed.value!.rules.push({ name: t.newRule, category: [], lines: '' })}`)
+}
+
+function checked() {
+  const broken = brokenLine(typed.value!)
+  if (broken) throw new Error(t.brokenLine(broken))
+  if (typed.value!.rules.some(({ name }) => !name.trim())) throw new Error(t.needsName)
+  return rulesOf(typed.value!)
+}
+
+const sentence = ref('')
+const trial = shallowRef<DangerTrial>()
+const trying = attempt()
+watch([sentence, typed], () => (trial.value = undefined), { deep: true })
+const tryIt = () => trying.run(async () => (trial.value = await call<DangerTrial>('/danger-rules/trial', { body: { text: sentence.value, rules: checked() } })))
+
+const saving = attempt()
+const isSaved = ref(false)
+const save = () =>
+  saving.run(async () => {
+    await call('/danger-rules', { key: uuid(), body: { rules: checked() }, headers: { 'If-Match': `"v${edit.value.version}"` } })
+    await saved.refresh()
+    form.clear()
+    isSaved.value = true
+  })
+
+function discard() {
+  saving.fault = ''
+  form.clear()
+}
+
+const earlier = ref(1)
+const load = () =>
+  saving.run(async () => {
+    const { rules } = await call<DangerRulesView>(`/danger-rules?number=${earlier.value}`)
+    edit.value = { typed: typedOf(rules), version: saved.answer.value!.version }
+  })
+</script>
+
+<template>
+  <Panes :title="t.rules" :chosen="!!chosen" @back="choose('')">
+    <template #list>
+      <div class="tools">
+        <h2>{{ t.rules }}</h2>
+        <p class="soft">{{ t.rulesHow }}</p>
+        <button v-if="typed && canSave" type="button" class="button" @click="add">{{ t.add }}</button>
+      </div>
+      <p v-if="!typed" class="aside" role="status">{{ saved.problem.value?.message ?? words.loading }}</p>
+      <Rows v-else :rows="rows" :chosen="shown" @choose="choose" />
+    </template>
+
+    <article v-if="typed" class="rules">
+      <form class="trial" @submit.prevent="tryIt">
+        <label for="sentence">{{ t.trial }}</label>
+        <input id="sentence" v-model="sentence" class="input" required autocomplete="off" :placeholder="t.trialHow">
+        <button class="button" :disabled="trying.busy">{{ t.tryIt }}</button>
+        <p v-if="trying.fault" class="fault" role="alert">{{ trying.fault }}</p>
+        <p v-else role="status"><template v-if="trial">{{ !trial.danger ? t.noDanger : trial.rule ? t.byRule(trial.rule, trial.words!) : t.byExamples(trial.words!) }}</template></p>
+      </form>
+
+      <form @submit.prevent="save">
+        <fieldset :disabled="!canSave">
+          <template v-if="rule">
+            <div class="field"><label for="name">{{ t.name }}</label><input id="name" v-model="rule.name" class="input"></div>
+            <div class="field"><label for="category">{{ t.category }}</label><PickField id="category" v-model="rule.category" :label="t.category" :items="kinds" /></div>
+            <div class="field">
+              <label for="lines">{{ t.lines }}</label>
+              <ul id="lines-how" class="soft"><li v-for="each in t.linesHow" :key="each">{{ each }}</li></ul>
+              <textarea id="lines" v-model="rule.lines" class="input" rows="12" aria-describedby="lines-how" />
+            </div>
+            <div><button type="button" class="button" @click="typed.rules.splice(Number(shown) - 1, 1)">{{ t.remove }}</button></div>
+          </template>
+          <div v-else-if="shown === 'lists' || shown === 'misspellings'" class="field">
+            <label for="words">{{ t.sections[shown] }}</label>
+            <p class="soft">{{ t.sectionsHow[shown] }}</p>
+            <textarea id="words" v-model="typed[shown]" class="input" rows="18" />
+          </div>
+          <template v-else-if="shown === 'context'">
+            <div v-for="(label, name) in t.context" :key="name" class="field">
+              <label :for="name">{{ label }}</label>
+              <textarea :id="name" v-model="typed.context[name]" class="input" rows="3" />
+            </div>
+          </template>
+          <template v-else>
+            <label class="tick"><input v-model="typed.examples" type="checkbox"><span>{{ t.examples }}<small class="soft">{{ t.examplesHow }}</small></span></label>
+            <div class="field"><label for="other">{{ t.otherCategory }}</label><PickField id="other" v-model="typed.category" :label="t.otherCategory" :items="kinds" /></div>
+            <div class="field">
+              <label for="earlier">{{ t.earlier }}</label>
+              <div class="buttons">
+                <select id="earlier" v-model="earlier" class="input"><option v-for="each in saved.answer.value?.latest" :key="each" :value="each">{{ t.version(each) }}</option></select>
+                <button type="button" class="button" @click="load">{{ t.load }}</button>
+              </div>
+            </div>
+          </template>
+        </fieldset>
+        <p v-if="saving.fault" class="fault" role="alert">{{ saving.fault }}</p>
+        <div class="buttons">
+          <template v-if="canSave && isChanged">
+            <button class="button main" :disabled="saving.busy">{{ t.save }}</button>
+            <button type="button" class="button" @click="discard">{{ t.discard }}</button>
+          </template>
+          <p class="soft" role="status">{{ isChanged ? t.notSaved : `${isSaved ? t.saved : ''} ${t.inForce(t.version(saved.answer.value!.version), saved.answer.value!.saved_at ? moment(saved.answer.value!.saved_at) : '')}` }}</p>
+        </div>
+      </form>
+    </article>
+  </Panes>
+</template>
+
+<style scoped>
+.rules,
+form,
+fieldset {
+  display: grid;
+  gap: var(--gap-4);
+}
+.rules {
+  max-width: 60rem;
+  padding: var(--gap-6) var(--gap-4);
+}
+.trial {
+  gap: var(--gap-2);
+  padding: var(--gap-3) var(--gap-4);
+  border-radius: var(--round);
+  background: var(--sunk);
+  grid-template-columns: minmax(0, 1fr) auto;
+}
+.trial label,
+.trial p {
+  font-weight: 600;
+  grid-column: 1 / -1;
+}
+.buttons {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--gap-2);
+}
+.buttons select {
+  width: auto;
+}
+</style>

@@ -1,0 +1,44 @@
+import type { DangerRules, WordList } from '../../api/types'
+
+/** The rules as they are typed: several lines in one text, a list as `name: words`. */
+export interface Typed {
+  rules: { name: string; category: string[]; lines: string }[]
+  lists: string
+  misspellings: string
+  context: DangerRules['context']
+  examples: boolean
+  category: string[]
+}
+
+const COLON = /[:：]/
+const linesOf = (text: string): string[] => text.split('\n').map(line => line.trim()).filter(Boolean)
+const written = (lists: WordList[]): string => lists.map(({ name, words }) => `${name}：${words}`).join('\n')
+
+function listsOf(text: string): WordList[] {
+  return linesOf(text).map(line => {
+    const [name, ...words] = line.split(COLON)
+    return { name: name!.trim(), words: words.join('、').trim() }
+  })
+}
+
+export const typedOf = ({ rules, lists, misspellings, context, examples, category }: DangerRules): Typed => ({
+  rules: rules.map(each => ({ name: each.name, category: each.category ? [each.category] : [], lines: each.lines.join('\n') })),
+  lists: written(lists),
+  misspellings: written(misspellings),
+  context: { ...context },
+  examples,
+  category: category ? [category] : [],
+})
+
+export const rulesOf = ({ rules, lists, misspellings, context, examples, category }: Typed): DangerRules => ({
+  rules: rules.map(each => ({ name: each.name.trim(), category: each.category[0] ?? null, lines: linesOf(each.lines) })),
+  lists: listsOf(lists),
+  misspellings: listsOf(misspellings),
+  context,
+  examples,
+  category: category[0] ?? null,
+})
+
+/** Return the first line of a list that has no name, or no words. */
+export const brokenLine = ({ lists, misspellings }: Typed): string | undefined =>
+  linesOf(`${lists}\n${misspellings}`).find(line => listsOf(line).some(({ name, words }) => !name || !words))

@@ -1,0 +1,7 @@
+import type { CaseSummary } from '../api/types'
+
+/** The last of the six steps in which nobody has dealt with the matter yet: 处置. */
+const HANDLING = 3
+
+/** Return whether a case is a danger to life that no department has answered. */
+export const isLiveDanger = ({ danger, step }: Pick<CaseSummary, 'danger' | 'step'>): boolean => !!danger && step > 0 && step <= HANDLING
