@@ -230,8 +230,8 @@ def test_a_confidence_is_written_without_a_network_and_corrected_and_leaves_the_
         page.get_by_label("听到什么，做了什么").fill(told)
         page.get_by_role("checkbox", name="保密").check()
         looks_well(page, "entry")
-        page.get_by_role("button", name="保存", exact=True).click()
-        page.get_by_text("保密日志").wait_for()
+        page.get_by_role("button", name="保存并上报").click()
+        page.get_by_text("保密日志").first.wait_for()
     expect(page.get_by_text("保密日志")).to_have_count(0, timeout=30_000)
 
     page = phone.open("/diary")
@@ -246,6 +246,8 @@ def test_a_confidence_is_written_without_a_network_and_corrected_and_leaves_the_
     looks_well(page, "diary")
     stored = page.evaluate(STORED)
     assert (HEARD in stored, "挨打" in stored) == (True, False)
+    case_id = entries(district.person(WORKER))[retold]["case_id"]
+    assert "挨打" not in district.person("clerk-c02").get(f"/cases/{case_id}").text
     exported = district.person(WORKER).get("/diary/file").text
     assert (HEARD in exported, "挨打" in exported) == (True, False)
 
@@ -317,7 +319,7 @@ def test_the_window_takes_any_matter_and_a_volunteer_gets_a_certificate(district
     sign_in_by_code(leader, district, head.person.phone)
     roster = leader.open("/volunteers")
     roster.get_by_text("您是队长").wait_for()
-    has_no_barriers(roster)
+    looks_well(roster, "team")
     roster.get_by_role("button", name="接收", exact=True).click()
     roster.get_by_text("已接收的队员（2人）").wait_for()
     page.reload()
@@ -387,3 +389,16 @@ def test_the_pages_have_no_barriers_in_english_and_large_letters(phone, sit_down
         desk.goto(phone.base + address)
         desk.get_by_text(text).wait_for()
         check(desk)
+
+
+def test_a_transferred_workers_phone_drops_the_diary_of_the_former_grid(district, phone):
+    worker = district.person(WORKER)
+    assert worker.post("/diary", {"household": HOME, "heard": DARK}).ok
+    page = phone.open("/diary")
+    eventually(lambda: page.evaluate(STORED), lambda stored: DARK in stored)
+    account_id = worker.get("/me").json()["account"]["account_id"]
+    appointment = {"roles": ["grid_worker"], "community": "c02", "grid": "c02-g03"}
+    change = {"appointments": [appointment]}
+    assert district.person("operator").post(f"/accounts/{account_id}/change", change).ok
+    page.get_by_text("还没有日志").wait_for()
+    eventually(lambda: page.evaluate(STORED), lambda stored: DARK not in stored)

@@ -106,6 +106,23 @@ def test_the_api_answers_what_it_answered(district: District, released: Baseline
     assert found == []
 
 
+def test_the_diary_opens_and_names_nobody_and_volunteers_wait_to_be_accepted(
+    district: District, released: Baseline
+) -> None:
+    worker, clerk = district.person("worker-c02-g01"), district.person("clerk-c02")
+    entries = worker.get("/diary").json()["items"]
+    roster = [each for team in clerk.get("/volunteers").json()["teams"] for each in team["roster"]]
+    has_rounds = released.version != "0.1.0"
+    assert (bool(entries), bool(roster)) == (has_rounds, has_rounds)
+    if released.version == "0.2.0":
+        assert {(each["speaker"], each["confidential"]) for each in entries} == {(None, False)}
+        assert {each["accepted"] for each in roster} == {False}
+        entry = next(each for each in entries if each["heard"])
+        done(worker, f"/diary/{entry['entry_id']}/corrections", {"heard": "听错了。"})
+        corrected = worker.get("/diary").json()["items"][entries.index(entry)]
+        assert [each["heard"] for each in corrected["earlier"]] == [entry["heard"]]
+
+
 def test_a_new_case_is_reported_and_archived(district: District) -> None:
     worker = district.person("worker-c01-g01")
     now = clock.now(district).isoformat()

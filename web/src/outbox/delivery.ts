@@ -27,8 +27,7 @@ export async function deliver({ key }: Entry): Promise<void> {
     const receipt = await call<Receipt>(await pathOf(entry), { key, body: entry.sent! })
     await store.settle({
       ...entry,
-      // Confidential words stay on the device only until they have arrived.
-      ...(entry.body.confidential === true && entry.kind === 'diary' && { body: {}, sent: null, form: null }),
+      ...(entry.isPrivate && { body: {}, sent: null, form: null }),
       state: 'arrived',
       problem: null,
       number: receipt?.number ?? null,

@@ -27,6 +27,8 @@ export interface Made {
   /** The files of each field of the request. */
   shots?: Record<string, Shot[]>
   caseId?: string | null
+  /** Its words stay on this device only until they have arrived. */
+  isPrivate?: boolean
   /** The form that it was made with, which begins anew. */
   draft?: Pick<Draft<object>, 'key' | 'form' | 'clear'>
   /** What is said about the case that this makes: `{case_id}` in its path stands for it. */
@@ -132,6 +134,7 @@ function entryOf(made: Made, account: string, key: string, form: Form | null): E
     problem: null,
     number: null,
     form: form && formOf(form, key),
+    ...(made.isPrivate && { isPrivate: true }),
   }
 }
 

@@ -55,6 +55,8 @@ export interface Entry {
   number: string | null
   /** The form it was made with, so that it can be corrected. */
   form: Form | null
+  /** Its words stay on this device only until they have arrived. */
+  isPrivate?: boolean
 }
 
 /** A file's bytes. An ArrayBuffer, since WebKit has lost blobs that were kept in IndexedDB. */

@@ -95,6 +95,15 @@ export interface Farewell {
 // A session may have expired before its account was closed, and then nobody says so. The open page keeps what it shows.
 watch(signedOut, hasEnded => hasEnded && !endReason.value && void eraseCopies(callerId()))
 
+const gridsOf = ({ grid, further_grids: further = [] }: Account): (string | null)[] => [grid, ...further]
+
+// After a transfer, the diary and the residents of the former grid do not stay on the device.
+watch(account, (present, former) => {
+  if (!present || !former || present.account_id !== former.account_id) return
+  const keepsAll = present.community === former.community && gridsOf(former).every(grid => gridsOf(present).includes(grid))
+  if (!keepsAll) void eraseCopies(present.account_id).then(refreshAll)
+})
+
 watch(endReason, async reason => {
   if (!reason) return
   const owner = callerId()

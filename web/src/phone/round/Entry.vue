@@ -80,14 +80,16 @@ async function submit(reports: boolean) {
       ...(isKept && { keeps: promised }),
     },
     times: { done_at: Date.now() },
+    isPrivate: confidential,
   }
   if (reports) {
     const grid = home.value?.grid ?? account.value?.grid
     await keep({
       kind: 'report',
       path: '/cases',
-      title: heard.trim(),
-      body: { grid, text: heard.trim(), category: null, channel: 'app', ...(address && { address }) },
+      title: confidential ? text.confidentialEntry : heard.trim(),
+      body: { grid, text: heard.trim(), category: null, channel: 'app', ...(address && { address }), ...(confidential && { confidential }) },
+      isPrivate: confidential,
       times: { occurred_at: Date.now() },
       draft: form,
       next: entry,
@@ -144,6 +146,7 @@ async function submit(reports: boolean) {
         <input v-if="said.everyDays" v-model="said.why" class="input" v-bind="PlanVisitsLimits.about" :aria-label="text.why" :placeholder="text.whyHow">
         <p v-if="said.everyDays && isConfidential" class="soft">{{ text.whyIsOpen }}</p>
       </fieldset>
+      <p v-if="isConfidential && !promised" class="soft">{{ text.reportedInConfidence }}</p>
       <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
       <div class="last">
         <button class="button main">{{ text.save }}</button>
