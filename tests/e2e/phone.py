@@ -170,6 +170,13 @@ def write(page: Page, text: str, *photos: Path) -> None:
     page.fill("#text", text)
 
 
+def choose(page: Page, category: str) -> None:
+    """Choose a category by its code."""
+    page.get_by_role("button", name="更多类别").click()
+    page.get_by_role("combobox").fill(category)
+    page.get_by_role("option").first.click()
+
+
 def add_photos(page: Page, *photos: Path, at: int = 0) -> None:
     """Take photos with the form's camera, of which some have two."""
     camera = page.locator(".shots").nth(at)

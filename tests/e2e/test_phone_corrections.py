@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 
 import pytest
-from playwright.sync_api import Browser, Page, Playwright
+from playwright.sync_api import Browser, Playwright
 
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, eventually
-from tests.e2e.phone import Handset, found, handset, has_no_barriers, launch, show_as, write
+from tests.e2e.phone import Handset, choose, found, handset, has_no_barriers, launch, show_as, write
 from tests.e2e.test_reference_changes import today
 
 pytestmark = pytest.mark.slow
@@ -22,13 +22,6 @@ def browser(playwright: Playwright) -> Iterator[Browser]:
     """The browser in which the phones are at home."""
     with launch(playwright) as browser:
         yield browser
-
-
-def choose(page: Page, category: str) -> None:
-    """Choose a category by its code."""
-    page.get_by_role("button", name="更多类别").click()
-    page.get_by_role("combobox").fill(category)
-    page.get_by_role("option").first.click()
 
 
 @pytest.fixture(scope="module")

@@ -8,8 +8,7 @@ from playwright.sync_api import Browser, Page, Playwright, expect
 
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_photo, a_report
-from tests.e2e.phone import Handset, add_photos, handset, launch, show_as
-from tests.e2e.test_phone_corrections import choose
+from tests.e2e.phone import Handset, add_photos, choose, handset, launch, show_as
 
 pytestmark = pytest.mark.slow
 
@@ -66,8 +65,9 @@ def test_a_photo_with_a_category_is_sent_without_words_and_listed_by_its_categor
     with page.expect_response(lambda answer: answer.url.endswith("/api/v1/cases")) as sent:
         send(page)
     assert sent.value.status == 201
+    case_id = sent.value.json()["case_id"]
     phone.open("/records")
-    expect(page.locator(f"a[href$='{sent.value.json()['case_id']}'] .text")).to_have_text("路灯故障")
+    expect(page.locator(f"a[href$='{case_id}'] .text")).to_have_text("路灯故障")
 
 
 def test_a_danger_is_sent_without_words(phone: Handset) -> None:

@@ -8,8 +8,8 @@ import Row from './Row.vue'
 /** The cases of a list: what was reported, when, and where it stands; for the staff also in which grid. */
 const props = defineProps<{ page: CasePage | null; grids?: boolean }>()
 
-const noteOf = ({ grid, category, reported_at: reportedAt }: CasePage['items'][number]) => {
-  const codes = [props.grids && grid, category].filter(Boolean) as string[]
+const noteOf = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['items'][number]) => {
+  const codes = [props.grids && grid, excerpt && category].filter(Boolean) as string[]
   return [...codes.map(code => named(props.page?.names, code)), since(Date.parse(reportedAt))].join(' · ')
 }
 </script>

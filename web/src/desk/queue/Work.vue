@@ -1,19 +1,25 @@
 <script setup lang="ts">
+import { computed } from 'vue'
+import { titleOf } from '../case/course'
 import { said } from './words'
 
 /** One thing that waits: what it is about, and beside it what can be done now; on narrow screens that comes first. */
-defineProps<{ number: string; title: string; about?: string }>()
+const props = defineProps<{ number: string; title: string; about?: string }>()
+
+/** A longer report would push the buttons off the screen: its first sentence is the heading, and all of it follows. */
+const LONGEST_HEADING = 120
+const isLong = computed(() => props.title.length > LONGEST_HEADING)
 </script>
 
 <template>
   <article>
     <header>
       <p class="soft number">{{ number }}</p>
-      <h2>{{ title }}</h2>
+      <h2>{{ isLong ? titleOf(title) : title }}</h2>
       <p v-if="about" class="soft">{{ about }}</p>
     </header>
     <section class="now" :aria-label="said.now"><slot name="now" /></section>
-    <div class="facts"><slot /></div>
+    <div class="facts"><p v-if="isLong" class="whole">{{ title }}</p><slot /></div>
   </article>
 </template>
 
@@ -27,6 +33,9 @@ article {
 h2 {
   margin: var(--gap-1) 0;
   font-size: var(--size-xl);
+}
+h2,
+.whole {
   white-space: pre-wrap;
   overflow-wrap: anywhere;
 }
