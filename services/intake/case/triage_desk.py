@@ -82,7 +82,10 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
         similar = alike(connection, page, now=now)
     items = (
         _item(case, principal, waits.get(case.case_id))
-        | {"suggestions": suggester.suggestions(case.text), "similar": similar[case.case_id]}
+        | {
+            "suggestions": suggester.suggestions(case.text, named=case.category),
+            "similar": similar[case.case_id],
+        }
         for case in page
     )
     return TriagePage(items=tuple(TriageItem(**each) for each in items), next_cursor=further)

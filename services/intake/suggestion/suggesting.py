@@ -46,11 +46,13 @@ class Suggester:
             self._knowledge = Knowledge(_known_of(connection, in_force.values()))
             self._categories, self._learned = in_force, cases
 
-    def suggestions(self, text: str) -> tuple[Suggestion, ...]:
-        """Return the likeliest categories of a report, the best first."""
+    def suggestions(self, text: str, *, named: str | None = None) -> tuple[Suggestion, ...]:
+        """Return the likeliest categories of a report, the best first; before them that which it names."""
+        chosen = [(named, 1.0)] if named is not None and named in self._categories else []
+        guessed = [(code, share) for code, share in self._knowledge.guesses(text, most=MOST) if code != named]
         return tuple(
             Suggestion(category=code, lead=self._categories[code].department, share=round(share, 3))
-            for code, share in self._knowledge.guesses(text, most=MOST)
+            for code, share in (*chosen, *guessed)[:MOST]
         )
 
 

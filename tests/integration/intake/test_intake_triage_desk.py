@@ -55,6 +55,12 @@ def first_suggestion(intake: Intake) -> str:
     return triage(intake)[-1].suggestions[0].category
 
 
+def test_the_category_that_a_confidential_report_names_is_suggested_first(intake: Intake) -> None:
+    report(intake, category="0301", confidential=True)
+    (item,) = triage(intake)
+    assert (item.confidential, [each.category for each in item.suggestions[:2]]) == (True, ["0301", "0202"])
+
+
 def test_a_report_is_shown_whole_with_a_suggested_category_and_its_department(intake: Intake) -> None:
     case_id = report(intake)
     (item,) = triage(intake)

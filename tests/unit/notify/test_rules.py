@@ -107,6 +107,12 @@ def test_an_event_tells_exactly_whom_it_concerns(kind: type[Told], expected: set
     assert whom(an_event(kind)) == expected
 
 
+def test_the_dispatcher_is_told_of_a_confidential_case_and_makes_its_return_visit() -> None:
+    assert (DISPATCHER, "case.to_redact") in whom(an_event(intake.CaseReported, confidential=True))
+    checked = whom(an_event(intake.CaseChecked, confidential=True))
+    assert {who for who, template in checked if template == "case.to_visit"} == {DISPATCHER}
+
+
 def test_every_line_of_the_table_is_expected_here() -> None:
     assert {kind for kind, _ in EXPECTED} == set(RULES)
 

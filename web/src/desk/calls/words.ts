@@ -18,7 +18,7 @@ const zh = {
   dangerHeard: '这件事可能有生命危险，已提醒调度员。请对方立即拨打119、120或110。',
   dangerHow: '请对方先拨打119、120或110。',
   anonymous: '匿名',
-  anonymousHow: '不登记对方的电话和称呼，不回访，并且保密。',
+  anonymousHow: '不记姓名和号码，不回访，并且保密。',
   confidential: '对方要求保密',
   confidentialHow: '部门和社区只看到调度员的转办稿。',
   place: '在哪个楼栋或网格',

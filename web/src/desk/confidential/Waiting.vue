@@ -4,6 +4,7 @@ import { read, refreshAll } from '../../api/answers'
 import type { CasePage } from '../../api/types'
 import Sheet from '../../ui/Sheet.vue'
 import { caseTitle } from '../../words/title'
+import { readNames } from '../queue/names'
 import Redact from './Redact.vue'
 import { said } from './words'
 
@@ -18,6 +19,20 @@ const items = computed(() => [
 ])
 const chosen = ref<(typeof items.value)[number] | null>(null)
 
+const visit = ref<InstanceType<typeof Visit>>()
+
+function choose(item: (typeof items.value)[number]) {
+  chosen.value = item
+  if (item.isVisit) void readNames()
+}
+
+/** The keys of the page do nothing in a dialog. */
+function press({ key, target }: KeyboardEvent) {
+  if ((target as Element).closest('textarea')) return
+  if (key === 't') void visit.value?.reveal()
+  else if (/^[0-5n]$/.test(key)) visit.value?.press(key)
+}
+
 function done() {
   chosen.value = null
   refreshAll()
@@ -29,14 +44,14 @@ function done() {
     <h3>{{ said.waiting }}</h3>
     <ul>
       <li v-for="each in items" :key="`${each.case_id} ${each.isVisit}`">
-        <button type="button" @click="chosen = each">
+        <button type="button" @click="choose(each)">
           <span>{{ caseTitle(each.excerpt, each.category) }}</span>
           <small>{{ each.isVisit ? said.toVisit : said.toRedact }}</small>
         </button>
       </li>
     </ul>
-    <Sheet :model-value="!!chosen" :title="chosen?.isVisit ? said.visit : said.write" @update:model-value="chosen = null">
-      <Visit v-if="chosen?.isVisit" :id="chosen.case_id" @done="done" />
+    <Sheet :model-value="!!chosen" :title="chosen?.isVisit ? said.visit : said.write" @update:model-value="chosen = null" @keydown="press">
+      <Visit v-if="chosen?.isVisit" :id="chosen.case_id" ref="visit" @done="done" />
       <Redact v-else-if="chosen" :id="chosen.case_id" @done="done" />
     </Sheet>
   </section>
