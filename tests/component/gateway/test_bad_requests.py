@@ -63,7 +63,7 @@ def test_a_field_that_is_not_right_is_named_with_its_reason(
 
 def test_what_is_missing_is_named(cell: Cell) -> None:
     response = cell.post("/cases", {}, token=cell.worker())
-    assert response.get_json()["fields"] == dict.fromkeys(("text", "occurred_at", "channel"), "required")
+    assert response.get_json()["fields"] == dict.fromkeys(("occurred_at", "channel"), "required")
 
 
 def test_a_thousand_unknown_fields_are_not_all_repeated(cell: Cell) -> None:
