@@ -54,7 +54,7 @@ OWN_CASE = {REPORT, ANSWER, "report's photo", "answer's photo"}
 MERGED_CASE = {MERGED, "merged report's photo"}
 EVERYTHING = {*OWN_CASE, *MERGED_CASE, DIARY, ERRAND, HELP, HELP_ADDRESS}
 
-# A POST with an Idempotency-Key is a command. Each one without must be here or in `Scene.bodies`.
+# A POST with an Idempotency-Key is a command. Any other that a reader may use is here or in `Scene.bodies`.
 WRITING_POSTS = re.compile(
     rf"{API}/(sessions|second-factor|invitations|me/password|me/contacts)(/.*)?"
     rf"|{API}/(accounts/[^/]+/invitations|messages/[^/]+/read|votes/[^/]+/ballots)"
@@ -217,11 +217,8 @@ class Scene:
         """The body of each POST that only reads."""
         reason = {"reason": "本人到窗口申请, 已核对身份证"}
         return {
-            f"{API}/announcements/preview": {"places": [GRID]},
-            f"{API}/cases/<uuid:case_id>/contact": {},
             f"{API}/decision-rules/<code>/outcome": {"counts": {}},
             f"{API}/homes/search": {"address": ADDRESS},
-            f"{API}/people/callers": {"phone": self.words[REPORT].number},
             f"{API}/people/search": {"name": self.words[REPORT].name},
             f"{API}/people/<uuid:person_id>/data": reason,
             f"{API}/people/<uuid:person_id>/reveal": reason | {"fields": ["name", "phone", "address"]},
@@ -327,6 +324,8 @@ class Search:
         has_role = self._reader is not None and access.allows(self._reader.roles)
         # The public tries every variant of a public route. One shows whether a session adds anything.
         is_public = not access.signed_in
+        if route.method == "POST" and (is_public or has_role):
+            assert route.rule in self._scene.bodies, f"add {route.rule} to WRITING_POSTS or Scene.bodies"
         for call in islice(self._calls(route), 1 if is_public and self._reader else None):
             status = self._send(call, route.rule).status_code
             statuses.add(status)
@@ -339,8 +338,7 @@ class Search:
 
     def _calls(self, route: Route) -> Iterator[Call]:
         """Yield every combination of what is required, and with it each optional value alone."""
-        bodies = self._scene.bodies
-        assert route.method == "GET" or route.rule in bodies, f"does {route.rule} write, or only read?"
+        body = self._scene.bodies.get(route.rule, {}) if route.method == "POST" else None
         required = [each for each in route.query if each.get("required")]
         optional = [
             {each["name"]: value}
@@ -354,7 +352,7 @@ class Search:
             for values in product(*(self._tried(each["name"], each["schema"]) for each in required)):
                 for option in ({}, *optional):
                     query = longest | dict(zip(names, values, strict=True)) | option
-                    yield Call(path, query, bodies[route.rule] if route.method == "POST" else None)
+                    yield Call(path, query, body)
 
     def _paths(self, rule: str) -> list[str]:
         part = _PARAMETER.search(rule)
