@@ -74,3 +74,8 @@ def test_what_stands_beside_a_number_stays(text: str, shown: str) -> None:
 )
 def test_flats_dates_amounts_and_case_numbers_stay(text: str) -> None:
     assert masked(text) == text
+
+
+@pytest.mark.parametrize("address", ["长安路288-1502", "238/1502室", "28栋302 1501"])
+def test_a_house_number_with_a_flat_is_no_phone_number(address: str) -> None:
+    assert masked(f"{address}，电话2881502，3号楼138 0000 0000") == f"{address}，电话****，3号楼****"
