@@ -27,6 +27,7 @@ from tests.support.cells import own_cell, start
 from tests.support.released import verify
 
 VOTERS = 3
+NEW_CATEGORIES = {WATCH_CATEGORY, "0490", "0491", "0590"}
 QUIET = Display(quiet=True)
 
 
@@ -83,13 +84,16 @@ def close(district: District, case_id: str) -> None:
     assert done(district.person("archivist"), f"/cases/{case_id}/archive", {})["state"] == "archived"
 
 
-def without_the_new_category(path, answer, before):
-    """An upgrade adds the category of watches; all others have to be as they were."""
-    if not path.startswith("/reference/categories") or any(
-        each["code"] == WATCH_CATEGORY for each in before["items"]
-    ):
-        return answer
-    return answer | {"items": [each for each in answer["items"] if each["code"] != WATCH_CATEGORY]}
+def without_additions(path, answer, before):
+    """An upgrade adds categories for emergencies and a step; all others have to be as they were."""
+    if path.startswith("/reference/categories"):
+        added = NEW_CATEGORIES - {each["code"] for each in before["items"]}
+        return answer | {"items": [each for each in answer["items"] if each["code"] not in added]}
+    if path.startswith("/cases/") and "actions" in answer:
+        return answer | {
+            "actions": [each for each in answer["actions"] if each["step"] != "mark_confidential"]
+        }
+    return answer
 
 
 def test_the_api_answers_what_it_answered(district: District, released: Baseline) -> None:
@@ -99,7 +103,7 @@ def test_the_api_answers_what_it_answered(district: District, released: Baseline
         found = [
             f"{path} {place}"
             for login, path, before in told
-            for place in changed(before, without_the_new_category(path, people.get(login, path), before))
+            for place in changed(before, without_additions(path, people.get(login, path), before))
             # The wording of names and messages may change.
             if not place.endswith(("_zh", "_en"))
         ]

@@ -184,7 +184,7 @@ QUERIES = (
     *danger.QUERIES,
     intake.ListOwnReports(cursor="WzFd"),
     governance.ListOwnVotes(),
-    governance.ListVotesForCaller(limit=5),
+    governance.ListVotesForCaller(cursor="abc", limit=5),
     governance.ListOwnStatements(),
     imports.GetImportKey(),
     imports.GetImportSample(kind=ImportKind.UNITS),

@@ -23,6 +23,7 @@ FURTHER = {
         "organisation",
         "own_data",
         "rounds",
+        "sessions",
     ),
     "intake": ("published",),
     "governance": ("funds",),

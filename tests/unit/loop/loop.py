@@ -36,6 +36,7 @@ from services.governance.reference import repository as known
 from services.intake.case import handlers as intake_handlers
 from services.intake.case import repository as cases
 from services.intake.case.case import Case
+from services.intake.danger.repository import CurrentRecogniser, default_recogniser
 from services.intake.reference import repository as mirror
 from services.intake.reference.values import Category, Department, Place
 from tests.support.memory import Line, MemoryService
@@ -182,7 +183,10 @@ def _intake() -> MemoryService:
         "intake",
         events=intake_handlers.EVENTS,
         commands=intake_handlers.COMMANDS,
-        derived={cases.StoredTimelines: lives},
+        derived={
+            cases.StoredTimelines: lives,
+            CurrentRecogniser: lambda _: {"current": default_recogniser()},
+        },
         methods=_MONDAY_TO_FRIDAY,
     )
     service.tables[mirror.PlaceStore][GRID] = Place(

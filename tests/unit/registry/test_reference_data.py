@@ -75,13 +75,16 @@ def test_no_two_places_have_the_same_name(data: ReferenceData) -> None:
         assert len(set(names)) == len(names)
 
 
-def test_there_are_twelve_headings_with_six_categories_each_besides_that_of_watches(
+def test_there_are_twelve_headings_with_six_categories_each_besides_those_of_emergencies(
     data: ReferenceData,
 ) -> None:
+    emergencies = {WATCH_CATEGORY, "0490", "0491", "0590"}
     headings = [category.code for category in data.categories if category.parent is None]
     assert headings == [f"{number:02}" for number in range(1, 13)]
     assert Counter(
-        category.parent for category in data.categories if category.parent and category.code != WATCH_CATEGORY
+        category.parent
+        for category in data.categories
+        if category.parent and category.code not in emergencies
     ) == dict.fromkeys(headings, 6)
 
 
