@@ -13,6 +13,7 @@ const LARGEST_AT_ONCE = 4 * 1024 * 1024
 interface Receipt {
   case_id?: string
   number?: string
+  danger?: boolean
 }
 
 /**
@@ -31,6 +32,7 @@ export async function deliver({ key }: Entry): Promise<void> {
       state: 'arrived',
       problem: null,
       number: receipt?.number ?? null,
+      isDanger: !!receipt?.danger,
       caseId: receipt?.case_id ?? entry.caseId,
     })
   } catch (error) {

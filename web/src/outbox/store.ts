@@ -53,6 +53,8 @@ export interface Entry {
   state: State
   problem: { code: string; title: string; detail: string } | null
   number: string | null
+  /** The system has answered that a life may be in danger. */
+  isDanger?: boolean
   /** The form it was made with, so that it can be corrected. */
   form: Form | null
   /** Its words stay on this device only until they have arrived. */

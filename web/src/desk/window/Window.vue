@@ -11,6 +11,7 @@ import Item from '../../phone/decide/Item.vue'
 import Nearby from '../../phone/Nearby.vue'
 import { said as ofRound } from '../../phone/round/words'
 import { dayOf } from '../../words/time'
+import { said as ofCalls } from '../calls/words'
 import Frame from '../Frame.vue'
 import { blank, takeMatter } from './matter'
 import PaperForms from './PaperForms.vue'
@@ -29,7 +30,8 @@ const sending = attempt()
 const submit = () => sending.run(async () => {
   taken.value = ''
   if (!home.value || !given.value.person) throw new Error(said.needsWho)
-  taken.value = said.taken(await takeMatter(given.value, home.value))
+  const receipt = await takeMatter(given.value, home.value)
+  taken.value = [said.taken(receipt?.number ?? ''), receipt?.danger && ofCalls.dangerHeard].filter(Boolean).join(' ')
   form.clear()
 })
 const print = () => window.print()

@@ -12,21 +12,21 @@ const CATEGORIES: Record<string, string> = { question: '0706', complaint: '1106'
 /** What was sent without an answer: it is sent again as it was, so that it is carried out once. */
 let tried: { said: string; key: string; count: string; at: string } | null = null
 
-/** Pass a matter on to where it belongs, and count it. Return the number of its case, if it has become one. */
-export async function takeMatter(matter: Matter, home: Doorstep): Promise<string> {
+/** Pass a matter on to where it belongs, and count it. Return the receipt of its case, if it has become one. */
+export async function takeMatter(matter: Matter, home: Doorstep): Promise<CaseReceipt | undefined> {
   const said = JSON.stringify(matter)
   if (tried?.said !== said) tried = { said, key: uuid(), count: uuid(), at: new Date(now()).toISOString() }
   const { household, person, kind, text, settled } = matter
   const { key, count, at } = tried
-  let number = ''
+  let receipt: CaseReceipt | undefined
   if (settled) await call('/diary', { key, body: { household, person_id: person, heard: text } })
   else if (kind === 'help') await call('/volunteers/tasks', { key, body: { place: household, about: text, on: localDay(3) } })
   else if (kind !== 'errand') {
     const body = { grid: home.grid, caller: person, channel: 'counter', text, category: CATEGORIES[kind] ?? null, occurred_at: at, ...(matter.confidential && { confidential: true }) }
-    number = (await call<CaseReceipt>('/cases', { key, body })).number
+    receipt = await call<CaseReceipt>('/cases', { key, body })
   }
   await call('/window/contacts', { key: count, body: { settled } })
   tried = null
   if (kind === 'errand' && !settled) goWith('/errands/new', { household, person, about: text })
-  return number
+  return receipt
 }
