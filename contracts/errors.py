@@ -545,6 +545,11 @@ CODES: dict[str, Problem] = {
         "This community is new; its residents elect their representatives before these can meet",
         "本社区刚成立，须先选出居民代表，才能召开居民代表会议",
     ),
+    "danger_would_be_lost": Problem(
+        409,
+        "A danger cannot be merged into an ordinary case. Confirm or dismiss the danger first",
+        "险情不能并入普通案件。确有危险请单独确认派遣；没有危险请先排除，再并案",
+    ),
     "unreadable_rule": Problem(
         422, "A line of the rules cannot be read; correct it", "规则里有一行写法不对，请修改"
     ),

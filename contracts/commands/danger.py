@@ -48,7 +48,8 @@ class OpenDanger(msgspec.Struct, frozen=True, kw_only=True):
 
     `words` are those by which it is recognised, None if only the reporter says so, and `rule` is the rule
     that they meet, None if they only resemble the examples. At `confirms_at` it counts as confirmed. `lead`
-    is the department that has the case or, while its `state` is `reported`, the one that would get it.
+    is the department that has the case or, until it is classified, the one that would get it.
+    If `withheld`, the report is confidential, and the department reads nothing until it is redacted.
     """
 
     case_id: UUID
@@ -58,6 +59,7 @@ class OpenDanger(msgspec.Struct, frozen=True, kw_only=True):
     status: DangerStatus
     text: str
     address: str
+    withheld: bool
     community: str
     grid: str
     reported_at: datetime

@@ -29,10 +29,12 @@ _MOVING_STEPS = {
     },
     "awaiting_reporter": {
         "answer_question": "reported",
+        "classify": "classified",
         "withdraw": "cancelled",
         "give_up": "cancelled",
     },
     "classified": {
+        "answer_question": "classified",
         "merge": "merged",
         "split": "classified",
         "work_order.offered": "classified",
@@ -41,12 +43,13 @@ _MOVING_STEPS = {
         "work_order.signed": "in_progress",
     },
     "in_progress": {
+        "answer_question": "in_progress",
         "work_order.recalled": "classified",
         "work_order.extended": "in_progress",
         "work_order.suspended": "suspended",
         "work_order.completed": "answered",
     },
-    "suspended": {"work_order.resumed": "in_progress"},
+    "suspended": {"answer_question": "suspended", "work_order.resumed": "in_progress"},
     "answered": {"pass_check": "checked or closed", "fail_check": "classified"},
     "checked": {
         "record_attempt": "checked",

@@ -25,7 +25,7 @@ routes.command(
     f"{CASE}/merge",
     intake.MergeCase,
     DISPATCHER,
-    problems=(*STEP, "master_not_open", "same_case"),
+    problems=(*STEP, "master_not_open", "same_case", "danger_would_be_lost"),
     example={"master": "6a0f4c1e-1f57-5a3d-9a67-2f8e1b0c7d42"},
 )
 routes.command(

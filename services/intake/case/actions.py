@@ -69,6 +69,7 @@ def _facts(case: Case, by: By, principal: Principal, now: datetime) -> Facts:
         anonymous=case.anonymous,
         confidential=case.confidential,
         escalation=case.escalation,
+        question_open=case.question_open,
         danger=case.danger,
         danger_confirmed=case.danger_status is DangerStatus.CONFIRMED,
         closure=case.closure,

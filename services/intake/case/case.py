@@ -120,6 +120,11 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         return None if self.point is None else self.point.latitude_deg
 
     @property
+    def question_open(self) -> bool:
+        """Whether the reporter has not answered the last question."""
+        return self.question is not None and self.answer is None
+
+    @property
     def anonymous(self) -> bool:
         """Whether the reporter is unknown."""
         return self.reporter_id is None

@@ -18,7 +18,7 @@ def waits_for_dispatcher(case: Case) -> bool:
 
 def classify_by_rule(case: Case, category: Category | None, *, now: datetime) -> Decided:
     """分类 by the category that was named: its department takes the lead."""
-    facts = Facts(by=By.RULE, now=now, category=category)
+    facts = Facts(by=By.RULE, now=now, category=category, danger=case.danger)
     return classified(case, facts, Mover(By.RULE, now), lead=None, co_handlers=())
 
 

@@ -50,6 +50,8 @@ def of_answer(case: Case, *, recognised: bool, now: datetime) -> dict[str, objec
     """Return the changes by which a reporter's answer puts a danger before the dispatcher."""
     if not (case.danger or recognised):
         return {}
+    if case.danger and case.lead is not None:
+        return {}
     status = case.danger_status if case.danger else DangerStatus.SUSPECTED
     return {"danger": True, "danger_status": status, "danger_due_at": now + ANSWER_WITHIN}
 
@@ -93,6 +95,11 @@ def dismiss(
     return decided if waits_for_dispatcher(decided.case) else _dispatched(decided, named, now=now)
 
 
+def can_be_dispatched(case: Case) -> bool:
+    """Return whether a case waits to be classified; a danger does so even while a question is open."""
+    return case.state is State.REPORTED or (case.danger and case.state is State.AWAITING_REPORTER)
+
+
 def _confirmed(case: Case, row: Row, mover: Mover, status: DangerStatus) -> Decided:
     changes = {"danger": True, "danger_status": status, "danger_due_at": None}
     fields = {"lead": case.lead, "alerted": case.danger_status in _IN_FORCE}
@@ -100,7 +107,7 @@ def _confirmed(case: Case, row: Row, mover: Mover, status: DangerStatus) -> Deci
 
 
 def _dispatched(decided: Decided, category: Category | None, *, now: datetime) -> Decided:
-    if decided.case.state is not State.REPORTED or category is None:
+    if category is None or not can_be_dispatched(decided.case):
         return decided
     return followed_by(decided, lambda case: classify_by_rule(case, category, now=now))
 

@@ -20,7 +20,7 @@ from contracts.vocabulary import Role
 from services.intake.case import danger
 from services.intake.case.case import Case
 from services.intake.case.danger import Destinations
-from services.intake.case.lifecycle import UNRESOLVED, State
+from services.intake.case.lifecycle import UNRESOLVED
 from services.intake.case.persistence import case_of_command, save
 from services.intake.case.repository import CaseStore
 from services.intake.danger.recogniser import Recogniser, Recognition
@@ -112,13 +112,14 @@ def _listed(case: Case, recogniser: Recogniser, categories: dict[str, Category])
         status=case.danger_status,
         text="\n".join(filter(None, (case.text, case.answer))),
         address=case.address,
+        withheld=case.confidential and case.redaction is None,
         community=case.community,
         grid=case.grid,
         reported_at=case.reported_at,
         confirms_at=case.danger_due_at,
         rule=None if found is None else found.rule,
         words=None if found is None else found.words,
-        lead=destination.department if destination and case.state is State.REPORTED else case.lead,
+        lead=destination.department if destination and danger.can_be_dispatched(case) else case.lead,
     )
 
 

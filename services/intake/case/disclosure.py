@@ -6,6 +6,7 @@ from typing import NamedTuple
 import msgspec
 
 from chassis.principal import Principal
+from contracts.commands.danger import DangerStatus
 from contracts.vocabulary import Urgency
 from services.intake.case.authority import department_of, knows_the_place, visibility_of
 from services.intake.case.case import Case, Stage
@@ -103,5 +104,6 @@ def _without_words(case: Case) -> Case:
 
 def _place_is_passed_on(case: Case) -> bool:
     """The place of a report is often its reporter's home, but help has to find it at once."""
-    is_emergency = case.danger or case.urgency is Urgency.URGENT
+    is_doubtful = case.danger_status in {DangerStatus.SUSPECTED, DangerStatus.DISMISSED}
+    is_emergency = (case.danger or case.urgency is Urgency.URGENT) and not is_doubtful
     return is_emergency or (case.redaction is not None and case.redaction.place)

@@ -75,3 +75,9 @@ class UnknownCaseError(LookupError):
 
 class UnknownPlaceError(LookupError):
     """An event names an unknown grid or category: an error to investigate and to try again."""
+
+
+class DangerWouldBeLost(Refusal):
+    """A danger to life cannot be merged into an ordinary case."""
+
+    code = "danger_would_be_lost"

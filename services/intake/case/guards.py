@@ -11,6 +11,7 @@ from contracts.events.intake import Closure
 from contracts.limits import LONGEST_TEXT
 from contracts.vocabulary import Evidence, Kind, MediaKind, Point, Role, Urgency
 from services.intake.case.errors import (
+    DangerWouldBeLost,
     HandlerMayNotCheck,
     MasterNotOpen,
     NotConfirmed,
@@ -67,6 +68,8 @@ class Facts(msgspec.Struct, frozen=True, kw_only=True):
     text: str = ""
     danger: bool = False
     danger_confirmed: bool = False
+    master_in_danger: bool = False
+    question_open: bool = False
     evidence: tuple[Evidence, ...] = ()
     files: int = 0
     before: tuple[Evidence, ...] = ()
@@ -118,6 +121,17 @@ def limit_passed(facts: Facts) -> bool:
 def in_danger(facts: Facts) -> bool:
     """The case counts as a danger to life."""
     return facts.danger
+
+
+def question_open(facts: Facts) -> bool:
+    """The reporter has not answered the last question."""
+    return facts.question_open
+
+
+def danger_kept(facts: Facts) -> None:
+    """A danger is merged only into another that is still being dealt with. Raises: DangerWouldBeLost."""
+    if facts.danger and facts.master_open and not facts.master_in_danger:
+        raise DangerWouldBeLost
 
 
 def danger_unconfirmed(facts: Facts) -> bool:

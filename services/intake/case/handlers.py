@@ -123,8 +123,6 @@ def merge(asked: asks.MergeCase, uow: UnitOfWork) -> CaseReceipt:
         now=uow.now,
     )
     supporters.put(asked.master_id, merging_.supporters)
-    if merging_.master is not None:
-        save(merging_.master, uow)
     return save(merging_.decided, uow)
 
 
@@ -134,7 +132,9 @@ def split(asked: asks.SplitCase, uow: UnitOfWork) -> CaseReceipt:
     case, waits = case_of_command(uow, asked.case_id), uow.store(WaitStore)
     district, _, _ = case.number.partition("-")
     grid = Grid(code=case.grid, community=case.community, district=district)
-    outcome = splitting.split(case, asked, uow.principal, grid, _next_number(uow, district), now=uow.now)
+    recognised = bool(recogniser_of(uow).recognise(asked.text[:LONGEST_TEXT]))
+    number = _next_number(uow, district)
+    outcome = splitting.split(case, asked, uow.principal, grid, number, recognised=recognised, now=uow.now)
     save(outcome.first, uow)
     receipt = save(outcome.second, uow)
     wait = waits.get(case.case_id)

@@ -114,7 +114,7 @@ _TAKING_PART = frozenset({By.REPORTER, By.GRID_WORKER, By.CLERK, By.DISPATCHER, 
 _DISPATCH = frozenset({By.DISPATCH})
 _GOVERNANCE = frozenset({By.GOVERNANCE})
 _SYSTEM = frozenset({By.SYSTEM})
-_MERGE_GUARD = (guards.another_case, guards.master_open)
+_MERGE_GUARD = (guards.another_case, guards.master_open, guards.danger_kept)
 _CHECK_GUARD = (guards.not_the_handler, place_guards.within_reach)
 _CHECK_LIMIT = "1wd (urgent 4h)"
 _ON_THE_WAY = (
@@ -162,6 +162,13 @@ TABLE: tuple[Row, ...] = (
     command(State.REPORTED, Step.CLASSIFY, State.CLASSIFIED, _CLASSIFIERS, limit="4wh",
             guard=(guards.departments_known,), evidence=(guards.category_known,),
             emits=events.CaseClassified),
+    # A danger does not wait for its reporter's answer, which can still come afterwards.
+    command(State.AWAITING_REPORTER, Step.CLASSIFY, State.CLASSIFIED, _CLASSIFIERS, when=guards.in_danger,
+            guard=(guards.departments_known,), evidence=(guards.category_known,),
+            emits=events.CaseClassified),
+    *(command(state, Step.ANSWER_QUESTION, state, _REPORTER, when=guards.question_open,
+              evidence=(guards.text_or_evidence,), emits=events.CaseReporterAnswered)
+      for state in UNRESOLVED[2:]),
     fact(State.CLASSIFIED, Step.ORDER_OFFERED, State.CLASSIFIED, _DISPATCH),
     fact(State.CLASSIFIED, Step.ORDER_RETURNED, State.CLASSIFIED, _DISPATCH),
     fact(State.CLASSIFIED, Step.ORDER_RECALLED, State.CLASSIFIED, _DISPATCH),
@@ -215,7 +222,7 @@ TABLE: tuple[Row, ...] = (
     *(command(state, Step.CONFIRM_DANGER, state, _DISPATCHER, when=guards.danger_unconfirmed,
               emits=events.CaseDangerConfirmed) for state in UNRESOLVED),
     *(timer(state, Step.CONFIRM_DANGER, state, _SYSTEM, when=guards.danger_unanswered,
-            emits=events.CaseDangerConfirmed) for state in UNRESOLVED[:2]),
+            emits=events.CaseDangerConfirmed) for state in UNRESOLVED),
     *(command(state, Step.DISMISS_DANGER, state, _DISPATCHER, when=guards.in_danger,
               emits=events.CaseDangerDismissed) for state in UNRESOLVED),
     # 6 归档 archive

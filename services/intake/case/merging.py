@@ -9,7 +9,6 @@ import msgspec
 
 from chassis.principal import Principal
 from contracts.commands.intake import MergeCase
-from services.intake.case import danger
 from services.intake.case.case import Case, Decided, advance, mover_of
 from services.intake.case.guards import Facts
 from services.intake.case.lifecycle import STILL_OPEN, UNRESOLVED, Step, transition
@@ -30,11 +29,10 @@ Supporters = tuple[Supporter, ...]
 
 
 class MergeOutcome(NamedTuple):
-    """The merged case, and all supporters of its main case; `master` has taken over a danger."""
+    """The merged case, and all supporters of its main case."""
 
     decided: Decided
     supporters: Supporters
-    master: Decided | None = None
 
 
 class SupportedCase(NamedTuple):
@@ -52,17 +50,16 @@ def merge(
     *,
     now: datetime,
 ) -> MergeOutcome:
-    """并案 by the dispatcher; the supporters of the merged case support the main case.
-
-    A danger passes to the main case, so that must be one whose department is still at work.
-    """
+    """并案 by the dispatcher; the supporters of the merged case support the main case."""
     case = merged.case
     mover = mover_of(case, Step.MERGE, principal, asked.expected_version, now=now)
     facts = Facts(
         by=mover.by,
         now=now,
         same_case=asked.master_id == case.case_id,
-        master_open=master is not None and master.case.state in (UNRESOLVED if case.danger else STILL_OPEN),
+        master_open=master is not None and master.case.state in STILL_OPEN,
+        danger=case.danger,
+        master_in_danger=master is not None and master.case.danger and master.case.state in UNRESOLVED,
     )
     row = transition(case.state, Step.MERGE, facts)
     assert master is not None, "a case is merged into an open main case only"
@@ -74,8 +71,7 @@ def merge(
         detail={"master_id": str(asked.master_id), "master": master.case.number},
         event_fields={"master_id": asked.master_id},
     )
-    endangered = danger.confirmed_by_step(master.case, mover) if case.danger else None
-    return MergeOutcome(decided, _with(master, _new_supporters(merged, now), now=now), endangered)
+    return MergeOutcome(decided, _with(master, _new_supporters(merged, now), now=now))
 
 
 def _new_supporters(merged: SupportedCase, now: datetime) -> Supporters:

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from chassis.principal import Principal
 from contracts.commands.intake import SplitCase
 from contracts.vocabulary import Evidence
-from services.intake.case import validation
+from services.intake.case import danger, validation
 from services.intake.case.case import Case, CaseId, Decided, Stage, advance, mover_of
 from services.intake.case.guards import Facts
 from services.intake.case.lifecycle import By, State, Step, transition
@@ -24,9 +24,6 @@ _SAME = (
     "reported_by",
     "reporter_id",
     "reported_at",
-    "danger",
-    "danger_status",
-    "danger_due_at",
 )
 
 
@@ -38,9 +35,19 @@ class SplitOutcome(NamedTuple):
 
 
 def split(
-    case: Case, asked: SplitCase, principal: Principal, grid: Grid, number: str, *, now: datetime
+    case: Case,
+    asked: SplitCase,
+    principal: Principal,
+    grid: Grid,
+    number: str,
+    *,
+    recognised: bool = False,
+    now: datetime,
 ) -> SplitOutcome:
-    """分件 by the dispatcher; the second case waits to be classified, as if it had been reported apart."""
+    """分件 by the dispatcher; the second case waits to be classified, as if it had been reported apart.
+
+    A danger stays with the first case. The second has one of its own if its words are `recognised`.
+    """
     mover = mover_of(case, Step.SPLIT, principal, asked.expected_version, now=now)
     text = validation.cleaned(asked.text, "text")
     row = transition(case.state, Step.SPLIT, Facts(by=mover.by, now=now, text=text))
@@ -52,11 +59,13 @@ def split(
         detail={"other_id": str(asked.second_id), "other": number},
         event_fields={"other_id": asked.second_id},
     )
-    return SplitOutcome(first, _reported_apart(case, asked, text, grid, number, now=now))
+    return SplitOutcome(
+        first, _reported_apart(case, asked, text, grid, number, recognised=recognised, now=now)
+    )
 
 
 def _reported_apart(
-    case: Case, asked: SplitCase, text: str, grid: Grid, number: str, *, now: datetime
+    case: Case, asked: SplitCase, text: str, grid: Grid, number: str, *, recognised: bool, now: datetime
 ) -> Decided:
     """Return the second case as its reporter would have reported it."""
     facts = Facts(by=case.reported_by, now=now, grid=grid, occurred_at=case.occurred_at, text=text)
@@ -72,6 +81,7 @@ def _reported_apart(
         confidential_by=case.confidential_by or (By.DISPATCHER if case.confidential else None),
         **{name: getattr(case, name) for name in _SAME},
     )
+    new = danger.of_report(new, ticked=False, recognised=recognised, now=now)
     shown = (each for each in case.documents if each.stage is Stage.REPORT)
     evidence = tuple(Evidence(media_id=each.media_id, sha256=each.sha256, kind=each.kind) for each in shown)
     detail = {"channel": case.channel.value, "other_id": str(case.case_id), "other": case.number}

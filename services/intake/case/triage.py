@@ -74,7 +74,7 @@ def answer_question(
     mover = mover_of(case, Step.ANSWER_QUESTION, principal, asked.expected_version, now=now)
     answer = validation.cleaned(asked.text, "text")
     evidence = not_yet_in(case, validation.checked_evidence(asked.evidence))
-    facts = Facts(by=mover.by, now=now, text=answer, evidence=evidence)
+    facts = Facts(by=mover.by, now=now, text=answer, evidence=evidence, question_open=case.question_open)
     row = transition(case.state, Step.ANSWER_QUESTION, facts)
     return advance(
         case,
@@ -132,7 +132,9 @@ def classify(
 ) -> Decided:
     """分类 by the dispatcher, who may designate the lead and name co-handlers; it confirms a danger."""
     mover = mover_of(case, Step.CLASSIFY, principal, asked.expected_version, now=now)
-    facts = Facts(by=mover.by, now=now, category=category, unknown_departments=unknown_departments)
+    facts = Facts(
+        by=mover.by, now=now, category=category, danger=case.danger, unknown_departments=unknown_departments
+    )
     classify_it = partial(
         classified, facts=facts, mover=mover, lead=asked.lead, co_handlers=asked.co_handlers
     )

@@ -99,8 +99,8 @@ CATALOGUE: dict[Template, Text] = {
         "We have your report {number}. If a life is in danger, call 119, 120 or 110 now; do not wait for us.",
     ),
     Template.NO_DANGER: Text(
-        "案件 {number} 已排除生命危险，按普通案件办理。",
-        "No life is in danger in case {number}; it goes on as an ordinary case.",
+        "案件 {number} 已排除生命危险。",
+        "No life is in danger in case {number} after all.",
     ),
     Template.DANGER: Text(
         "紧急：案件 {number} 可能危及生命，请立即查看。",

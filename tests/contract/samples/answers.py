@@ -311,7 +311,6 @@ ANSWERS = {
         *community.ANSWERS,
         *organisation.REGISTRY_ANSWERS,
         *announcements.ANSWERS,
-        *danger.ANSWERS,
         *reference.ANSWERS,
         registry.AccountView(
             account_id=WORKER,
@@ -360,6 +359,7 @@ ANSWERS = {
         ),
     ),
     "intake": (
+        *danger.ANSWERS,
         PublishedCases(items=(_PUBLISHED,)),
         ParkedMessages(
             items=(

@@ -27,7 +27,7 @@ COMMANDS = (
     danger.DismissDanger(command_id=COMMAND, case_id=CASE, expected_version=2),
     danger.SaveDangerRules(command_id=COMMAND, rules=RULES, expected_version=1),
 )
-QUERIES = (ListDangers(), GetDangerRules(number=2), TryDangerRules(text="煤气泄露"))
+QUERIES = (ListDangers(), GetDangerRules(number=2), TryDangerRules(text="煤气泄露", rules=RULES))
 _OPEN = danger.OpenDanger(
     case_id=CASE,
     number="140303-20120618-000001",
@@ -36,6 +36,7 @@ _OPEN = danger.OpenDanger(
     status=danger.DangerStatus.SUSPECTED,
     text="煤气泄漏",
     address="",
+    withheld=False,
     community="c01",
     grid="c01-g03",
     reported_at=AT,

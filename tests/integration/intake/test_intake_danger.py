@@ -17,7 +17,6 @@ from tests.integration.intake.district import (
     INSPECTOR,
     RESIDENT,
     WORKER,
-    a_merging,
     a_question,
     a_withdrawal,
     an_answer,
@@ -94,13 +93,6 @@ def test_a_danger_is_recognised_in_the_address_and_in_an_answer(intake: Intake) 
         (a_question(vague), DISPATCHER), (msgspec.structs.replace(an_answer(vague), text=GAS), RESIDENT)
     )
     assert [each.case_id for each in listed(intake)] == [in_address.case_id, vague.case_id]
-
-
-def test_the_main_case_takes_over_the_danger_of_a_merged_one(intake: Intake) -> None:
-    master, merged = reported(intake), reported(intake, text=GAS)
-    intake.ask((a_merging(merged, master), DISPATCHER))
-    assert kinds(intake, master)[-1] == "danger_confirmed"
-    assert intake.rows("SELECT danger FROM cases WHERE case_id = :id", id=master.case_id) == [(True,)]
 
 
 def test_saved_rules_apply_to_the_next_report_and_earlier_versions_are_kept(intake: Intake) -> None:

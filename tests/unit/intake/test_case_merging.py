@@ -56,7 +56,7 @@ def test_a_case_goes_on_as_its_master(case: Case) -> None:
 
 
 def test_the_reporter_becomes_a_supporter_and_supporters_come_along() -> None:
-    decided, supporters, _ = merge(a_case(), along=(a_supporter("third"),), there=(a_supporter("second"),))
+    decided, supporters = merge(a_case(), along=(a_supporter("third"),), there=(a_supporter("second"),))
     assert [(each.account_id, each.from_case) for each in supporters] == [
         (an_id("second"), an_id("an older case")),
         (an_id("resident"), decided.case.case_id),

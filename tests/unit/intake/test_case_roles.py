@@ -8,6 +8,7 @@ import pytest
 
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
+from contracts.commands.danger import DangerStatus
 from contracts.events.intake import Closure
 from services.intake.case import (
     adding,
@@ -175,6 +176,8 @@ def test_the_table_says_who_takes_a_step(row: Any, monkeypatch: pytest.MonkeyPat
         case = a_case(state=row.source, reporter_id=None)
     if row.step in (Step.CONFIRM_DANGER, Step.DISMISS_DANGER):
         case = a_case(state=row.source, danger=True, danger_due_at=NOW)
+    if row.step is Step.ANSWER_QUESTION or (row.step, row.source) == (Step.CLASSIFY, State.AWAITING_REPORTER):
+        case = a_case(state=row.source, danger=True, danger_status=DangerStatus.CONFIRMED, question="哪一栋?")
     usual, move = COMMANDS.get(row.step, (DISPATCHER, None))
 
     def attempt(principal: Principal) -> None:

@@ -9,13 +9,14 @@ from chassis.refusal import Forbidden, IllegalTransition
 from contracts.commands.danger import DangerStatus
 from contracts.events.intake import CaseClassified, CaseDangerConfirmed, CaseDangerDismissed
 from contracts.vocabulary import Kind, Urgency
-from services.intake.case import danger, merging, reporting, triage
+from services.intake.case import danger, merging, reporting, splitting, triage
 from services.intake.case.danger import Destinations
-from services.intake.case.errors import MasterNotOpen
+from services.intake.case.disclosure import depth_of
+from services.intake.case.errors import DangerWouldBeLost
 from services.intake.case.lifecycle import By, State
 from services.intake.case.merging import SupportedCase
 from services.intake.case.reporting import ReportContext
-from tests.unit.intake.asked import a_confirmation, a_dismissal, a_merging, an_answer
+from tests.unit.intake.asked import a_confirmation, a_dismissal, a_merging, a_split, an_answer
 from tests.unit.intake.builders import (
     DISPATCHER,
     GRID,
@@ -152,11 +153,44 @@ def test_a_danger_can_come_out_with_the_answer_to_a_question() -> None:
     assert not triage.answer_question(waiting, an_answer(), RESIDENT, now=NOW).case.danger
 
 
-def test_a_danger_is_not_lost_in_a_merge() -> None:
-    merged, at_work = SupportedCase(recognised().case, ()), a_case(state=State.IN_PROGRESS, lead="CGJ")
-    master = merging.merge(merged, SupportedCase(at_work, ()), a_merging(), DISPATCHER, now=NOW).master
-    assert (master.case.danger, master.events[0].lead, master.events[0].alerted) == (True, "CGJ", False)
-    with pytest.raises(MasterNotOpen):
-        merging.merge(
-            merged, SupportedCase(a_case(state=State.CHECKED), ()), a_merging(), DISPATCHER, now=NOW
-        )
+def test_a_danger_does_not_wait_for_an_answer_and_the_answer_can_still_come() -> None:
+    waiting = msgspec.structs.replace(recognised().case, state=State.AWAITING_REPORTER, question="哪一栋?")
+    case = danger.time_out(waiting, Destinations(LEAK), now=TOO_LATE).case
+    assert (case.state, case.lead) == (State.CLASSIFIED, "RQS")
+    case = triage.answer_question(case, an_answer(text="5栋"), RESIDENT, now=TOO_LATE).case
+    assert (case.state, case.answer, case.danger_due_at) == (State.CLASSIFIED, "5栋", None)
+    with pytest.raises(IllegalTransition):
+        triage.answer_question(case, an_answer(), RESIDENT, now=TOO_LATE)
+
+
+def test_a_danger_is_merged_only_into_another_that_is_still_being_dealt_with() -> None:
+    def merged_into(**master):
+        sides = SupportedCase(recognised().case, ()), SupportedCase(a_case(**master), ())
+        return merging.merge(*sides, a_merging(), DISPATCHER, now=NOW).decided.case
+
+    assert merged_into(state=State.IN_PROGRESS, danger=True).state is State.MERGED
+    for master in ({"state": State.IN_PROGRESS}, {"state": State.CHECKED, "danger": True}):
+        with pytest.raises(DangerWouldBeLost):
+            merged_into(**master)
+
+
+@pytest.mark.parametrize("is_recognised", [True, False])
+def test_the_second_case_of_a_split_has_a_danger_only_by_its_own_words(*, is_recognised: bool) -> None:
+    case = recognised(LEAK).case
+    first, second = splitting.split(case, a_split(), DISPATCHER, GRID, "2", recognised=is_recognised, now=NOW)
+    assert first.case.danger
+    assert (second.case.danger, second.case.danger_due_at) == (
+        is_recognised,
+        IN_TIME if is_recognised else None,
+    )
+
+
+def test_an_informers_address_is_passed_on_only_while_a_danger_is_in_force() -> None:
+    suspected = recognised(confidential=True).case
+    alerted = danger.time_out(suspected, Destinations(LEAK), now=TOO_LATE).case
+    dismissed = danger.dismiss(alerted, a_dismissal(), DISPATCHER, None, now=TOO_LATE).case
+    assert [depth_of(WORKER, each).exactly for each in (suspected, alerted, dismissed)] == [
+        False,
+        True,
+        False,
+    ]

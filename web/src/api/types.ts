@@ -2564,6 +2564,7 @@ export type OpenDanger = {
   status: DangerStatus
   text: string
   version: number
+  withheld: boolean
   words: string | null
 }
 

@@ -18,6 +18,7 @@ const props = defineProps<{ only?: string }>()
 /** A key that was meant for the danger before must not answer the next one. */
 const READING_MS = 700
 const TOLD_MS = 15_000
+const UNCLASSIFIED = ['reported', 'awaiting_reporter']
 
 const reading = read<OpenDangers>(() => '/desks/dangers', { isPrivate: true })
 const answered = shallowReactive(new Map<string, number>())
@@ -36,7 +37,7 @@ onScopeDispose(() => clearInterval(ticking))
 
 const standing = computed(() => {
   const { status, state, lead, confirms_at: at } = first.value!
-  if (state !== 'reported') return lead ? t.isWith(nameOf(lead)) : t.waitsForReporter
+  if (lead && !UNCLASSIFIED.includes(state)) return t.isWith(nameOf(lead))
   const leftS = at ? Math.max(0, Math.round((Date.parse(at) - clock.value) / 1000)) : null
   const next = lead ? t.goesTo(nameOf(lead)) : t.needsCategory
   return [status === 'alerted' && t.workerKnows, next, leftS !== null && t.confirmsIn(Math.floor(leftS / 60), leftS % 60)].filter(Boolean).join(' ')
@@ -50,18 +51,18 @@ const pieces = computed(() => {
 })
 
 const sending = attempt()
-const told = shallowRef<{ danger: OpenDanger; isConfirmed: boolean }>()
+const told = shallowRef<{ danger: OpenDanger; isConfirmed: boolean; isChange: boolean }>()
 watch(told, (_now, _before, onCleanup) => {
   const timer = setTimeout(() => (told.value = undefined), TOLD_MS)
   onCleanup(() => clearTimeout(timer))
 })
 
-function answer(danger: OpenDanger, isConfirmed: boolean) {
+function answer(danger: OpenDanger, isConfirmed: boolean, isChange = false) {
   void sending.run(async () => {
     try {
       await call(`/cases/${danger.case_id}/danger/${isConfirmed ? 'confirmation' : 'dismissal'}`, { key: uuid(), body: {} })
       answered.set(danger.case_id, danger.version)
-      told.value = { danger, isConfirmed }
+      told.value = { danger, isConfirmed, isChange }
     } finally {
       refreshAll()
     }
@@ -86,7 +87,7 @@ if (!props.only) {
           <p class="text" tabindex="0">{{ pieces[0] }}<mark v-if="pieces[1]">{{ pieces[1] }}</mark>{{ pieces[2] }}<template v-if="!first.text">{{ t.noWords }}</template></p>
           <p>{{ [nameOf(first.community), nameOf(first.grid), first.address, since(Date.parse(first.reported_at))].filter(Boolean).join(' · ') }} · <a :href="`/cases/${first.case_id}`">{{ t.openCase }}</a></p>
         </template>
-        <p>{{ standing }}</p>
+        <p>{{ standing }} <b v-if="first.withheld">{{ t.withheld }}</b></p>
       </div>
       <div class="answers">
         <button type="button" class="button main" :disabled="sending.busy" @click="answer(first, true)">{{ t.confirm }} <Cap v-if="!only" of="y" /></button>
@@ -96,7 +97,8 @@ if (!props.only) {
     <p v-if="sending.fault" class="fault line" role="alert">{{ sending.fault }}</p>
     <p v-else-if="told" class="line" role="status">
       {{ (told.isConfirmed ? t.confirmed : t.dismissed)(told.danger.number) }}
-      <button type="button" class="button plain" @click="answer(told.danger, !told.isConfirmed)">{{ told.isConfirmed ? t.dismissInstead : t.confirmInstead }}</button>
+      <a v-if="told.isChange" :href="`/cases/${told.danger.case_id}`">{{ t.checkDepartment }}</a>
+      <button v-else type="button" class="button plain" @click="answer(told.danger, !told.isConfirmed, true)">{{ told.isConfirmed ? t.dismissInstead : t.confirmInstead }}</button>
     </p>
   </div>
 </template>

@@ -22,7 +22,7 @@ const SECTIONS = ['lists', 'misspellings', 'context', 'settings'] as const
 const { chosen, choose } = useChoice()
 const saved = read<DangerRulesView>(() => '/danger-rules', { isPrivate: true })
 /** Changes that are not saved yet, and the version that they began with. */
-const form = draft<{ typed: Typed | null; version: number }>('danger rules', { typed: null, version: 0 }, [])
+const form = draft<{ typed: Typed | null; version: number }>('danger-rules', { typed: null, version: 0 }, [])
 const edit = form.said
 const inForce = computed(() => saved.answer.value && typedOf(saved.answer.value.rules))
 const typed = ref<Typed | null>(null)
@@ -73,6 +73,11 @@ const save = () =>
     form.clear()
     isSaved.value = true
   })
+
+const standing = computed(() => {
+  const { version, saved_at: at } = saved.answer.value!
+  return [isSaved.value && t.saved, t.inForce(t.version(version), at ? moment(at) : '')].filter(Boolean).join(' ')
+})
 
 function discard() {
   saving.fault = ''
@@ -149,7 +154,7 @@ const load = () =>
             <button class="button main" :disabled="saving.busy">{{ t.save }}</button>
             <button type="button" class="button" @click="discard">{{ t.discard }}</button>
           </template>
-          <p class="soft" role="status">{{ isChanged ? t.notSaved : `${isSaved ? t.saved : ''} ${t.inForce(t.version(saved.answer.value!.version), saved.answer.value!.saved_at ? moment(saved.answer.value!.saved_at) : '')}` }}</p>
+          <p class="soft" role="status">{{ isChanged ? t.notSaved : standing }}</p>
         </div>
       </form>
     </article>
