@@ -1,1 +1,0 @@
-import{I as e,P as t,T as n,Wt as r}from"./index-Cn_q6HVP.js";function i(i){let a=r(!1),o=r(``);async function s(r,s={}){a.value=!0,o.value=``;try{await e(r,{body:s,key:n()})}catch(e){return o.value=[e.message,e instanceof t&&e.detail].filter(Boolean).join(`。`),e instanceof t?e.code:`unreachable`}finally{a.value=!1,i()}}return{act:s,fault:o,isBusy:a}}export{i as t};

@@ -1,0 +1,1 @@
+var e=({danger:e,step:t})=>!!e&&t>0&&t<=3;export{e as t};

@@ -1,0 +1,1 @@
+var e=(e,{minlength:t})=>e.trim().length<t;export{e as t};

@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Origin-B2WxT4HK.js","assets/index-Cn_q6HVP.js","assets/index-BHhr3ETC.css","assets/Entries-CSm8g8xA.js","assets/time-sEPn9xc_.js","assets/words-BVj9v083.js","assets/Entries-D7CkXkDo.css","assets/Watches-DcLLmdeE.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/End-Ds16IeiF.js","assets/words-BTEE5kZA.js","assets/Watches-rAuHuKbZ.css"])))=>i.map(i=>d[i]);
-import{Q as e,xt as t}from"./index-Cn_q6HVP.js";var n=t(()=>e(()=>import(`./Origin-B2WxT4HK.js`),__vite__mapDeps([0,1,2,3,4,5,6,7,8,9,10,11])));export{n as t};
