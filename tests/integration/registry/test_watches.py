@@ -230,7 +230,9 @@ def test_the_end_of_a_watch_is_reported_and_listed_for_a_week_with_its_cause_for
     assert at(town, "17T12:00") == ended_for(town, WORKER) == []
 
 
-@pytest.mark.parametrize(("by", "named"), [(WORKER, WORKER.subject), (resident(LEFT), None)])
+@pytest.mark.parametrize(
+    ("by", "named"), [(WORKER, WORKER.subject), (resident(LEFT), None)], ids=["staff", "resident"]
+)
 def test_a_change_names_its_author_only_if_they_are_staff(town, by, named):
     agree(town)
     step(town, ReportAway, by, until=date(2030, 4, 20))
