@@ -218,7 +218,10 @@ class WatchChange(StrEnum):
 
 
 class WatchChanged(WatchEvent, frozen=True, kw_only=True):
-    """The grid worker is to know of a change, unless it was made `by` them; these `helpers` of its end."""
+    """A watch has changed.
+
+    Its grid worker is told, unless they made the change (`by`). The `helpers` are told that it has ended.
+    """
 
     type: ClassVar[str] = "registry.watch.changed.v1"
     change: WatchChange
