@@ -2,8 +2,9 @@
 
     燃气*泄漏、漏气 + 楼道、家里 - 轮胎
 
-`、` or a comma separates alternatives. `*` stands for a few characters of the same clause, and `{人}` for any
-word of that list. What follows `+` must stand nearby too, and what follows `-` must not.
+`、`, a comma, or a blank between Chinese words separates alternatives. `*` stands for a few characters of the
+same clause, and `{人}` for any word of that list. What follows `+` must stand nearby too, and what follows
+`-` must not.
 """
 
 import re
@@ -16,7 +17,7 @@ GAP, LATIN_GAP = 6, 24
 # Each gap and each list multiplies the ways in which a word can match.
 MOST_GAPS, MOST_LISTS = 2, 3
 MOST_CONDITIONS, LONGEST_EXPRESSION = 5, 20_000
-_ALTERNATIVES = re.compile("[、,]")
+_ALTERNATIVES = re.compile("[、,;]|(?<=[\u4e00-\u9fff])\\s+(?=[\u4e00-\u9fff])")
 _OPERATOR = re.compile(r"(\+|(?<![a-z0-9])-|-(?![a-z0-9]))")
 _PIECE = re.compile(r"(\*|\{[^{}]*\})")
 _NOTHING = "(?!)"

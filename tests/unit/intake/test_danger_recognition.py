@@ -143,6 +143,7 @@ def test_a_danger_that_is_only_described_is_recognised_by_the_examples_unless_th
     ("line", "met", "not_met"),
     [
         ("透水、冒顶", "井下冒顶", "井下停电"),
+        ("透水 冒顶", "井下冒顶", "井下停电"),
         ("瓦斯*超限", "瓦斯浓度超限", "瓦斯正常，车速超限"),
         ("{孩子}*下井", "有个娃下井了", "工人下井了"),
         ("透水 + 矿、井", "三号井透水", "透水砖碎了"),

@@ -48,7 +48,8 @@ const shown = computed(() => chosen.value || '1')
 const rule = computed(() => typed.value?.rules[Number(shown.value) - 1])
 
 function add() {
-  choose(`${typed.value!.rules.push({ name: t.newRule, category: [], lines: '' })}`)
+  typed.value!.rules.unshift({ name: t.newRule, category: [], lines: '' })
+  choose('1')
 }
 
 function checked() {
@@ -61,11 +62,11 @@ function checked() {
 const sentence = ref('')
 const trial = shallowRef<DangerTrial>()
 const trying = attempt()
-watch([sentence, typed], () => (trial.value = undefined), { deep: true })
 const tryIt = () => trying.run(async () => (trial.value = await call<DangerTrial>('/danger-rules/trial', { body: { text: sentence.value, rules: checked() } })))
 
 const saving = attempt()
 const isSaved = ref(false)
+watch([sentence, typed], () => ([trial.value, trying.fault, saving.fault] = [undefined, '', '']), { deep: true })
 const save = () =>
   saving.run(async () => {
     await call('/danger-rules', { key: uuid(), body: { rules: checked() }, headers: { 'If-Match': `"v${edit.value.version}"` } })
@@ -120,7 +121,7 @@ const load = () =>
             <div class="field"><label for="category">{{ t.category }}</label><PickField id="category" v-model="rule.category" :label="t.category" :items="kinds" /></div>
             <div class="field">
               <label for="lines">{{ t.lines }}</label>
-              <ul id="lines-how" class="soft"><li v-for="each in t.linesHow" :key="each">{{ each }}</li></ul>
+              <ul id="lines-how" class="soft"><li v-for="each in t.linesHow" :key="each">{{ each }}</li><li>{{ t.listsKnown(rulesOf(typed).lists.map(({ name }) => name)) }}</li></ul>
               <textarea id="lines" v-model="rule.lines" class="input" rows="12" aria-describedby="lines-how" />
             </div>
             <div><button type="button" class="button" @click="typed.rules.splice(Number(shown) - 1, 1)">{{ t.remove }}</button></div>
@@ -148,8 +149,8 @@ const load = () =>
             </div>
           </template>
         </fieldset>
-        <p v-if="saving.fault" class="fault" role="alert">{{ saving.fault }}</p>
-        <div class="buttons">
+        <div class="buttons saving">
+          <p v-if="saving.fault" class="fault" role="alert">{{ saving.fault }}</p>
           <template v-if="canSave && isChanged">
             <button class="button main" :disabled="saving.busy">{{ t.save }}</button>
             <button type="button" class="button" @click="discard">{{ t.discard }}</button>
@@ -189,6 +190,15 @@ fieldset {
   flex-wrap: wrap;
   align-items: center;
   gap: var(--gap-2);
+}
+.saving {
+  position: sticky;
+  bottom: 0;
+  padding-block: var(--gap-2);
+  background: var(--paper);
+}
+.saving .fault {
+  width: 100%;
 }
 .buttons select {
   width: auto;

@@ -21,7 +21,7 @@ const zh = {
   dismissInstead: '按错了，改为不是危险',
 
   rules: '危险识别规则',
-  rulesHow: '上报的文字符合任何一条规则，就立即提醒调度员。排在前面的规则优先。',
+  rulesHow: '上报的文字符合任何一条规则，就立即提醒调度员。排在前面的规则优先，新增的规则排在最前。',
   add: '新增规则',
   newRule: '新规则',
   remove: '删除这条规则',
@@ -36,6 +36,7 @@ const zh = {
     '被困 + 电梯：附近还必须出现 + 后面的词。',
     '冒烟 - 烟囱：附近出现 - 后面的词就不算。',
   ],
+  listsKnown: (names: string[]): string => `现有词表：${names.join('、')}。`,
   sections: { lists: '词表', misspellings: '常见错别字', context: '否定、假设和过去的事', settings: '其他设置和历史版本' },
   sectionsHow: { lists: '每行一个词表，如“燃气：煤气、天然气”。', misspellings: '每行先写正确的词，再写它的错写，如“泄漏：泄露、泻漏”。' },
   brokenLine: (line: string): string => `“${line}”这一行不完整，请写成“名称：词、词”。`,
@@ -90,7 +91,7 @@ const en: typeof zh = {
   dismissInstead: 'My mistake: not a danger',
 
   rules: 'Danger rules',
-  rulesHow: 'A report whose words meet any rule alerts the dispatcher at once. Earlier rules take precedence.',
+  rulesHow: 'A report whose words meet any rule alerts the dispatcher at once. Earlier rules take precedence, and a new one comes first.',
   add: 'Add a rule',
   newRule: 'New rule',
   remove: 'Delete this rule',
@@ -105,6 +106,7 @@ const en: typeof zh = {
     'stuck + lift: what follows + must stand nearby too.',
     'smoke - chimney: it does not count if what follows - stands nearby.',
   ],
+  listsKnown: names => `Lists: ${names.join(', ')}.`,
   sections: { lists: 'Word lists', misspellings: 'Common misspellings', context: 'Denials, possibilities and past events', settings: 'Other settings and earlier versions' },
   sectionsHow: { lists: 'One list a line, such as “person: man, woman, child”.', misspellings: 'The right word, then its misspellings, such as “unconscious: unconcious”.' },
   brokenLine: line => `The line “${line}” is incomplete. Write it as “name: word, word”.`,
