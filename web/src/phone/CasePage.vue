@@ -12,6 +12,7 @@ import Emergency from '../ui/Emergency.vue'
 import Listing from '../ui/Listing.vue'
 import Loop from '../ui/Loop.vue'
 import Speak from '../ui/Speak.vue'
+import DangerNotice from '../ui/DangerNotice.vue'
 import { moment } from '../words/time'
 import { caseTitle } from '../words/title'
 import { nameAt, words } from '../words/words'
@@ -54,13 +55,14 @@ const spoken = computed(() => [caseTitle(view.value?.text, view.value?.category)
           <Loop :step="view.step || 6" :late="isLate" :size="56" />
           <div>
             <h1>{{ state }}</h1>
-            <p v-if="view.due_at" class="soft" :class="{ late: isLate }">{{ isLate ? words.late : words.dueBy(moment(view.due_at)) }}</p>
+            <p v-if="view.due_at && !(view.danger && view.state === 'reported')" class="soft" :class="{ late: isLate }">{{ isLate ? words.late : words.dueBy(moment(view.due_at)) }}</p>
           </div>
         </header>
         <p v-for="entry in pending" :key="entry.key" class="pending" role="status">{{ words.entryKinds[entry.kind] }} · {{ words.isKept }}</p>
 
         <Emergency v-if="view.mine && isLiveDanger(view)" :reason="words.dangerHeard" />
         <Dangers v-if="may('dispatcher')" :only="of" />
+        <DangerNotice v-else-if="!view.mine && !may('resident') && isLiveDanger(view)" />
         <Origin :case-id="view.case_id" :urgent="!!view.danger" />
         <CheckForm v-if="allows(view, 'pass_check')" :case="view" />
         <ReporterForm v-if="view.mine" :case="view" />

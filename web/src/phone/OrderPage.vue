@@ -9,6 +9,7 @@ import { go, id } from '../shell/router'
 import { categories, places } from '../shell/session'
 import Listing from '../ui/Listing.vue'
 import Photos from '../ui/Photos.vue'
+import DangerNotice from '../ui/DangerNotice.vue'
 import { moment } from '../words/time'
 import { caseTitle } from '../words/title'
 import { nameOf, words } from '../words/words'
@@ -59,6 +60,7 @@ async function complete() {
       <article v-if="order">
         <h1>{{ nameOf(categories.find(({ code }) => code === order!.category)) }}</h1>
         <p class="soft">{{ [words.orderStates[state ?? ''], order.due_at && words.dueBy(moment(order.due_at)), order.number].filter(Boolean).join(' · ') }}</p>
+        <DangerNotice v-if="order.danger && ['offered', 'signed'].includes(order.state)" />
         <Origin v-if="order.urgency === 'U'" :case-id="order.case_id" urgent />
         <section class="card">
           <p v-if="order.case?.text" class="text">{{ order.case.text }}</p>

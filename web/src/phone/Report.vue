@@ -13,6 +13,7 @@ import Photos from '../ui/Photos.vue'
 import Sheet from '../ui/Sheet.vue'
 import { caseTitle } from '../words/title'
 import { nameOf, words } from '../words/words'
+import { addressIn } from './address'
 import Announced from './Announced.vue'
 import Frame from './Frame.vue'
 import MarkPlace from './MarkPlace.vue'
@@ -112,6 +113,10 @@ watch(
   },
 )
 
+// Whoever asks for secrecy in words may not see the box. It can be unticked again.
+const asksForSecrecy = computed(() => words.secrecyPhrases.some(phrase => said.value.text.toLowerCase().includes(phrase)))
+watch(asksForSecrecy, asks => asks && (said.value.confidential = true))
+
 const missing = (): string => {
   const { text, danger, confirmed } = said.value
   const needsNoWords = isSettled.value ? showsBoth.value : danger || (!!chosen.value && shots.value.evidence!.length > 0)
@@ -124,13 +129,14 @@ const missing = (): string => {
 async function submit() {
   fault.value = missing()
   if (fault.value) return document.getElementById('text')?.focus()
-  const { text, address, category, point, danger } = said.value
+  const { text, category, point, danger } = said.value
+  const address = addressIn(place.value, said.value.address)
   const common = {
     ...(grid.value && { grid: grid.value }),
     text: text.trim(),
     category: isClosed.value ? null : category,
     ...(point && { point }),
-    ...(address.trim() && { address: address.trim() }),
+    ...(address && { address }),
   }
   const { evidence, after } = shots.value
   const secrecy = said.value.anonymous ? { anonymous: true, confidential: true } : said.value.confidential && { confidential: true }

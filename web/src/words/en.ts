@@ -49,6 +49,8 @@ export const en: typeof zh = {
   stages: { '': 'All', reported: 'To sort', in_progress: 'In progress', answered: 'To check', closed: 'Closed' },
 
   confidential: 'Keep it confidential',
+  secrecyPhrases: ['confidential', 'anonymous', 'keep my name', 'do not name me'],
+  dangerNow: 'A life may be in danger. Please act now.',
   confidentialHow: 'Departments, the community and the grid worker read only the guidance centre’s version.',
   anonymous: 'Anonymous',
   anonymousHow: 'The case does not say who reported it, and is confidential. You cannot follow it, and nobody calls you.',

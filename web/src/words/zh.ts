@@ -100,6 +100,8 @@ export const zh = {
   needsAgreement: '请先向居民确认已解决。',
   correct: '修改后再发',
   confidential: '请为我保密',
+  secrecyPhrases: ['保密', '匿名', '别说是我', '不要说是我', '不要透露', '别透露', '怕报复', '怕被报复'],
+  dangerNow: '有人可能有生命危险，请立即处置。',
   confidentialHow: '部门、社区和网格员只看到区指导中心转写的内容。',
   anonymous: '匿名',
   anonymousHow: '案件不记是谁上报的，并且保密。您收不到进展，也不会有人回访。',

@@ -5,6 +5,7 @@ import { now } from '../../api/time'
 import { NoteCallerLimits, PhoneNumberLimits, ReportCaseLimits, type CaseReceipt } from '../../api/types'
 import { isFinal } from '../../outbox/delivery'
 import { uuid } from '../../outbox/ids'
+import { addressIn } from '../../phone/address'
 import Nearby from '../../phone/Nearby.vue'
 import { account, categories, isOffered, may, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
@@ -81,7 +82,7 @@ async function report(grid: string) {
   if (tried?.given !== same) tried = { given: same, note: uuid(), report: uuid(), at: new Date(now()).toISOString() }
   const caller = anonymous ? null : await callerOf(isOther ? null : holder.value, phone, name.trim(), tried.note)
   const secrecy = anonymous ? { anonymous, confidential: true } : given.value.confidential && { confidential: true }
-  const body = { ...secrecy, grid, caller, channel, text: text.trim(), address: address.trim(), category: category[0] ?? null, occurred_at: tried.at, ...(danger && { danger }) }
+  const body = { ...secrecy, grid, caller, channel, text: text.trim(), address: addressIn(places.value.find(({ code }) => code === given.value.place[0]), address), category: category[0] ?? null, occurred_at: tried.at, ...(danger && { danger }) }
   reported.value = await call<CaseReceipt>('/cases', { key: tried.report, body })
   given.value = { ...empty(), channel }
   holder.value = tried = null
@@ -146,8 +147,9 @@ async function report(grid: string) {
           <label for="address">{{ said.address }} <small class="soft">{{ ofForms.optional }}</small></label>
           <input id="address" v-model="given.address" class="input" v-bind="ReportCaseLimits.address" autocomplete="off">
         </div>
-        <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+        <!-- Leaving the phone's field changes the error; above the button, that would move it from under the pointer. -->
         <div><button class="button main" :disabled="busy">{{ busy ? said.saving : said.save }}</button></div>
+        <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
       </form>
       <aside class="beside">
         <Nearby :category="given.category[0] ?? null" :point="null" :grid="grid ?? null" :text="given.text" />

@@ -6,6 +6,7 @@ import type { CaseView, EvidenceFiles, Ledger, OrderPage, Timeline, TimelineEntr
 import { id } from '../../shell/router'
 import { categories, may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
+import DangerNotice from '../../ui/DangerNotice.vue'
 import { nameAt } from '../../words/words'
 import { useChoice } from '../choice'
 import { Origin } from '../../phone/care/origin'
@@ -13,6 +14,7 @@ import { caseTitle } from '../../words/title'
 import Notice from '../confidential/Notice.vue'
 import { withRedaction } from '../confidential/redaction'
 import Dangers from '../danger/Dangers.vue'
+import { isLiveDanger } from '../../phone/danger'
 import Frame from '../Frame.vue'
 import Actions from '../forms/Actions.vue'
 import { usualStep } from '../forms/form'
@@ -83,6 +85,7 @@ const print = () => window.print()
 <template>
   <Frame :title="title">
     <Dangers v-if="may('dispatcher')" :only="of" />
+    <DangerNotice v-else-if="view && isLiveDanger(view)" />
     <Listing :reading="found" :empty="false" nothing="">
       <div v-if="view" class="case">
         <header>

@@ -14,6 +14,7 @@ import { t } from './words'
 
 /** The dangers that no dispatcher has answered, one at a time. With `only`, that of one case, and without keys. */
 const props = defineProps<{ only?: string }>()
+const emit = defineEmits<{ answered: [caseId: string] }>()
 
 /** A key that was meant for the danger before must not answer the next one. */
 const READING_MS = 700
@@ -62,6 +63,7 @@ function answer(danger: OpenDanger, isConfirmed: boolean, isChange = false) {
     try {
       await call(`/cases/${danger.case_id}/danger/${isConfirmed ? 'confirmation' : 'dismissal'}`, { key: uuid(), body: {} })
       answered.set(danger.case_id, danger.version)
+      emit('answered', danger.case_id)
       told.value = { danger, isConfirmed, isChange }
     } finally {
       refreshAll()

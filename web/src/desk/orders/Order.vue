@@ -4,6 +4,7 @@ import { read } from '../../api/answers'
 import type { DepartmentOrder, EvidenceFiles, OrderReceipt } from '../../api/types'
 import { Origin } from '../../phone/care/origin'
 import Listing from '../../ui/Listing.vue'
+import DangerNotice from '../../ui/DangerNotice.vue'
 import { moment } from '../../words/time'
 import { words } from '../../words/words'
 import Cap from '../Cap.vue'
@@ -64,6 +65,7 @@ async function finish(receipt: unknown) {
         <button type="button" class="button plain print" @click="print">{{ said.print }} <Cap of="p" /></button>
       </template>
       <Pictures :files="files" />
+      <DangerNotice v-if="order.danger && ['offered', 'signed'].includes(order.state)" />
       <Origin v-if="order.urgency === 'U'" :case-id="order.case_id" urgent />
       <Facts
         :items="[

@@ -12,7 +12,7 @@ defineProps<{ cases: SimilarCase[]; opened: Map<string, Opened> }>()
 const marked = defineModel<number>({ required: true })
 const emit = defineEmits<{ merge: [] }>()
 
-const pictureOf = (found: Opened | undefined): string | null | undefined => found?.files.map(({ kind, url, poster_url: poster }) => (kind === 'video' ? poster : url)).find(Boolean)
+const pictureOf = (found: Opened | undefined): string | null | undefined => found?.files.map(({ kind, url, poster_url: poster }) => (kind === 'video' ? poster : kind === 'photo' ? url : null)).find(Boolean)
 </script>
 
 <template>

@@ -79,6 +79,10 @@ watch(reading.answer, page => {
   }
 })
 
+/** The danger that was answered here last: if that takes the open case out of the queue, the next one opens. */
+const answered = ref('')
+watch([isGone, answered], () => isGone.value && current.value?.case_id === answered.value && choose(after(new Set([answered.value]))?.case_id))
+
 function take(step: Step, body: Record<string, unknown>, what: string, on: readonly TriageItem[] = targets.value) {
   asking.value = null
   if (!on.length) return
@@ -152,7 +156,7 @@ useKeys([
 <template>
   <Frame :title="said.title">
     <div class="triage">
-      <Dangers class="first" />
+      <Dangers class="first" @answered="answered = $event" />
       <section class="list" :aria-label="said.title">
         <header>
           <h2><span role="status">{{ heading }}</span></h2>
