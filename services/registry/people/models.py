@@ -28,7 +28,6 @@ corrections = sa.Table(
     sa.Column("person_id", UUID, nullable=False),
     sa.Column("corrected_by", sa.Text, nullable=False),
     sa.Column("reason", sa.Text, nullable=False),
-    sa.Column("confidential", sa.Boolean),
     sa.Column("earlier", BYTEA, nullable=False),
 )
 
@@ -51,4 +50,5 @@ reveals = sa.Table(
     sa.Column("revealed_to", sa.Text, nullable=False),
     sa.Column("fields", ARRAY(sa.Text), nullable=False),
     sa.Column("reason", sa.Text, nullable=False),
+    sa.Column("confidential", sa.Boolean),
 )

@@ -135,12 +135,12 @@ def test_the_migration_makes_the_tables_that_the_code_declares(database: Databas
 
 
 def test_a_production_cell_begins_with_places_departments_and_categories_alone(database: Database) -> None:
-    assert seeded(database) == Seeded(places=3852, departments=30, categories=85, years=33, accounts=0)
+    assert seeded(database) == Seeded(places=3852, departments=30, categories=88, years=33, accounts=0)
     told = sent(database)
     assert Counter(event.type for event in told) == {
         "registry.place.defined.v1": 497,
         "registry.department.defined.v1": 30,
-        "registry.category.defined.v1": 73,
+        "registry.category.defined.v1": 76,
         "registry.calendar.published.v1": 33,
     }
     assert rows(database, "SELECT count(*) FROM account, credential") == [(0,)]
@@ -149,7 +149,7 @@ def test_a_production_cell_begins_with_places_departments_and_categories_alone(d
 def test_everything_is_told_once_under_a_subject_of_its_own(staffed: Database) -> None:
     told = sent(staffed)
     subjects = [event.subject for event in told]
-    assert len(set(subjects)) == len(subjects) == 497 + 30 + 73 + 33 + 436
+    assert len(set(subjects)) == len(subjects) == 497 + 30 + 76 + 33 + 436
     assert {event.sequence for event in told} == {1}
     assert all(event.orderingkey == event.subject and event.source == "registry" for event in told)
     worker = str(demo.account_id_of("worker-c01-g01"))
@@ -279,8 +279,8 @@ def test_categories_and_departments_are_listed(founded: Database) -> None:
 def test_two_seeds_at_once_define_everything_once(database: Database) -> None:
     with ThreadPoolExecutor(2) as threads:
         outcomes = list(threads.map(lambda _: seeded(database, "test"), range(2)))
-    assert sorted(outcomes) == [Seeded(0, 0, 0, 0, 0), Seeded(3852, 30, 85, 33, 436, persons=225)]
-    assert len(sent(database)) == 497 + 30 + 73 + 33 + 436
+    assert sorted(outcomes) == [Seeded(0, 0, 0, 0, 0), Seeded(3852, 30, 88, 33, 436, persons=225)]
+    assert len(sent(database)) == 497 + 30 + 76 + 33 + 436
 
 
 @pytest.mark.parametrize(
