@@ -383,7 +383,7 @@ class Search:
             ]
             return {case for case in self._scene.ids["case_id"] if any(case in text for text in texts)}
 
-        anyway = cases_with(new_words().name)
+        anyway = set[str]().union(*map(cases_with, new_words()))
         for planted in (REPORT, ANSWER, MERGED):
             if any(cases_with(word) - anyway for word in self._scene.words[planted]):
                 self.found[planted].add(f"{route.rule}?{parameter}=")

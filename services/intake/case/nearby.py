@@ -40,8 +40,9 @@ def nearby_cases(database: Database, principal: Principal, query: ListNearbyCase
         now = cell_now(connection)
         if query.text:
             suggester.refresh(connection, local_day(now))
+            # What was learned would lead from a guessed name to the category of that person's report.
             suggested = (
-                each.category for each in suggester.suggestions(query.text) if each.share >= _LEAST_SHARE
+                code for code, share in suggester.by_sample_words(query.text) if share >= _LEAST_SHARE
             )
             sketch = sketch._replace(suggested=frozenset(suggested))
         cases = (

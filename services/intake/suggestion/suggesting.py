@@ -31,7 +31,7 @@ class Suggester:
     def __init__(self) -> None:
         self._categories: dict[str, Category] = {}
         self._learned: dict[str, int] = {}
-        self._knowledge = Knowledge(())
+        self._knowledge = self._samples = Knowledge(())
         self._next = 0.0
 
     def refresh(self, connection: Connection, today: date) -> None:
@@ -42,9 +42,15 @@ class Suggester:
         known = CategoryStore.read(connection, "", {})
         in_force = {each.code: each for each in known if each.in_force(today)}
         cases = {row[0]: row[1] for row in connection.execute(_COUNTS)}
+        if in_force != self._categories:
+            self._samples = Knowledge(begin_with(each.code, each.name) for each in in_force.values())
         if cases != self._learned or in_force != self._categories:
             self._knowledge = Knowledge(_known_of(connection, in_force.values()))
             self._categories, self._learned = in_force, cases
+
+    def by_sample_words(self, text: str) -> list[tuple[str, float]]:
+        """Return the likeliest categories with their shares, ignoring what was learned from reports."""
+        return list(self._samples.guesses(text, most=MOST))
 
     def suggestions(self, text: str, *, named: str | None = None) -> tuple[Suggestion, ...]:
         """Return the likeliest categories of a report, the best first; before them that which it names."""
