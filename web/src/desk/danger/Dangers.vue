@@ -84,7 +84,7 @@ if (!props.only) {
   <div class="dangers">
     <section v-if="first" :aria-label="t.title" :data-danger="first.case_id">
       <div class="about">
-        <h2 role="alert">{{ first.status === 'suspected' ? t.suspected : t.title }}<template v-if="first.rule"> · {{ first.rule }}</template><small v-if="open.length > 1">{{ t.more(open.length - 1) }}</small></h2>
+        <div role="status"><h2>{{ first.status === 'suspected' ? t.suspected : t.title }}<template v-if="first.rule"> · {{ first.rule }}</template><small v-if="open.length > 1">{{ t.more(open.length - 1) }}</small></h2></div>
         <template v-if="!only">
           <p class="text" tabindex="0">{{ pieces[0] }}<mark v-if="pieces[1]">{{ pieces[1] }}</mark>{{ pieces[2] }}<template v-if="!first.text">{{ t.noWords }}</template></p>
           <p>{{ [nameOf(first.community), nameOf(first.grid), first.address, since(Date.parse(first.reported_at))].filter(Boolean).join(' · ') }} · <a :href="`/cases/${first.case_id}`">{{ t.openCase }}</a></p>
