@@ -34,6 +34,7 @@ def test_who_reports_a_danger_is_told_whom_to_call_and_is_read_first(
     dangers = [each["case_id"] for each in items if each["danger"]]
     assert case_id in dangers
     assert [each["case_id"] for each in items[: len(dangers)]] == dangers
+    dismiss_all(district)
     page.goto(district.base)
     write(page, f"{GAS}，别说是我")
     expect(page.get_by_label("请为我保密")).to_be_checked()
@@ -43,7 +44,7 @@ def test_who_reports_a_danger_is_told_whom_to_call_and_is_read_first(
     page.locator("form button.main").click()
     expect(page.get_by_text("不要等待答复")).to_be_visible(timeout=WAIT_MS)
     assert page.get_by_role("link", name="119").get_attribute("href") == "tel:119"
-    dangers = district.person("dispatcher").get("/desks/dangers").json()["items"]
+    dangers = eventually(lambda: district.person("dispatcher").get("/desks/dangers").json()["items"], bool)
     assert [each["address"] for each in dangers if GAS in each["text"]] == ["桥头一区2号楼"]
     phone.context.close()
     dismiss_all(district)
