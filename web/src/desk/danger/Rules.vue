@@ -56,6 +56,8 @@ function checked() {
   const broken = brokenLine(typed.value!)
   if (broken) throw new Error(t.brokenLine(broken))
   if (typed.value!.rules.some(({ name }) => !name.trim())) throw new Error(t.needsName)
+  const empty = typed.value!.rules.find(({ lines }) => !lines.trim())
+  if (empty) throw new Error(t.needsLines(empty.name))
   return rulesOf(typed.value!)
 }
 

@@ -27,6 +27,7 @@ const zh = {
   remove: '删除这条规则',
   name: '名称',
   needsName: '每条规则都要有名称，请补上。',
+  needsLines: (rule: string): string => `规则“${rule}”还没有识别用语，请补上或删除这条规则。`,
   category: '确认后归入的类别',
   lines: '识别用语（每行一条，符合任何一行即可）',
   linesHow: [
@@ -97,6 +98,7 @@ const en: typeof zh = {
   remove: 'Delete this rule',
   name: 'Name',
   needsName: 'Every rule needs a name. Please add one.',
+  needsLines: rule => `The rule “${rule}” has no wording. Add some, or delete the rule.`,
   category: 'Category once confirmed',
   lines: 'Wording (any one line is enough)',
   linesHow: [
