@@ -49,7 +49,7 @@ export const en: typeof zh = {
   stages: { '': 'All', reported: 'To sort', in_progress: 'In progress', answered: 'To check', closed: 'Closed' },
 
   confidential: 'Keep it confidential',
-  secrecyPhrases: ['confidential', 'anonymous', 'keep my name', 'do not name me'],
+  secrecyPhrases: ['confidential', 'anonymous', 'keep my name', 'do not name me', 'not to be named', 'not say it was me', 'retaliat', 'reprisal'],
   dangerNow: 'A life may be in danger. Please act now.',
   confidentialHow: 'Departments, the community and the grid worker read only the guidance centre’s version.',
   anonymous: 'Anonymous',
