@@ -1,4 +1,4 @@
-# The same cell as `./qiaotou up`, in containers. docs/deployment.md says what is to be set first.
+# The same cell as `./qiaotou up`, in containers. docs/operator/deployment.md says what is to be set first.
 name: qiaotou
 
 x-process: &process
@@ -72,7 +72,7 @@ services:
   registry:
     <<: *process
     build: { context: ., args: { SERVICE: registry } }
-    # Text messages and e-mail: docs/delivery.md.
+    # Text messages and e-mail: docs/operator/delivery.md.
     env_file: [{ path: registry.env, required: false }]
     volumes: [registry:/settings/registry]
   intake: { <<: *process, build: { context: ., args: { SERVICE: intake } }, volumes: [intake:/settings/intake:ro] }
@@ -84,7 +84,7 @@ services:
   gateway:
     <<: *process
     build: { context: ., args: { SERVICE: gateway } }
-    # The proxy in front of it: docs/deployment.md.
+    # The proxy in front of it: docs/operator/deployment.md.
     env_file: [{ path: gateway.env, required: false }]
     ports: ["127.0.0.1:8480:8480"]
     # By the socket in `run` it hands over clients that wait for changes.

@@ -1,4 +1,4 @@
-"""How long personal data is kept, table by table, and why: docs/retention.md is made from this.
+"""How long personal data is kept, table by table, and why: docs/reference/retention.md is made from this.
 
 With `since`, the service deletes by it every night: that column says from when on the period counts. The
 other periods are applied where the table is written, more often than every night.

@@ -57,7 +57,7 @@ SENT_BY_DEPARTMENTS = frozenset(
 
 
 class CountedAs(StrEnum):
-    """The figure that a case is counted in, as defined in docs/publication.md."""
+    """The figure that a case is counted in, as defined in docs/reference/publication.md."""
 
     HEADLINE = "headline"  # 网格员上报
     OTHERS = "others"  # 他人发现

@@ -1,4 +1,4 @@
-# A second process of intake and of dispatch, and a second gateway: docs/deployment.md#more-processes
+# A second process of intake and of dispatch, and a second gateway: docs/operator/deployment.md#more-processes
 services:
   prepare:
     environment: { QIAOTOU_PROCESS_COUNTS: "intake=2,dispatch=2,gateway=2" }

@@ -1,7 +1,7 @@
 """Checks a fault run: compares what its clients recorded with the final state in the public API.
 
-It imports nothing of the system that it checks, so that it cannot share a mistake with it. docs/faults.md
-defines what counts as lost, doubled, disordered, a false 201 or a false refusal.
+It imports nothing of the system that it checks, so that it cannot share a mistake with it.
+docs/developer/faults.md defines what counts as lost, doubled, disordered, a false 201 or a false refusal.
 """
 
 import sys

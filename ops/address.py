@@ -14,7 +14,7 @@ from ops.ports import LOOPBACK
 EVERYWHERE = "0.0.0.0"  # noqa: S104 - asked for by `up --lan`
 _WITHOUT_TLS = (
     "Without TLS, phones cannot send their position or open the page offline. "
-    "docs/deployment.md describes how to set up TLS."
+    "docs/operator/deployment.md describes how to set up TLS."
 )
 
 

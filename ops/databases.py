@@ -14,7 +14,7 @@ from ops.errors import OperatorError
 _RELAY = "relay"
 _NEWER = (
     "The database of {service} was migrated by a newer version, which this one cannot read. Go on with that "
-    "version, or go back to a backup from before the upgrade: docs/operations.md#going-back."
+    "version, or go back to a backup from before the upgrade: docs/operator/operations.md#going-back."
 )
 # Every query is short: compiling it, or starting other processes for it, takes longer than running it.
 _PLANNING = {"jit": "off", "max_parallel_workers_per_gather": "0", "random_page_cost": "1.1"}

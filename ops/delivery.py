@@ -46,7 +46,7 @@ def alert_variables(environ: Mapping[str, str]) -> dict[str, str]:
         if alert_mail_settings(environ) is None:
             return {}
     except WrongMailSettingsError as error:
-        raise OperatorError(f"{error}. See docs/monitoring.md.") from error
+        raise OperatorError(f"{error}. See docs/operator/monitoring.md.") from error
     return {name: environ[name] for name in (ALERTS_TO, SMTP_URL, SENDER)}
 
 
@@ -55,7 +55,7 @@ def settings_of(environ: Mapping[str, str]) -> DeliverySettings:
     try:
         return read(environ)
     except WrongDeliverySettingsError as error:
-        raise OperatorError(f"{error}. See docs/delivery.md.") from error
+        raise OperatorError(f"{error}. See docs/operator/delivery.md.") from error
 
 
 def problems(environ: Mapping[str, str], url: str) -> Iterator[str]:

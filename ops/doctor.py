@@ -162,10 +162,10 @@ def messages_to_people(cell: Cell, servers: Servers) -> Finding:
         name for name, given in (("text messages", settings.sms), ("e-mail", settings.email)) if not given
     ]
     if found := list(problems(environ, servers.databases.url("registry"))):
-        return Finding(WARN, about, f"{'; '.join(found)}: see docs/delivery.md")
+        return Finding(WARN, about, f"{'; '.join(found)}: see docs/operator/delivery.md")
     if missing:
         verdict = WARN if cell.mode == "production" else GOOD
-        return Finding(verdict, about, f"{' and '.join(missing)} not set up: see docs/delivery.md")
+        return Finding(verdict, about, f"{' and '.join(missing)} not set up: see docs/operator/delivery.md")
     return Finding(GOOD, about, "provider and mail server accept the settings")
 
 
@@ -175,7 +175,7 @@ def identity_provider(environ: Mapping[str, str]) -> Finding:
     if settings is None:
         return Finding(GOOD, about, "not set up: staff sign in with passwords")
     if problem := IdentityProvider(settings).problem():
-        return Finding(WARN, about, f"{settings.issuer}: {problem}; see docs/accounts.md")
+        return Finding(WARN, about, f"{settings.issuer}: {problem}; see docs/operator/accounts.md")
     return Finding(GOOD, about, f"{settings.issuer} answers")
 
 

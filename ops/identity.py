@@ -24,4 +24,4 @@ def provider_of(environ: Mapping[str, str]) -> ProviderSettings | None:
     try:
         return provider_settings(GatewaySettings.from_env(environ))
     except WrongProviderSettingsError as error:
-        raise OperatorError(f"{error}. See docs/accounts.md.") from error
+        raise OperatorError(f"{error}. See docs/operator/accounts.md.") from error

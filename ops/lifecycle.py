@@ -1,4 +1,4 @@
-"""docs/lifecycle.md, made from the transition tables: `python -m ops.lifecycle [--check]`."""
+"""docs/reference/lifecycle.md, made from the transition tables: `python -m ops.lifecycle [--check]`."""
 
 import inspect
 import re
@@ -22,7 +22,7 @@ from services.registry.agreements import lifecycle as agreement
 from services.registry.reorganisation import lifecycle as reorganisation
 from services.registry.rounds import lifecycle as commitment
 
-PATH = REPOSITORY / "docs" / "lifecycle.md"
+PATH = REPOSITORY / "docs" / "reference" / "lifecycle.md"
 OUTSIDE = "[*]"
 _CLOCK = "⏱"
 _BREAK = "<br/>"
@@ -122,7 +122,7 @@ def rows(machine: Machine) -> Iterator[tuple[str, ...]]:
 
 
 def _section(machine: Machine) -> str:
-    path = f"../{machine.module.__name__.replace('.', '/')}.py"
+    path = f"../../{machine.module.__name__.replace('.', '/')}.py"
     lines = [
         f"## {machine.title}",
         f"{machine.about} [The table]({path}).",

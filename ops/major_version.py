@@ -48,7 +48,7 @@ def old_programs(major: int, given: Path | None) -> Path:
     if not (folder / "pg_ctl").exists():
         raise OperatorError(
             f"{folder} has no programs of PostgreSQL {major}. Install Debian's postgresql-{major}, or name "
-            "the folder with --programs: docs/operations.md#a-new-major-version-of-postgresql."
+            "the folder with --programs: docs/operator/operations.md#a-new-major-version-of-postgresql."
         )
     return folder
 

@@ -1,4 +1,4 @@
-"""docs/retention.md, made from contracts/retention.py: `python -m ops.retention [--check]`."""
+"""docs/reference/retention.md, made from contracts/retention.py: `python -m ops.retention [--check]`."""
 
 import sys
 from collections.abc import Iterator, Sequence
@@ -7,7 +7,7 @@ from datetime import timedelta
 from contracts.retention import RETENTION, Kept
 from ops.cell import REPOSITORY
 
-PATH = REPOSITORY / "docs" / "retention.md"
+PATH = REPOSITORY / "docs" / "reference" / "retention.md"
 _HEAD = """\
 # How long personal data is kept
 
@@ -19,8 +19,8 @@ periods there; `./qiaotou check` fails where this page is out of date.
 """
 _FOOT = """
 What is too old in a table with a ☾ is deleted between three and four at night. Logs are kept for 183 days and
-contain no personal data. [Backups](backup.md#people-who-were-deleted) keep what they hold until you delete
-them, but cannot name a deleted person after 60 days.
+contain no personal data. [Backups](../operator/backup.md#people-who-were-deleted) keep what they hold
+until you delete them, but cannot name a deleted person after 60 days.
 """
 
 
@@ -36,7 +36,7 @@ def main(arguments: Sequence[str]) -> int:
         return 0
     is_current = PATH.is_file() and PATH.read_text(encoding="utf-8") == page()
     if not is_current:
-        sys.stderr.write("docs/retention.md is out of date: run python -m ops.retention.\n")
+        sys.stderr.write("docs/reference/retention.md is out of date: run python -m ops.retention.\n")
     return 0 if is_current else 1
 
 

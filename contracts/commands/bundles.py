@@ -1,4 +1,4 @@
-"""The signed bundle of a vote 表决公示包. docs/bundle.md describes its format."""
+"""The signed bundle of a vote 表决公示包. docs/reference/bundle.md describes its format."""
 
 from enum import StrEnum
 from uuid import UUID

@@ -1,8 +1,8 @@
 """Commands on paper ballots, and what governance shows of them.
 
 An entitlement has taken part as soon as its envelope is handed in. Afterwards two clerks enter every slip,
-the second without seeing the first entry; a third resolves a difference. docs/decisions.md says what that
-protects.
+the second without seeing the first entry; a third resolves a difference. docs/reference/decisions.md says
+what that protects.
 """
 
 from datetime import datetime

@@ -1,6 +1,6 @@
 """The rules by which residents and owners decide, as data.
 
-docs/decision-rules.md explains them field by field.
+docs/reference/decision-rules.md explains them field by field.
 """
 
 from datetime import date

@@ -18,7 +18,7 @@ from contracts.vocabulary import RollKind
 
 
 class BallotMode(StrEnum):
-    """Whether it is published who voted how. docs/ballot-secrecy.md says what each mode does not protect."""
+    """Whether it is published who voted how. docs/user/ballot-secrecy.md has the limits of each mode."""
 
     OPEN = "open"  # 记名
     SECRET = "secret"  # 无记名  # noqa: S105 - a mode, nobody's secret

@@ -10,7 +10,7 @@ EXAMPLES = 10
 
 
 class Kind(StrEnum):
-    """The kinds of violation, defined in docs/faults.md."""
+    """The kinds of violation, defined in docs/developer/faults.md."""
 
     LOST = "lost"  # 丢失
     DOUBLED = "doubled"  # 重复

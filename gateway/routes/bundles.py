@@ -22,7 +22,7 @@ _BUNDLE = "/votes/<uuid:vote_id>/bundle"
 def bundle(vote_id: UUID) -> Response:
     """Return the bundle of a published vote. That of an open vote has no ballots, but the same signature.
 
-    `docs/bundle.md` describes its content, and `qiaotou-verify vote` recounts it.
+    `docs/reference/bundle.md` describes its content, and `qiaotou-verify vote` recounts it.
     """
     return _file(vote_id, Audience.PUBLIC)
 

@@ -19,7 +19,7 @@ def _figure(name: tuple[str, str], formula: tuple[str, str]) -> Explained:
     return Explained(name=Name(zh=name[0], en=name[1]), formula=Name(zh=formula[0], en=formula[1]))
 
 
-# As docs/publication.md defines them.
+# As docs/reference/publication.md defines them.
 FIGURES: Mapping[str, Explained] = {
     "completion": _figure(
         ("办结率", "Closed"),

@@ -99,7 +99,7 @@ def _mode(cell: Cell, asked: str | None, *, lan: bool) -> str:
     if lan:
         raise OperatorError(
             "--lan would send the passwords of a production cell without TLS. Put a proxy with TLS in front "
-            "of it instead, as docs/deployment.md describes."
+            "of it instead, as docs/operator/deployment.md describes."
         )
     return mode
 
@@ -124,9 +124,9 @@ def _show_next_steps(cell: Cell, display: Display, found: list[Component]) -> No
     display.print(f"API        {api}/api/v1     document  {api}/api/v1/openapi.json")
     display.print(f"Logs       {cell.logs}")
     if cell.mode == PRODUCTION:
-        display.print("Next       a proxy with TLS: docs/deployment.md")
+        display.print("Next       a proxy with TLS: docs/operator/deployment.md")
     else:
-        display.print("Next       the five-minute tour in docs/tour.md, or")
+        display.print("Next       the five-minute tour in docs/user/tour.md, or")
         display.print(f"           {loading(cell, 'CGJ')} && .venv/bin/qiaotou-department listen")
     display.print("           ./qiaotou status | doctor | parked list | down")
 

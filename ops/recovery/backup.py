@@ -29,7 +29,7 @@ from ops.servers import Servers
 
 _EPOCH = "SELECT coalesce(max(epoch), 1) FROM source_epoch"
 _REVISION = "SELECT version_num FROM alembic_version"
-# Until the ballot box is emptied, the database log shows who cast which ballot (docs/decisions.md).
+# Until the ballot box is emptied, the database log shows who cast which ballot (docs/reference/decisions.md).
 _SECRETS = (
     "SELECT count(*) FROM vote WHERE mode = 'secret' "
     "AND (state IN ('open', 'extended', 'closed', 'counting') OR NOT swept)"
@@ -41,7 +41,7 @@ _OPENED = (
 _NOT_OURS = (
     "This cell's PostgreSQL is the one that DATABASE_URL names, and its own tools back it up: the whole "
     "cluster at one point in time, after it the folder {media}, and apart from both {secrets}. "
-    "docs/backup.md says how to come back from there."
+    "docs/operator/backup.md says how to come back from there."
 )
 
 

@@ -180,7 +180,7 @@ def check_backup(cell: Cell, folder: Path, keys_file: Path) -> tuple[Manifest, K
         raise OperatorError(
             "DATABASE_URL is set in this shell or was set at the cell's last start. Restore that "
             "database with its own tools, then the media and the secrets, then run ./qiaotou restore "
-            "--after-database. See docs/backup.md."
+            "--after-database. See docs/operator/backup.md."
         )
     manifest.check_fits(found, postgres=PostgresServer(cell).major())
     manifest.check_files(folder, found)

@@ -1,4 +1,4 @@
-"""Whoever makes a receipt, in whatever language, makes the same one: docs/receipt-vectors.json."""
+"""Whoever makes a receipt, in whatever language, makes the same one: docs/reference/receipt-vectors.json."""
 
 import importlib.util
 import json
@@ -18,7 +18,7 @@ from services.governance.vote.ballot import Ballot, leaf_of, receipt_of
 
 ROOT = Path(__file__).resolve().parents[2]
 MAKERS = ROOT / "clients" / "receipts"
-VECTORS = json.loads((ROOT / "docs" / "receipt-vectors.json").read_text("utf-8"))["vectors"]
+VECTORS = json.loads((ROOT / "docs" / "reference" / "receipt-vectors.json").read_text("utf-8"))["vectors"]
 IN_NODE = """
 import { canonical, kept, make, receipt } from "./receipts.mjs";
 import { readFileSync } from "node:fs";
@@ -79,7 +79,13 @@ def test_a_new_ballot_has_a_random_id_and_nonce_and_what_is_kept_verifies(python
 def test_the_same_in_node() -> None:
     assert shutil.which("node") is not None, "this needs Node 18 or later: install nodejs"
     ran = subprocess.run(
-        ["node", "--input-type=module", "-e", IN_NODE, str(ROOT / "docs" / "receipt-vectors.json")],
+        [
+            "node",
+            "--input-type=module",
+            "-e",
+            IN_NODE,
+            str(ROOT / "docs" / "reference" / "receipt-vectors.json"),
+        ],
         cwd=MAKERS,
         capture_output=True,
         text=True,

@@ -16,7 +16,7 @@ A_PLACE = {"lat": 37.8703, "lng": 113.5695}
 WORDS = "路灯不亮 <b>& 夜间</b> 行走不便, 请尽快维修。"
 
 
-PAGE = Path(__file__).parents[2] / "docs/open311.md"
+PAGE = Path(__file__).parents[2] / "docs/integrator/open311.md"
 
 
 def key_of(district: District, program: str) -> str:

@@ -133,6 +133,6 @@ def test_a_secret_ballot_is_counted_and_found_nowhere_but_among_the_ballots(
     for process in PROCESSES:
         said = requests.get(district.metrics(process), timeout=30).content
         assert not any_in(said, ballots), process
-    # Logs, the broker's files, what PostgreSQL has written; its write-ahead log: docs/ballot-secrecy.md.
+    # Logs, the broker's files, what PostgreSQL has written; its write-ahead log: docs/user/ballot-secrecy.md.
     own = files_of(governance, "ballot", "bundle_part")
     assert files_with(district.cell.folder, ballots, but=own) == []

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
-GUIDE = (ROOT / "docs" / "department-guide.md").read_text(encoding="utf-8")
+GUIDE = (ROOT / "docs" / "integrator" / "department-guide.md").read_text(encoding="utf-8")
 SANDBOX = "Half an hour in the sandbox"
 NODE = "Without Python"
 FENCE = re.compile(r"```(sh|python)\n(.*?)```", re.DOTALL)

@@ -1,7 +1,7 @@
 """A ballot, the leaf that it is in the tree, and the receipt that its voter keeps. Pure.
 
 The client makes the id (UUID, version 4) and the nonce (32 random bytes) and computes the receipt itself:
-whoever has it knows what must stand in the published bundle. Described for clients in docs/bundle.md.
+whoever has it knows what must stand in the published bundle. See docs/reference/bundle.md.
 """
 
 from typing import Any

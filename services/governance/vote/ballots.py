@@ -2,7 +2,7 @@
 
 Participations are written in the order of their ids, and secret ballots in random order, so neither order
 reveals the other. At the end of a vote all ballots are written again in random order, in one statement: from
-then on neither the position of a row nor its transaction says anything. See docs/ballot-secrecy.md.
+then on neither the position of a row nor its transaction says anything. See docs/user/ballot-secrecy.md.
 """
 
 from datetime import datetime

@@ -2,7 +2,7 @@
 
 The signature is over the head: the bundle without its two lists of leaves, which the head binds by number and
 root. So the public has an open vote's bundle without the ballots under the same signature. Its form is told
-in docs/bundle.md, and `clients/verifier` reads it by rules of its own.
+in docs/reference/bundle.md, and `clients/verifier` reads it by rules of its own.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence

@@ -1,4 +1,4 @@
-"""The archive's log: its leaves, its signed head. Pure. docs/publication.md says it for outsiders."""
+"""The archive's log: its leaves and signed head, as specified in docs/reference/publication.md. Pure."""
 
 from datetime import UTC, datetime
 from uuid import UUID

@@ -1,4 +1,4 @@
-"""The figures: which counters each divides by which. Pure; docs/publication.md says them in words."""
+"""The numerator and denominator of each figure, as defined in docs/reference/publication.md. Pure."""
 
 from collections.abc import Callable, Iterator, Mapping
 from enum import StrEnum

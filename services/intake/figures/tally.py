@@ -1,4 +1,4 @@
-"""What counts of one case, entry by entry of its timeline. Pure. docs/publication.md is the definition."""
+"""Counts one case from its timeline, as defined in docs/reference/publication.md. Pure."""
 
 from collections.abc import Iterator
 from datetime import date, datetime

@@ -1,1 +1,1 @@
-"""What a cell publishes of its cases, figures and archive; docs/publication.md is the format."""
+"""What a cell publishes of its cases, figures and archive; docs/reference/publication.md is the format."""

@@ -1,4 +1,4 @@
-"""What joins a secret ballot to its voter: each path is tried. docs/ballot-secrecy.md says what is left."""
+"""Tries each way to link a secret ballot to its voter. docs/user/ballot-secrecy.md lists what remains."""
 
 import struct
 from collections.abc import Iterator

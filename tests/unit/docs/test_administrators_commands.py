@@ -38,7 +38,7 @@ RUN_BY = {
 def commands() -> Iterator[tuple[str, str]]:
     """Yield the page and text of each command that is not marked."""
     for page in PAGES:
-        text = (REPOSITORY / "docs" / f"{page}.md").read_text(encoding="utf-8")
+        text = (REPOSITORY / "docs" / "operator" / f"{page}.md").read_text(encoding="utf-8")
         for block in FENCED.findall(text):
             if not block.startswith((NOT_TESTED, REQUEST)):
                 for line in block.splitlines():

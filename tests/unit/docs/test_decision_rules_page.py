@@ -13,7 +13,7 @@ from contracts.commands.rules import Counts, DecisionRule, Inequality
 from services.governance.rule.deciding import what_if
 from services.governance.rule.rules import RULES, rule_of
 
-PAGE = (Path(__file__).parents[3] / "docs" / "decision-rules.md").read_text(encoding="utf-8")
+PAGE = (Path(__file__).parents[3] / "docs" / "reference" / "decision-rules.md").read_text(encoding="utf-8")
 EXAMPLES = [example.splitlines() for example in re.findall(r"```jsonl\n(.*?)```", PAGE, re.DOTALL)]
 CODE = re.compile(r"`(CN-[\w.-]+\.\w+)`")
 

@@ -16,7 +16,7 @@ ROOT = Path(__file__).parents[3]
 GOLDEN = ROOT / "tests" / "contract" / "golden"
 NODE = ROOT / "clients" / "department" / "examples" / "node"
 GUIDES = {
-    name: (ROOT / "docs" / name).read_text(encoding="utf-8")
+    name: (ROOT / "docs" / "integrator" / name).read_text(encoding="utf-8")
     for name in ("department-guide.md", "department-guide.zh-CN.md")
 }
 CODE = re.compile(r"^\| (?:[\d, ]+ \| )?((?:`[a-z_]+`(?:, )?)+) \|", re.MULTILINE)

@@ -8,7 +8,7 @@ from typing import NamedTuple
 import pytest
 
 REPOSITORY = Path(__file__).parents[3]
-PAGE = REPOSITORY / "docs" / "faults.md"
+PAGE = REPOSITORY / "docs" / "developer" / "faults.md"
 FAULTS = {
     "gateway": {"`kill -9` before the commit", "`kill -9` after the commit"},
     "service": {"`kill -9`", "SIGTERM under load"},
@@ -21,7 +21,7 @@ FAULTS = {
     "SMS provider": {"times out after sending"},
     "clock": {"one hour ahead"},
 }
-NAMED = re.compile(r"\[`(test_\w+)`\]\(\.\./([\w/]+\.py)\)")
+NAMED = re.compile(r"\[`(test_\w+)`\]\(\.\./\.\./([\w/]+\.py)\)")
 
 
 class Row(NamedTuple):

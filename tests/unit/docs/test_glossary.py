@@ -12,7 +12,7 @@ from services.governance.vote.lifecycle import State as VoteState
 from services.intake.case.lifecycle import State as CaseState
 
 REPOSITORY = Path(__file__).parents[3]
-GLOSSARY = (REPOSITORY / "docs" / "glossary.md").read_text(encoding="utf-8")
+GLOSSARY = (REPOSITORY / "docs" / "reference" / "glossary.md").read_text(encoding="utf-8")
 ROWS = [
     [cell.strip() for cell in line.strip("|").split("|")]
     for line in GLOSSARY.splitlines()

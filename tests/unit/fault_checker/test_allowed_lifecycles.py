@@ -15,7 +15,7 @@ from fault.final_state import FinalCase, FinalState
 from tests.support.examples import examples
 from tests.unit.fault_checker.runs import line
 
-PAGE = Path(__file__).parents[3] / "docs" / "lifecycle.md"
+PAGE = Path(__file__).parents[3] / "docs" / "reference" / "lifecycle.md"
 LONGEST = 40
 # These steps begin a new cycle; a case goes to the conference in its current one.
 NEW_CYCLE = ("fail_check", "record_dissatisfied", "reopen", "resolution.adopted")

@@ -1,4 +1,4 @@
-"""The figures are written twice: in intake, and in the verifier from docs/publication.md. Both must agree."""
+"""Intake and the verifier implement the figures of docs/reference/publication.md separately, and agree."""
 
 from collections import defaultdict
 from datetime import UTC, date, datetime, timedelta

@@ -108,7 +108,7 @@ def test_an_image_has_every_package_and_the_files_that_they_read() -> None:
 
 
 def test_the_guide_keeps_the_keys_outside_of_the_checkout() -> None:
-    guide = (REPOSITORY / "docs" / "deployment.md").read_text(encoding="utf-8")
+    guide = (REPOSITORY / "docs" / "operator" / "deployment.md").read_text(encoding="utf-8")
     (folder,) = re.findall(r"-v (\S+):/keys", guide)
     assert Path(folder).is_absolute()
 

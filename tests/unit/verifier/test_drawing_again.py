@@ -77,7 +77,7 @@ def test_the_command_says_whether_it_agrees(tmp_path: Path, content: str, exit_c
 
 
 def test_the_lines_of_the_docs_repeat_a_draw(tmp_path: Path) -> None:
-    page = (Path(__file__).parents[3] / "docs" / "decisions.md").read_text(encoding="utf-8")
+    page = (Path(__file__).parents[3] / "docs" / "reference" / "decisions.md").read_text(encoding="utf-8")
     program = page.partition("```python\n")[2].partition("```")[0]
     for panel, says in ((None, "True"), ([], "False")):
         published = a_draw(31, 10, interested=9)

@@ -15,7 +15,7 @@ export interface Elected {
   candidates: Record<string, Outcome>
 }
 
-/** What docs/bundle.md describes. The entries of the two lists are looked at one by one, when they are counted. */
+/** What docs/reference/bundle.md describes. The entries of the two lists are looked at one by one, when they are counted. */
 export interface Bundle {
   format: string
   district: string

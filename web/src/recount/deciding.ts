@@ -1,4 +1,4 @@
-/** "What decides" of docs/decision-rules.md. Sides are BigInt: a multiple of a whole number can be above 2^53. */
+/** "What decides" of docs/reference/decision-rules.md. Sides are BigInt: a multiple of a whole number can be above 2^53. */
 
 export type Counts = Record<string, number>
 

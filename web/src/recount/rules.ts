@@ -1,4 +1,4 @@
-/** The rules of docs/decision-rules.md, as the law has them. A bundle brings its own copy, which has to say the same. */
+/** The rules of docs/reference/decision-rules.md, as the law has them. A bundle brings its own copy, which has to say the same. */
 
 interface Days {
   notice_days: number

@@ -1,4 +1,4 @@
-/** Recounts a vote from its bundle, by docs/bundle.md and docs/decision-rules.md. */
+/** Recounts a vote from its bundle, by docs/reference/bundle.md and docs/reference/decision-rules.md. */
 import { bundleOf, FIELDS, headOf, misfit, type Bundle, type Field } from './bundle'
 import type { CheckName, Fault, Finding, Known } from './checks/check'
 import * as head from './checks/head'

@@ -1,4 +1,4 @@
-"""Repeats the draw of a hearing's panel by the rules in `docs/decisions.md`."""
+"""Repeats the draw of a hearing's panel by the rules in `docs/reference/decisions.md`."""
 
 from collections.abc import Mapping
 from hashlib import sha256

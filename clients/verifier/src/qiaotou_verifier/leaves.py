@@ -1,4 +1,4 @@
-"""Checks the leaves of a bundle, its roll and its ballots, as docs/bundle.md describes them."""
+"""Checks the leaves of a bundle, its roll and its ballots, as docs/reference/bundle.md describes them."""
 
 import re
 from collections.abc import Iterable, Iterator

@@ -1,6 +1,6 @@
 """A second implementation of the rules of decision, with fractions where the system uses integers.
 
-Both follow docs/decision-rules.md and share no code.
+Both follow docs/reference/decision-rules.md and share no code.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
