@@ -13,6 +13,7 @@ from playwright.sync_api import Page, Playwright
 
 from tests.e2e.district import PASSWORD
 from tests.e2e.phone import TABLET, Phone, check_by_axe
+from tests.support.pictures import retake
 
 DESK = {"width": 1280, "height": 800}
 LARGE = {"width": 1440, "height": 900}
@@ -58,8 +59,7 @@ def picture(page: Page, name: str) -> None:
     """Take pictures of a screen if they are asked for."""
     if not os.environ.get("QIAOTOU_PICTURES"):
         return
-    PICTURES.mkdir(parents=True, exist_ok=True)
     for size in (TABLET, LARGE):
         page.set_viewport_size(size)
-        page.screenshot(path=PICTURES / f"{name}-{size['width']}.png")
+        retake(page, PICTURES / f"{name}-{size['width']}.png")
     page.set_viewport_size(DESK)

@@ -25,6 +25,7 @@ from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
 from tests.e2e.desk import picture as desk_picture
 from tests.e2e.district import CLERK, GRID, WORKER, a_report, eventually
+from tests.support.pictures import retake
 
 pytestmark = pytest.mark.slow
 
@@ -78,8 +79,7 @@ def much_to_see(district: District) -> None:
 def picture(page: Page, name: str) -> None:
     """Take a picture of the whole page if it is asked for."""
     if PICTURED:
-        PICTURES.mkdir(parents=True, exist_ok=True)
-        page.screenshot(path=PICTURES / f"{name}.png", full_page=True)
+        retake(page, PICTURES / f"{name}.png", full_page=True)
 
 
 def steps(page: Page) -> list[int]:

@@ -19,6 +19,7 @@ from tests.e2e.neighbours import seeded, sign_in_by_code
 from tests.e2e.phone import Handset, handset, has_no_barriers, launch, show_as
 from tests.support import clock
 from tests.support.cells import own_cell, start
+from tests.support.pictures import retake
 
 WORKER, HOME, ADDRESS = "worker-c02-g01", "c02-g01-s01-d2-h101", "四矿小区1号楼2单元101"
 HEARD, DARK = "膝盖不好，下楼买药不方便。", "楼道的灯不亮，老人晚上不敢下楼。"
@@ -98,7 +99,7 @@ def choose(page, label, flat):
 def looks_well(page, name):
     has_no_barriers(page)
     if os.environ.get("QIAOTOU_PICTURES"):
-        page.screenshot(path=PICTURES.with_name("phone") / f"{name}-360.png")
+        retake(page, PICTURES.with_name("phone") / f"{name}-360.png")
 
 
 def test_a_grid_workers_day(district, phone, neighbour):

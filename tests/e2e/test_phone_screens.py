@@ -15,6 +15,7 @@ from tests.e2e.district import WORKER, a_report
 from tests.e2e.phone import SIZE, TABLET, Phone, has_no_barriers, show_as
 from tests.e2e.walking import Trail
 from tests.e2e.walks_cases import SATISFIED
+from tests.support.pictures import retake
 
 pytestmark = pytest.mark.slow
 
@@ -26,7 +27,7 @@ REPORTS = {
     "reported": ("0202", "lamp-before.jpg", "3号楼门口的路灯两晚不亮，老人看不清台阶。"),
 }
 # Those that docs/ shows; the others have photos of one colour.
-PICTURED = {"report", "today", "records", "check", "case", "messages", "me"}
+PICTURED = {"today"}
 RESIDENT, OFFICER, DISPATCHER = "resident", "officer-cgj", "dispatcher"
 SCREENS = {
     "report": (WORKER, "/"),
@@ -138,10 +139,9 @@ def test_a_refused_list_says_why_and_not_that_the_phone_is_offline(phones: Calla
 
 
 def take_pictures(page: Page, screen: str) -> None:
-    PICTURES.mkdir(parents=True, exist_ok=True)
     for size in (TABLET, SIZE):
         page.set_viewport_size(size)
-        page.screenshot(path=PICTURES / f"{screen}-{size['width']}.png")
+        retake(page, PICTURES / f"{screen}-{size['width']}.png")
 
 
 @pytest.mark.parametrize(("language", "elder"), LOOKS)

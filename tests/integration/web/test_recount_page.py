@@ -3,6 +3,7 @@
 With QIAOTOU_PICTURES=1 the pictures in docs/images/recount are taken anew.
 """
 
+from tests.support.pictures import retake
 import json
 import os
 from collections.abc import Callable, Iterator
@@ -130,7 +131,6 @@ def test_a_screen_has_no_barriers(page: Page, screen: str, language: str, theme:
 
 
 def take_pictures(page: Page, screen: str) -> None:
-    PICTURES.mkdir(parents=True, exist_ok=True)
     for width, height in WIDTHS.items():
         page.set_viewport_size({"width": width, "height": height})
-        page.screenshot(path=PICTURES / f"{screen}-{width}.png")
+        retake(page, PICTURES / f"{screen}-{width}.png")
