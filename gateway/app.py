@@ -25,7 +25,6 @@ from contracts.rpc import Query
 from contracts.vocabulary import Name
 from gateway import document, errors, limits, open311, requests
 from gateway.app_services import AppServices, Rpc, install
-from gateway.application import Application
 from gateway.cached import Cached
 from gateway.clock import SystemClock
 from gateway.filters import Filters
@@ -77,7 +76,7 @@ def create_app(settings: GatewaySettings, rpc: Rpc) -> Flask:
     Raises: PolicyGapError if a route has no policy.
     """
     prepare_types()
-    app = Application("gateway", static_folder=None)
+    app = Flask("gateway", static_folder=None)
     app.config.update(
         MAX_CONTENT_LENGTH=requests.JSON_MAX_BYTES,
         MAX_FORM_PARTS=_MOST_FORM_PARTS,

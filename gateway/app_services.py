@@ -6,9 +6,7 @@ from datetime import UTC, datetime
 from typing import Protocol, TypeVar, cast
 
 import msgspec
-from flask import Flask, Request, current_app, g, request
-from flask.ctx import _AppCtxGlobals
-from flask.globals import app_ctx, request_ctx
+from flask import Flask, current_app, g, request
 
 from chassis.context import Context
 from chassis.data.engine import Database
@@ -106,11 +104,6 @@ def app_services() -> AppServices:
     return app_services_of(current_app)
 
 
-def present() -> tuple[Request, _AppCtxGlobals]:
-    """Return the present request, and what is kept for it. Their proxies look them up at each use."""
-    return request_ctx.request, app_ctx.g
-
-
 def site() -> str:
     """Return the address at which people open the web client."""
     return app_services().settings.public_url or request.host_url
@@ -143,10 +136,9 @@ def ask(query: Query[T], *, timeout_s: float = TIMEOUT_S) -> T:
 
 def context(timeout_s: float = TIMEOUT_S) -> Context:
     """Return the context of the present request: its principal, its id and its deadline."""
-    _, here = present()
-    somebody: Caller | None = here.get("caller")
+    somebody: Caller | None = g.get("caller")
     return Context(
         principal=None if somebody is None else somebody.principal,
-        correlation_id=here.request_id,
+        correlation_id=g.request_id,
         deadline=time.time() + timeout_s,
     )

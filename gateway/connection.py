@@ -9,7 +9,6 @@ from gunicorn.http import get_parser, wsgi
 
 from gateway.errors import report
 from gateway.paced_socket import SILENCE_S, PacedSocket
-from gateway.short_http import Reader, ShortRequest, Start
 
 _PIECE_BYTES = 64 * 1024
 # The rest of a body that is discarded after the answer, so that the connection can be kept.
@@ -38,7 +37,6 @@ class Connection:
         self._cfg = cfg
         self._server = server
         self._parser = get_parser(cfg, self.sock, client)
-        self._reader = Reader(cfg, self.sock, client, server)
 
     def is_overdue(self) -> bool:
         """Return whether the time limit has passed."""
@@ -56,10 +54,6 @@ class Connection:
 
     def parse(self) -> None:
         """Parse the request that has arrived. Raises: StopIteration, gunicorn's errors."""
-        read = self._reader.read(self.held)
-        if read is not None:
-            self.request, self.held = read
-            return
         # The parser must not wait for more data.
         self.sock.wait_at_most(0)
         self._parser.unreader.unread(self.held)
@@ -70,39 +64,13 @@ class Connection:
         """Answer the request; return whether the connection can take another one."""
         self.sock.close_after_answer = self.request.force_close
         self.sock.wait_at_most(SILENCE_S)
-        if isinstance(self.request, ShortRequest):
-            return self._answer_short(self.request, application, is_last=is_last)
         response, environ = wsgi.create(self.request, self.sock, self.client, self._server, self._cfg)
         environ["wsgi.multithread"] = True
         if is_last:
             response.force_close()
-        return self._send(response, lambda: application(environ, response.start_response)) and (
-            self._has_whole_request()
-        )
-
-    def _answer_short(self, asked: ShortRequest, application: Application, *, is_last: bool) -> bool:
-        """Answer a request that has arrived completely; send a short answer in one piece."""
-        if is_last:
-            asked.force_close()
-        start = Start()
-        body = application(asked.environ(), start)
-        length = start.length()
-        if length is not None:
-            content = _joined(body)
-            head = start.head(is_last=asked.must_close) if len(content) == length else None
-            if head is not None:
-                self.sock.sendall(head + content)
-                return not asked.must_close
-            body = [content]
-        response = wsgi.Response(asked, self.sock, self._cfg)
-        start.leave_to(response)
-        return self._send(response, lambda: body)
-
-    def _send(self, response: Any, body: Callable[[], Iterable[bytes]]) -> bool:
-        """Send an answer by gunicorn; return whether the connection can be kept."""
         response.sock = _JoinedStart(self.sock)
         try:
-            _write(body(), response)
+            _write(application(environ, response.start_response), response)
         except OSError:
             raise
         except Exception as error:
@@ -110,7 +78,7 @@ class Connection:
                 raise
             report("http.interrupted", error)
             return False
-        return not response.should_close()
+        return not response.should_close() and self._has_whole_request()
 
     def _has_whole_request(self) -> bool:
         """Discard what the application has not read, and take over what follows it.
@@ -154,16 +122,5 @@ def _write(body: Iterable[bytes], response: Any) -> None:
         response.close()
         response.sock.end()
     finally:
-        _close(body)
-
-
-def _joined(body: Iterable[bytes]) -> bytes:
-    try:
-        return b"".join(body)
-    finally:
-        _close(body)
-
-
-def _close(body: Iterable[bytes]) -> None:
-    if hasattr(body, "close"):
-        body.close()
+        if hasattr(body, "close"):
+            body.close()

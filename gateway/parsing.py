@@ -13,7 +13,6 @@ from werkzeug.datastructures import FileStorage, MultiDict
 from chassis.refusal import MalformedRequest, NotFound
 from gateway.refusals import PayloadTooLarge, UnsupportedMediaType, invalid
 from gateway.responses import FORM
-from gateway.short_http import BODY
 
 _MOST_FIELDS = 20
 _LONGEST_NAME = 64
@@ -61,12 +60,10 @@ class Parser(FlaskParser):
 
     def load_json(self, req: Request, schema: ma.Schema) -> Any:  # noqa: ARG002 - webargs's signature
         """Return the body; a missing body is an empty object. Raises: MalformedRequest."""
-        body = req.environ.get(BODY)
-        if body is None:
-            body = req.get_data(cache=False)
-            # Werkzeug truncates a chunked body at the limit.
-            if req.content_length is None and len(body) >= (req.max_content_length or 0):
-                raise PayloadTooLarge(limit_bytes=req.max_content_length)
+        body = req.get_data(cache=False)
+        # Werkzeug truncates a chunked body at the limit.
+        if req.content_length is None and len(body) >= (req.max_content_length or 0):
+            raise PayloadTooLarge(limit_bytes=req.max_content_length)
         if not body:
             return {}
         if not req.is_json:

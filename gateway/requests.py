@@ -10,7 +10,7 @@ from flask import Flask, Response, g, request
 from chassis.refusal import MalformedRequest, Unavailable
 from gateway import metrics
 from gateway.access import Access
-from gateway.app_services import app_services, present
+from gateway.app_services import app_services
 from gateway.auth import authorize
 from gateway.headers import REQUEST_ID, SYSTEM_TIME, request_id
 from gateway.media.inspection import LARGEST_BYTES
@@ -18,7 +18,6 @@ from gateway.paced_socket import SHORT_BODY_BYTES, SILENCE_S
 from gateway.refusals import PayloadTooLarge
 from gateway.responses import PREFIX
 from gateway.settings import MIB
-from gateway.short_http import BODY
 
 JSON_MAX_BYTES = MIB
 UPLOAD_MAX_BYTES = LARGEST_BYTES + 64 * 1024
@@ -49,20 +48,16 @@ def register(app: Flask, policy: Mapping[str, Access], *, threads: int) -> None:
     body_slots = BoundedSemaphore(max(1, threads // 8))
 
     def before() -> None:
-        asked, here = present()
-        here.started = time.perf_counter()
-        here.request_id = request_id(asked)
-        endpoint = asked.endpoint
+        g.started = time.perf_counter()
+        g.request_id = request_id(request)
+        endpoint = request.endpoint
         if endpoint is None:
             return
-        authorize(policy[endpoint], asked)
+        authorize(policy[endpoint], request)
         if endpoint in _LIMITS:
             if not upload_slots.acquire(timeout=_SLOT_WAIT_S):
                 raise Unavailable("many files are arriving; try again")
-            here.upload_slot = upload_slots
-        if BODY in asked.environ:
-            # It has arrived, and is shorter than every limit.
-            return
+            g.upload_slot = upload_slots
         _measure(_LIMITS.get(endpoint, JSON_MAX_BYTES))
         if endpoint not in _LIMITS and _is_arriving():
             _read_body(body_slots)
@@ -124,22 +119,21 @@ def _close_after_answer() -> None:
 
 
 def _after(response: Response) -> Response:
-    asked, here = present()
     services = app_services()
     status = response.status_code
-    if status >= HTTPStatus.BAD_REQUEST and BODY not in asked.environ and _is_arriving():
+    if status >= HTTPStatus.BAD_REQUEST and _is_arriving():
         _close_after_answer()
-    seconds = time.perf_counter() - here.started
-    rule = asked.url_rule
+    seconds = time.perf_counter() - g.started
+    rule = request.url_rule
     route = metrics.UNMATCHED if rule is None else rule.rule
-    method = metrics.known(asked.method)
-    response.headers[REQUEST_ID] = here.request_id
+    method = metrics.known(request.method)
+    response.headers[REQUEST_ID] = g.request_id
     if (now := services.clock.now()) is not None:
         response.headers[SYSTEM_TIME] = now.isoformat(timespec="milliseconds").replace("+00:00", "Z")
     metrics.observe(method=method, route=route, status=status, seconds=seconds)
     # Whoever watches the gateway asks every few seconds, and learns nothing new.
     if route != _HEALTH or status != HTTPStatus.OK:
         services.log.record(
-            method=method, route=route, status=status, seconds=seconds, request_id=here.request_id
+            method=method, route=route, status=status, seconds=seconds, request_id=g.request_id
         )
     return response

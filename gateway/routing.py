@@ -11,12 +11,11 @@ from typing import Any, ClassVar, TypeVar, cast
 
 import marshmallow as ma
 import msgspec
-from flask import Response
+from flask import Response, request
 from flask_smorest import Blueprint
 
 from contracts.rpc import Command, Query
 from gateway.access import Access
-from gateway.app_services import present
 from gateway.forwarding import Check, Finish, WorkOut, command_view, filled_in, query_view
 from gateway.parsing import Parser
 from gateway.responses import PREFIX, has_version
@@ -178,8 +177,7 @@ def _with_arguments(view: View, arguments: Sequence[tuple[str, ma.Schema]], *, d
 
     @wraps(described)
     def run(**path: Any) -> Response:
-        asked, _ = present()
-        return view(*[_parser.read(asked, schema, location) for location, schema in arguments], **path)
+        return view(*[_parser.read(request, schema, location) for location, schema in arguments], **path)
 
     return cast("View", run)
 
