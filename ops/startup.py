@@ -23,7 +23,9 @@ from ops.status import is_healthy
 from ops.supervision import Supervisor
 
 REFERENCE_S = 60
-_PAUSE_S = 0.1
+_PAUSE_S = 0.2
+# Less than the second for which supervisor shows that a process has exited at its start.
+_CHECK_EVERY_S = 0.5
 _DATA = ("postgres", "rabbitmq", "media", "departments", "prometheus", "elsewhere")
 
 
@@ -45,6 +47,7 @@ class Startup:
         self._mode = mode
         self._wiring = wiring
         self._supervisor = Supervisor(cell)
+        self._next_check = 0.0
 
     def run(self) -> None:
         """Start every process. Raises: OperatorError; the processes started so far keep running."""
@@ -79,18 +82,22 @@ class Startup:
             self._display.warning(f"Chose new ports for {', '.join(taken)}: other programs use the old ones.")
 
     def _start_databases(self, servers: Servers) -> None:
-        stage = self._display.stage
-        with stage("Starting PostgreSQL"):
+        with self._display.stage("Starting PostgreSQL"):
             if servers.postgres is not None:
                 servers.postgres.wait(self._starting("postgres"))
-            servers.databases.create()
+        self.prepare_databases(servers)
+        write_settings(self._cell, servers)
+
+    def prepare_databases(self, servers: Servers) -> None:
+        """Create, migrate and seed the databases. Raises: OperatorError."""
+        stage = self._display.stage
         with stage(f"Migrating {len(DATABASES)} databases"):
+            servers.databases.create()
             migrate(servers)
         with stage("Loading reference data, issuing tokens to departments"):
             seed(self._cell, servers, mode=self._mode)
             if self._mode == PRODUCTION:
                 production.check_administrator(servers)
-            write_settings(self._cell, servers)
 
     def _start_broker(self, servers: Servers) -> None:
         with self._display.stage("Starting RabbitMQ"):
@@ -125,15 +132,16 @@ class Startup:
         return lambda: self._check_starting([name], patience)
 
     def _check_starting(self, names: Sequence[str], patience: Patience) -> None:
+        # Asking supervisor ten times a second would take a tenth of the CPU of a start.
+        if time.monotonic() < self._next_check:
+            return
+        self._next_check = time.monotonic() + _CHECK_EVERY_S
+        known = self._supervisor.processes()
         for name in names:
-            self._check_running(name)
+            if name not in known or known[name].statename in ("BACKOFF", "FATAL", "EXITED"):
+                raise OperatorError(f"{name} exits again and again.\n{self._log_of(name)}")
         if patience.is_over(names):
             raise OperatorError(f"Not ready, and idle: {', '.join(names)}.\n{self._log_of(names[0])}")
-
-    def _check_running(self, name: str) -> None:
-        process = self._supervisor.processes().get(name)
-        if process is None or process.statename in ("BACKOFF", "FATAL", "EXITED"):
-            raise OperatorError(f"{name} exits again and again.\n{self._log_of(name)}")
 
     def _log_of(self, name: str) -> str:
         path = self._cell.logs / f"{name}.log"
