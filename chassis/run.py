@@ -97,6 +97,8 @@ def _wait_for_death(runner: ServiceRunner, told: Event) -> None:
 def main() -> int:
     """Run the service named by the first argument."""
     settings = Settings.from_env()
+    # Also before the imports, during which collections would find nothing.
+    collect_less()
     service_cls = load(sys.argv[1])
     logs.configure(settings.log_level, service=service_cls.name)
     collect_less()

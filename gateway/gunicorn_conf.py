@@ -31,6 +31,9 @@ from gateway.listeners import shared_listeners  # noqa: E402
 from gateway.master import Master  # noqa: E402
 from gateway.media.sweeping import Sweeper  # noqa: E402
 
+# Also before the application is loaded, during which collections would find nothing.
+collect_less()
+
 backlog = 1024
 bind, _workers_at = [_settings.http_bind], _settings.http_bind
 if _settings.processes > 1:
