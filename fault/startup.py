@@ -18,14 +18,23 @@ from ops.supervision import Supervisor
 @contextmanager
 def running_target(cell: Cell, display: Display, *, random: Random, mode: str = "test") -> Iterator[Target]:
     """Run a cell that every fault can be injected into. Raises: OperatorError."""
-    supervisor, links = Supervisor(cell), Links(cell)
-    wiring = Wiring(links.url_through, dict.fromkeys(SERVICES, "fault.faulty_service"))
+    links = Links(cell)
     try:
-        Startup(cell, display, mode=mode, wiring=wiring).run()
-        servers = Servers(cell)
-        if servers.postgres is None or servers.rabbitmq is None:
-            raise OperatorError("Fault runs need the cell's own servers: unset DATABASE_URL and AMQP_URI.")
-        yield Target(cell=cell, servers=servers, supervisor=supervisor, random=random, links=links)
+        Startup(cell, display, mode=mode, wiring=wiring_through(links)).run()
+        yield target_of(cell, links, random=random)
     finally:
-        supervisor.shut_down(STOP_STAGES)
+        Supervisor(cell).shut_down(STOP_STAGES)
         links.close()
+
+
+def wiring_through(links: Links) -> Wiring:
+    """Return the wiring of a cell whose links have proxies, and whose services have handlers that fail."""
+    return Wiring(links.url_through, dict.fromkeys(SERVICES, "fault.faulty_service"))
+
+
+def target_of(cell: Cell, links: Links, *, random: Random) -> Target:
+    """Return the target for a cell that was started with `wiring_through(links)`. Raises: OperatorError."""
+    servers = Servers(cell)
+    if servers.postgres is None or servers.rabbitmq is None:
+        raise OperatorError("Fault runs need the cell's own servers: unset DATABASE_URL and AMQP_URI.")
+    return Target(cell=cell, servers=servers, supervisor=Supervisor(cell), random=random, links=links)

@@ -2,23 +2,32 @@
 
 import os
 import time
+import warnings
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import closing, contextmanager, suppress
 from pathlib import Path
+from random import Random
 
 import psycopg
 import pytest
 from psycopg import sql
 
+from fault.links import Links
+from fault.startup import target_of, wiring_through
+from fault.target import Target
 from ops.cell import Cell
 from ops.department_settings import api_url, settings
 from ops.display import Display
-from ops.servers import Servers
+from ops.errors import OperatorError
+from ops.mode import PRODUCTION
+from ops.processes import DIRECT, Wiring
+from ops.servers import Servers, servers_from_environment
 from ops.startup import Startup
 from ops.status import OK, components
 from ops.supervision import Supervisor
 from ops.waiting import wait_until
 from tests.support.servers import remove, temporary_cell
+from tests.support.templates import TemplateStartup
 
 
 class RunningCell:
@@ -107,11 +116,43 @@ def own_cell(name: str) -> Iterator[Cell]:
 
 def start(cell: Cell, *, mode: str = "test", **variables: str) -> RunningCell:
     """Start a cell with these additional variables. Its passwords are hashed cheaply."""
+    with _environment(variables):
+        _start(cell, mode=mode, wiring=DIRECT)
+    return RunningCell(cell)
+
+
+@contextmanager
+def fault_target(name: str, **variables: str) -> Iterator[Target]:
+    """Give a new running cell into which every fault can be injected."""
+    with own_cell(name) as cell, closing(Links(cell)) as links:
+        with _environment(variables):
+            _start(cell, mode="test", wiring=wiring_through(links))
+        yield target_of(cell, links, random=Random(6))
+
+
+@contextmanager
+def _environment(variables: dict[str, str]) -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         for name, value in ({"QIAOTOU_ARGON2": "1,1024,1"} | variables).items():
             patch.setenv(name, value)
-        Startup(cell, Display(quiet=True), mode=mode).run()
-    return RunningCell(cell)
+        yield
+
+
+def _start(cell: Cell, *, mode: str, wiring: Wiring) -> None:
+    """Start a new cell from a template, with a second attempt that pytest's summary shows.
+
+    A cell with data gets the ordinary start and one attempt: that start is what its test is about.
+    """
+    display = Display(quiet=True)
+    if cell.secrets() or mode == PRODUCTION or servers_from_environment():
+        Startup(cell, display, mode=mode, wiring=wiring).run()
+        return
+    startup = TemplateStartup(cell, display, mode=mode, wiring=wiring)
+    try:
+        startup.run()
+    except OperatorError as error:
+        warnings.warn(f"RETRY of the start of cell {cell.folder.name}: {error}", stacklevel=1)
+        startup.run()
 
 
 @pytest.fixture(scope="session")

@@ -79,12 +79,12 @@ def postgres(server_cell: Cell) -> Iterator[PostgresServer]:
     server = PostgresServer(server_cell, durable=False)
     running = RunningProgram(server.prepare(), server_cell.logs / "postgres.log")
     server.wait(running.check)
-    _hash_passwords_cheaply(server)
+    hash_passwords_cheaply(server)
     yield server
     end(running, signal.SIGQUIT)
 
 
-def _hash_passwords_cheaply(server: PostgresServer) -> None:
+def hash_passwords_cheaply(server: PostgresServer) -> None:
     """Halve the cost of a connection, of which the tests open thousands. The passwords are random."""
     password = sa.engine.make_url(server.url).password
     with psycopg.connect(server.url, autocommit=True) as connection:
