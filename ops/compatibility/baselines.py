@@ -49,6 +49,12 @@ def corrections() -> dict[str, str]:
     return found
 
 
+def frozen_names() -> dict[str, list[str]]:
+    """Return the operationIds and schema names that may not change, by their place in the document."""
+    found: dict[str, list[str]] = json.loads((FOLDER / "names.json").read_bytes())
+    return found
+
+
 def baselines() -> list[Baseline]:
     """Return every released version."""
     return [Baseline(folder.name) for folder in sorted(FOLDER.iterdir()) if folder.is_dir()]

@@ -20,6 +20,7 @@ class Operation(NamedTuple):
     are the ways to sign in, none where nobody has to; `refusals` the public codes, each after its status.
     """
 
+    id: str
     parameters: dict[str, Schema]
     body: Schema
     answers: dict[str, Schema]
@@ -42,6 +43,7 @@ def _operation(reader: Reader, path: str, item: Schema, operation: Schema) -> Op
     refusals = {status for status in answers if int(status) >= HTTPStatus.BAD_REQUEST}
     parameters = [reader.resolved(each) for each in (*item.get("parameters", ()), *operation["parameters"])]
     return Operation(
+        id=operation.get("operationId", ""),
         parameters={_known_by(each, _NAME.findall(path)): each for each in parameters},
         body=reader.resolved(operation.get("requestBody", {})),
         answers={status: each for status, each in answers.items() if status not in refusals},

@@ -1,0 +1,48 @@
+"""The operationIds and schema names of an OpenAPI document, which become identifiers in generated clients."""
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from ops.compatibility.breaks import Break, gone
+from ops.compatibility.operations import Document, operations
+
+# The names at each place of a document, such as `POST /api/v1/cases body` or `CasePage.items`.
+Names = dict[str, list[str]]
+
+_SCHEMA = "#/components/schemas/"
+_ALL_SCHEMAS = "schemas"
+
+
+def names(document: Document) -> Names:
+    """Return the id of every operation, and the schemas that requests, answers and fields refer to."""
+    schemas = document["components"]["schemas"]
+    found: Names = {_ALL_SCHEMAS: sorted(schemas)}
+    for where, operation in operations(document).items():
+        found[f"{where} operationId"] = [operation.id]
+        for part, content in {"body": operation.body, **operation.answers}.items():
+            found[f"{where} {part}"] = list(_references(content))
+    for name, schema in schemas.items():
+        for field, content in schema.get("properties", {}).items():
+            found[f"{name}.{field}"] = list(_references(content))
+    return {place: used for place, used in found.items() if used}
+
+
+def breaks(frozen: Names, today: Names) -> Iterator[Break]:
+    """Yield every name that is no longer in its place. New names are allowed."""
+    lost = set(frozen[_ALL_SCHEMAS]) - set(today[_ALL_SCHEMAS])
+    for place, used in frozen.items():
+        # A renamed schema is reported itself, not each of its fields.
+        if place.partition(".")[0] not in lost:
+            yield from gone("name", used, today.get(place, ()), "Restore it", where=place)
+
+
+def _references(node: Any) -> Iterator[str]:
+    if isinstance(node, Mapping):
+        for key, value in node.items():
+            if key == "$ref" and value.startswith(_SCHEMA):
+                yield value.removeprefix(_SCHEMA)
+            else:
+                yield from _references(value)
+    elif isinstance(node, list):
+        for each in node:
+            yield from _references(each)
