@@ -6,15 +6,15 @@ from pathlib import Path
 from uuid import UUID
 
 import pytest
-import requests
-from playwright.sync_api import Page, Playwright
+from playwright.sync_api import Browser, Page
 from qiaotou_department import Contact, steps
 from qiaotou_department.department import Department
 from qiaotou_department.settings import Settings
 
 from ops.cell import Cell
 from tests.e2e.desk import open_desk
-from tests.e2e.district import PASSWORD, Document, Person, a_photo, eventually
+from tests.e2e.district import Document, Person, a_photo, eventually, new_session
+from tests.e2e.phone import Handset, handset
 from tests.support.cells import RunningCell
 
 SitDown = Callable[[str, str], Page]
@@ -33,11 +33,7 @@ class District(RunningCell):
     def person(self, login: str) -> Person:
         """Return somebody who is signed in, once for the whole run."""
         if login not in self._people:
-            answer = requests.post(
-                f"{self.base}/api/v1/sessions", json={"login": login, "password": PASSWORD}, timeout=60
-            )
-            assert answer.status_code == 201, answer.text
-            self._people[login] = Person(self.base, answer.json()["token"], self._document)
+            self._people[login] = Person(self.base, new_session(self.base, login), self._document)
         return self._people[login]
 
     def handle(self, code: str, case_id: str) -> None:
@@ -68,14 +64,17 @@ def district(running_cell: RunningCell, tmp_path_factory: pytest.TempPathFactory
 
 
 @pytest.fixture
-def sit_down(
-    district: District, playwright: Playwright, tmp_path_factory: pytest.TempPathFactory
-) -> Iterator[SitDown]:
-    """Open a page of the desk for somebody, in a browser of their own."""
+def sit_down(district: District, browser: Browser) -> Iterator[SitDown]:
+    """Open a page of the desk for somebody, in a window of their own."""
     with ExitStack() as desks:
-        yield lambda login, path: desks.enter_context(
-            open_desk(playwright, district.base, login, path, tmp_path_factory)
-        )
+        yield lambda login, path: desks.enter_context(open_desk(browser, district.base, login, path))
+
+
+@pytest.fixture
+def phone(district: District, browser: Browser) -> Iterator[Handset]:
+    """A new phone without a service worker, which would fetch the whole client."""
+    with handset(browser, district.base, service_workers="block") as new:
+        yield new
 
 
 @pytest.fixture

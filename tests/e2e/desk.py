@@ -8,11 +8,10 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-import pytest
-from playwright.sync_api import Page, Playwright
+from playwright.sync_api import Browser, Page
 
-from tests.e2e.district import PASSWORD
-from tests.e2e.phone import TABLET, Phone, check_by_axe
+from tests.e2e.district import PASSWORD, new_session
+from tests.e2e.phone import TABLET, check_by_axe, handset
 from tests.support.pictures import retake
 
 DESK = {"width": 1280, "height": 800}
@@ -21,23 +20,16 @@ PICTURES = Path(__file__).parents[2] / "docs" / "images" / "desk"
 
 
 @contextmanager
-def open_desk(
-    playwright: Playwright, base: str, login: str, path: str, folders: pytest.TempPathFactory
-) -> Iterator[Page]:
-    """Open a page for somebody of the staff, who signs in there.
+def open_desk(browser: Browser, base: str, login: str, path: str) -> Iterator[Page]:
+    """Open a page for somebody of the staff, in a window with its own storage and session.
 
     The service worker is left to the tests of phones: it would fetch the whole client for every desk.
     """
-    profile = folders.mktemp("desk") / "profile"
-    browser = Phone(playwright, base, profile, viewport=DESK, service_workers="block")
-    page = browser.open(path)
-    page.get_by_text("工作人员", exact=True).click()
-    page.fill("#login", login)
-    page.fill("#password", PASSWORD)
-    page.get_by_role("button", name="登录").click()
-    page.locator(".bar").wait_for()
-    yield page
-    browser.context.close()
+    with handset(browser, base, viewport=DESK, service_workers="block") as window:
+        window.use_session(new_session(base, login))
+        page = window.open(path)
+        page.locator(".bar").wait_for()
+        yield page
 
 
 def check(page: Page) -> None:

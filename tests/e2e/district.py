@@ -12,6 +12,7 @@ from urllib.parse import urlsplit
 import requests
 from PIL import Image
 
+from tests.e2e import http_client
 from tests.support.waiting import looks
 
 PASSWORD = "qiaotou-demo-2012"
@@ -29,7 +30,7 @@ class Document:
     """The cell's own OpenAPI document: whatever is refused, it has said that it might be."""
 
     def __init__(self, base: str) -> None:
-        paths = requests.get(f"{base}/api/v1/openapi.json", timeout=60).json()["paths"]
+        paths = http_client.get(f"{base}/api/v1/openapi.json").json()["paths"]
         # A path of fixed words before one with a place to fill.
         self._paths = [(_pattern(path), paths[path]) for path in sorted(paths, key=lambda path: "{" in path)]
 
@@ -49,36 +50,41 @@ def _pattern(path: str) -> re.Pattern[str]:
     return re.compile(re.sub(r"\\\{[^}]+\}", "[^/]+", re.escape(path)))
 
 
+def new_session(base: str, login: str) -> str:
+    """Sign somebody in with the demo's password; return the token."""
+    answer = http_client.post(f"{base}/api/v1/sessions", json={"login": login, "password": PASSWORD})
+    assert answer.status_code == 201, answer.text
+    return str(answer.json()["token"])
+
+
 class Person:
     """Somebody who is signed in, and is refused by codes of the document alone."""
 
     def __init__(self, base: str, token: str, document: Document) -> None:
         self._document = document
         self._base = f"{base}/api/v1"
-        self._session = requests.Session()
+        self._session = http_client.Client()
         self._session.headers["Authorization"] = f"Bearer {token}"
         self.token = token
 
     def get(self, path: str, **params: Any) -> requests.Response:
-        return self._checked(self._session.get(f"{self._base}{path}", params=params, timeout=60))
+        return self._checked(self._session.get(f"{self._base}{path}", params=params))
 
     def post(self, path: str, body: Any = None, *, key: str = "", **headers: str) -> requests.Response:
         sent = {"Idempotency-Key": key or uuid.uuid4().hex, **headers}
-        return self._checked(self._session.post(f"{self._base}{path}", json=body, headers=sent, timeout=60))
+        return self._checked(self._session.post(f"{self._base}{path}", json=body, headers=sent))
 
     def upload(self, content: bytes, name: str = "photo.jpg", *, key: str = "") -> requests.Response:
         headers = {"Idempotency-Key": key or uuid.uuid4().hex}
         files = {"file": (name, content)}
-        return self._checked(
-            self._session.post(f"{self._base}/media", files=files, headers=headers, timeout=60)
-        )
+        return self._checked(self._session.post(f"{self._base}/media", files=files, headers=headers))
 
     def hand_in(self, path: str, content: bytes, **form: str) -> requests.Response:
         """Hand a file in as a form with further parts."""
         sent = {"Idempotency-Key": uuid.uuid4().hex}
         files = {"file": ("rows.csv", content)}
         url = f"{self._base}{path}"
-        return self._checked(self._session.post(url, data=form, files=files, headers=sent, timeout=60))
+        return self._checked(self._session.post(url, data=form, files=files, headers=sent))
 
     def photo(self) -> str:
         answer = self.upload(a_photo())

@@ -1,15 +1,14 @@
 """A community whose households each have a phone: a window of one browser, with the session of its owner."""
 
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from typing import Any
 
-from playwright.sync_api import Browser, Page, Playwright
+from playwright.sync_api import Browser, Page
 
-from gateway.auth import COOKIE
 from tests.e2e.district import Person
 from tests.e2e.neighbours import all_signed_in
-from tests.e2e.phone import Handset, handset, launch
+from tests.e2e.phone import Handset, handset
 from tests.e2e.test_kindergarten import Neighbourhood
 from tests.support import clock
 
@@ -22,13 +21,14 @@ class Estate(Neighbourhood):
     def __init__(self, district: Any, browser: Browser, residents: list[Person]) -> None:
         super().__init__(district, residents)
         self.browser = browser
+        self.windows = ExitStack()
         self.phones = [self.phone_of(each) for each in residents]
 
     def phone_of(self, owner: Person) -> Handset:
         """Return the phone of somebody who is signed in."""
         phone = handset(self.browser, self.district.base, service_workers="block")
-        session: Any = {"name": COOKIE, "value": owner.token, "url": f"{self.district.base}/api/"}
-        phone.context.add_cookies([session])
+        self.windows.enter_context(phone)
+        phone.use_session(owner.token)
         phone.context.new_page()
         return phone
 
@@ -41,11 +41,11 @@ class Estate(Neighbourhood):
 
 
 @contextmanager
-def estate(district: Any, playwright: Playwright, numbers: list[str]) -> Iterator[Estate]:
+def estate(district: Any, browser: Browser, numbers: list[str]) -> Iterator[Estate]:
     """Give those with these numbers a phone; the cell is on real time again afterwards."""
-    residents = all_signed_in(district, numbers)
-    with launch(playwright) as browser:
-        yield Estate(district, browser, residents)
+    people = Estate(district, browser, all_signed_in(district, numbers))
+    with people.windows:
+        yield people
     clock.reset(district)
 
 

@@ -6,13 +6,12 @@ from concurrent.futures import ThreadPoolExecutor
 from itertools import islice
 from typing import Any
 
-import requests
-
 from contracts.events.registry import Tier
 from services.registry import reference_data
 from services.registry.demo_people import FEW, Home, homes
+from tests.e2e import http_client
 from tests.e2e.district import Person, eventually
-from tests.e2e.phone import Phone
+from tests.e2e.phone import Handset
 
 
 def seeded() -> Iterator[Home]:
@@ -62,16 +61,16 @@ def signed_in(district: Any, phone: str) -> Person:
 def _by_code(district: Any, phone: str) -> Person:
     """Sign a resident in by the code that a test cell writes into a file."""
     base = f"{district.base}/api/v1/sessions"
-    asked = requests.post(f"{base}/codes", json={"phone": phone}, timeout=30)
+    asked = http_client.post(f"{base}/codes", json={"phone": phone})
     assert asked.status_code == 202, asked.text
     request_id = asked.json()["request_id"]
     said = {"request_id": request_id, "code": _code_of(district, request_id)}
-    opened = requests.post(f"{base}/residents", json=said, timeout=30)
+    opened = http_client.post(f"{base}/residents", json=said)
     assert opened.status_code == 201, opened.text
     return Person(district.base, opened.json()["token"], district._document)
 
 
-def sign_in_by_code(phone: Phone, district: Any, number: str) -> None:
+def sign_in_by_code(phone: Handset, district: Any, number: str) -> None:
     """Sign a resident in on a phone, as they do it themselves."""
     page = phone.open()
     page.fill("#phone", number)

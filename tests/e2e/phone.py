@@ -6,14 +6,15 @@ import signal
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import Any
+from typing import Any, Self
 
 import psutil
-from axe_playwright_python.sync_playwright import Axe
+from axe_playwright_python.base import AXE_SCRIPT, AxeResults
 from playwright.sync_api import Browser, BrowserContext, Error, Page, Playwright
 
+from gateway.auth import COOKIE
 from ops.debian import CHROMIUM, HEADLESS_SHELL
-from tests.e2e.district import PASSWORD, Person
+from tests.e2e.district import PASSWORD, Person, new_session
 
 SIZE = {"width": 360, "height": 780}
 TABLET = {"width": 768, "height": 1024}
@@ -25,16 +26,18 @@ _OPTIONS: dict[str, Any] = {
     "geolocation": PLACE,
     "permissions": ["geolocation"],
 }
-_ARGUMENTS = ["--disable-background-networking", "--disable-component-update", "--disable-sync"]
+# Pages are drawn without an emulated graphics card, which would take CPU.
+_ARGUMENTS = ["--disable-gpu", "--disable-software-rasterizer"]
 _WHOLE = shutil.which(CHROMIUM)
 # The same engine without the browser's own windows; the tests take a third less CPU in it.
 _SHELL = shutil.which(HEADLESS_SHELL) or _WHOLE
 
-_AT_REST = """() => Promise.allSettled(
-  document.getAnimations()
-    .filter(each => each.effect.getComputedTiming().endTime < Infinity)
-    .map(each => each.finished)
-).then(() => true)"""
+# Only violations leave the page: passing the other results on takes longer than finding them.
+_VIOLATIONS = """async () => {
+  const ending = document.getAnimations().filter(each => each.effect.getComputedTiming().endTime < Infinity)
+  await Promise.allSettled(ending.map(each => each.finished))
+  return (await axe.run({ resultTypes: ['violations'], reporter: 'no-passes' })).violations
+}"""
 
 
 class Handset:
@@ -45,14 +48,27 @@ class Handset:
         self.base = base
         context.set_default_timeout(WAIT_MS)
 
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.context.close()
+
     def open(self, path: str = "/") -> Page:
         page = self.context.pages[0] if self.context.pages else self.context.new_page()
         page.goto(f"{self.base}{path}")
         return page
 
-    def sign_in(self, login: str) -> Page:
-        page = self.open()
-        self.enter(page, login)
+    def use_session(self, token: str) -> None:
+        """Store the cookie of a session."""
+        cookie: Any = {"name": COOKIE, "value": token, "url": f"{self.base}/api/", "httpOnly": True}
+        self.context.add_cookies([cookie])
+
+    def sign_in(self, login: str, path: str = "/") -> Page:
+        """Open a page with a new session from the API; `enter` signs in by the form."""
+        self.use_session(new_session(self.base, login))
+        page = self.open(path)
+        page.get_by_role("navigation").first.wait_for()
         return page
 
     def enter(self, page: Page, login: str) -> None:
@@ -79,33 +95,24 @@ class Handset:
             self.context.set_offline(offline=False)
 
 
-class Phone(Handset):
-    """A browser of its own, with its storage on the disk."""
+class KillablePhone(Handset):
+    """A whole Chromium with its storage on the disk, to see what it keeps when the battery is empty."""
 
-    program = _SHELL
-
-    def __init__(self, playwright: Playwright, base: str, profile: Path, **options: Any) -> None:
+    def __init__(self, playwright: Playwright, base: str, profile: Path) -> None:
         self._playwright = playwright
         self._profile = profile
-        self._options = {**_OPTIONS, **options}
         self.base = base
         self.start()
 
     def start(self, *, offline: bool = False) -> None:
         context = self._playwright.chromium.launch_persistent_context(
             str(self._profile),
-            executable_path=self.program,
+            executable_path=_WHOLE,
             args=_ARGUMENTS,
             offline=offline,
-            **self._options,
+            **_OPTIONS,
         )
         super().__init__(context, self.base)
-
-
-class KillablePhone(Phone):
-    """The whole of Chromium, to see what its storage keeps when the battery is empty."""
-
-    program = _WHOLE
 
     def kill(self) -> None:
         """End the browser with -9, whatever it is doing."""
@@ -150,8 +157,9 @@ def has_no_barriers(page: Page) -> None:
 
 def check_by_axe(page: Page) -> None:
     """Check that axe finds nothing, once what moves or fades in has come to rest."""
-    page.evaluate(_AT_REST)
-    found = (Axe("") if page.evaluate("() => 'axe' in window") else Axe()).run(page)
+    if not page.evaluate("() => 'axe' in window"):
+        page.evaluate(AXE_SCRIPT)
+    found = AxeResults({"violations": page.evaluate(_VIOLATIONS)})
     assert found.violations_count == 0, found.generate_report()
 
 

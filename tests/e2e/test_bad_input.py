@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 import requests
 
+from tests.e2e import http_client
 from tests.e2e.district import CLERK, WORKER, a_report
 
 
@@ -77,7 +78,7 @@ def test_five_megabytes_of_text_are_too_large(resident: Any) -> None:
 
 @pytest.mark.usefixtures("unchanged")
 def test_what_is_no_json_is_malformed(district: Any, resident: Any) -> None:
-    answer = requests.post(
+    answer = http_client.post(
         f"{district.base}/api/v1/cases",
         data=b'{"grid": ',
         headers={
@@ -85,7 +86,6 @@ def test_what_is_no_json_is_malformed(district: Any, resident: Any) -> None:
             "Content-Type": "application/json",
             "Idempotency-Key": uuid.uuid4().hex,
         },
-        timeout=60,
     )
     refused(answer, 400, "malformed_request")
 
@@ -135,7 +135,7 @@ def test_a_cursor_of_ones_own_is_malformed(resident: Any) -> None:
 
 
 def test_nobody_acts_without_signing_in(district: Any) -> None:
-    refused(requests.get(f"{district.base}/api/v1/cases", timeout=60), 401, "unauthenticated")
+    refused(http_client.get(f"{district.base}/api/v1/cases"), 401, "unauthenticated")
 
 
 def test_a_foreign_case_is_not_there(district: Any, resident: Any) -> None:

@@ -1,14 +1,14 @@
 """Staff see everything about a case on one page at the desk, and do there what they may do."""
 
 import io
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from pathlib import Path
 
 import pytest
 from PIL import Image
-from playwright.sync_api import Page, Playwright, expect
+from playwright.sync_api import Browser, Page, expect
 
-from tests.e2e.conftest import District
+from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check, open_desk, picture, sign_in_again
 from tests.e2e.district import CLERK, WORKER, a_report, eventually
 
@@ -23,22 +23,15 @@ Opened = Callable[[str, str], Page]
 
 
 @pytest.fixture
-def opened(
-    district: District, playwright: Playwright, tmp_path_factory: pytest.TempPathFactory
-) -> Iterator[Opened]:
-    """Open the page of a case as somebody, whose browser stays open until the end."""
-    left = []
+def opened(sit_down: SitDown) -> Opened:
+    """Open the page of a case as somebody."""
 
     def open_case(login: str, case_id: str) -> Page:
-        desk = open_desk(playwright, district.base, login, f"/cases/{case_id}", tmp_path_factory)
-        left.append(desk)
-        page = desk.__enter__()
+        page = sit_down(login, f"/cases/{case_id}")
         page.get_by_role("heading", name=TEXT[:10]).first.wait_for()
         return page
 
-    yield open_case
-    for desk in left:
-        desk.__exit__(None, None, None)
+    return open_case
 
 
 def reported(district: District, **changes: object) -> str:
@@ -140,10 +133,10 @@ def test_a_text_that_is_written_often_is_kept_and_used_again(district: District,
 
 
 def test_what_an_operator_writes_for_the_district_is_ready_for_all_staff(
-    district: District, opened: Opened, playwright: Playwright, tmp_path_factory: pytest.TempPathFactory
+    district: District, opened: Opened, browser: Browser
 ) -> None:
     text = "您反映的问题已转交责任部门，请您耐心等待。"
-    with open_desk(playwright, district.base, "operator", "/reference", tmp_path_factory) as page:
+    with open_desk(browser, district.base, "operator", "/reference") as page:
         page.get_by_role("button", name="常用语").click()
         page.get_by_label("新的常用语").fill(text)
         page.get_by_role("button", name="存为常用语").click()

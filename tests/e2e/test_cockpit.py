@@ -14,13 +14,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import requests
-from playwright.sync_api import Page, Playwright, expect
+from playwright.sync_api import Browser, Page, expect
 
 import bench.reports
 from bench.desks import fill
 from chassis.data.engine import Database
 from services.intake.figures.projection import rebuild
+from tests.e2e import http_client
 from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
 from tests.e2e.desk import picture as desk_picture
@@ -49,11 +49,9 @@ PICTURES = Path(__file__).parents[2] / "docs" / "images" / "cockpit"
 
 
 @pytest.fixture(scope="module")
-def cockpit(
-    district: District, playwright: Playwright, tmp_path_factory: pytest.TempPathFactory
-) -> Iterator[Page]:
+def cockpit(district: District, browser: Browser) -> Iterator[Page]:
     """Give the cockpit of somebody who looks after the district."""
-    with open_desk(playwright, district.base, "inspector", PAGE, tmp_path_factory) as page:
+    with open_desk(browser, district.base, "inspector", PAGE) as page:
         page.locator("[data-step]").nth(5).wait_for()
         yield page
 
@@ -153,7 +151,7 @@ def test_the_numbers_move_as_fifty_cases_go_round_and_are_the_public_ones(
 
 def public_completion(district: District, community: str) -> dict[str, Any]:
     """Return what anybody can read of a community."""
-    answer = requests.get(f"{district.base}/api/v1/figures", {"scope": "community"}, timeout=30)
+    answer = http_client.get(f"{district.base}/api/v1/figures", params={"scope": "community"})
     (group,) = (each for each in answer.json()["groups"] if each["group"] == community)
     (found,) = (each for each in group["figures"] if each["figure"] == "completion")
     return dict(found)

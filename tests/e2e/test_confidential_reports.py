@@ -1,15 +1,13 @@
 """A confidential report goes from a phone past the dispatcher, and the department reads another text."""
 
-from pathlib import Path
-
 import pytest
-from playwright.sync_api import Page, Playwright, expect
+from playwright.sync_api import Page, expect
 
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check
 from tests.e2e.district import GRID, WORKER, a_report, eventually
 from tests.e2e.neighbours import heads_of, signed_in
-from tests.e2e.phone import Phone, has_no_barriers, write
+from tests.e2e.phone import Handset, has_no_barriers, write
 from tests.e2e.sorting import choose
 from tests.e2e.walking import Trail
 
@@ -26,9 +24,8 @@ def write_version(desk: Page) -> None:
 
 
 def test_an_anonymous_report_reaches_its_department_in_the_dispatchers_words(
-    district: District, playwright: Playwright, tmp_path: Path, sit_down: SitDown
+    district: District, phone: Handset, sit_down: SitDown
 ) -> None:
-    phone = Phone(playwright, district.base, tmp_path / "phone")
     page = phone.sign_in("resident")
     write(page, f"我是{NAME}，门口的路灯不亮。", district.photo)
     page.get_by_label("匿名").check()
@@ -37,7 +34,6 @@ def test_an_anonymous_report_reaches_its_department_in_the_dispatchers_words(
         page.locator("form button.main").click()
     case_id, number = (sent.value.json()[name] for name in ("case_id", "number"))
     page.get_by_text(f"匿名上报，编号{number}").wait_for()
-    phone.context.close()
 
     desk = sit_down("dispatcher", "/desk/triage")
     choose(desk, case_id)
@@ -64,17 +60,14 @@ def test_an_anonymous_report_reaches_its_department_in_the_dispatchers_words(
 
 
 def test_a_report_that_is_marked_later_comes_back_to_the_dispatcher_for_its_version(
-    district: District, playwright: Playwright, tmp_path: Path, sit_down: SitDown
+    district: District, phone: Handset, sit_down: SitDown
 ) -> None:
     text = f"我是{NAME}，车棚旁的路灯不亮。"
     case_id = district.person("resident").post("/cases", a_report(grid=GRID, text=text)).json()["case_id"]
-    phone = Phone(playwright, district.base, tmp_path / "phone")
-    phone.sign_in("resident")
-    page = phone.open(f"/cases/{case_id}")
+    page = phone.sign_in("resident", f"/cases/{case_id}")
     page.on("dialog", lambda question: question.accept())
     page.get_by_role("button", name="设为保密").click()
     page.get_by_role("button", name="取消保密").wait_for()
-    phone.context.close()
     assert NAME not in district.person(WORKER).get(f"/cases/{case_id}").text
 
     desk = sit_down("dispatcher", "/desk/triage")

@@ -1,14 +1,12 @@
 """A danger to life, ticked or recognised, stands first at the triage desk, where its rules are edited."""
 
-from pathlib import Path
-
 import pytest
-from playwright.sync_api import Page, Playwright, expect
+from playwright.sync_api import Page, expect
 
 from tests.e2e.conftest import District
 from tests.e2e.desk import check
 from tests.e2e.district import a_report, eventually
-from tests.e2e.phone import WAIT_MS, Phone, found, write
+from tests.e2e.phone import WAIT_MS, Handset, found, write
 
 CALM = "花坛边上的长椅有一条木板松了，坐着会晃。"
 TEXT = "井口没有盖板，边上围了很多人，请快点派人过来。"
@@ -18,12 +16,10 @@ READING_MS = 800
 
 
 def test_who_reports_a_danger_is_told_whom_to_call_and_is_read_first(
-    district: District, playwright: Playwright, tmp_path: Path
+    district: District, phone: Handset
 ) -> None:
     district.person("resident").post("/cases", a_report(text=CALM, category=None))
-    phone = Phone(playwright, district.base, tmp_path / "resident")
-    phone.sign_in("resident")
-    page = phone.context.pages[0]
+    page = phone.sign_in("resident")
     write(page, TEXT)
     page.get_by_text("有人有生命危险").check()
     assert page.get_by_role("link", name="120").get_attribute("href") == "tel:120"
@@ -46,7 +42,6 @@ def test_who_reports_a_danger_is_told_whom_to_call_and_is_read_first(
     assert page.get_by_role("link", name="119").get_attribute("href") == "tel:119"
     dangers = eventually(lambda: district.person("dispatcher").get("/desks/dangers").json()["items"], bool)
     assert [each["address"] for each in dangers if GAS in each["text"]] == ["桥头一区2号楼"]
-    phone.context.close()
     dismiss_all(district)
 
 

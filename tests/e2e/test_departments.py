@@ -14,6 +14,7 @@ from ops.department_admin import DepartmentAdmin
 from ops.department_settings import settings_path
 from ops.display import Display
 from ops.errors import OperatorError
+from tests.e2e import http_client
 from tests.e2e.district import PASSWORD, WORKER, a_report
 from tests.support import clock
 
@@ -128,13 +129,11 @@ def _designated(district: Any, code: str) -> str:
 def _orders(settings: dict[str, str]) -> int:
     headers = {"Authorization": f"Bearer {settings['QIAOTOU_TOKEN']}"}
     url = f"{settings['QIAOTOU_API']}/api/v1/department/orders"
-    return requests.get(url, headers=headers, timeout=60).status_code
+    return http_client.get(url, headers=headers).status_code
 
 
 def _sign_in(district: Any) -> requests.Response:
-    return requests.post(
-        f"{district.base}/api/v1/sessions", json={"login": OFFICER, "password": PASSWORD}, timeout=60
-    )
+    return http_client.post(f"{district.base}/api/v1/sessions", json={"login": OFFICER, "password": PASSWORD})
 
 
 def _listed(district: Any) -> dict[str, dict[str, Any]]:

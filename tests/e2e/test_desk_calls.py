@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 import pytest
-from playwright.sync_api import Page, Playwright
+from playwright.sync_api import Browser, Page
 
 from tests.e2e.conftest import District
 from tests.e2e.desk import DESK, check, open_desk
@@ -18,11 +18,9 @@ GRID = "c01-g01"
 
 
 @pytest.fixture(scope="module")
-def desk(
-    district: District, playwright: Playwright, tmp_path_factory: pytest.TempPathFactory
-) -> Iterator[Page]:
+def desk(district: District, browser: Browser) -> Iterator[Page]:
     """Give the page for calls, where the hotline begins."""
-    with open_desk(playwright, district.base, "hotline", "/", tmp_path_factory) as page:
+    with open_desk(browser, district.base, "hotline", "/") as page:
         page.get_by_role("heading", name="来电登记").last.wait_for()
         yield page
 

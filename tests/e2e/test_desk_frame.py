@@ -1,13 +1,10 @@
 """Staff at a wide screen work at a desk with a tab for each thing that they do."""
 
-from pathlib import Path
-
 import pytest
-from playwright.sync_api import Playwright
 
-from tests.e2e.conftest import District
-from tests.e2e.desk import DESK, check, open_desk, sign_in_again
-from tests.e2e.phone import SIZE, Phone
+from tests.e2e.conftest import SitDown
+from tests.e2e.desk import DESK, check, sign_in_again
+from tests.e2e.phone import SIZE, Handset
 
 pytestmark = pytest.mark.slow
 
@@ -21,35 +18,30 @@ FIRST = {
 
 
 @pytest.mark.parametrize("login", list(FIRST))
-def test_staff_who_sign_in_on_a_wide_screen_come_to_their_first_desk(
-    district: District, playwright: Playwright, tmp_path_factory: pytest.TempPathFactory, login: str
-) -> None:
-    with open_desk(playwright, district.base, login, "/", tmp_path_factory) as page:
-        page.locator(".bar [aria-current=page]").wait_for()
-        assert page.evaluate("() => location.pathname") == FIRST[login]
-        check(page)
-        page.keyboard.press("?")
-        page.get_by_role("dialog", name="快捷键").wait_for()
-        check(page)
+def test_staff_who_sign_in_on_a_wide_screen_come_to_their_first_desk(phone: Handset, login: str) -> None:
+    page = phone.open()
+    page.set_viewport_size(DESK)
+    sign_in_again(page, login)
+    page.locator(".bar [aria-current=page]").wait_for()
+    assert page.evaluate("() => location.pathname") == FIRST[login]
+    check(page)
+    page.keyboard.press("?")
+    page.get_by_role("dialog", name="快捷键").wait_for()
+    check(page)
 
 
 @pytest.mark.parametrize(
     ("login", "size"), [("clerk-c02", SIZE), ("worker-c02-g01", DESK)], ids=["narrow screen", "grid worker"]
 )
-def test_a_phone_and_a_grid_worker_keep_their_pages(
-    district: District, playwright: Playwright, tmp_path: Path, login: str, size: dict[str, int]
-) -> None:
-    phone = Phone(playwright, district.base, tmp_path / "profile", viewport=size)
-    page = phone.sign_in(login)
+def test_a_phone_and_a_grid_worker_keep_their_pages(phone: Handset, login: str, size: dict[str, int]) -> None:
+    page = phone.open()
+    page.set_viewport_size(size)
+    phone.enter(page, login)
     page.get_by_role("navigation", name="桥头").wait_for()
     assert page.evaluate("() => location.pathname") == "/"
-    phone.context.close()
 
 
-def test_the_sign_in_page_asks_again_while_the_system_starts(
-    district: District, playwright: Playwright, tmp_path: Path
-) -> None:
-    phone = Phone(playwright, district.base, tmp_path / "profile")
+def test_the_sign_in_page_asks_again_while_the_system_starts(phone: Handset) -> None:
     offered = {"items": [{"login": "clerk", "password": "x", "role": "clerk", "display_name": "王芳"}]}
     answers = iter([{"status": 503, "json": {"code": "unavailable", "title": "x"}}, {"json": offered}])
     phone.context.route("**/api/v1/sessions/demo", lambda route: route.fulfill(**next(answers)))
@@ -58,20 +50,17 @@ def test_the_sign_in_page_asks_again_while_the_system_starts(
     away = {"status": 503, "json": {"code": "unavailable", "title": "x"}}
     phone.context.route("**/api/v1/sessions", lambda route: route.fulfill(**away), times=1)
     phone.enter(page, "clerk-c02")
-    phone.context.close()
 
 
-def test_what_was_typed_stays_while_its_writer_signs_in_again(
-    district: District, playwright: Playwright, tmp_path_factory: pytest.TempPathFactory
-) -> None:
-    with open_desk(playwright, district.base, "operator", "/accounts", tmp_path_factory) as page:
-        page.get_by_role("button", name="邀请工作人员").click()
-        form = page.get_by_role("dialog")
-        form.get_by_label("姓名").fill("李秀英")
-        page.context.clear_cookies()
-        form.get_by_label("账号").fill("somebody-new")
-        form.get_by_label("岗位").select_option("archivist")
-        form.get_by_role("button", name="邀请", exact=True).click()
-        form.get_by_role("button", name="登录").click()
-        sign_in_again(page, "operator")
-        assert form.get_by_label("姓名").input_value() == "李秀英"
+def test_what_was_typed_stays_while_its_writer_signs_in_again(sit_down: SitDown) -> None:
+    page = sit_down("operator", "/accounts")
+    page.get_by_role("button", name="邀请工作人员").click()
+    form = page.get_by_role("dialog")
+    form.get_by_label("姓名").fill("李秀英")
+    page.context.clear_cookies()
+    form.get_by_label("账号").fill("somebody-new")
+    form.get_by_label("岗位").select_option("archivist")
+    form.get_by_role("button", name="邀请", exact=True).click()
+    form.get_by_role("button", name="登录").click()
+    sign_in_again(page, "operator")
+    assert form.get_by_label("姓名").input_value() == "李秀英"

@@ -4,10 +4,9 @@ from random import choice
 from uuid import uuid4
 
 import pytest
-from playwright.sync_api import Playwright
 
-from tests.e2e.conftest import District
-from tests.e2e.desk import check, open_desk, picture
+from tests.e2e.conftest import District, SitDown
+from tests.e2e.desk import check, picture
 from tests.e2e.phone import show_as
 
 pytestmark = pytest.mark.slow
@@ -26,38 +25,36 @@ def a_worker(district: District) -> str:
 
 
 def test_an_operator_arranges_who_looks_after_a_grid_in_an_absence(
-    district: District, playwright: Playwright, tmp_path_factory: pytest.TempPathFactory
+    district: District, sit_down: SitDown
 ) -> None:
     name = a_worker(district)
-    with open_desk(playwright, district.base, "operator", "/desk/grids", tmp_path_factory) as page:
-        own = page.get_by_role("row", name=OWN)
-        own.get_by_text(name).wait_for()
-        assert "2026年1月1日起" in own.inner_text()
-        check(page)
-        page.get_by_role("row", name=COVERED).get_by_role("button").click()
-        form = page.get_by_role("dialog")
-        form.get_by_label("由谁代管").select_option(label=name)
-        form.get_by_label("第一天").fill("2040-07-10")
-        form.get_by_label("最后一天").fill("2040-07-20")
-        check(page)
-        form.get_by_role("button", name="保存").click()
-        page.get_by_role("row", name=COVERED).get_by_text(name).wait_for()
-        assert "2040年7月10日至2040年7月20日" in page.get_by_role("row", name=COVERED).inner_text()
-        page.get_by_role("searchbox").fill("第九网格")
-        page.get_by_role("row", name=OWN).wait_for(state="detached")
-        page.get_by_role("searchbox").fill("和平里")
-        own.wait_for()
-        picture(page, "grids")
+    page = sit_down("operator", "/desk/grids")
+    own = page.get_by_role("row", name=OWN)
+    own.get_by_text(name).wait_for()
+    assert "2026年1月1日起" in own.inner_text()
+    check(page)
+    page.get_by_role("row", name=COVERED).get_by_role("button").click()
+    form = page.get_by_role("dialog")
+    form.get_by_label("由谁代管").select_option(label=name)
+    form.get_by_label("第一天").fill("2040-07-10")
+    form.get_by_label("最后一天").fill("2040-07-20")
+    check(page)
+    form.get_by_role("button", name="保存").click()
+    page.get_by_role("row", name=COVERED).get_by_text(name).wait_for()
+    assert "2040年7月10日至2040年7月20日" in page.get_by_role("row", name=COVERED).inner_text()
+    page.get_by_role("searchbox").fill("第九网格")
+    page.get_by_role("row", name=OWN).wait_for(state="detached")
+    page.get_by_role("searchbox").fill("和平里")
+    own.wait_for()
+    picture(page, "grids")
 
 
 @pytest.mark.parametrize("login", ["clerk-c03", "dispatcher"])
-def test_other_staff_see_who_is_in_charge_and_change_nothing(
-    district: District, playwright: Playwright, tmp_path_factory: pytest.TempPathFactory, login: str
-) -> None:
-    with open_desk(playwright, district.base, login, "/desk/grids", tmp_path_factory) as page:
-        for language in ("en", "zh-CN"):
-            show_as(page, language, elder=False)
-            page.reload()
-            page.get_by_role("row", name=OWN).wait_for()
-            check(page)
-        assert page.get_by_role("row", name=OWN).get_by_role("button").count() == 0
+def test_other_staff_see_who_is_in_charge_and_change_nothing(sit_down: SitDown, login: str) -> None:
+    page = sit_down(login, "/desk/grids")
+    for language in ("en", "zh-CN"):
+        show_as(page, language, elder=False)
+        page.reload()
+        page.get_by_role("row", name=OWN).wait_for()
+        check(page)
+    assert page.get_by_role("row", name=OWN).get_by_role("button").count() == 0

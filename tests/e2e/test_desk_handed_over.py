@@ -4,10 +4,10 @@ from pathlib import Path
 from random import randrange
 
 import pytest
-from playwright.sync_api import Playwright, expect
+from playwright.sync_api import expect
 
-from tests.e2e.conftest import District
-from tests.e2e.desk import check, open_desk, picture
+from tests.e2e.conftest import District, SitDown
+from tests.e2e.desk import check, picture
 from tests.e2e.district import CLERK, a_report
 from tests.e2e.phone import show_as
 
@@ -17,9 +17,7 @@ LAMP = Path(__file__).parents[2] / "docs" / "tour" / "lamp-before.jpg"
 NOTE = "上报人上午不在家，请下午六点后联系。"
 
 
-def test_a_case_that_was_handed_over_is_found_and_handed_on(
-    district: District, playwright: Playwright, tmp_path_factory: pytest.TempPathFactory
-) -> None:
+def test_a_case_that_was_handed_over_is_found_and_handed_on(district: District, sit_down: SitDown) -> None:
     word = f"{randrange(10_000, 100_000)}号灯杆"
     resident = district.person("resident")
     shown = [resident.upload(LAMP.read_bytes()).json()["media_id"]]
@@ -32,19 +30,19 @@ def test_a_case_that_was_handed_over_is_found_and_handed_on(
     handed = clerk.post(f"/cases/{case_id}/notes", {"text": NOTE, "to": dispatcher})
     assert handed.status_code == 201, handed.text
 
-    with open_desk(playwright, district.base, "dispatcher", "/desk/handed", tmp_path_factory) as page:
-        row = page.locator(".queue li", has_text=word)
-        row.get_by_role("button").click()
-        page.get_by_text(NOTE).wait_for()
-        check(page)
-        picture(page, "handed")
-        show_as(page, "en", elder=False)
-        page.reload()
-        page.get_by_text(NOTE).wait_for()
-        check(page)
-        page.get_by_label("New note").fill("请督办。")
-        page.get_by_role("button", name="Hand over to").click()
-        page.keyboard.type(inspector["name"])
-        page.keyboard.press("Enter")
-        page.get_by_role("button", name="Hand over", exact=True).click()
-        expect(row).to_have_count(0)
+    page = sit_down("dispatcher", "/desk/handed")
+    row = page.locator(".queue li", has_text=word)
+    row.get_by_role("button").click()
+    page.get_by_text(NOTE).wait_for()
+    check(page)
+    picture(page, "handed")
+    show_as(page, "en", elder=False)
+    page.reload()
+    page.get_by_text(NOTE).wait_for()
+    check(page)
+    page.get_by_label("New note").fill("请督办。")
+    page.get_by_role("button", name="Hand over to").click()
+    page.keyboard.type(inspector["name"])
+    page.keyboard.press("Enter")
+    page.get_by_role("button", name="Hand over", exact=True).click()
+    expect(row).to_have_count(0)

@@ -6,7 +6,7 @@ from random import randrange
 from uuid import uuid4
 
 import pytest
-from playwright.sync_api import Page, Playwright
+from playwright.sync_api import Browser, Page
 
 from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
@@ -28,11 +28,9 @@ LONG = 5_000
 
 
 @pytest.fixture(scope="module")
-def desk(
-    district: District, playwright: Playwright, tmp_path_factory: pytest.TempPathFactory
-) -> Iterator[Page]:
+def desk(district: District, browser: Browser) -> Iterator[Page]:
     """Give the page that imports files, opened by a clerk."""
-    with open_desk(playwright, district.base, "clerk-c02", "/desk/imports", tmp_path_factory) as page:
+    with open_desk(browser, district.base, "clerk-c02", "/desk/imports") as page:
         yield page
 
 

@@ -6,7 +6,7 @@ from typing import Any
 from uuid import uuid4
 
 import pytest
-from playwright.sync_api import Page, Playwright, expect
+from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import DESK, LARGE, check, open_desk, picture
@@ -21,11 +21,9 @@ CHILD = {"birthday": "2016-04-02", "phone": "12087650001", "relation": "other", 
 
 
 @pytest.fixture(scope="module")
-def desk(
-    district: District, playwright: Playwright, tmp_path_factory: pytest.TempPathFactory
-) -> Iterator[Page]:
+def desk(district: District, browser: Browser) -> Iterator[Page]:
     """Give the page of residents, opened by a clerk."""
-    with open_desk(playwright, district.base, "clerk-c02", "/people", tmp_path_factory) as page:
+    with open_desk(browser, district.base, "clerk-c02", "/people") as page:
         yield page
 
 

@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from uuid import uuid4
 
 import pytest
-from playwright.sync_api import Page, Playwright
+from playwright.sync_api import Browser, Page
 
 from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
@@ -19,11 +19,9 @@ LAST_YEAR_SHOWN = 2
 
 
 @pytest.fixture(scope="module")
-def desk(
-    district: District, playwright: Playwright, tmp_path_factory: pytest.TempPathFactory
-) -> Iterator[Page]:
+def desk(district: District, browser: Browser) -> Iterator[Page]:
     """Give the page of reference data, opened by an operator."""
-    with open_desk(playwright, district.base, "operator", "/reference", tmp_path_factory) as page:
+    with open_desk(browser, district.base, "operator", "/reference") as page:
         yield page
 
 

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Page, Playwright
+from playwright.sync_api import Browser, Page
 
 from demo import matters, pictures
 from tests.e2e.conftest import District
@@ -27,9 +27,7 @@ LOOKS = {
 
 
 @pytest.fixture(scope="module")
-def desk(
-    district: District, playwright: Playwright, tmp_path_factory: pytest.TempPathFactory
-) -> Iterator[Page]:
+def desk(district: District, browser: Browser) -> Iterator[Page]:
     """Give a desk of the guidance centre with some reports of one morning."""
     worker = district.person(f"worker-{GRID}")
     with (Path(matters.__file__).with_name("matters.csv")).open(encoding="utf-8") as file:
@@ -40,7 +38,7 @@ def desk(
         made = a_report(grid=GRID, category=None, text=text, address=f"{at}号楼东侧", evidence=[photo])
         answer = worker.post("/cases", made)
         assert answer.status_code == 201, answer.text
-    with open_desk(playwright, district.base, "dispatcher", "/desk/triage", tmp_path_factory) as page:
+    with open_desk(browser, district.base, "dispatcher", "/desk/triage") as page:
         yield page
 
 

@@ -3,48 +3,46 @@
 from uuid import uuid4
 
 import pytest
-from playwright.sync_api import Playwright, expect
+from playwright.sync_api import expect
 
-from tests.e2e.conftest import District
-from tests.e2e.desk import check, open_desk
+from tests.e2e.conftest import District, SitDown
+from tests.e2e.desk import check
 from tests.e2e.district import WORKER, a_report, eventually
 
 pytestmark = pytest.mark.slow
 
 
 def test_a_grid_worker_at_a_wide_screen_checks_at_the_desk_and_returns_to_reporting(
-    district: District, playwright: Playwright, tmp_path_factory: pytest.TempPathFactory
+    sit_down: SitDown,
 ) -> None:
-    with open_desk(playwright, district.base, WORKER, "/desk/checks", tmp_path_factory) as page:
-        tabs = page.get_by_role("navigation", name="工作台")
-        expect(tabs.get_by_role("link")).to_contain_text(["核查", "上报", "查找"])
-        tabs.get_by_role("link", name="上报").click()
-        page.get_by_role("navigation", name="桥头").get_by_role("link", name="今天").click()
-        page.get_by_role("link", name="核查").click()
-        page.wait_for_url("**/desk/checks")
-        expect(tabs.locator("[aria-current=page]")).to_contain_text("核查")
-        check(page)
+    page = sit_down(WORKER, "/desk/checks")
+    tabs = page.get_by_role("navigation", name="工作台")
+    expect(tabs.get_by_role("link")).to_contain_text(["核查", "上报", "查找"])
+    tabs.get_by_role("link", name="上报").click()
+    page.get_by_role("navigation", name="桥头").get_by_role("link", name="今天").click()
+    page.get_by_role("link", name="核查").click()
+    page.wait_for_url("**/desk/checks")
+    expect(tabs.locator("[aria-current=page]")).to_contain_text("核查")
+    check(page)
 
 
-def test_an_officer_finds_an_order_by_the_words_of_its_case(
-    district: District, playwright: Playwright, tmp_path_factory: pytest.TempPathFactory
-) -> None:
+def test_an_officer_finds_an_order_by_the_words_of_its_case(district: District, sit_down: SitDown) -> None:
     word = uuid4().hex[:8]
     report = a_report(text=f"{word}号楼的路灯两晚不亮，老人看不清台阶。")
     assert district.person("resident").post("/cases", report).status_code == 201
     officer = district.person("officer-cgj")
     eventually(lambda: officer.get("/department/orders", q=word).json()["items"], bool)
-    with open_desk(playwright, district.base, "officer-cgj", "/desk/orders", tmp_path_factory) as page:
-        page.get_by_role("link", name="查找").click()
-        page.get_by_role("searchbox").fill(word)
-        page.get_by_role("link", name=word).wait_for()
-        page.get_by_label("进展").select_option("signed")
-        page.get_by_text("没有符合条件的结果").wait_for()
-        page.get_by_label("进展").select_option("offered")
-        page.get_by_role("link", name=word).wait_for()
-        check(page)
-        page.get_by_role("searchbox").focus()
-        page.keyboard.press("ArrowDown")
-        page.keyboard.press("Enter")
-        page.get_by_role("heading", name=word).wait_for()
-        assert page.evaluate("() => location.pathname") == "/desk/orders"
+    page = sit_down("officer-cgj", "/desk/orders")
+    page.get_by_role("link", name="查找").click()
+    page.get_by_role("searchbox").fill(word)
+    page.get_by_role("link", name=word).wait_for()
+    page.get_by_label("进展").select_option("signed")
+    page.get_by_text("没有符合条件的结果").wait_for()
+    page.get_by_label("进展").select_option("offered")
+    page.get_by_role("link", name=word).wait_for()
+    check(page)
+    page.get_by_role("searchbox").focus()
+    page.keyboard.press("ArrowDown")
+    page.keyboard.press("Enter")
+    page.get_by_role("heading", name=word).wait_for()
+    assert page.evaluate("() => location.pathname") == "/desk/orders"

@@ -6,6 +6,7 @@ from uuid import uuid4
 
 import requests
 
+from tests.e2e import http_client
 from tests.e2e.conftest import District
 from tests.e2e.district import Document, Person, a_report, eventually
 
@@ -21,11 +22,9 @@ def a_worker(district: District, grid: str) -> tuple[str, Person]:
     invited = district.person("operator").post("/accounts", body).json()
     token = invited["invitation"]["link"].partition("#")[2]
     base = f"{district.base}/api/v1"
-    accepted = requests.post(
-        f"{base}/invitations/accept", json={"token": token, "password": PASSWORD}, timeout=60
-    )
+    accepted = http_client.post(f"{base}/invitations/accept", json={"token": token, "password": PASSWORD})
     assert accepted.status_code == 200, accepted.text
-    opened = requests.post(f"{base}/sessions", json={"login": login, "password": PASSWORD}, timeout=60).json()
+    opened = http_client.post(f"{base}/sessions", json={"login": login, "password": PASSWORD}).json()
     return invited["account"]["account_id"], Person(district.base, opened["token"], Document(district.base))
 
 

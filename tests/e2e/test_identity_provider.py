@@ -8,14 +8,14 @@ from uuid import uuid4
 import msgspec
 import pyotp
 import pytest
-from playwright.sync_api import Browser, Page, Playwright
+from playwright.sync_api import Browser, Page
 
 from ops.processes import applications
 from ops.program import RunningProgram
 from ops.waiting import wait_until
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER
-from tests.e2e.phone import handset, launch
+from tests.e2e.phone import Handset, handset
 from tests.support.identity_provider import free_port, identity_provider, is_up
 
 pytestmark = pytest.mark.slow
@@ -51,11 +51,11 @@ def base(district: District, tmp_path_factory: pytest.TempPathFactory) -> Iterat
             shutil.rmtree(folder)
 
 
-@pytest.fixture(scope="module")
-def browser(playwright: Playwright) -> Iterator[Browser]:
-    running = launch(playwright)
-    yield running
-    running.close()
+@pytest.fixture
+def phone(browser: Browser, base: str) -> Iterator[Handset]:
+    """A phone at the gateway that knows the provider."""
+    with handset(browser, base) as new:
+        yield new
 
 
 @pytest.fixture
@@ -83,20 +83,17 @@ def sign_in(page: Page, subject: str) -> None:
     page.get_by_role("button", name=subject).click()
 
 
-def test_staff_sign_in_by_the_district_and_out_here(browser: Browser, base: str) -> None:
-    phone = handset(browser, base)
+def test_staff_sign_in_by_the_district_and_out_here(phone: Handset) -> None:
     page = phone.open()
     sign_in(page, STAFF)
     page.get_by_role("navigation").wait_for()
-    page.goto(f"{base}/me")
+    phone.open("/me")
     page.get_by_role("button", name="退出登录", exact=True).click()
     page.get_by_role("button", name=BUTTON).wait_for()
     assert page.evaluate("() => fetch('/api/v1/me').then(answer => answer.status)") == 401
-    phone.context.close()
 
 
-def test_who_has_an_app_here_is_asked_for_its_code(browser: Browser, base: str, app: pyotp.TOTP) -> None:
-    phone = handset(browser, base)
+def test_who_has_an_app_here_is_asked_for_its_code(phone: Handset, app: pyotp.TOTP) -> None:
     page = phone.open()
     sign_in(page, CAREFUL)
     page.get_by_label("验证码").fill("000000")
@@ -105,23 +102,18 @@ def test_who_has_an_app_here_is_asked_for_its_code(browser: Browser, base: str, 
     page.get_by_label("验证码").fill(app.at(datetime.now(UTC), counter_offset=1))
     page.get_by_role("button", name="登录").click()
     page.get_by_role("navigation").wait_for()
-    phone.context.close()
 
 
-def test_whom_nobody_has_invited_reads_whom_to_ask(browser: Browser, base: str) -> None:
-    phone = handset(browser, base)
+def test_whom_nobody_has_invited_reads_whom_to_ask(phone: Handset) -> None:
     page = phone.open()
     sign_in(page, STRANGER)
     assert "请联系本区运维人员开通" in page.get_by_role("alert").inner_text()
-    phone.context.close()
 
 
-def test_where_there_is_no_provider_there_is_no_button(browser: Browser, district: District) -> None:
-    phone = handset(browser, district.base)
-    page = phone.open()
+def test_where_there_is_no_provider_there_is_no_button(phone: Handset, district: District) -> None:
+    page = phone.context.new_page()
     with page.expect_response("**/sessions/provider"):
-        page.reload()
+        page.goto(district.base)
     page.get_by_text("工作人员", exact=True).click()
     page.locator("#login").wait_for()
     assert page.get_by_role("button", name=BUTTON).count() == 0
-    phone.context.close()

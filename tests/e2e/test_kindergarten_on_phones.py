@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
-from playwright.sync_api import Page, Playwright, expect
+from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import District
 from tests.e2e.deciding import Hearing
@@ -27,8 +27,8 @@ NOT_DRAWN = "这次没有抽中您"
 
 
 @pytest.fixture
-def people(district: District, playwright: Playwright) -> Iterator[Estate]:
-    with estate(district, playwright, heads_of(GRID, at_most=HOUSEHOLDS)) as people:
+def people(district: District, browser: Browser) -> Iterator[Estate]:
+    with estate(district, browser, heads_of(GRID, at_most=HOUSEHOLDS)) as people:
         yield people
 
 
@@ -142,7 +142,8 @@ def recounted(people: Estate, vote: str, *, receipt: str) -> None:
     """Somebody without an account recounts the published ballots without a network, and finds a receipt."""
     bundle = eventually(lambda: people.committee.get(f"{vote}/bundle"), lambda answer: answer.ok)
     assert len(json.loads(bundle.content)["ballots"]) == HOUSEHOLDS
-    page = handset(people.browser, people.district.base, service_workers="block").open("/recount")
+    phone = handset(people.browser, people.district.base, service_workers="block")
+    page = people.windows.enter_context(phone).open("/recount")
     page.get_by_role("heading", name="自己算一遍").wait_for()
     page.context.set_offline(offline=True)
     file: Any = {"name": "bundle.json", "mimeType": "application/json", "buffer": bundle.content}

@@ -19,6 +19,7 @@ from contracts.events.governance import RollRequested
 from contracts.vocabulary import RollKind
 from ops.cell import DATABASES, PROCESSES
 from ops.cli import main
+from tests.e2e import http_client
 from tests.e2e.conftest import District
 from tests.e2e.district import Person, eventually
 from tests.e2e.neighbours import seeded
@@ -43,11 +44,11 @@ def code_of(district: District, request_id: str) -> str:
 def sign_in(district: District, phone: str) -> dict[str, Any]:
     """Sign somebody in as a resident does."""
     base = f"{district.base}/api/v1/sessions"
-    asked = requests.post(f"{base}/codes", json={"phone": phone}, timeout=60)
+    asked = http_client.post(f"{base}/codes", json={"phone": phone})
     assert asked.status_code == 202, asked.text
     request_id = asked.json()["request_id"]
     said = {"request_id": request_id, "code": code_of(district, request_id)}
-    opened = requests.post(f"{base}/residents", json=said, timeout=60)
+    opened = http_client.post(f"{base}/residents", json=said)
     assert opened.status_code == 201, opened.text
     found: dict[str, Any] = opened.json()
     return found
@@ -110,11 +111,10 @@ def be_looked_after(clerk, person_id):
 def have_deleted(district: District, person_id: str, token: str) -> None:
     """Let somebody ask for the deletion of their data, and two members of staff carry it out."""
     session = {"Authorization": f"Bearer {token}"}
-    asked = requests.post(
+    asked = http_client.post(
         f"{district.base}/api/v1/me/data/requests",
         json={"kind": "deletion", "text": f"我叫{NAME}"},
         headers=session | {"Idempotency-Key": str(uuid4())},
-        timeout=60,
     )
     assert asked.status_code == 201, asked.text
     path = f"/people/{person_id}/data-requests/{asked.json()['request_id']}/answer"
@@ -127,7 +127,7 @@ def have_deleted(district: District, person_id: str, token: str) -> None:
         assert staff.post(path, {"agreed": True}).json()["state"] == state
     assert district.person("clerk-c02").get(f"/people/{person_id}").status_code == 404
     eventually(
-        lambda: requests.get(f"{district.base}/api/v1/me", headers=session, timeout=60).status_code,
+        lambda: http_client.get(f"{district.base}/api/v1/me", headers=session).status_code,
         lambda status: status == 401,
     )
 
@@ -214,10 +214,9 @@ def test_what_names_a_person_is_found_nowhere_in_a_cell(district: District, cler
         "shared_phone": False,
         "further_grids": [],
     }
-    own = requests.get(
+    own = http_client.get(
         f"{district.base}/api/v1/me/data",
         headers={"Authorization": f"Bearer {session['token']}"},
-        timeout=60,
     )
     handed_out = clerk.post(f"/people/{person_id}/data", {"reason": REASON})
     assert find(own.content) == find(handed_out.content) == [NUMBER, PHONE, NAME, ADDRESS]
@@ -235,7 +234,7 @@ def test_what_names_a_person_is_found_nowhere_in_a_cell(district: District, cler
     for name in DATABASES:
         assert find(dumped(district.database(name))) == [], name
     for process in PROCESSES:
-        assert find(requests.get(district.metrics(process), timeout=60).content) == [], process
+        assert find(http_client.get(district.metrics(process)).content) == [], process
     # Logs, the broker's files with whatever waits in its queues, PostgreSQL's files with its log of writes.
     seen = set()
     for folder, _, names in os.walk(district.cell.folder, followlinks=True):

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 import pytest
-from playwright.sync_api import Playwright
+from playwright.sync_api import Browser
 
 from tests.e2e.conftest import District
 from tests.e2e.deciding import drafted, ended, listed, opened
@@ -16,8 +16,8 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
-def couple(district: District, playwright: Playwright) -> Iterator[Estate]:
-    with estate(district, playwright, list(owners_of_a_flat(GRID))) as couple:
+def couple(district: District, browser: Browser) -> Iterator[Estate]:
+    with estate(district, browser, list(owners_of_a_flat(GRID))) as couple:
         yield couple
 
 

@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 
 import pytest
-from playwright.sync_api import Browser, Playwright
+from playwright.sync_api import Browser
 
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, eventually
-from tests.e2e.phone import Handset, choose, found, handset, has_no_barriers, launch, show_as, write
+from tests.e2e.phone import Handset, choose, found, handset, has_no_barriers, show_as, write
 from tests.e2e.test_reference_changes import today
 
 pytestmark = pytest.mark.slow
@@ -15,13 +15,6 @@ pytestmark = pytest.mark.slow
 GROUP, NAME = "77", "临时摊点"
 TEXT = "小区西门外的临时摊点占了盲道，轮椅过不去。"
 WAITS = "等待发送"
-
-
-@pytest.fixture(scope="module")
-def browser(playwright: Playwright) -> Iterator[Browser]:
-    """The browser in which the phones are at home."""
-    with launch(playwright) as browser:
-        yield browser
 
 
 @pytest.fixture(scope="module")

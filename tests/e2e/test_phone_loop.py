@@ -3,17 +3,17 @@
 import math
 import re
 from collections.abc import Iterator
-from pathlib import Path
+from contextlib import ExitStack
 
 import pytest
-from playwright.sync_api import Page, Playwright, expect
+from playwright.sync_api import Browser, Page, expect
 
 from contracts.vocabulary import Point
 from services.distance import distance_m
 from services.registry.outlines.gcj02 import to_wgs84
 from tests.e2e.conftest import District
 from tests.e2e.district import GRID, WORKER, eventually
-from tests.e2e.phone import PLACE, Phone, add_photos, check_by_axe, found, report
+from tests.e2e.phone import PLACE, Handset, add_photos, check_by_axe, found, handset, report
 
 # At the map's closest start; the two kinds of coordinates differ by 567 m here.
 HALF_A_TILE_M = 180
@@ -28,15 +28,13 @@ TEXT = "三号楼门口的路灯两晚不亮，老人看不清台阶。"
 
 
 @pytest.fixture
-def phones(district: District, playwright: Playwright, tmp_path: Path) -> Iterator[dict[str, Phone]]:
+def phones(district: District, browser: Browser) -> Iterator[dict[str, Handset]]:
     """A phone each for the resident, the department's officer and the grid worker."""
-    logins = {"resident": "resident", "officer": "officer-cgj", "worker": WORKER}
-    made = {who: Phone(playwright, district.base, tmp_path / who) for who in logins}
-    for who, login in logins.items():
-        made[who].sign_in(login)
-    yield made
-    for phone in made.values():
-        phone.context.close()
+    with ExitStack() as stack:
+        yield {
+            who: stack.enter_context(handset(browser, district.base, service_workers=workers))
+            for who, workers in (("resident", "allow"), ("officer", "block"), ("worker", "block"))
+        }
 
 
 def mark_place(page: Page) -> str:
@@ -63,8 +61,9 @@ def middle_of(tile: str) -> Point:
     return Point(longitude_deg=longitude, latitude_deg=latitude)
 
 
-def test_a_case_goes_round_on_three_phones(district: District, phones: dict[str, Phone]) -> None:
-    resident = phones["resident"].context.pages[0]
+def test_a_case_goes_round_on_three_phones(district: District, phones: dict[str, Handset]) -> None:
+    resident = phones["resident"].open()
+    phones["resident"].enter(resident, "resident")
 
     resident.get_by_role("button", name="更多类别").click()
     resident.get_by_role("combobox").fill("0202")
@@ -85,7 +84,7 @@ def test_a_case_goes_round_on_three_phones(district: District, phones: dict[str,
 
     orders = f"/cases/{case_id}/orders"
     [order] = eventually(lambda: district.person("dispatcher").get(orders).json()["items"], bool)
-    officer = phones["officer"].open(f"/orders/{order['order_id']}")
+    officer = phones["officer"].sign_in("officer-cgj", f"/orders/{order['order_id']}")
     officer.get_by_role("button", name="签收").click()
     add_photos(officer, district.photo)
     officer.fill("#result", "换了新的灯泡，路灯已经亮了。")
@@ -93,7 +92,7 @@ def test_a_case_goes_round_on_three_phones(district: District, phones: dict[str,
     officer.get_by_role("button", name="办结").click()
 
     district.person(WORKER).case_when(case_id, "answered")
-    worker = phones["worker"].open(f"/cases/{case_id}")
+    worker = phones["worker"].sign_in(WORKER, f"/cases/{case_id}")
     add_photos(worker, district.photo)
     worker.get_by_text("处理好了", exact=True).click()
     worker.get_by_role("button", name="发送").click()

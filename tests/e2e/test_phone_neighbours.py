@@ -1,35 +1,23 @@
 """What concerns several people is reported once, and more can be shown of it later."""
 
-from collections.abc import Iterator
-from pathlib import Path
-
 import pytest
-from playwright.sync_api import Playwright
 
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, eventually
-from tests.e2e.phone import PLACE, Phone
+from tests.e2e.phone import PLACE, Handset
 
 pytestmark = pytest.mark.slow
 
 POINT = {f"{name}_deg": degrees for name, degrees in PLACE.items()}
 
 
-@pytest.fixture
-def resident(district: District, playwright: Playwright, tmp_path: Path) -> Iterator[Phone]:
-    phone = Phone(playwright, district.base, tmp_path / "phone")
-    phone.sign_in("resident")
-    yield phone
-    phone.context.close()
-
-
-def test_a_resident_joins_what_a_neighbour_has_reported(district: District, resident: Phone) -> None:
+def test_a_resident_joins_what_a_neighbour_has_reported(district: District, phone: Handset) -> None:
     text = "健身广场的路灯坏了一盏，孩子容易摔伤。"
     worker = district.person(WORKER)
     sent = a_report(category="0202", text=text, point=POINT, evidence=[worker.photo()])
     case_id = worker.post("/cases", sent).json()["case_id"]
     worker.case_when(case_id, "classified")
-    page = resident.context.pages[0]
+    page = phone.sign_in("resident")
     page.fill("#text", "健身广场的路灯不亮了。")
     neighbours = page.get_by_role("listitem").filter(has_text="路灯故障").first
     neighbours.wait_for()
@@ -40,15 +28,15 @@ def test_a_resident_joins_what_a_neighbour_has_reported(district: District, resi
         lambda: worker.get(f"/cases/{case_id}/supporters").json(), lambda found: found["number"]
     )
     assert counted["number"] == 1
-    page = resident.open()
+    page = phone.open()
     page.get_by_role("heading", name="看到了什么").wait_for()
     assert page.input_value("#text") == ""
 
 
-def test_a_photo_and_a_video_follow_a_report(district: District, resident: Phone) -> None:
+def test_a_photo_and_a_video_follow_a_report(district: District, phone: Handset) -> None:
     person = district.person("resident")
     case_id = person.post("/cases", a_report()).json()["case_id"]
-    page = resident.open(f"/cases/{case_id}")
+    page = phone.sign_in("resident", f"/cases/{case_id}")
     page.get_by_text("补充照片或录像").wait_for()
     page.locator("input[type=file]").set_input_files([str(district.photo)])
     page.locator(".shot").first.wait_for()

@@ -13,7 +13,7 @@ from fault.proxy import proxied
 from ops.servers import Servers
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, eventually
-from tests.e2e.phone import Handset, KillablePhone, add_photos, found, handset, launch, report, write
+from tests.e2e.phone import Handset, KillablePhone, add_photos, found, handset, report, write
 from tests.support.videos import a_video
 
 pytestmark = pytest.mark.slow
@@ -77,18 +77,11 @@ WAITS = "等待发送"
 
 
 @pytest.fixture(scope="module")
-def browser(playwright: Playwright) -> Iterator[Browser]:
-    """The browser in which every phone is at home that is not killed."""
-    with launch(playwright) as browser:
-        yield browser
-
-
-@pytest.fixture(scope="module")
-def worker(district: District, browser: Browser) -> Handset:
+def worker(district: District, browser: Browser) -> Iterator[Handset]:
     """A grid worker's phone, which works without a network."""
-    phone = handset(browser, district.base, script=A_CLOCK)
-    phone.signed_in(phone.sign_in(WORKER))
-    return phone
+    with handset(browser, district.base, script=A_CLOCK) as phone:
+        phone.signed_in(phone.sign_in(WORKER))
+        yield phone
 
 
 def posts(phone: Handset, ending: str) -> list[Request]:
@@ -158,8 +151,7 @@ def handled(district: District, browser: Browser) -> str:
     [order] = eventually(lambda: district.person("dispatcher").get(orders).json()["items"], bool)
 
     officer = handset(browser, district.base)
-    page = officer.sign_in("officer-cgj")
-    page = officer.open(f"/orders/{order['order_id']}")
+    page = officer.sign_in("officer-cgj", f"/orders/{order['order_id']}")
     page.get_by_role("button", name="签收").wait_for()
     signed = posts(officer, "/signature")
     completed = posts(officer, "/completion")
@@ -345,8 +337,7 @@ def test_a_full_phone_says_so_and_loses_nothing(district: District, browser: Bro
     phone.context.close()
 
 
-def test_signing_in_without_a_network_says_so(district: District, browser: Browser) -> None:
-    phone = handset(browser, district.base)
+def test_signing_in_without_a_network_says_so(phone: Handset) -> None:
     page = phone.open()
     page.get_by_text("工作人员", exact=True).click()
     page.fill("#login", WORKER)
@@ -354,7 +345,6 @@ def test_signing_in_without_a_network_says_so(district: District, browser: Brows
     with phone.offline():
         page.get_by_role("button", name="登录").click()
         page.get_by_role("alert").filter(has_text="现在连不上").wait_for()
-    phone.context.close()
 
 
 @pytest.mark.parametrize("script", [WITHOUT_TLS, WITHOUT_TLS + WITHOUT_STORAGE], ids=["no TLS", "private"])

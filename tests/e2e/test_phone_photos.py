@@ -1,15 +1,14 @@
 """Photos from phones, and settlements that need none."""
 
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 from PIL import Image
-from playwright.sync_api import Page, Playwright
+from playwright.sync_api import Page
 
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, eventually
-from tests.e2e.phone import Phone, found, report
+from tests.e2e.phone import Handset, found, report
 
 pytestmark = pytest.mark.slow
 
@@ -17,11 +16,9 @@ HEIC = Path(__file__).parents[1] / "component" / "gateway" / "data" / "turned-wi
 
 
 @pytest.fixture
-def page(district: District, playwright: Playwright, tmp_path: Path) -> Iterator[Page]:
+def page(phone: Handset) -> Page:
     """The page of a grid worker."""
-    phone = Phone(playwright, district.base, tmp_path / "phone")
-    yield phone.sign_in(WORKER)
-    phone.context.close()
+    return phone.sign_in(WORKER)
 
 
 def test_photos_chosen_at_once_all_arrive_upright_and_legible(

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from datetime import timedelta
 
 import pytest
-from playwright.sync_api import Page, Playwright, expect
+from playwright.sync_api import Browser, Page, expect
 
 from chassis.local_time import first_moment, local_day
 from contracts.commands.people import Relation
@@ -16,7 +16,7 @@ from tests.e2e.conftest import District
 from tests.e2e.desk import PICTURES, check, picture
 from tests.e2e.district import Person, eventually
 from tests.e2e.neighbours import seeded, sign_in_by_code
-from tests.e2e.phone import Handset, handset, has_no_barriers, launch, show_as
+from tests.e2e.phone import Handset, handset, has_no_barriers, show_as
 from tests.support import clock
 from tests.support.cells import own_cell, start
 from tests.support.pictures import retake
@@ -56,18 +56,25 @@ def district(tmp_path_factory):
 
 
 @pytest.fixture(scope="module")
-def neighbour(district, phone):
+def neighbour(district, browser):
     """The phone of somebody who lives next to the person who is watched over."""
-    made = handset(phone.context.browser, district.base)
     head = next(home.residents[0] for home in seeded() if home.unit.place == "c02-g01-s01-d1-h102")
-    sign_in_by_code(made, district, head.person.phone)
-    return made
+    with handset(browser, district.base, service_workers="block") as made:
+        sign_in_by_code(made, district, head.person.phone)
+        yield made
+
+
+@pytest.fixture
+def another_phone(district, browser):
+    """A phone that nobody has signed in on."""
+    near_the_shop = {"longitude": 113.5642, "latitude": 37.8469}
+    with handset(browser, district.base, geolocation=near_the_shop, service_workers="block") as made:
+        yield made
 
 
 @pytest.fixture(scope="module")
-def phone(district: District, playwright: Playwright) -> Iterator[Handset]:
-    with launch(playwright) as browser:
-        phone = handset(browser, district.base, script=COUNT_TAPS)
+def phone(district: District, browser: Browser) -> Iterator[Handset]:
+    with handset(browser, district.base, script=COUNT_TAPS) as phone:
         phone.signed_in(phone.sign_in(WORKER))
         yield phone
 
@@ -280,7 +287,9 @@ def test_a_sign_that_nobody_gives_becomes_an_urgent_case_whose_address_the_dispa
     )
 
 
-def test_the_window_takes_any_matter_and_a_volunteer_gets_a_certificate(district, sit_down, neighbour):
+def test_the_window_takes_any_matter_and_a_volunteer_gets_a_certificate(
+    district, sit_down, neighbour, another_phone
+):
     desk = sit_down("clerk-c02", "/desk/window")
     for kind, text in (
         ("咨询", "=高龄津贴每季度发一次"),
@@ -315,10 +324,9 @@ def test_the_window_takes_any_matter_and_a_volunteer_gets_a_certificate(district
     page.get_by_role("button", name="报名").click()
     page.get_by_text("这里会显示住址").wait_for()
     expect(page.get_by_text("四矿小区1号楼1单元101")).to_have_count(0)
-    leader = handset(neighbour.context.browser, district.base)
     head = next(home.residents[0] for home in seeded() if home.unit.place == "c02-g01-s01-d1-h201")
-    sign_in_by_code(leader, district, head.person.phone)
-    roster = leader.open("/volunteers")
+    sign_in_by_code(another_phone, district, head.person.phone)
+    roster = another_phone.open("/volunteers")
     roster.get_by_text("您是队长").wait_for()
     looks_well(roster, "team")
     roster.get_by_role("button", name="接收", exact=True).click()
@@ -335,7 +343,9 @@ def test_the_window_takes_any_matter_and_a_volunteer_gets_a_certificate(district
     looks_well(page, "certificate")
 
 
-def test_the_card_at_a_doorway_leads_anybody_to_what_is_near_and_to_a_complaint(district, sit_down, phone):
+def test_the_card_at_a_doorway_leads_anybody_to_what_is_near_and_to_a_complaint(
+    district, sit_down, phone, another_phone
+):
     desk = sit_down("clerk-c02", "/desk/community")
     for sort, fields in (
         (
@@ -362,10 +372,7 @@ def test_the_card_at_a_doorway_leads_anybody_to_what_is_near_and_to_a_complaint(
     picture(desk, "community")
 
     card = phone.open("/cards").get_by_role("link", name="四矿小区1号楼1单元").get_attribute("href")
-    passing = handset(
-        phone.context.browser, district.base, geolocation={"longitude": 113.5642, "latitude": 37.8469}
-    )
-    page = passing.open(card)
+    page = another_phone.open(card)
     page.get_by_text(district.person(WORKER).get("/me").json()["account"]["display_name"]).wait_for()
     looks_well(page, "card")
     page.get_by_role("link", name="便民服务").click()
@@ -373,7 +380,7 @@ def test_the_card_at_a_doorway_leads_anybody_to_what_is_near_and_to_a_complaint(
     looks_well(page, "near")
     page.get_by_text("家政服务").click()
     page.get_by_role("button", name="投诉").click()
-    passing.enter(page, "resident")
+    another_phone.enter(page, "resident")
     expect(page.locator("#text")).to_have_value("投诉好邻居家政：")
 
 

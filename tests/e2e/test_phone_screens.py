@@ -5,14 +5,16 @@ With QIAOTOU_PICTURES=1 the pictures in docs/images/phone are taken anew.
 
 import os
 from collections.abc import Callable, Iterator
+from contextlib import ExitStack
+from functools import cache
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Page, Playwright
+from playwright.sync_api import Browser, Page
 
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report
-from tests.e2e.phone import SIZE, TABLET, Phone, has_no_barriers, show_as
+from tests.e2e.phone import SIZE, TABLET, Handset, handset, has_no_barriers, show_as
 from tests.e2e.walking import Trail
 from tests.e2e.walks_cases import SATISFIED
 from tests.support.pictures import retake
@@ -59,21 +61,17 @@ LOOKS = [
 
 
 @pytest.fixture(scope="module")
-def phones(
-    district: District, playwright: Playwright, tmp_path_factory: pytest.TempPathFactory
-) -> Iterator[Callable[[str], Phone]]:
+def phones(district: District, browser: Browser) -> Iterator[Callable[[str], Handset]]:
     """Return somebody's phone, on which they are signed in."""
-    made: dict[str, Phone] = {}
+    with ExitStack() as stack:
 
-    def phone_of(login: str) -> Phone:
-        if login not in made:
-            made[login] = Phone(playwright, district.base, tmp_path_factory.mktemp("phone") / "profile")
-            made[login].sign_in(login)
-        return made[login]
+        @cache
+        def phone_of(login: str) -> Handset:
+            phone = stack.enter_context(handset(browser, district.base, service_workers="block"))
+            phone.sign_in(login)
+            return phone
 
-    yield phone_of
-    for phone in made.values():
-        phone.context.close()
+        yield phone_of
 
 
 @pytest.fixture(scope="module")
@@ -111,7 +109,7 @@ def _orders(trail: Trail) -> dict[str, str]:
 @pytest.mark.parametrize(("language", "elder"), LOOKS)
 @pytest.mark.parametrize("screen", list(SCREENS))
 def test_a_screen_has_no_barriers(
-    phones: Callable[[str], Phone], things: dict[str, str], screen: str, language: str, *, elder: bool
+    phones: Callable[[str], Handset], things: dict[str, str], screen: str, language: str, *, elder: bool
 ) -> None:
     login, address = SCREENS[screen]
     phone = phones(login)
@@ -123,7 +121,7 @@ def test_a_screen_has_no_barriers(
         take_pictures(page, screen)
 
 
-def test_a_refused_list_says_why_and_not_that_the_phone_is_offline(phones: Callable[[str], Phone]) -> None:
+def test_a_refused_list_says_why_and_not_that_the_phone_is_offline(phones: Callable[[str], Handset]) -> None:
     phone, title = phones(RESIDENT), "操作过于频繁，请稍后再试"
     show_as(phone.context.pages[0], "zh-CN", elder=False)
     page = phone.open("/messages")
@@ -145,10 +143,7 @@ def take_pictures(page: Page, screen: str) -> None:
 
 
 @pytest.mark.parametrize(("language", "elder"), LOOKS)
-def test_signing_in_has_no_barriers(
-    district: District, playwright: Playwright, tmp_path: Path, language: str, *, elder: bool
-) -> None:
-    phone = Phone(playwright, district.base, tmp_path / "profile")
+def test_signing_in_has_no_barriers(phone: Handset, language: str, *, elder: bool) -> None:
     show_as(phone.open(), language, elder=elder)
     page = phone.open()
     resident, staff = (page.locator(".choice label").nth(number) for number in range(2))
@@ -162,4 +157,3 @@ def test_signing_in_has_no_barriers(
     page.locator("button.main").click()
     page.get_by_role("alert").wait_for()
     has_no_barriers(page)
-    phone.context.close()

@@ -10,11 +10,11 @@ from typing import Any
 from urllib.parse import urlsplit
 
 import pytest
-from playwright.sync_api import Page, Playwright
+from playwright.sync_api import Browser, Page
 
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, eventually
-from tests.e2e.phone import handset, launch
+from tests.e2e.phone import handset
 from tests.e2e.test_phone_screens import TOUR
 from tests.e2e.test_reference_changes import today
 
@@ -79,14 +79,13 @@ class Traffic:
 
 @pytest.mark.parametrize(("login", "path"), [(WORKER, "/records"), (OFFICER, "/")])
 def test_a_page_with_20_records_is_cheap(
-    district: District, cases: list[str], playwright: Playwright, login: str, path: str
+    district: District, cases: list[str], browser: Browser, login: str, path: str
 ) -> None:
     """The phone is started anew, with what its service worker keeps."""
     orders = {"state": "offered", "limit": RECORDS}
     officer = district.person(OFFICER)
     eventually(lambda: len(officer.get("/department/orders", **orders).json()["items"]), RECORDS.__eq__)
-    with launch(playwright) as browser:
-        phone = handset(browser, district.base)
+    with handset(browser, district.base) as phone:
         phone.signed_in(phone.sign_in(login))
         page = phone.context.new_page()
         traffic = Traffic(page)

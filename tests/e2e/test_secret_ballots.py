@@ -9,12 +9,12 @@ from uuid import uuid4
 
 import psycopg
 import pytest
-import requests
 from qiaotou_verifier.bundle import read
 from qiaotou_verifier.votes import Asked, Kept, State, verify_vote
 
 from ops.cell import DATABASES, PROCESSES
 from ops.compatibility.baselines import baselines
+from tests.e2e import http_client
 from tests.e2e.conftest import District
 from tests.e2e.district import Person, eventually
 from tests.e2e.neighbours import heads_of, signed_in
@@ -131,7 +131,7 @@ def test_a_secret_ballot_is_counted_and_found_nowhere_but_among_the_ballots(
     for name in set(DATABASES) - {"governance"}:
         assert tables_with(district.database(name), ballots) == set(), name
     for process in PROCESSES:
-        said = requests.get(district.metrics(process), timeout=30).content
+        said = http_client.get(district.metrics(process)).content
         assert not any_in(said, ballots), process
     # Logs, the broker's files, what PostgreSQL has written; its write-ahead log: docs/user/ballot-secrecy.md.
     own = files_of(governance, "ballot", "bundle_part")

@@ -1,17 +1,16 @@
 """What a phone shows and keeps after its person was signed out, or its account was closed."""
 
 from collections.abc import Iterator
-from pathlib import Path
 from uuid import uuid4
 
 import pytest
-from playwright.sync_api import Page, Playwright, expect
+from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check
 from tests.e2e.district import PASSWORD, eventually
 from tests.e2e.neighbours import sign_in_by_code
-from tests.e2e.phone import Phone, has_no_barriers, report
+from tests.e2e.phone import Handset, handset, has_no_barriers, report
 
 pytestmark = pytest.mark.slow
 
@@ -39,10 +38,10 @@ NOBODYS = {"categories", "places", "learntAt"}
 
 
 @pytest.fixture
-def phone(district: District, playwright: Playwright, tmp_path: Path) -> Iterator[Phone]:
-    made = Phone(playwright, district.base, tmp_path)
-    yield made
-    made.context.close()
+def phone(district: District, browser: Browser) -> Iterator[Handset]:
+    """A phone with a service worker."""
+    with handset(browser, district.base) as new:
+        yield new
 
 
 def stored(page: Page) -> set[str]:
@@ -57,7 +56,7 @@ def leave_unsent(page: Page, district: District) -> None:
 
 
 def test_a_clerk_signs_somebody_out_and_their_unsent_report_waits_for_them(
-    district: District, phone: Phone, sit_down: SitDown
+    district: District, phone: Handset, sit_down: SitDown
 ) -> None:
     name = f"司马{uuid4().hex[:6]}"
     registered = district.person("clerk-c02").post("/people", {**CHILD, "name": name, "phone": NUMBER})
@@ -82,7 +81,7 @@ def test_a_clerk_signs_somebody_out_and_their_unsent_report_waits_for_them(
 
 
 def test_a_phone_keeps_unsent_work_when_its_session_expires_and_nothing_of_a_closed_account(
-    district: District, phone: Phone
+    district: District, phone: Handset
 ) -> None:
     login, operator = f"worker.{uuid4().hex[:8]}", district.person("operator")
     appointment = {"roles": ["grid_worker"], "community": "c01", "grid": "c01-g05"}

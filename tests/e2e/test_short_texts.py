@@ -4,11 +4,11 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Browser, Page, Playwright, expect
+from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_photo, a_report
-from tests.e2e.phone import Handset, add_photos, choose, handset, launch, show_as
+from tests.e2e.phone import Handset, add_photos, choose, handset, show_as
 
 pytestmark = pytest.mark.slow
 
@@ -22,19 +22,11 @@ IS_READABLE = """() => {
 }"""
 
 
-@pytest.fixture(scope="module")
-def browser(playwright: Playwright) -> Iterator[Browser]:
-    """The browser in which the phones are at home."""
-    with launch(playwright) as browser:
-        yield browser
-
-
 @pytest.fixture
 def phone(district: District, browser: Browser) -> Iterator[Handset]:
     """A small phone."""
-    small = handset(browser, district.base, viewport=SMALL)
-    yield small
-    small.context.close()
+    with handset(browser, district.base, viewport=SMALL, service_workers="block") as small:
+        yield small
 
 
 def send(page: Page) -> None:

@@ -2,17 +2,17 @@
 
 from collections.abc import Iterator
 from datetime import UTC, datetime
-from pathlib import Path
 from uuid import uuid4
 
 import pyotp
 import pytest
 import requests
-from playwright.sync_api import Locator, Page, Playwright
+from playwright.sync_api import Browser, Locator, Page
 
+from tests.e2e import http_client
 from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
-from tests.e2e.phone import Phone
+from tests.e2e.phone import Handset
 
 pytestmark = pytest.mark.slow
 
@@ -21,20 +21,10 @@ GRID = "c01-g02"
 
 
 @pytest.fixture(scope="module")
-def desk(
-    district: District, playwright: Playwright, tmp_path_factory: pytest.TempPathFactory
-) -> Iterator[Page]:
+def desk(district: District, browser: Browser) -> Iterator[Page]:
     """Give the page of accounts, opened by an administrator."""
-    with open_desk(playwright, district.base, "operator", "/accounts", tmp_path_factory) as page:
+    with open_desk(browser, district.base, "operator", "/accounts") as page:
         yield page
-
-
-@pytest.fixture
-def newcomer(playwright: Playwright, district: District, tmp_path: Path) -> Iterator[Phone]:
-    """Give the phone of somebody who has never used the system."""
-    phone = Phone(playwright, district.base, tmp_path / "profile")
-    yield phone
-    phone.context.close()
 
 
 def invite(desk: Page, login: str) -> str:
@@ -66,12 +56,12 @@ def choose(desk: Page, login: str) -> None:
     desk.get_by_role("heading", name="张秀英").wait_for()
 
 
-def test_somebody_joins_by_a_printed_link_and_leaves(district: District, desk: Page, newcomer: Phone) -> None:
+def test_somebody_joins_by_a_printed_link_and_leaves(district: District, desk: Page, phone: Handset) -> None:
     login = f"zhang.{uuid4().hex[:8]}"
     link = invite(desk, login)
     list_those(desk, "notSignedIn", login).locator("li").get_by_text("待设置密码").wait_for()
     check(desk)
-    page = newcomer.open(link.removeprefix(district.base))
+    page = phone.open(link.removeprefix(district.base))
     page.get_by_label("新密码").fill(NEW_PASSWORD)
     check(page)
     page.get_by_role("button", name="设置并登录").click()
@@ -92,15 +82,13 @@ def test_somebody_joins_by_a_printed_link_and_leaves(district: District, desk: P
     assert page.evaluate("() => fetch('/api/v1/me').then(answer => answer.status)") == 401
 
 
-def test_somebody_sets_up_an_app_and_signs_in_with_it(
-    district: District, desk: Page, newcomer: Phone
-) -> None:
+def test_somebody_sets_up_an_app_and_signs_in_with_it(district: District, desk: Page, phone: Handset) -> None:
     login = f"li.{uuid4().hex[:8]}"
-    page = newcomer.open(invite(desk, login).removeprefix(district.base))
+    page = phone.open(invite(desk, login).removeprefix(district.base))
     page.get_by_label("新密码").fill(NEW_PASSWORD)
     page.get_by_role("button", name="设置并登录").click()
     page.get_by_role("navigation").wait_for()
-    page = newcomer.open("/second-factor")
+    page = phone.open("/second-factor")
     page.get_by_label("当前密码").fill(NEW_PASSWORD)
     check(page)
     page.get_by_role("button", name="下一步").click()
@@ -125,4 +113,4 @@ def test_somebody_sets_up_an_app_and_signs_in_with_it(
 
 def sign_in(district: District, login: str, **more: str) -> requests.Response:
     body = {"login": login, "password": NEW_PASSWORD, **more}
-    return requests.post(f"{district.base}/api/v1/sessions", json=body, timeout=60)
+    return http_client.post(f"{district.base}/api/v1/sessions", json=body)

@@ -32,6 +32,7 @@ from gateway.document import rendered
 from gateway.policy import POLICY, routes_of
 from gateway.sessions import CACHED_S
 from gateway.wsgi import describe_only
+from tests.e2e import http_client
 from tests.e2e.conftest import District
 from tests.e2e.district import PASSWORD, Person, a_photo, a_report, eventually
 from tests.e2e.neighbours import signed_in
@@ -245,7 +246,7 @@ class Scene:
         account = {"login": login, "display_name": "网格员", "appointments": [appointment]}
         token = posted(self.operator, "/accounts", account)["invitation"]["link"].partition("#")[2]
         accepting = {"token": token, "password": PASSWORD}
-        requests.post(f"{base}/invitations/accept", json=accepting, timeout=60).raise_for_status()
+        http_client.post(f"{base}/invitations/accept", json=accepting).raise_for_status()
         self._add(name, self.district.person(login))
 
     def _photo(self, person: Person, of: str) -> list[str]:
@@ -304,9 +305,7 @@ class Search:
     def __init__(self, scene: Scene, name: str) -> None:
         self._scene, self._values = scene, scene.values
         self._reader = None if name == "public" else scene.readers[name]
-        self._http = requests.Session()
-        # Looking for proxies in the environment takes longer than most answers.
-        self._http.trust_env = False
+        self._http = http_client.Client()
         if self._reader:
             self._http.headers["Authorization"] = f"Bearer {self._reader.person.token}"
         self.found: dict[str, set[str]] = defaultdict(set)

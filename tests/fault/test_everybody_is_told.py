@@ -148,9 +148,9 @@ def test_a_night_a_digest_and_an_opt_out(district, wechat):
     assert taken(wechat) == []
 
 
-def test_a_burst_main_is_told_once_to_each_under_thirty_kills(district, sink, playwright, tmp_path_factory):
+def test_a_burst_main_is_told_once_to_each_under_thirty_kills(district, sink, playwright):
     let_it_be(district, 9)
-    announce_at_the_desk(district, playwright, tmp_path_factory)
+    announce_at_the_desk(district, playwright)
     (made,) = district.person("dispatcher").get("/announcements").json()["items"]
     seed = random.randrange(10**6)
     print(f"seed {seed}")
@@ -193,10 +193,10 @@ def households():
     return [each for each in reference_data.read().places if each.tier == "household"]
 
 
-def announce_at_the_desk(district, playwright, folders):
+def announce_at_the_desk(district, playwright):
     with (
         launch(playwright) as browser,
-        open_desk(playwright, district.base, "dispatcher", "/desk/announcements", folders) as desk,
+        open_desk(browser, district.base, "dispatcher", "/desk/announcements") as desk,
     ):
         phone = handset(browser, district.base).sign_in("resident")
         desk.locator("#places").press("Enter")

@@ -15,7 +15,7 @@ from ops.cell import REPOSITORY
 from services.registry.before_reform import LEADERS, NEW
 from services.registry.demo import account_id_of
 from tests.e2e.desk import check, open_desk, picture
-from tests.e2e.phone import Phone, has_no_barriers, show_as
+from tests.e2e.phone import handset, has_no_barriers, show_as
 from tests.support import reform
 
 PAGE = "/desk/organisation"
@@ -29,15 +29,13 @@ EVERYBODY = (
 
 
 @pytest.fixture(scope="module")
-def browsers(playwright, tmp_path_factory):
+def browsers(browser):
     with reform.cell_before_reform() as merger, ExitStack() as stack:
         pages = {}
 
         def desk(login, part):
             if login not in pages:
-                pages[login] = stack.enter_context(
-                    open_desk(playwright, merger.cell.base, login, PAGE, tmp_path_factory)
-                )
+                pages[login] = stack.enter_context(open_desk(browser, merger.cell.base, login, PAGE))
             pages[login].goto(f"{merger.cell.base}{PAGE}#{part}")
             pages[login].reload()
             return pages[login]
@@ -132,10 +130,10 @@ def paid(browsers, merger):
 
 
 @pytest.fixture(scope="module")
-def offered(browsers, merger, playwright, tmp_path_factory):
+def offered(browsers, merger, browser):
     """A member makes an offer on their phone, and the secretary takes it up."""
     merger.post("dispatcher", "/party/secretaries", {"account_id": str(account_id_of(HOME_SECRETARY))})
-    phone = Phone(playwright, merger.cell.base, tmp_path_factory.mktemp("member") / "profile")
+    phone = handset(browser, merger.cell.base)
     phone.sign_in("resident")
     page = phone.open("/volunteers")
     page.get_by_role("link", name="党员报到").click()

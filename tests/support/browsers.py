@@ -21,9 +21,13 @@ def playwright() -> Iterator["Playwright"]:
 
 @pytest.fixture(scope="session")
 def browser(playwright: "Playwright") -> Iterator["Browser"]:
-    """Give a browser that many tests share."""
-    from tests.e2e.phone import launch  # noqa: PLC0415
+    """Give the browser that all tests share; each closes the windows that it opens."""
+    from playwright.sync_api import expect  # noqa: PLC0415
 
+    from tests.e2e.phone import WAIT_MS, launch  # noqa: PLC0415
+
+    # The default of five seconds is too short on a busy machine.
+    expect.set_options(timeout=WAIT_MS)
     running = launch(playwright)
     yield running
     running.close()
