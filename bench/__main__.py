@@ -23,16 +23,16 @@ from bench import votes as vote_bench
 from bench.measure import Figures, measure
 from bench.participants import DEPARTMENT, sign_in_participants
 from ops.cell import REPOSITORY, Cell
-from ops.department_settings import settings
-from ops.display import Display
 from ops.errors import OperatorError
-from ops.mode import refuse_production
 from ops.ports import LOOPBACK
-from ops.processes import STOP_STAGES
-from ops.servers import Servers
-from ops.startup import Startup
-from ops.status import components
-from ops.supervision import Supervisor
+from ops.runtime.department_settings import settings
+from ops.runtime.display import Display
+from ops.runtime.mode import refuse_production
+from ops.runtime.processes import STOP_STAGES
+from ops.runtime.startup import Startup
+from ops.runtime.status import components
+from ops.runtime.supervision import Supervisor
+from ops.servers.servers import Servers
 from services.registry.demo import PASSWORD
 
 SMOKE_LOOPS, LOOPS = 600, 3000

@@ -20,10 +20,10 @@ from bench import alone, floor, work
 from bench.measure import Figures, measure
 from bench.participants import DEPARTMENT, Participants, sign_in_participants
 from ops.cell import REPOSITORY, Cell
-from ops.department_settings import settings
 from ops.errors import OperatorError
 from ops.ports import LOOPBACK
-from ops.status import components
+from ops.runtime.department_settings import settings
+from ops.runtime.status import components
 from services.registry.demo import PASSWORD
 
 FOLDER = REPOSITORY / "var" / "bench-against"

@@ -10,7 +10,7 @@ import msgspec
 from bench import steps
 from bench.department import Department
 from bench.participants import Participants
-from ops.http_client import Client
+from demo.http_client import Client
 
 # Several times the time of each step on a busy machine.
 _PATIENCE_S = 60.0

@@ -3,7 +3,7 @@
 import re
 import socket
 
-from ops.http_client import Client
+from demo.http_client import Client
 
 _TIMEOUT_S = 30.0
 _PIECE_BYTES = 64 * 1024

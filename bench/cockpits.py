@@ -14,10 +14,10 @@ from rich.console import Console
 
 from bench import cpu
 from bench.participants import a_photo
+from demo.http_client import Client
 from ops.cell import DEFAULT_FOLDER, Cell
-from ops.http_client import Client
 from ops.ports import LOOPBACK
-from ops.status import components
+from ops.runtime.status import components
 from services.registry.demo import PASSWORD
 
 SECONDS, SETTLING_S = 10, 3.0

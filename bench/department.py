@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import Any
 
 from contracts.department import CompleteOrder, OrderOffered, ReplyRefused, SignOrder
-from ops.subscriber import Subscriber
+from demo.subscriber import Subscriber
 
 
 class Department:

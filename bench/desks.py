@@ -14,21 +14,21 @@ from typing import Any
 import msgspec
 import sqlalchemy as sa
 
-from bench.lives import Life, life_of
-from bench.orders import Task, task_of
-from bench.reports import Reports
+from bench.generated.messages import item_of, messages_of
+from bench.generated.orders import Task, task_of
+from bench.generated.reports import Reports
+from bench.generated.timelines import Life, life_of
 from bench.search import Latency, latency
-from bench.told import item_of, messages_of
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import the_system
 from chassis.working_calendar import Calendar
+from demo.http_client import Client
 from ops.cell import Cell
-from ops.display import Display
-from ops.http_client import Client
 from ops.ports import LOOPBACK
-from ops.servers import Servers
+from ops.runtime.display import Display
+from ops.servers.servers import Servers
 from services.dispatch.deadline.repository import Ledger
 from services.dispatch.work_order.repository import Cases, EventCounts, Orders, Results
 from services.governance.meeting.repository import Items

@@ -16,7 +16,7 @@ from bench.cpu import seconds
 from bench.work import Work
 from chassis.bus.link import PERSISTENT, Link
 from ops.cell import Cell
-from ops.servers import Servers
+from ops.servers.servers import Servers
 
 LOOPS = 300
 # Messages that are published, and confirmed, together.

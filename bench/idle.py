@@ -10,7 +10,7 @@ from rich.table import Table
 
 from bench import cpu
 from ops.cell import DEFAULT_FOLDER, Cell
-from ops.status import components
+from ops.runtime.status import components
 
 _MIB = 2**20
 _AT_REST_AFTER_S = 20.0

@@ -17,15 +17,15 @@ import click
 import sqlalchemy as sa
 
 from chassis.data.engine import Database
+from demo.http_client import Client
 from ops.cell import REPOSITORY, Cell
-from ops.display import Display
-from ops.http_client import Client
 from ops.ports import LOOPBACK
-from ops.processes import STOP_STAGES
-from ops.servers import Servers
-from ops.startup import Startup, delete_data
-from ops.status import components
-from ops.supervision import Supervisor
+from ops.runtime.display import Display
+from ops.runtime.processes import STOP_STAGES
+from ops.runtime.startup import Startup, delete_data
+from ops.runtime.status import components
+from ops.runtime.supervision import Supervisor
+from ops.servers.servers import Servers
 from services.registry.demo import PASSWORD
 from services.registry.people.id_number import check_digit
 

@@ -12,7 +12,7 @@ from bench import steps
 from bench.client import LoadClient
 from bench.department import Department
 from bench.participants import Participants
-from ops.http_client import Client, RefusedError
+from demo.http_client import Client, RefusedError
 
 THREADS = 32
 LIST_EVERY_S = 0.5

@@ -13,16 +13,16 @@ from bench import cpu
 from bench.measure import measure
 from bench.participants import DEPARTMENT, sign_in_participants
 from bench.sms_sink import SmsSink
+from demo.http_client import Client
 from ops.cell import REPOSITORY, Cell
-from ops.department_settings import settings
-from ops.display import Display
-from ops.http_client import Client
 from ops.ports import LOOPBACK
-from ops.processes import STOP_STAGES
-from ops.servers import Servers
-from ops.startup import Startup, delete_data
-from ops.status import components
-from ops.supervision import Supervisor
+from ops.runtime.department_settings import settings
+from ops.runtime.display import Display
+from ops.runtime.processes import STOP_STAGES
+from ops.runtime.startup import Startup, delete_data
+from ops.runtime.status import components
+from ops.runtime.supervision import Supervisor
+from ops.servers.servers import Servers
 from ops.waiting import wait_until
 from services.registry.demo import PASSWORD
 

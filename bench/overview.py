@@ -18,7 +18,7 @@ from rich.console import Console
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from ops.cell import DEFAULT_FOLDER, Cell
-from ops.servers import Servers
+from ops.servers.servers import Servers
 from services.intake.figures.tally import COUNTERS
 from services.intake.overview.queries import overview_in
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from PIL import Image, ImageDraw
 
-from ops.http_client import Client
+from demo.http_client import Client
 
 GRIDS = ("c01-g01", "c02-g01", "c03-g01", "c04-g01")
 DEPARTMENT = "CGJ"

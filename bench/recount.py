@@ -17,7 +17,7 @@ from uuid import UUID
 import click
 from rich.console import Console
 
-from chassis.signing import SigningKey
+from chassis.crypto.signing import SigningKey
 from contracts import roll as rolls
 from contracts.commands.rules import Counts
 from contracts.commands.votes import BallotMode

@@ -18,18 +18,18 @@ from urllib.parse import urlencode
 import msgspec
 import sqlalchemy as sa
 
+from bench.generated.reports import Reports
 from bench.questions import KINDS, USERS, Kind
-from bench.reports import Reports
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import the_system
 from contracts.commands.intake import PageOrder
 from contracts.queries.intake import ListCases
+from demo.http_client import Client
 from ops.cell import Cell
-from ops.display import Display
-from ops.http_client import Client
 from ops.ports import LOOPBACK
-from ops.servers import Servers
+from ops.runtime.display import Display
+from ops.servers.servers import Servers
 from services.intake.case import queries
 from services.intake.case.repository import CaseStore
 from services.registry import reference_data

@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from bench.participants import Participants
-from ops.http_client import Client
+from demo.http_client import Client
 
 
 def report(client: Client, participants: Participants, grid: str) -> dict[str, Any]:

@@ -20,12 +20,12 @@ from bench.participants import DEPARTMENT, GRIDS, Participants, sign_in_particip
 from chassis.data.engine import Database
 from chassis.pruning import prune
 from contracts.streams import STREAMS
+from demo.http_client import Client
 from ops.cell import DEFAULT_FOLDER, Cell
-from ops.department_settings import settings
-from ops.http_client import Client
-from ops.mode import refuse_production
 from ops.ports import LOOPBACK
-from ops.servers import Servers
+from ops.runtime.department_settings import settings
+from ops.runtime.mode import refuse_production
+from ops.servers.servers import Servers
 from services.registry.demo import PASSWORD
 from services.retention import delete_old
 

@@ -11,7 +11,7 @@ from typing import NamedTuple
 import msgspec
 from rich.console import Console
 
-from demo.plan import half_year
+from demo.plans.plan import half_year
 from services.intake.suggestion.bayes import Knowledge, Learned
 from services.intake.suggestion.suggesting import MOST, begin_with
 from services.registry import reference_data

@@ -11,7 +11,7 @@ from bench import figures as figures_bench
 from bench import search as search_bench
 from bench import votes as votes_bench
 from bench.measure import Figures
-from ops.display import Display
+from ops.runtime.display import Display
 
 
 def loops(found: Figures) -> None:

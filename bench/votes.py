@@ -23,13 +23,13 @@ import sqlalchemy as sa
 from bench import cockpits
 from bench.cpu import seconds
 from chassis.data.engine import Database
+from demo.http_client import Client, RefusedError
 from gateway.answers import Account
-from gateway.repository import SqlSessions
-from gateway.sessions import STAFF, Sessions
+from gateway.auth.repository import SqlSessions
+from gateway.auth.sessions import STAFF, Sessions
 from ops.cell import Cell
-from ops.http_client import Client, RefusedError
 from ops.ports import LOOPBACK
-from ops.servers import Servers
+from ops.servers.servers import Servers
 from services.registry.demo import PASSWORD
 
 COMMUNITY = "c02"

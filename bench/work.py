@@ -9,7 +9,7 @@ import psycopg
 
 from ops.cell import Cell
 from ops.ports import LOOPBACK
-from ops.servers import Servers
+from ops.servers.servers import Servers
 
 _WRITTEN = """
 SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint,

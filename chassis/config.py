@@ -18,8 +18,8 @@ class Settings(msgspec.Struct, frozen=True, kw_only=True):
     logins and a moved clock are refused. `working_hours` apply to every working day, in Asia/Shanghai.
     `due_poll_s` is the interval between looks for what has fallen due on the cell clock; it is shorter than 5
     s only where days pass within seconds. Only registry uses `sealing_keys`, `index_key`, the file
-    `period_keys` (see `chassis.sealing`) and `codes_file`, to which demo and test cells write residents'
-    sign-in codes.
+    `period_keys` (see `chassis.crypto.sealing`) and `codes_file`, to which demo and test cells write
+    residents' sign-in codes.
     """
 
     database_url: str = ""

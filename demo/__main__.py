@@ -8,17 +8,17 @@ from pathlib import Path
 import click
 import msgspec
 
+from demo.http_client import RefusedError
 from demo.report import DemoReport
 from demo.runs import run_half_year, run_one_day
 from ops.cell import REPOSITORY, Cell
 from ops.commands.common import ignore_interrupts, interrupt_on_sigterm
-from ops.department_settings import api_url
-from ops.display import Display
 from ops.errors import OperatorError
-from ops.http_client import RefusedError
-from ops.mode import refuse_production
-from ops.processes import STOP_STAGES
-from ops.supervision import Supervisor
+from ops.runtime.department_settings import api_url
+from ops.runtime.display import Display
+from ops.runtime.mode import refuse_production
+from ops.runtime.processes import STOP_STAGES
+from ops.runtime.supervision import Supervisor
 
 FOLDER = REPOSITORY / "var" / "demo"
 DEFAULT_SEED = 2012

@@ -13,8 +13,8 @@ from contracts.department import (
 )
 from demo.conference import Conference
 from demo.departments import Departments
-from demo.planned_case import Action, ActionKind, PlannedCase
-from demo.slots import Slot
+from demo.plans.planned_case import Action, ActionKind, PlannedCase
+from demo.plans.slots import Slot
 from demo.users import API, Users
 
 # Requests about a case, by the last part of their path.

@@ -9,8 +9,8 @@ from rich.markup import escape
 
 from contracts.department import OrderChanged, OrderOffered
 from contracts.events.registry import Tier
-from demo.planned_case import SENT_BY_DEPARTMENTS, Action, ActionKind, PlannedCase
-from demo.slots import Slot
+from demo.plans.planned_case import SENT_BY_DEPARTMENTS, Action, ActionKind, PlannedCase
+from demo.plans.slots import Slot
 from services.registry.reference_data import ReferenceData
 
 _VIA_BUS = " [dim]AMQP[/dim]"

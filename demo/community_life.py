@@ -8,7 +8,7 @@ from typing import Any
 from uuid import NAMESPACE_URL, uuid5
 
 from contracts.commands.people import Relation
-from demo.slots import Slot
+from demo.plans.slots import Slot
 from demo.users import API, Users
 from ops.cell import Cell
 from ops.ports import LOOPBACK

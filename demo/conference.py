@@ -3,8 +3,8 @@
 import threading
 from typing import Any
 
-from demo.case_builder import DISPATCHER
-from demo.slots import Slot
+from demo.plans.case_builder import DISPATCHER
+from demo.plans.slots import Slot
 from demo.users import API, Users
 
 _TITLE = "社区工作联席会议"

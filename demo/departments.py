@@ -6,8 +6,8 @@ from collections.abc import Callable, Mapping
 from typing import NamedTuple
 
 from contracts.department import OrderOffered, ReplyAccepted, ReplyRefused
+from demo.subscriber import Message, Subscriber
 from ops.errors import OperatorError
-from ops.subscriber import Message, Subscriber
 
 OnMessage = Callable[[str, str, Message], None]
 _RESEND_AFTER_S = 3.0

@@ -6,12 +6,12 @@ from pathlib import Path
 
 from demo import first_decisions
 from demo.community_life import community_life
-from demo.last_days import last_days
+from demo.plans.last_days import last_days
 from demo.runner import ProgressCallbacks
 from demo.runs import running_plan
-from ops import cell_clock
+from ops.admin import clock as cell_clock
 from ops.cell import Cell
-from ops.first_cases import has_cases, marker
+from ops.runtime.first_cases import has_cases, marker
 from services.registry import reference_data
 
 

@@ -8,9 +8,9 @@ from typing import Self
 from rich.console import Console
 from rich.progress import BarColumn, Progress, TaskID, TextColumn, TimeElapsedColumn
 
-from demo.plan import Plan
-from demo.planned_case import Action, ActionKind, PlannedCase
-from demo.slots import Slot
+from demo.plans.plan import Plan
+from demo.plans.planned_case import Action, ActionKind, PlannedCase
+from demo.plans.slots import Slot
 
 _WEEKDAYS = "一二三四五六日"
 _CLOSING = frozenset({ActionKind.SPOT, ActionKind.SATISFIED, ActionKind.UNREACHABLE, ActionKind.DECLINE})

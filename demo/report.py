@@ -12,14 +12,14 @@ from typing import Any
 
 import msgspec
 
-from demo.plan import Plan
+from demo.http_client import Client
+from demo.plans.plan import Plan
+from demo.plans.volumes import REFORMED
 from demo.users import API
-from demo.volumes import REFORMED
+from ops.admin.publication import publish
 from ops.cell import REPOSITORY, Cell
 from ops.errors import OperatorError
-from ops.http_client import Client
 from ops.ports import LOOPBACK
-from ops.publish import publish
 
 COMPLETION, REPORTING = "completion", "reporting"
 _DISTRICT_FIGURES = ("on_time", "rework", "response", "resolution", "satisfaction", "unreachable")

@@ -8,8 +8,8 @@ from rich.console import Console
 from rich.table import Table
 
 from contracts.events.registry import Tier
+from demo.plans.volumes import BACKLOG, BACKLOG_OPEN, REPORTED, STILL_OPEN
 from demo.report import CommunityFigures, DemoReport, Ratio
-from demo.volumes import BACKLOG, BACKLOG_OPEN, REPORTED, STILL_OPEN
 from services.registry.reference_data import ReferenceData
 
 _FIGURES = {

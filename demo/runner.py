@@ -15,10 +15,10 @@ from sqlalchemy.exc import SQLAlchemyError
 from chassis.bus.connection import BROKER_ERRORS
 from demo.actions import ActionExecutor
 from demo.departments import DepartmentRefusedError, Departments
-from demo.plan import Plan
-from demo.planned_case import SENT_BY_DEPARTMENTS, Action, ActionKind, PlannedCase
-from demo.slots import Slot
-from ops.cell_clock import CellClock
+from demo.plans.plan import Plan
+from demo.plans.planned_case import SENT_BY_DEPARTMENTS, Action, ActionKind, PlannedCase
+from demo.plans.slots import Slot
+from ops.admin.clock import CellClock
 from ops.errors import OperatorError
 
 THREADS = 32

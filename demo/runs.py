@@ -17,22 +17,22 @@ from demo.actions import ActionExecutor
 from demo.commentary import Commentary, Names
 from demo.community_life import community_life
 from demo.departments import Departments, OnMessage
-from demo.one_day import DAY, one_day
-from demo.plan import Plan, half_year
+from demo.http_client import Client
+from demo.plans.one_day import DAY, one_day
+from demo.plans.plan import Plan, half_year
+from demo.plans.slots import BEGIN, END, Slot
 from demo.progress import ProgressBar
 from demo.reform import reform_of
 from demo.report import DemoReport, make_report
 from demo.runner import PlanRunner, ProgressCallbacks
-from demo.slots import BEGIN, END, Slot
 from demo.users import API, Users
-from ops import cell_clock
+from ops.admin import clock as cell_clock
 from ops.cell import Cell
 from ops.department_list import DepartmentList
-from ops.department_settings import settings
-from ops.display import Display
-from ops.http_client import Client
 from ops.ports import LOOPBACK
-from ops.startup import Startup, delete_data
+from ops.runtime.department_settings import settings
+from ops.runtime.display import Display
+from ops.runtime.startup import Startup, delete_data
 from services.registry import reference_data
 
 _LIVE_S = 175.0

@@ -5,8 +5,8 @@ from collections import defaultdict
 from collections.abc import Callable, Mapping
 from contextlib import closing
 
+from demo.http_client import Client
 from demo.pictures import content_of, file_name
-from ops.http_client import Client
 from services.registry.demo import PASSWORD
 
 API = "/api/v1"

@@ -11,8 +11,8 @@ from fault.display import print_figures
 from fault.figures import missed
 from fault.reading import UnreadableError
 from fault.runner import Options, run_faults
-from ops.display import Display
 from ops.errors import OperatorError
+from ops.runtime.display import Display
 
 
 @click.command()

@@ -18,9 +18,9 @@ from fault.scale import Scale
 from fault.target import Target
 from fault.traffic import Traffic, percentile
 from ops.cell import PROCESSES
-from ops.draining import monitored_traffic
 from ops.errors import OperatorError
-from ops.status import OK, components
+from ops.runtime.draining import monitored_traffic
+from ops.runtime.status import OK, components
 from ops.waiting import wait_until
 
 _HEALTHY_S, _DELIVERED_S, _BACKLOG_S, _DRAINED_S = 90.0, 60.0, 300.0, 180.0

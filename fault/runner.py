@@ -25,9 +25,9 @@ from fault.scale import SHORT, WHOLE
 from fault.startup import running_target
 from fault.watchdog import Watchdog
 from ops.cell import REPOSITORY, Cell
-from ops.department_settings import api_url
-from ops.display import Display
-from ops.startup import delete_data
+from ops.runtime.department_settings import api_url
+from ops.runtime.display import Display
+from ops.runtime.startup import delete_data
 
 FOLDER = REPOSITORY / "var" / "fault"
 

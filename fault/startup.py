@@ -7,12 +7,12 @@ from random import Random
 from fault.links import Links
 from fault.target import Target
 from ops.cell import SERVICES, Cell
-from ops.display import Display
 from ops.errors import OperatorError
-from ops.processes import STOP_STAGES, Wiring
-from ops.servers import Servers
-from ops.startup import Startup
-from ops.supervision import Supervisor
+from ops.runtime.display import Display
+from ops.runtime.processes import STOP_STAGES, Wiring
+from ops.runtime.startup import Startup
+from ops.runtime.supervision import Supervisor
+from ops.servers.servers import Servers
 
 
 @contextmanager

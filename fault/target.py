@@ -12,9 +12,9 @@ from fault.links import Links
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.program import is_alive
-from ops.servers import Servers
-from ops.status import is_healthy
-from ops.supervision import Supervisor
+from ops.runtime.status import is_healthy
+from ops.runtime.supervision import Supervisor
+from ops.servers.servers import Servers
 from ops.waiting import wait_until
 
 _HEALTHY_S, _ENDED_S = 90.0, 40.0

@@ -9,7 +9,7 @@ import psycopg
 
 from ops.cell import SERVICES, Cell
 from ops.ports import LOOPBACK
-from ops.servers import Servers
+from ops.servers.servers import Servers
 
 _LAGS = (
     "SELECT extract(epoch FROM sent_at - created_at) FROM outbox "

@@ -11,8 +11,8 @@ from contracts.commands.intake import CaseReceipt
 from contracts.commands.orders import OrderPage, OrderView
 from contracts.commands.registry import CategoryView, DepartmentView, PlaceView
 from contracts.vocabulary import Point
-from gateway.errors import ProblemDocument
 from gateway.filters import SavedFilter
+from gateway.http.errors import ProblemDocument
 
 
 class Account(msgspec.Struct, frozen=True, kw_only=True):

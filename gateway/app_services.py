@@ -13,24 +13,24 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from contracts.rpc import Command, Query
 from contracts.vocabulary import Name
-from gateway.cached import Cached
+from gateway.auth.sessions import Caller, Sessions
+from gateway.caches.cached import Cached
+from gateway.caches.finished import FinishedPages
+from gateway.caches.places import Places
+from gateway.caches.shared import Shared
 from gateway.clock import SystemClock
 from gateway.filters import Filters
 from gateway.health import Health
 from gateway.holds import Holds
+from gateway.http.request_log import RequestLog
+from gateway.http.responses import Prepared
 from gateway.identity.provider import IdentityProvider
 from gateway.identity.ticket import Tickets
 from gateway.media.links import Links
 from gateway.media.storage import Storage
 from gateway.media.transfer import Transfers
 from gateway.media.upload import Uploads
-from gateway.places import Places
-from gateway.request_log import RequestLog
-from gateway.responses import Prepared
-from gateway.sessions import Caller, Sessions
 from gateway.settings import GatewaySettings
-from gateway.shared import Shared
-from gateway.site.finished import FinishedPages
 from gateway.thread_pool import ThreadPool
 
 T = TypeVar("T")

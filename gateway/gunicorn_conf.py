@@ -27,9 +27,9 @@ os.environ["PROMETHEUS_MULTIPROC_DIR"] = str(_FOLDER)
 
 from chassis.garbage import collect_less  # noqa: E402
 from gateway.app_services import app_services_of, close  # noqa: E402
-from gateway.listeners import shared_listeners  # noqa: E402
 from gateway.master import Master  # noqa: E402
 from gateway.media.sweeping import Sweeper  # noqa: E402
+from gateway.server.listeners import shared_listeners  # noqa: E402
 
 # Also before the application is loaded, during which collections would find nothing.
 collect_less()
@@ -40,7 +40,7 @@ if _settings.processes > 1:
     bind, _workers_at = shared_listeners(_settings.http_bind, backlog=backlog)
 _master = Master(_settings, workers_at=_workers_at)
 
-worker_class = "gateway.worker.Worker"
+worker_class = "gateway.server.worker.Worker"
 workers = _settings.workers
 threads = _settings.threads
 preload_app = True

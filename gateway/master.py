@@ -11,7 +11,7 @@ from prometheus_client import CollectorRegistry, multiprocess
 
 from chassis.health_server import HealthServer
 from gateway.operations.watch import STATE, Watch
-from gateway.process_metrics import GunicornCollector
+from gateway.server.process_metrics import GunicornCollector
 from gateway.settings import GatewaySettings
 
 _CACHED_S = 0.5

@@ -6,7 +6,7 @@ With `--check` it only checks that the file is current.
 import sys
 from pathlib import Path
 
-from gateway.document import rendered
+from gateway.routing.document import rendered
 from gateway.wsgi import describe_only
 
 __all__ = ["PATH", "main", "rendered"]

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from flask import Flask
 
 from gateway import open311
-from gateway.access import PUBLIC, Access
+from gateway.auth.access import PUBLIC, Access
 from gateway.routes import ALL
 from gateway.site.routes import ROUTES
 

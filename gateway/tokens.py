@@ -15,8 +15,8 @@ import click
 from chassis.data.engine import Database
 from contracts.vocabulary import Role
 from gateway.answers import Account
-from gateway.repository import SqlSessions
-from gateway.sessions import DEPARTMENT, PROGRAM, Sessions
+from gateway.auth.repository import SqlSessions
+from gateway.auth.sessions import DEPARTMENT, PROGRAM, Sessions
 from gateway.settings import GatewaySettings
 
 DAYS = 365

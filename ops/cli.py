@@ -1,11 +1,13 @@
 """The command line of `./qiaotou`."""
 
 import json
+import os
 import shlex
 import sys
+from collections.abc import Sequence
 from datetime import datetime
 from pathlib import Path
-from typing import Any
+from typing import Any, NoReturn
 
 import click
 import kombu.exceptions
@@ -13,13 +15,14 @@ import msgspec
 import psycopg
 import sqlalchemy.exc
 
-from ops import checks, doctor
-from ops.cell import Cell
+from ops.admin import doctor
+from ops.admin.publication import publish
+from ops.cell import REPOSITORY, Cell
 from ops.commands.account import commands as account
 from ops.commands.audit import check as audit
 from ops.commands.calendar import commands as calendar
 from ops.commands.clock import commands as clock
-from ops.commands.common import HELP, cell_option, existing_cell, interrupt_on_sigterm, is_help
+from ops.commands.common import HELP, cell_option, existing_cell, is_help
 from ops.commands.department import commands as department
 from ops.commands.init import init
 from ops.commands.open311 import commands as open311
@@ -29,16 +32,15 @@ from ops.commands.processes import processes
 from ops.commands.recovery import backup, restore
 from ops.commands.reference import commands as reference
 from ops.commands.up import down, up
-from ops.department_settings import api_url
-from ops.display import Display
 from ops.errors import OperatorError
-from ops.major_version import upgrade_postgresql
-from ops.parked_view import show_open
-from ops.publish import publish
-from ops.rehearsal import rehearse
-from ops.status import OK, components
-from ops.unhandled_messages import unhandled_messages_of
-from ops.upgrading import upgrade
+from ops.parked.unhandled import unhandled_messages_of
+from ops.parked.view import show_open
+from ops.runtime.department_settings import api_url
+from ops.runtime.display import Display
+from ops.runtime.status import OK, components
+from ops.upgrade.dry_run import rehearse
+from ops.upgrade.postgresql import upgrade_postgresql
+from ops.upgrade.rollout import upgrade
 
 _DAY = click.DateTime(("%Y-%m-%d",))
 _AWAY = (
@@ -64,6 +66,12 @@ class _Group(click.Group):
                 "The cell is not running; ./qiaotou up starts it, and ./qiaotou status shows more."
             )
         sys.exit(1)
+
+
+def _exec_module(name: str, arguments: Sequence[str]) -> NoReturn:
+    """Replace this process with a module of the project, which then receives Ctrl-C and stops its cell."""
+    os.chdir(REPOSITORY)
+    os.execv(sys.executable, [sys.executable, "-m", name, *arguments])  # noqa: S606
 
 
 @click.group(cls=_Group, context_settings={"help_option_names": ["-h", "--help"]})
@@ -128,7 +136,7 @@ def doctor_(folder: Path) -> None:
 @main.command()
 def check() -> None:
     """Run the linter, type checks, import rules, checks of generated documents, and unit tests."""
-    sys.exit(checks.check(Display()))
+    _exec_module("devtools", ["check"])
 
 
 @main.command(context_settings=_PASSED_ON)
@@ -136,36 +144,35 @@ def check() -> None:
 @click.argument("arguments", nargs=-1, type=click.UNPROCESSED)
 def test(arguments: tuple[str, ...], *, everything: bool) -> None:
     """Run the tests in a cell of their own; ARGUMENTS are passed on to pytest, e.g. paths."""
-    interrupt_on_sigterm()
-    sys.exit(checks.test(Display(), arguments=arguments, everything=everything))
+    _exec_module("devtools", ["test-all" if everything else "test", *arguments])
 
 
 @main.command(context_settings=_PASSED_ON, add_help_option=False)
 @click.argument("arguments", nargs=-1, type=click.UNPROCESSED)
 def bench(arguments: tuple[str, ...]) -> None:
     """Measure throughput, latency and CPU time."""
-    checks.module("bench", arguments)
+    _exec_module("bench", arguments)
 
 
 @main.command(context_settings=_PASSED_ON, add_help_option=False)
 @click.argument("arguments", nargs=-1, type=click.UNPROCESSED)
 def fault(arguments: tuple[str, ...]) -> None:
     """Inject faults into a cell under load, and check that no report is lost."""
-    checks.module("fault", arguments)
+    _exec_module("fault", arguments)
 
 
 @main.command(context_settings=_PASSED_ON, add_help_option=False)
 @click.argument("arguments", nargs=-1, type=click.UNPROCESSED)
 def demo(arguments: tuple[str, ...]) -> None:
     """Simulate half a year of the district."""
-    checks.module("demo", arguments)
+    _exec_module("demo", arguments)
 
 
 @main.command(context_settings=_PASSED_ON, add_help_option=False)
 @click.argument("arguments", nargs=-1, type=click.UNPROCESSED)
 def web(arguments: tuple[str, ...]) -> None:
     """Build the web client; --check only compares the committed files with the source."""
-    checks.module("ops.web", arguments)
+    _exec_module("devtools.web", arguments)
 
 
 @main.group()

@@ -12,18 +12,19 @@ import msgspec
 import psycopg
 
 from deploy.prometheus import targets
-from ops import definitions, department_settings
+from ops import definitions
 from ops.cell import PROCESSES, SERVICES, Cell
 from ops.department_list import DepartmentList
 from ops.errors import OperatorError
 from ops.files import replace_private
-from ops.mode import PRODUCTION, requested, settled
 from ops.process_counts import kind_of, read_counts
-from ops.processes import Wiring, applications, observed
-from ops.production import check_administrator, check_passwords
 from ops.program import Program
-from ops.servers import Servers, save_servers, servers_from_environment
-from ops.startup import check_restore_complete, migrate, seed
+from ops.runtime import department_settings
+from ops.runtime.mode import PRODUCTION, requested, settled
+from ops.runtime.processes import Wiring, applications, observed
+from ops.runtime.production import check_administrator, check_passwords
+from ops.runtime.startup import check_restore_complete, migrate, seed
+from ops.servers.servers import Servers, save_servers, servers_from_environment
 from ops.waiting import wait_until
 
 _METRICS_PORT, _HTTP_PORT = "9100", "8480"

@@ -8,7 +8,7 @@ from fault.faults.fault import Facts, Fault
 from fault.links import Link
 from fault.target import Target
 from ops.cell import PROCESSES
-from ops.processes import WITHOUT_DATABASE
+from ops.runtime.processes import WITHOUT_DATABASE
 
 LINK = "link"
 # A second in each direction.

@@ -16,7 +16,7 @@ from contracts.streams import STREAMS
 from fault.faults.fault import Facts, Fault
 from fault.poison import KILLING, KINDS, SOURCE, RawMessage, Reaction, as_message, event
 from fault.target import Target
-from ops.parking_lot import ParkingLot
+from ops.parked.repository import ParkingLot
 
 MESSAGE = "message"
 PARKED_WITHIN_S = 60.0

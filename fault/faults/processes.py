@@ -11,8 +11,8 @@ from fault.target import Target
 from fault.traffic import read_metric
 from ops.cell import SERVICES
 from ops.ports import pick_free
-from ops.processes import applications
 from ops.program import RunningProgram, is_alive, processes_of
+from ops.runtime.processes import applications
 
 RELAY, GATEWAY = "relay", "gateway"
 _LEADS = "qiaotou_relay_leader"

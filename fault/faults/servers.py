@@ -14,8 +14,8 @@ from fault.target import Target
 from ops.cell import PROCESSES, SERVICES
 from ops.errors import OperatorError
 from ops.program import is_alive, processes_of
-from ops.rabbitmq import MEMORY_BYTES, RabbitNode
-from ops.status import alarms
+from ops.runtime.status import alarms
+from ops.servers.rabbitmq import MEMORY_BYTES, RabbitNode
 
 BROKER, POSTGRES = "broker", "postgres"
 _PROGRAMS = {BROKER: "rabbitmq", POSTGRES: "postgres"}

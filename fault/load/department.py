@@ -18,8 +18,8 @@ from contracts.department import (
     ReplyRefused,
     SignOrder,
 )
+from demo.subscriber import Subscriber
 from fault.history import Entry, Log, Outcome, ReceivedMessage
-from ops.subscriber import Subscriber
 
 REPEAT_AFTER_S, RECONCILE_AFTER_S = 5.0, 20.0
 _MAX_DOUBLINGS = 3

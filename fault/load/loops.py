@@ -11,11 +11,11 @@ from pathlib import Path
 from queue import Empty, SimpleQueue
 from typing import Any
 
+from demo.http_client import RefusedError
 from fault.history import CLIENTS, RECEIVED, Log
 from fault.load.department import Department
 from fault.load.participants import CATEGORIES, Participants
 from fault.load.recording_client import GivenUpError, LongestWait, RecordingClient, Request
-from ops.http_client import RefusedError
 
 THREADS = 32
 LIST_EVERY_S, REPEAT_EVERY_S = 0.5, 1.0

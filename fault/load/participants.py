@@ -4,10 +4,10 @@ from contextlib import closing
 from dataclasses import dataclass
 
 from bench.participants import a_photo
+from demo.http_client import Client
 from ops.cell import Cell
-from ops.department_settings import settings
-from ops.http_client import Client
 from ops.ports import LOOPBACK
+from ops.runtime.department_settings import settings
 from services.registry.demo import PASSWORD
 
 GRIDS = ("c01-g01", "c02-g01", "c03-g01", "c04-g01")

@@ -5,8 +5,8 @@ import time
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
+from demo.http_client import Client, RefusedError
 from fault.history import Entry, Log, Outcome
-from ops.http_client import Client, RefusedError
 from ops.ports import LOOPBACK
 
 Answer = dict[str, Any]

@@ -17,10 +17,10 @@ from joserfc.errors import JoseError
 from requests import RequestException
 from requests.adapters import HTTPAdapter
 
+from gateway.http.refusals import IdentityNotVerified, ProviderUnavailable
 from gateway.identity.factors import has_two
 from gateway.identity.settings import ProviderSettings
 from gateway.identity.ticket import Identity, Ticket
-from gateway.refusals import IdentityNotVerified, ProviderUnavailable
 
 log = structlog.get_logger()
 

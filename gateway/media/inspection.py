@@ -6,8 +6,8 @@ from typing import NamedTuple, Protocol
 import structlog
 
 from contracts.vocabulary import MediaKind
+from gateway.http.refusals import MediaTypeRefused, PayloadTooLarge
 from gateway.media.unsupported import kind_of
-from gateway.refusals import MediaTypeRefused, PayloadTooLarge
 from gateway.settings import MIB
 
 log = structlog.get_logger()

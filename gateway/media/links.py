@@ -13,8 +13,8 @@ from datetime import UTC, datetime, timedelta
 from uuid import UUID
 
 from chassis.refusal import NotFound
+from gateway.http.refusals import LinkExpired
 from gateway.media.serving import Variant
-from gateway.refusals import LinkExpired
 
 LIFETIME = timedelta(minutes=10)
 LEAST_KEY_CHARACTERS = 32

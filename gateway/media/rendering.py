@@ -12,13 +12,13 @@ from PIL import Image, ImageOps
 
 from chassis.refusal import Unavailable
 from contracts.vocabulary import MediaKind
+from gateway.http.refusals import MediaTypeRefused, PayloadTooLarge
 from gateway.media import confined
 from gateway.media.capture import Capture, of_photo, of_video
 from gateway.media.inspection import HEIC, JPEG, PNG, FileType
 from gateway.media.preview import preview_of, preview_of_file
 from gateway.media.reduce import served_size, with_eight_bits
 from gateway.media.video import RenderedVideo
-from gateway.refusals import MediaTypeRefused, PayloadTooLarge
 from gateway.settings import MIB
 
 T = TypeVar("T")

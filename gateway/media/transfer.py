@@ -15,10 +15,7 @@ import msgspec
 from chassis.refusal import KeyReused, NotFound, Refusal
 from contracts.vocabulary import MediaKind
 from gateway import metrics
-from gateway.media.inspection import HEAD_BYTES, LARGEST_BYTES, MAX_BYTES
-from gateway.media.storage import Storage, received_file
-from gateway.media.upload import Upload, Uploads
-from gateway.refusals import (
+from gateway.http.refusals import (
     MediaTypeRefused,
     OffsetDiffers,
     PayloadTooLarge,
@@ -26,6 +23,9 @@ from gateway.refusals import (
     TooManyUploads,
     VideoTooLong,
 )
+from gateway.media.inspection import HEAD_BYTES, LARGEST_BYTES, MAX_BYTES
+from gateway.media.storage import Storage, received_file
+from gateway.media.upload import Upload, Uploads
 from gateway.settings import MIB
 
 LIFETIME = timedelta(hours=24)

@@ -13,12 +13,12 @@ import msgspec
 from chassis.refusal import KeyReused
 from contracts.retention import period_of
 from contracts.vocabulary import Evidence, MediaKind
+from gateway.http.refusals import MediaTypeRefused, UnknownMedia
 from gateway.media.capture import Capture
 from gateway.media.inspection import Inspector
 from gateway.media.preview import preview_of_file
 from gateway.media.rendering import MediaRenderer, Rendition
 from gateway.media.storage import ReceivedFile, Storage, received_file
-from gateway.refusals import MediaTypeRefused, UnknownMedia
 
 ORIGINALS, SHOWN, POSTERS = "original", "shown", "poster"
 _CACHE_SIZE = 4096

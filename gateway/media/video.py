@@ -13,9 +13,9 @@ from typing import NamedTuple
 import msgspec
 
 from chassis.refusal import Unavailable
+from gateway.http.refusals import MediaTypeRefused, ResolutionTooHigh, VideoTooLong, VideoUnavailable
 from gateway.media.confined import ProgramFailedError, run
 from gateway.media.inspection import LARGEST_BYTES, FileType
-from gateway.refusals import MediaTypeRefused, ResolutionTooHigh, VideoTooLong, VideoUnavailable
 from gateway.settings import MIB
 
 LONGEST = timedelta(seconds=120)

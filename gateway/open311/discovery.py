@@ -3,7 +3,7 @@
 from chassis.local_time import local_day
 from contracts.text import Text
 from gateway.app_services import app_services, site, system_time
-from gateway.errors import wants_chinese
+from gateway.http.errors import wants_chinese
 from gateway.open311.rendering import TYPES, Value
 
 _SPECIFICATION = "http://wiki.open311.org/GeoReport_v2"

@@ -13,10 +13,10 @@ from contracts.queries.registry import ListPlaces
 from contracts.terms import TERMS
 from contracts.vocabulary import Name
 from gateway.app_services import ask, system_time
-from gateway.errors import wants_chinese
+from gateway.http.errors import wants_chinese
+from gateway.http.parsing import code_in_path
 from gateway.open311.rendering import Value
 from gateway.open311.services import name_of, names
-from gateway.parsing import code_in_path
 
 LONGEST = timedelta(days=90)
 MOST = 1_000

@@ -18,13 +18,13 @@ from contracts.queries.published import ListPublishedCases
 from contracts.queries.registry import FindGrid, ListPlaces
 from contracts.vocabulary import Point
 from gateway.app_services import app_services, ask, carry_out, principal, system_time
-from gateway.headers import made_by
-from gateway.parsing import is_code
-from gateway.sessions import PROGRAM, Caller
+from gateway.auth.sessions import PROGRAM, Caller
+from gateway.http.headers import made_by
+from gateway.http.parsing import is_code
 
 # A repeat of the same report within this time makes no second case.
 _SAME_WITHIN = timedelta(hours=1)
-# The namespace of command ids. It must never change: see gateway/headers.py.
+# The namespace of command ids. It must never change: see gateway/http/headers.py.
 _COMMANDS = UUID("2f0c7a6e-8a53-5c5e-b1a4-6d3b4f1f3110")
 _FIELDS = (
     "service_code",

@@ -7,13 +7,14 @@ from flask import Blueprint, Response, g, request
 
 from chassis.refusal import Invalid, NotFound
 from contracts.queries.published import ListPublishedCases
-from gateway import errors, limits
-from gateway.errors import ProblemDocument
+from gateway.auth import limits
+from gateway.http import errors
+from gateway.http.errors import ProblemDocument
+from gateway.http.parsing import code_in_path
 from gateway.open311 import published, reporting
 from gateway.open311.discovery import discovery as discovered
 from gateway.open311.rendering import TYPES, answer, encode
 from gateway.open311.services import services as offered
-from gateway.parsing import code_in_path
 
 PREFIX = "/open311"
 _VERSION = f"{PREFIX}/v2"

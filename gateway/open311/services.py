@@ -9,7 +9,7 @@ from contracts.commands.registry import CategoryView
 from contracts.queries.registry import ListCategories
 from contracts.vocabulary import Name
 from gateway.app_services import app_services, ask, system_time
-from gateway.errors import wants_chinese
+from gateway.http.errors import wants_chinese
 from gateway.open311.rendering import Value
 
 _LIMIT = re.compile(r"(\d+)(wd|d|h)")

@@ -14,16 +14,16 @@ from chassis.refusal import NotFound
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
 from contracts.parked import ListParked, ReplayParked, ReplayReceipt, to
 from contracts.streams import STREAMS
-from gateway.access import OPERATOR, PUBLIC
 from gateway.app_services import Rpc, app_services, carry_out, context, principal
-from gateway.headers import command_id
+from gateway.auth.access import OPERATOR, PUBLIC
+from gateway.http.headers import command_id
+from gateway.http.responses import answer
 from gateway.operations.answers import Operations, ParkedView, ParkedViews
 from gateway.operations.scraping import targets_of
 from gateway.operations.traces import CaseMessages, Tracer
 from gateway.operations.watch import STATE
 from gateway.operations.words import reason_of
-from gateway.responses import answer
-from gateway.routing import Routes
+from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
 from gateway.settings import GatewaySettings
 

@@ -10,7 +10,7 @@ from flask import Response, render_template
 from contracts.terms import TERMS
 from contracts.vocabulary import Name
 from gateway.app_services import app_services
-from gateway.errors import wants_chinese
+from gateway.http.errors import wants_chinese
 from gateway.own_data.gathering import OwnData
 from gateway.site.pages import day, moment
 from gateway.site.words import Words

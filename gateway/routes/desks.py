@@ -15,12 +15,12 @@ from contracts.queries.dispatch import ListOrders, Waiting
 from contracts.queries.intake import ListCases, ListTriage
 from contracts.rpc import Query
 from contracts.vocabulary import Role
-from gateway import lists
-from gateway.access import ARCHIVIST, CLERK, DISPATCHER, GRID_WORKER, SIGNED_IN
 from gateway.answers import Approvals
 from gateway.app_services import ask, principal
-from gateway.responses import answer
-from gateway.routing import Routes
+from gateway.auth.access import ARCHIVIST, CLERK, DISPATCHER, GRID_WORKER, SIGNED_IN
+from gateway.http.responses import answer
+from gateway.routes import lists
+from gateway.routing.routes import Routes
 from gateway.schemas.derived import query_of
 
 routes = Routes("desks", "Work lists.")

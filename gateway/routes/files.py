@@ -11,17 +11,17 @@ from chassis.refusal import Forbidden, NotFound
 from contracts.commands.case_views import HeldEvidence
 from contracts.queries.dispatch import GetOrder
 from contracts.vocabulary import Point
-from gateway.access import DEPARTMENT, PUBLIC
 from gateway.answers import EvidenceFile, EvidenceFiles, MediaPosition
 from gateway.app_services import app_services, ask
+from gateway.auth.access import DEPARTMENT, PUBLIC
+from gateway.http.responses import PREFIX, answer
 from gateway.media.links import LIFETIME
 from gateway.media.serving import CACHED_S, SHOWN_TYPES, Variant, send
-from gateway.responses import PREFIX, answer
 from gateway.routes import evidence
-from gateway.routes.cases import READERS
-from gateway.routes.department import ORDER
-from gateway.routes.steps import CASE
-from gateway.routing import Routes
+from gateway.routes.common import CASE
+from gateway.routes.dispatch.department import ORDER
+from gateway.routes.intake.cases import READERS
+from gateway.routing.routes import Routes
 
 routes = Routes("files", "The files of a case.")
 

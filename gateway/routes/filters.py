@@ -5,12 +5,12 @@ from typing import Any
 from flask import Response
 
 from chassis.refusal import Invalid, NotFound
-from gateway.access import SIGNED_IN
 from gateway.answers import SavedFilters
 from gateway.app_services import app_services, principal
+from gateway.auth.access import SIGNED_IN
 from gateway.filters import SavedFilter, TooManyFilters, is_name
-from gateway.responses import answer
-from gateway.routing import Routes
+from gateway.http.responses import answer
+from gateway.routing.routes import Routes
 from gateway.schemas.saved import Saved
 
 routes = Routes("filters", "Your saved filters.")

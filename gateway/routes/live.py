@@ -5,10 +5,10 @@ from typing import Any
 from flask import Response, request
 
 from chassis.refusal import Forbidden
-from gateway.access import DISTRICT, SIGNED_IN
 from gateway.app_services import app_services, principal
+from gateway.auth.access import DISTRICT, SIGNED_IN
 from gateway.live.passing import passed_on
-from gateway.routing import Routes
+from gateway.routing.routes import Routes
 from gateway.schemas.fields import QueryFlag, Strict
 
 routes = Routes("live", "Live changes.")

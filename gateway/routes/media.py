@@ -8,15 +8,15 @@ from flask import Response, request
 from chassis.refusal import NotFound
 from contracts.vocabulary import Role
 from gateway import metrics
-from gateway.access import only
 from gateway.answers import MediaStored
 from gateway.app_services import app_services, principal
-from gateway.headers import command_id, made_by
+from gateway.auth.access import only
+from gateway.http.headers import command_id, made_by
+from gateway.http.parsing import only_file
+from gateway.http.responses import answer
 from gateway.media.serving import SHOWN_TYPES, send
 from gateway.media.upload import Upload
-from gateway.parsing import only_file
-from gateway.responses import answer
-from gateway.routing import Routes
+from gateway.routing.routes import Routes
 from gateway.schemas.bodies import UploadForm
 
 routes = Routes("media", "Photos, videos and documents.")

@@ -7,10 +7,10 @@ from flask import Response
 
 from contracts.commands.notify import ChangeNotifications, MarkRead
 from contracts.queries.notify import GetNotifications, ListMessages, PreviewTexts
-from gateway.access import OPERATOR, SIGNED_IN
 from gateway.app_services import carry_out, principal
-from gateway.headers import made_by
-from gateway.routing import Routes
+from gateway.auth.access import OPERATOR, SIGNED_IN
+from gateway.http.headers import made_by
+from gateway.routing.routes import Routes
 from gateway.schemas.fields import Nothing
 
 routes = Routes("messages", "Your messages.")

@@ -3,12 +3,12 @@
 import msgspec
 from flask import Response, current_app
 
-from gateway import document
-from gateway.access import PUBLIC
 from gateway.answers import Health
 from gateway.app_services import app_services
-from gateway.responses import JSON, answer
-from gateway.routing import Routes
+from gateway.auth.access import PUBLIC
+from gateway.http.responses import JSON, answer
+from gateway.routing import document
+from gateway.routing.routes import Routes
 
 routes = Routes("system", "Health and documentation.")
 

@@ -5,18 +5,18 @@ from uuid import UUID
 from flask import Response, request
 from werkzeug.http import http_date
 
-from gateway import tus
-from gateway.access import PUBLIC
 from gateway.answers import UploadState
 from gateway.app_services import app_services, principal
-from gateway.headers import command_id, made_by
+from gateway.auth.access import PUBLIC
+from gateway.http import tus
+from gateway.http.headers import command_id, made_by
+from gateway.http.refusals import PayloadTooLarge
+from gateway.http.responses import answer
 from gateway.media.inspection import LARGEST_BYTES
 from gateway.media.transfer import Transfer
 from gateway.media.upload import Upload
-from gateway.refusals import PayloadTooLarge
-from gateway.responses import answer
 from gateway.routes.media import FILE_PROBLEMS, UPLOADERS, stored
-from gateway.routing import Routes
+from gateway.routing.routes import Routes
 
 routes = Routes("uploads", "Resumable uploads by tus 1.0.0.")
 

@@ -9,7 +9,7 @@ from flask import Response
 
 from contracts.queries.governance import ListAssemblies, ListHearings, ListTopics, ListVotes
 from gateway.app_services import ask, site
-from gateway.responses import PREFIX
+from gateway.http.responses import PREFIX
 from gateway.site import pages
 from gateway.site.words import Words
 

@@ -7,7 +7,7 @@ from chassis.refusal import NotFound
 from contracts.queries.funds import GetAccounts, ListBalances
 from contracts.queries.organisation import GetChart, GetReorganisation, ListAgreements, ListReorganisations
 from gateway.app_services import ask
-from gateway.parsing import code_in_path
+from gateway.http.parsing import code_in_path
 from gateway.site.pages import page
 from gateway.site.words import Words
 

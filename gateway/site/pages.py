@@ -16,8 +16,8 @@ from chassis.refusal import NotFound
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
 from contracts.terms import TERMS
 from gateway.app_services import app_services
-from gateway.errors import wants_chinese
-from gateway.site.finished import AGE_S
+from gateway.caches.finished import AGE_S
+from gateway.http.errors import wants_chinese
 from gateway.site.words import Words
 
 ADDRESS = "/public"

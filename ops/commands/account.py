@@ -11,11 +11,11 @@ import msgspec
 from chassis.local_time import SHANGHAI
 from contracts.commands.accounts import InvitationIssued, StaffAccount
 from contracts.vocabulary import Role
-from ops.account_admin import AccountAdmin, appointment
+from ops.admin.accounts import AccountAdmin, appointment
 from ops.commands.common import cell_option, existing_cell, is_help
-from ops.department_settings import api_url
-from ops.display import Display
-from ops.servers import Servers
+from ops.runtime.department_settings import api_url
+from ops.runtime.display import Display
+from ops.servers.servers import Servers
 
 _DAY = click.DateTime(("%Y-%m-%d",))
 _ROLE = click.Choice([role.value for role in Role if role is not Role.RESIDENT])

@@ -7,10 +7,10 @@ import click
 import psycopg
 
 from chassis.processing.chain import unknown_hashes
-from ops import audit
+from ops.admin import audit
 from ops.commands.common import cell_option, existing_cell
-from ops.display import Display
-from ops.servers import Servers
+from ops.runtime.display import Display
+from ops.servers.servers import Servers
 
 _MOST_SHOWN = 20
 

@@ -10,11 +10,11 @@ import msgspec
 
 from chassis.working_calendar import DAY, Calendar, Year, is_weekend
 from chassis.working_time import working_days_between
-from ops.cell_calendar import CellCalendar
+from ops.admin.calendar import CellCalendar
 from ops.commands.common import cell_option, existing_cell, is_help
-from ops.display import Display
 from ops.errors import OperatorError
-from ops.servers import Servers
+from ops.runtime.display import Display
+from ops.servers.servers import Servers
 from services.registry.calendar.published import known_years, provisional_year, published_year, year_of_file
 from services.registry.organisation.errors import ReferenceDataError
 

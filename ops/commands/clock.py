@@ -8,8 +8,8 @@ from pathlib import Path
 import click
 
 from chassis.local_time import SHANGHAI
-from ops import cell_clock
-from ops.cell_clock import CellClock, Reading
+from ops.admin import clock as cell_clock
+from ops.admin.clock import CellClock, Reading
 from ops.commands.common import cell_option, existing_cell, is_help
 
 _UNITS = {"w": "weeks", "d": "days", "h": "hours", "min": "minutes", "s": "seconds"}

@@ -6,12 +6,12 @@ from pathlib import Path
 import click
 import msgspec
 
+from ops.admin.departments import DepartmentAdmin, is_built_in
 from ops.cell import Cell
 from ops.commands.common import cell_option, existing_cell, is_help
-from ops.department_admin import DepartmentAdmin, is_built_in
-from ops.department_settings import loading
-from ops.display import Display
 from ops.errors import OperatorError
+from ops.runtime.department_settings import loading
+from ops.runtime.display import Display
 
 
 @click.group("department")

@@ -7,11 +7,11 @@ import click
 
 from chassis.refusal import Invalid
 from contracts.commands.registry import OpenAccount
+from ops.admin.initialisation import Initialisation
 from ops.cell import Cell
 from ops.commands.common import cell_option, interrupt_on_sigterm
-from ops.display import Display
 from ops.errors import OperatorError
-from ops.initialisation import Initialisation
+from ops.runtime.display import Display
 from services.registry.accounts.account import SHORTEST_PASSWORD
 from services.registry.accounts.first_administrator import administrator
 

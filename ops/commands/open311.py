@@ -7,8 +7,8 @@ import click
 from gateway import tokens
 from ops.cell import Cell
 from ops.commands.common import cell_option, existing_cell, is_help
-from ops.department_settings import sessions_of
-from ops.servers import Servers
+from ops.runtime.department_settings import sessions_of
+from ops.servers.servers import Servers
 
 
 @click.group("open311")

@@ -15,11 +15,11 @@ from contracts.envelope import utc_now
 from contracts.streams import STREAMS
 from ops.commands.clock import Duration, Moment
 from ops.commands.common import cell_option, existing_cell, is_help
-from ops.display import Display
 from ops.errors import OperatorError
-from ops.parked_message import MessageFilter, Parked
-from ops.parked_view import show_history, show_list
-from ops.unhandled_messages import UnhandledMessages, unhandled_messages_of
+from ops.parked.message import MessageFilter, Parked
+from ops.parked.unhandled import UnhandledMessages, unhandled_messages_of
+from ops.parked.view import show_history, show_list
+from ops.runtime.display import Display
 
 
 class Since(click.ParamType[datetime]):

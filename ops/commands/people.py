@@ -13,9 +13,9 @@ from contracts.commands.exports import Language
 from contracts.commands.imports import ImportState, ImportView
 from contracts.commands.people import ImportKind
 from contracts.row_faults import row_fault
+from ops.admin.people import PeopleAdmin
 from ops.cell import Cell
-from ops.display import Display
-from ops.people_admin import PeopleAdmin
+from ops.runtime.display import Display
 from services.registry.importing.sample import sample
 
 _MOST_SHOWN = 10

@@ -6,9 +6,9 @@ import click
 
 from ops.cell import SERVICES
 from ops.commands.common import cell_option, existing_cell
-from ops.display import Display
 from ops.process_counts import GATEWAY, most_of, read_counts
-from ops.upgrading import change_process_counts
+from ops.runtime.display import Display
+from ops.upgrade.rollout import change_process_counts
 
 
 @click.command()

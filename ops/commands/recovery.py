@@ -4,17 +4,17 @@ from pathlib import Path
 
 import click
 
-from ops import period_keys
 from ops.cell import Cell
 from ops.commands.common import cell_option, existing_cell, interrupt_on_sigterm
-from ops.display import Display
 from ops.errors import OperatorError
 from ops.recovery import backup as backing_up
 from ops.recovery import keys
 from ops.recovery import restore as restoring
 from ops.recovery.manifest import Manifest
 from ops.recovery.rollback import RollbackResult
-from ops.startup import data_folders, delete_data
+from ops.runtime import period_keys
+from ops.runtime.display import Display
+from ops.runtime.startup import data_folders, delete_data
 
 _FOLDER = click.Path(file_okay=False, path_type=Path)
 _FILE = click.Path(dir_okay=False, path_type=Path)

@@ -10,10 +10,10 @@ import msgspec
 
 from contracts.commands.reference import ChangedField, ReferenceChange, ReferenceKind
 from contracts.outlines import Coordinates
+from ops.admin.reference import ReferenceAdmin
 from ops.commands.common import cell_option, existing_cell, is_help
-from ops.display import Display
-from ops.reference_admin import ReferenceAdmin
-from ops.servers import Servers
+from ops.runtime.display import Display
+from ops.servers.servers import Servers
 
 _DAY = click.DateTime(("%Y-%m-%d",))
 _TABLES = {

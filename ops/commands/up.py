@@ -7,18 +7,18 @@ import click
 from click.core import ParameterSource
 
 from chassis.config import MODES
-from ops import address, first_cases
 from ops.cell import Cell
 from ops.commands.common import cell_option, existing_cell, ignore_interrupts, interrupt_on_sigterm
-from ops.department_settings import api_url, loading
-from ops.display import Display
 from ops.errors import OperatorError
-from ops.mode import DEMO, PRODUCTION, requested, settled
-from ops.processes import DIRECT, STOP_STAGES, Wiring
-from ops.prometheus import NAME
-from ops.startup import Startup
-from ops.status import OK, Component, components
-from ops.supervision import Supervisor
+from ops.runtime import address, first_cases
+from ops.runtime.department_settings import api_url, loading
+from ops.runtime.display import Display
+from ops.runtime.mode import DEMO, PRODUCTION, requested, settled
+from ops.runtime.processes import DIRECT, STOP_STAGES, Wiring
+from ops.runtime.startup import Startup
+from ops.runtime.status import OK, Component, components
+from ops.runtime.supervision import Supervisor
+from ops.servers.prometheus import NAME
 
 
 @click.command()

@@ -17,15 +17,15 @@ from chassis.version import software_version
 from gateway.media.storage import INCOMING
 from ops.cell import DATABASES, Cell
 from ops.department_list import DepartmentList
-from ops.display import Display
 from ops.errors import OperatorError
 from ops.ports import LOOPBACK
-from ops.postgres import SUPERUSER, PostgresServer
 from ops.program import base_environment
 from ops.recovery import archive, keys, manifest
 from ops.recovery.keys import Keys
 from ops.recovery.manifest import Manifest
-from ops.servers import Servers
+from ops.runtime.display import Display
+from ops.servers.postgres import SUPERUSER, PostgresServer
+from ops.servers.servers import Servers
 
 _EPOCH = "SELECT coalesce(max(epoch), 1) FROM source_epoch"
 _REVISION = "SELECT version_num FROM alembic_version"

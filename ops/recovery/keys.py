@@ -6,13 +6,13 @@ from pathlib import Path
 
 import msgspec
 
-from chassis.period_keys import KeyFile
-from ops import period_keys
+from chassis.crypto.period_keys import KeyFile
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.files import replace_private
 from ops.recovery import archive
 from ops.recovery.manifest import Manifest
+from ops.runtime import period_keys
 
 FORMAT = "qiaotou-keys/1"
 SEAL = "backup seal"

@@ -9,22 +9,22 @@ from typing import NamedTuple
 import psycopg
 
 from chassis.data.migrate import revisions
-from ops import period_keys
 from ops.cell import DATABASES, Cell, LostSecretsError
-from ops.databases import migrations_of
 from ops.department_list import DepartmentList
-from ops.display import Display
 from ops.errors import OperatorError
-from ops.postgres import PostgresServer
-from ops.processes import environment
 from ops.program import RunningProgram, base_environment, end_processes, run_module
 from ops.recovery import archive, keys, manifest
 from ops.recovery.keys import Keys
 from ops.recovery.manifest import Manifest
 from ops.recovery.rollback import RollbackResult, roll_forward
-from ops.servers import Servers, save_servers, saved_servers, servers_from_environment
-from ops.startup import check_restore_complete, migrate, restore_marker
-from ops.supervision import Supervisor
+from ops.runtime import period_keys
+from ops.runtime.display import Display
+from ops.runtime.processes import environment
+from ops.runtime.startup import check_restore_complete, migrate, restore_marker
+from ops.runtime.supervision import Supervisor
+from ops.servers.databases import migrations_of
+from ops.servers.postgres import PostgresServer
+from ops.servers.servers import Servers, save_servers, saved_servers, servers_from_environment
 
 # Recovery reads every file once to make it durable.
 _START_S = 1800

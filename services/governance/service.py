@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from chassis.bus.inbound import Inbound
+from chassis.crypto.signing import SigningKeyDependency
 from chassis.entrypoints import (
     DatabaseDependency,
     after_changes,
@@ -15,7 +16,6 @@ from chassis.entrypoints import (
 from chassis.processing.commands import CommandProcessor
 from chassis.processing.events import EventProcessor
 from chassis.processing.queries import QueryProcessor
-from chassis.signing import SigningKeyDependency
 from services import parked, traces
 from services.governance import metrics, own_statements
 from services.governance.assembly import handlers as assembly

@@ -7,8 +7,8 @@ from datetime import date
 from pathlib import Path
 
 from chassis.config import Settings
+from chassis.crypto.signing import SigningKey
 from chassis.data.engine import Database
-from chassis.signing import SigningKey
 from services.intake.archive.keeping import append_all_seals
 from services.intake.figures.projection import project_all
 from services.intake.figures.queries import MINIMUM_VOLUME

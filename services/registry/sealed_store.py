@@ -5,8 +5,8 @@ from typing import Any, ClassVar, Generic, TypeVar
 
 import msgspec
 
+from chassis.crypto.sealing import Spot
 from chassis.data.table_store import TableStore
-from chassis.sealing import Spot
 from services.registry.people.settings import person_settings
 
 K = TypeVar("K")

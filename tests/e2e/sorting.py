@@ -9,7 +9,7 @@ from uuid import uuid4
 
 from playwright.sync_api import Page
 
-from demo import matters
+from demo.plans import matters
 from tests.e2e.conftest import District
 from tests.e2e.district import PASSWORD, a_report
 

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from qiaotou_department import Offer
 
-from ops import cell_clock
+from ops.admin import clock as cell_clock
 from tests.e2e.bureau import Bureau
 from tests.e2e.district import CLERK, WORKER, Person, a_report, eventually
 from tests.support import clock

@@ -13,10 +13,10 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
+import bench.reports
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-import bench.reports
 from bench.desks import fill
 from chassis.data.engine import Database
 from services.intake.figures.projection import rebuild

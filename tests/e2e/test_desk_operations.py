@@ -9,8 +9,8 @@ import pytest
 from playwright.sync_api import Page
 
 from contracts.naming import department_queue, inbox_queue
-from ops.parked_message import MessageFilter
-from ops.unhandled_messages import UnhandledMessages, unhandled_messages_of
+from ops.parked.message import MessageFilter
+from ops.parked.unhandled import UnhandledMessages, unhandled_messages_of
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import DESK, check, picture
 from tests.e2e.district import a_report, eventually

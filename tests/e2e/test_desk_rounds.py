@@ -9,7 +9,8 @@ from uuid import uuid4
 import pytest
 from playwright.sync_api import Page
 
-from demo import matters, pictures
+from demo import pictures
+from demo.plans import matters
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import LARGE, check, picture
 from tests.e2e.phone import TABLET

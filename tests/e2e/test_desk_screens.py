@@ -7,7 +7,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page
 
-from demo import matters, pictures
+from demo import pictures
+from demo.plans import matters
 from tests.e2e.conftest import District
 from tests.e2e.desk import LARGE, check, open_desk, picture
 from tests.e2e.district import a_report

@@ -10,8 +10,8 @@ import pyotp
 import pytest
 from playwright.sync_api import Browser, Page
 
-from ops.processes import applications
 from ops.program import RunningProgram
+from ops.runtime.processes import applications
 from ops.waiting import wait_until
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER

@@ -12,7 +12,7 @@ from uuid import uuid4
 
 import pytest
 
-from ops import cell_clock
+from ops.admin import clock as cell_clock
 from tests.e2e.district import Person, eventually
 from tests.e2e.neighbours import heads_of, signed_in
 from tests.e2e.walking import REASON, WORDS

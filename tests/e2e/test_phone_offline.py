@@ -10,7 +10,7 @@ import pytest
 from playwright.sync_api import Browser, Page, Playwright, Request
 
 from fault.proxy import proxied
-from ops.servers import Servers
+from ops.servers.servers import Servers
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, eventually
 from tests.e2e.phone import Handset, KillablePhone, add_photos, found, handset, report, write

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from ops.compatibility.baselines import Baseline
+from devtools.compatibility.baselines import Baseline
 from tests.e2e.district import WORKER, a_report
 from tests.support.released import EVERY, run
 

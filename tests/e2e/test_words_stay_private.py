@@ -27,10 +27,10 @@ import pytest
 import requests
 from PIL import Image, ImageColor
 
-from gateway.access import PUBLIC, Access
-from gateway.document import rendered
+from gateway.auth.access import PUBLIC, Access
+from gateway.auth.sessions import CACHED_S
 from gateway.policy import POLICY, routes_of
-from gateway.sessions import CACHED_S
+from gateway.routing.document import rendered
 from gateway.wsgi import describe_only
 from tests.e2e import http_client
 from tests.e2e.conftest import District

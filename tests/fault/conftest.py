@@ -10,11 +10,11 @@ import pytest
 from chassis.data.engine import Database
 from contracts.events.registry import DepartmentDefined
 from ops.cell import REPOSITORY, Cell
-from ops.databases import Databases
 from ops.definitions import department_codes
 from ops.ports import pick_free
 from ops.program import CELL_VARIABLE, Program, RunningProgram
-from ops.rabbitmq import RabbitNode
+from ops.servers.databases import Databases
+from ops.servers.rabbitmq import RabbitNode
 from tests.integration.dispatch.district import define
 from tests.support.departments import DispatchService
 from tests.support.servers import purge

@@ -5,7 +5,7 @@ import sys
 from pathlib import Path
 
 from ops.cell import REPOSITORY
-from ops.debian import install_for_tests
+from ops.servers.debian import install_for_tests
 
 INSIDE = Path(__file__).with_name("an_hour_ahead.py")
 

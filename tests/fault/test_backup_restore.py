@@ -20,10 +20,10 @@ from fault.history import RESTORES, Log, RestoreRecord, received_messages
 from fault.load.loops import REST, Loops, Pace
 from fault.load.participants import CATEGORIES, sign_in_participants
 from gateway.media.storage import received_file
-from ops.display import Display
 from ops.program import processes_of
 from ops.recovery.backup import Backup
 from ops.recovery.restore import Restore
+from ops.runtime.display import Display
 from ops.waiting import wait_until
 from tests.support.cells import RunningCell, own_cell, start
 

@@ -13,12 +13,12 @@ from typing import Any
 import psycopg
 import pytest
 
-from demo.plan import half_year
-from demo.slots import BEGIN, END
-from demo.volumes import REFORMED
+from demo.plans.plan import half_year
+from demo.plans.slots import BEGIN, END
+from demo.plans.volumes import REFORMED
 from ops.cell import Cell
 from ops.errors import OperatorError
-from ops.supervision import Supervisor
+from ops.runtime.supervision import Supervisor
 from services.registry import reference_data
 from tests.support.cells import RunningCell, own_cell
 

@@ -1,7 +1,7 @@
 """The rights of a department's broker user: what the broker refuses, and the little that it allows.
 
 Seen failing: with `read`, `write` and `configure` of ".*" and without `topics` and `limits` in
-`topology.department_user_rights`, and without `max_message_size` and `channel_max` in `ops.rabbitmq`.
+`topology.department_user_rights`, and without `max_message_size` and `channel_max` in `ops.servers.rabbitmq`.
 RabbitMQ itself refuses another's `user_id`, another virtual host and garbage.
 """
 
@@ -19,7 +19,7 @@ from chassis.bus import connection as bus
 from contracts import naming, topology
 from ops.cell import Cell
 from ops.ports import LOOPBACK
-from ops.rabbitmq import RabbitNode
+from ops.servers.rabbitmq import RabbitNode
 from tests.support.servers import connect
 from tests.support.toy.process import eventually
 

@@ -13,7 +13,7 @@ import pytest
 
 from bench.sms_sink import SmsSink
 from chassis.processing.parking import SUSPECTED
-from ops.parking_lot import ParkingLot
+from ops.parked.repository import ParkingLot
 from services.quiet_hours import next_at
 from services.registry import reference_data
 from services.registry.demo_people import homes

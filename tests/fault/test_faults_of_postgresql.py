@@ -1,7 +1,7 @@
 """PostgreSQL stops, has a full disk or no free connection: nothing that was answered is lost.
 
 A toy service with its own server receives commands and events meanwhile. The gateway answers `unavailable`
-as a 503 with Retry-After (`gateway.errors`).
+as a 503 with Retry-After (`gateway.http.errors`).
 """
 
 import signal
@@ -20,7 +20,7 @@ import pytest
 
 from chassis.context import Context
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
-from ops import system_user
+from ops.servers import system_user
 from tests.integration.chassis.conftest import MakeToy, RestartablePostgres, make_toy  # noqa: F401 - a fixture
 from tests.support.servers import remove, temporary_cell
 from tests.support.toy.cell import ToyCell, a_thing, to

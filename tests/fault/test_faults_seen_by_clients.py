@@ -17,8 +17,8 @@ import pytest
 from fault.faults.fault import Fault
 from fault.faults.servers import BROKER, EndedServer, MemoryAlarm, StoppedServer, SuspendedBroker
 from fault.startup import running_target
-from ops.display import Display
-from ops.status import components
+from ops.runtime.display import Display
+from ops.runtime.status import components
 from tests.support.cells import own_cell
 from tests.support.gateway_reports import CREATED, Answer, Reporter, ReportLoad, SecondGateway, new_keys
 from tests.support.prometheus import Prometheus
@@ -67,7 +67,7 @@ def test_a_gateway_killed_before_the_commit_leaves_one_report_to_a_retry(
 ) -> None:
     """The gateway dies before the answer, and the command is carried out afterwards.
 
-    Seen failing: with `uuid4()` for a command's id in `gateway/headers.py`: two reports.
+    Seen failing: with `uuid4()` for a command's id in `gateway/http/headers.py`: two reports.
     """
     [key] = new_keys(1)
     intake = reporter.target.running_pid("intake")
@@ -88,7 +88,7 @@ def test_a_gateway_killed_after_the_commit_leaves_one_report_to_a_retry(
 ) -> None:
     """The report is stored, and its answer is on the way to a gateway that has died.
 
-    Seen failing: with `uuid4()` for a command's id in `gateway/headers.py`: two reports.
+    Seen failing: with `uuid4()` for a command's id in `gateway/http/headers.py`: two reports.
     """
     doomed.link.delay(1.0)
     key, answer = _killed_after_the_commit(reporter, doomed)
@@ -124,7 +124,7 @@ def test_a_broker_killed_by_kill_9_loses_and_doubles_no_report(reporter: Reporte
 
 
 def test_a_broker_stopped_for_60_s_is_a_503_and_never_a_false_201(reporter: Reporter) -> None:
-    """Seen failing: with `unavailable` left out of `RETRY_AFTER_S` in `gateway/errors.py`."""
+    """Seen failing: with `unavailable` left out of `RETRY_AFTER_S` in `gateway/http/errors.py`."""
     stopped = StoppedServer("broker stopped for 60 s", BROKER, lasts_s=STOPPED_S)
     reporter.target.supervisor.stop(["relay"])
     backlog = reporter.at_once(EVERY_THREAD)

@@ -19,11 +19,11 @@ from fault.inconsistencies import Inconsistencies, find_inconsistencies
 from fault.links import SERVERS
 from fault.startup import running_target
 from fault.target import Target
-from ops.department_settings import settings
-from ops.display import Display
-from ops.parking_lot import ParkingLot
+from ops.parked.repository import ParkingLot
 from ops.ports import LOOPBACK
-from ops.status import OK, components
+from ops.runtime.department_settings import settings
+from ops.runtime.display import Display
+from ops.runtime.status import OK, components
 from ops.waiting import wait_until
 from services.registry.demo import PASSWORD
 from tests.support.cells import own_cell

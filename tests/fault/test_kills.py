@@ -14,10 +14,10 @@ import requests
 
 from bench.loop import Loops, Tally
 from bench.participants import DEPARTMENT, sign_in_participants
-from ops.department_settings import settings
-from ops.display import Display
 from ops.ports import LOOPBACK
-from ops.upgrading import change_process_counts
+from ops.runtime.department_settings import settings
+from ops.runtime.display import Display
+from ops.upgrade.rollout import change_process_counts
 from tests.support.cells import RunningCell, own_cell, start
 
 CASES = 200

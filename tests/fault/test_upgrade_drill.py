@@ -21,16 +21,16 @@ from bench.participants import DEPARTMENT, sign_in_participants
 from chassis.data.migrate import LOCK_WAIT_S, migrate
 from chassis.processing.replay import UNKNOWN_VERSION
 from contracts.naming import LIVE_QUEUE
+from demo.http_client import Client, RefusedError
 from ops.cell import REPOSITORY
-from ops.delivery import environment_of
-from ops.department_settings import settings
-from ops.display import Display
-from ops.http_client import Client, RefusedError
 from ops.ports import LOOPBACK
-from ops.processes import environment
 from ops.program import Program, RunningProgram
-from ops.status import is_healthy
-from ops.upgrading import UPGRADE_ORDER, upgrade
+from ops.runtime.delivery import environment_of
+from ops.runtime.department_settings import settings
+from ops.runtime.display import Display
+from ops.runtime.processes import environment
+from ops.runtime.status import is_healthy
+from ops.upgrade.rollout import UPGRADE_ORDER, upgrade
 from tests.support.cells import RunningCell, own_cell, start
 from tests.support.migrations import Release
 from tests.support.servers import connect

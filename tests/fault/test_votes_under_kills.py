@@ -14,7 +14,7 @@ import psycopg
 import pytest
 
 from bench.votes import Committee, Voter, a_ballot, run_in_threads, voters
-from ops.http_client import Client, RefusedError
+from demo.http_client import Client, RefusedError
 from ops.ports import LOOPBACK
 from tests.support.cells import RunningCell, own_cell, start
 

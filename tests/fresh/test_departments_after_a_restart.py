@@ -6,16 +6,16 @@ from pathlib import Path
 import pytest
 
 from contracts.topology import department_user
-from ops.broker_access import accepts_login
+from ops.admin.departments import DepartmentAdmin
+from ops.admin.reference import ReferenceAdmin
 from ops.cell import Cell
-from ops.department_admin import DepartmentAdmin
-from ops.department_settings import settings
-from ops.display import Display
 from ops.errors import OperatorError
-from ops.processes import STOP_STAGES
-from ops.reference_admin import ReferenceAdmin
-from ops.servers import Servers
-from ops.supervision import Supervisor
+from ops.runtime.department_settings import settings
+from ops.runtime.display import Display
+from ops.runtime.processes import STOP_STAGES
+from ops.runtime.supervision import Supervisor
+from ops.servers.broker_access import accepts_login
+from ops.servers.servers import Servers
 from tests.support.cells import own_cell, start
 
 ADDED, ROTATED, REMOVED = "LYJ", "CGJ", "TYJ"

@@ -15,8 +15,8 @@ import requests
 
 from chassis.local_time import SHANGHAI
 from ops.cell import REPOSITORY, Cell
-from ops.department_settings import api_url
 from ops.ports import pick_free
+from ops.runtime.department_settings import api_url
 from tests.e2e.district import Document, Person, a_report, eventually
 from tests.support.mailbox import Mailbox, mailbox
 from tests.support.nginx import nginx

@@ -10,14 +10,14 @@ from uuid import UUID, uuid4
 import pytest
 from qiaotou_department import Contact, Department, Settings, demonstration, steps
 
-from ops.compatibility import cells
-from ops.compatibility.baselines import Baseline, baselines
-from ops.compatibility.messages import changed
-from ops.compatibility.people import GRID, People
-from ops.display import Display
-from ops.publish import publish
+from devtools.compatibility import cells
+from devtools.compatibility.baselines import Baseline, baselines
+from devtools.compatibility.messages import changed
+from devtools.compatibility.people import GRID, People
+from ops.admin.publication import publish
 from ops.recovery.backup import Backup
 from ops.recovery.restore import Restore
+from ops.runtime.display import Display
 from services.intake.case.reporting import WATCH_CATEGORY
 from tests.e2e.conftest import District
 from tests.e2e.district import Person, a_report, eventually

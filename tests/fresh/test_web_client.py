@@ -4,7 +4,7 @@ import gzip
 import re
 from pathlib import Path
 
-from ops.web import DIST, stale
+from devtools.web import DIST, stale
 
 PHONE_GZIP_KB, DESK_GZIP_KB = 70, 120
 ASSETS = DIST / "assets"

@@ -4,18 +4,19 @@ import time
 from datetime import datetime, timedelta
 
 from gateway.clock import READ_AGAIN_S
-from ops import cell_clock, draining
+from ops.admin import clock
+from ops.runtime import draining
 from tests.support.cells import RunningCell
 
 
 def now(cell: RunningCell) -> datetime:
     """Return the current time of the cell's services, aware UTC."""
-    return cell_clock.of(cell.cell).read().now
+    return clock.of(cell.cell).read().now
 
 
 def ahead(cell: RunningCell) -> timedelta:
     """Return how far the cell's time is ahead of real time."""
-    return cell_clock.of(cell.cell).read().ahead
+    return clock.of(cell.cell).read().ahead
 
 
 def advance(cell: RunningCell, by: timedelta) -> datetime:
@@ -24,12 +25,12 @@ def advance(cell: RunningCell, by: timedelta) -> datetime:
     Timers run within seconds, so tests have to wait for their effects. Other tests of the cell continue at
     the new time unless it is reset.
     """
-    return cell_clock.of(cell.cell).advance(by).now
+    return clock.of(cell.cell).advance(by).now
 
 
 def reset(cell: RunningCell) -> None:
     """Return the cell to real time, and wait until the gateway tells phones so."""
-    cell_clock.of(cell.cell).reset(backwards=True)
+    clock.of(cell.cell).reset(backwards=True)
     time.sleep(READ_AGAIN_S)
 
 

@@ -21,9 +21,9 @@ from contracts.envelope import ORDERING_KEY_HEADER
 from contracts.naming import EVENTS_EXCHANGE
 from contracts.queries.dispatch import CountReferences
 from contracts.topology import REPLIES, department_user
+from demo.subscriber import Subscriber
 from ops.cell import REPOSITORY
-from ops.rabbitmq import RabbitNode
-from ops.subscriber import Subscriber
+from ops.servers.rabbitmq import RabbitNode
 from tests.support.messages import an_event
 from tests.support.servers import connect
 from tests.unit.dispatch.builders import LEAD, classified

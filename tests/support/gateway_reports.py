@@ -15,10 +15,10 @@ from uuid import uuid4
 import psycopg
 
 from bench.participants import a_photo
+from demo.http_client import Client
 from fault.proxy import Proxy, proxied
 from fault.target import Target
 from ops.cell import SERVICES
-from ops.http_client import Client
 from ops.ports import LOOPBACK
 from tests.integration.gateway.running import Gateway
 from tests.support.toy.process import eventually

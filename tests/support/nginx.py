@@ -6,9 +6,9 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple
 
-from ops import debian
 from ops.cell import REPOSITORY
 from ops.ports import is_listening, pick_free
+from ops.servers import debian
 from ops.waiting import wait_until
 from tests.support.tls import certificate
 

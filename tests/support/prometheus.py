@@ -10,8 +10,8 @@ from typing import Any, Self
 import requests
 
 from deploy.prometheus import targets
-from ops import debian
 from ops.ports import pick_free
+from ops.servers import debian
 
 
 def promtool(*arguments: str, given: str | None = None) -> subprocess.CompletedProcess[str]:

@@ -12,10 +12,10 @@ import psycopg
 
 from bench.participants import a_photo
 from chassis.local_time import local_day
+from demo.http_client import RefusedError
 from demo.reform import Reform
 from demo.users import API, Users
 from ops.department_list import DepartmentList
-from ops.http_client import RefusedError
 from ops.ports import LOOPBACK
 from ops.waiting import wait_until
 from services.registry.before_reform import LEADERS, NEW, OFFICE, OLD

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from ops.compatibility.baselines import Baseline, baselines
+from devtools.compatibility.baselines import Baseline, baselines
 
 EVERY = pytest.mark.parametrize("released", baselines(), ids=lambda each: each.version)
 

@@ -20,11 +20,11 @@ from psycopg import sql
 from chassis.data.schema import create_chassis_tables, create_epochs, create_settled
 from contracts import topology
 from ops.cell import Cell
-from ops.databases import Databases
 from ops.definitions import department_codes
-from ops.postgres import PostgresServer
 from ops.program import RunningProgram, is_postgres, processes_of
-from ops.rabbitmq import RabbitNode
+from ops.servers.databases import Databases
+from ops.servers.postgres import PostgresServer
+from ops.servers.rabbitmq import RabbitNode
 
 _PREFIX = "qiaotou-test-"
 Copies = Callable[[str], str]

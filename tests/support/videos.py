@@ -3,7 +3,7 @@
 import subprocess
 from pathlib import Path
 
-from ops import debian
+from ops.servers import debian
 
 LOCATION = "+37.8702+112.5503/"
 _PICTURE = "testsrc=size={width}x{height}:rate={rate}:duration={seconds}"

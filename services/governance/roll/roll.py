@@ -6,7 +6,7 @@ from uuid import UUID
 
 import msgspec
 
-from chassis.merkle import Frontier, leaf_hash
+from chassis.crypto.merkle import Frontier, leaf_hash
 from contracts.commands.rules import DecisionRule, Electorate
 from contracts.events.governance import RollRequested
 from contracts.events.registry import RollAnswered, RollEntry

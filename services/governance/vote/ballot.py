@@ -10,7 +10,7 @@ from uuid import UUID
 import msgspec
 import rfc8785
 
-from chassis import merkle
+from chassis.crypto import merkle
 
 
 class Ballot(msgspec.Struct, frozen=True, kw_only=True):

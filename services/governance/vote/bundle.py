@@ -14,7 +14,7 @@ from uuid import UUID
 import msgspec
 import rfc8785
 
-from chassis import merkle
+from chassis.crypto import merkle
 from contracts.commands.elections import Elected
 from contracts.commands.rules import Counts, DecisionRule, Outcome
 from contracts.commands.vote_views import VoteCorrection

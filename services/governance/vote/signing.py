@@ -6,11 +6,11 @@ from uuid import UUID
 import structlog
 
 from chassis.context import Context
+from chassis.crypto.signing import SigningKey
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import the_system
 from chassis.processing.faults import is_infrastructure_error
-from chassis.signing import SigningKey
 from contracts.commands.vote_views import EarlierCount, VoteCorrection
 from contracts.envelope import uuid7
 from services.governance.roll.repository import Entries

@@ -1,9 +1,9 @@
 """What the timer does: seals become leaves, and a new head is signed."""
 
 from chassis.context import Context
+from chassis.crypto.signing import SigningKey
 from chassis.data.engine import Database
 from chassis.principal import the_system
-from chassis.signing import SigningKey
 from contracts.envelope import uuid7
 from services.intake.archive import log, repository
 from services.intake.archive.log import Head

@@ -5,7 +5,7 @@ from uuid import UUID
 
 import msgspec
 
-from chassis.merkle import Frontier, leaf_hash
+from chassis.crypto.merkle import Frontier, leaf_hash
 
 MARK = b"\x03"
 _canonical = msgspec.json.Encoder(order="sorted")

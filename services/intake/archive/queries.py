@@ -2,10 +2,10 @@
 
 import sqlalchemy as sa
 
+from chassis.crypto.signing import SigningKey, signing_key
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
 from chassis.refusal import Invalid, NotFound
-from chassis.signing import SigningKey, signing_key
 from contracts.commands.figures import LogHead, LogLeaf, LogLeaves
 from contracts.queries.intake import GetLogHead, ListLogLeaves
 from services.intake.archive import repository

@@ -6,8 +6,8 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import JSONB, TIMESTAMP
 
+from chassis.crypto.merkle import Frontier
 from chassis.data import bulk
-from chassis.merkle import Frontier
 from services.intake.archive.log import Head, Leaf
 from services.intake.case.models import seals
 

@@ -9,10 +9,10 @@ from typing import NamedTuple
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
+from chassis.crypto.signing import SigningKey
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.epochs import own_epoch
-from chassis.signing import SigningKey
 from services.intake.archive import repository as archive
 from services.intake.archive.log import stamp
 from services.intake.figures import queries, reads

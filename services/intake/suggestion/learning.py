@@ -5,10 +5,10 @@ from collections import defaultdict
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.considerate import Considerate
 from chassis.data.engine import Database
 from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
+from chassis.yielding import Considerate
 from services.intake.case.following import WITHIN, Follower, Window
 from services.intake.case.lifecycle import By, Step
 from services.intake.suggestion.bayes import Learned

@@ -8,7 +8,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, TIMESTAMP
 
-from chassis.sealing import HASH_BYTES
+from chassis.crypto.sealing import HASH_BYTES
 
 metadata = sa.MetaData()
 _TIME = TIMESTAMP(timezone=True)

@@ -10,9 +10,9 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
 
+from chassis.crypto.sealing import Spot
 from chassis.data import direct
 from chassis.data.store import Journal
-from chassis.sealing import Spot
 from contracts.commands.contacts import Undelivered
 from contracts.events.notify import Notice, NoticesChosen
 from services.registry.delivery.message import FALLBACK_AFTER, Channel, Content, Delivery, Outcome, State

@@ -9,8 +9,8 @@ from typing import TypeVar
 
 import structlog
 
-from chassis.considerate import considerately
 from chassis.context import Context
+from chassis.crypto.transit import Recipient, UnreadableFileError, sealed_for
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
@@ -18,7 +18,7 @@ from chassis.principal import Principal, the_system
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid, NotFound
-from chassis.transit import Recipient, UnreadableFileError, sealed_for
+from chassis.yielding import considerately
 from contracts.commands.imports import (
     ImportFile,
     ImportKey,

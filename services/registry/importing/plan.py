@@ -7,7 +7,7 @@ from typing import NamedTuple, TypeVar
 import msgspec
 from sqlalchemy import Connection
 
-from chassis.considerate import Considerate
+from chassis.yielding import Considerate
 from contracts.commands.people import ColumnRead, ImportKind, ImportReport, ImportRows, RowFault
 from contracts.queries.registry import CheckRows
 from services.registry.importing import persons, repository, units

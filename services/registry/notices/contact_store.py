@@ -8,7 +8,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA
 
-from chassis.sealing import Spot
+from chassis.crypto.sealing import Spot
 from services.registry.delivery.message import Channel
 from services.registry.people.settings import person_settings
 

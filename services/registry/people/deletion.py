@@ -9,10 +9,10 @@ import sqlalchemy as sa
 import structlog
 
 from chassis.context import Context
+from chassis.crypto.period_keys import UNREADABLE_AFTER
 from chassis.data.engine import Database
 from chassis.data.store import Journal
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.period_keys import UNREADABLE_AFTER
 from chassis.principal import the_system
 from contracts.envelope import uuid7
 from contracts.events.registry import PersonDeleted

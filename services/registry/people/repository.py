@@ -9,11 +9,11 @@ import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.considerate import considerately
+from chassis.crypto.sealing import Spot
 from chassis.data import bulk
 from chassis.data.store import Change, Journal, Store
 from chassis.data.table_store import TableJournal, TableStore
-from chassis.sealing import Spot
+from chassis.yielding import considerately
 from services.registry.people.correction import Correction, Earlier
 from services.registry.people.identity import Known, Register
 from services.registry.people.models import corrections, persons, residences

@@ -5,8 +5,8 @@ from typing import NamedTuple
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
+from chassis.crypto.sealing import Spot, Vault
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.sealing import Spot, Vault
 from services.registry.people.repository import PersonStore
 from services.registry.people.settings import person_settings
 

@@ -3,7 +3,7 @@
 from typing import Any
 from uuid import UUID
 
-from chassis.sealing import Spot, Vault
+from chassis.crypto.sealing import Spot, Vault
 from services.registry.people.person import Person
 
 TABLE = "person"

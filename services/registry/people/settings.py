@@ -4,7 +4,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from chassis.config import Settings
-from chassis.sealing import Vault
+from chassis.crypto.sealing import Vault
 from services.registry.demo import MODES
 
 

@@ -8,7 +8,7 @@ from uuid import UUID
 
 import msgspec
 
-from chassis.merkle import Frontier, leaf_hash
+from chassis.crypto.merkle import Frontier, leaf_hash
 from contracts import roll as contract
 from contracts.events.governance import RollRequested
 from contracts.events.registry import RollAnswered, RollEntry

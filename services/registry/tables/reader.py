@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from itertools import islice
 from typing import NamedTuple
 
-from chassis.considerate import considerately
+from chassis.yielding import considerately
 from services.registry.tables import heading as headings
 from services.registry.tables import text_file, workbook
 from services.registry.tables.cells import Cell, Row, compact

@@ -13,9 +13,9 @@ from PIL import Image
 from contracts import department as bus
 from demo.actions import ActionExecutor
 from demo.pictures import PAPER, SIZE, content_of
-from demo.plan import Plan
-from demo.planned_case import SENT_BY_DEPARTMENTS, Action, ActionKind, PlannedCase
-from gateway.limits import limiter
+from demo.plans.plan import Plan
+from demo.plans.planned_case import SENT_BY_DEPARTMENTS, Action, ActionKind, PlannedCase
+from gateway.auth.limits import limiter
 from tests.component.gateway.cell import Cell, code_of
 from tests.unit.demo.plans import planned
 

@@ -9,12 +9,12 @@ from typing import Any
 import pytest
 
 from demo.departments import DepartmentRefusedError
-from demo.planned_case import SENT_BY_DEPARTMENTS, Action, ActionKind, PlannedCase
+from demo.http_client import RefusedError
+from demo.plans.planned_case import SENT_BY_DEPARTMENTS, Action, ActionKind, PlannedCase
+from demo.plans.slots import Slot
 from demo.runner import PlanRunner, ProgressCallbacks, actions_by_slot
-from demo.slots import Slot
-from ops.cell_clock import Reading
+from ops.admin.clock import Reading
 from ops.errors import OperatorError
-from ops.http_client import RefusedError
 from tests.unit.demo.plans import planned
 
 PLAN = planned(7, 0.05)

@@ -18,13 +18,13 @@ from contracts.commands.dispatch import OrderReceipt
 from contracts.commands.intake import CaseReceipt
 from contracts.commands.orders import OrderView
 from contracts.vocabulary import Name, Role
-from gateway import limits
 from gateway.answers import Account
 from gateway.app import create_app, install_services
-from gateway.cached import Cached
+from gateway.auth import limits
+from gateway.auth.register import Register
+from gateway.auth.sessions import DEPARTMENT, STAFF, Sessions
+from gateway.caches.cached import Cached
 from gateway.clock import SystemClock
-from gateway.register import Register
-from gateway.sessions import DEPARTMENT, STAFF, Sessions
 from gateway.settings import GatewaySettings
 from tests.component.gateway.fakes import (
     FakeRpc,

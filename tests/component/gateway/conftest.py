@@ -3,7 +3,7 @@ from pathlib import Path
 
 import pytest
 
-from gateway.limits import limiter
+from gateway.auth.limits import limiter
 from tests.component.gateway.cell import Cell
 
 

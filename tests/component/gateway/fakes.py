@@ -16,6 +16,7 @@ from chassis.rpc_client import ServiceUnavailable
 from contracts.appointments import Appointment
 from contracts.commands.sessions import SessionEnd
 from contracts.rpc import Command, Query
+from gateway.auth.sessions import EndedSession, Session
 from gateway.filters import MOST, SavedFilter
 from gateway.holds import Hold
 from gateway.media.capture import Capture
@@ -23,7 +24,6 @@ from gateway.media.inspection import FileType
 from gateway.media.transfer import Transfer
 from gateway.media.upload import Upload
 from gateway.media.video import RenderedVideo
-from gateway.sessions import EndedSession, Session
 
 T = TypeVar("T")
 

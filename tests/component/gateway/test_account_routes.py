@@ -10,7 +10,7 @@ from contracts.appointments import Appointment
 from contracts.commands.accounts import AccountState, InvitationAccepted, InvitationIssued, StaffAccount
 from contracts.commands.registry import AccountView
 from contracts.vocabulary import Role
-from gateway.sessions import Sessions
+from gateway.auth.sessions import Sessions
 from tests.component.gateway.cell import THEN, Cell, code_of
 
 ACCOUNT = UUID("33333333-3333-5333-8333-333333333333")

@@ -4,8 +4,8 @@ from typing import Any
 import pytest
 from prometheus_client import REGISTRY
 
-from gateway.request_log import RequestLog
-from gateway.worker import raw_problem
+from gateway.http.request_log import RequestLog
+from gateway.server.worker import raw_problem
 from tests.component.gateway.cell import CASE_ID, Cell, a_receipt, a_report, code_of
 
 CASE = f"/cases/{CASE_ID}"

@@ -4,7 +4,7 @@ from uuid import UUID
 import msgspec
 import pytest
 
-from chassis.transit import Recipient, sealed_for
+from chassis.crypto.transit import Recipient, sealed_for
 from contracts.commands.imports import (
     ImportFile,
     ImportKey,
@@ -14,7 +14,7 @@ from contracts.commands.imports import (
     ImportView,
 )
 from contracts.commands.people import ImportKind, RowFault
-from gateway.requests import LONG_IMPORT_MAX_BYTES
+from gateway.routing.hooks import LONG_IMPORT_MAX_BYTES
 from gateway.settings import MIB
 from tests.component.gateway.cell import THEN, Cell, code_of
 from tests.component.gateway.fakes import Asked

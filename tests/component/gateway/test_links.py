@@ -13,9 +13,9 @@ from contracts.commands.case_views import EvidenceListing, HeldEvidence
 from contracts.commands.orders import OrderPage
 from contracts.vocabulary import MediaKind
 from gateway import wsgi
+from gateway.http.refusals import LinkExpired
 from gateway.media.links import LIFETIME, Links, random_key
 from gateway.media.serving import Variant
-from gateway.refusals import LinkExpired
 from tests.component.gateway.cell import CASE_ID, Cell, code_of
 from tests.component.gateway.pictures import MP4, PDF, a_photo
 from tests.component.gateway.test_media_routes import ORDER_ID, an_order

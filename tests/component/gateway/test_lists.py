@@ -23,7 +23,7 @@ from contracts.commands.case_views import (
 )
 from contracts.commands.governance import Agenda, AgendaItem, MeetingView
 from contracts.commands.orders import OrderPage
-from gateway.cached import REFRESH_S, RETRY_S, Cached
+from gateway.caches.cached import REFRESH_S, RETRY_S, Cached
 from gateway.media.preview import MOST_BYTES, preview_of
 from tests.component.gateway.cell import CASE_ID, THEN, Cell, a_view, an_order, code_of
 from tests.component.gateway.pictures import PDF, a_photo, a_photo_that_knows_where

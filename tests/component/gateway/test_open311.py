@@ -16,11 +16,11 @@ from contracts.commands.published import PublishedCase, PublishedCases
 from contracts.commands.registry import CategoryView, GridFound, PlaceView
 from contracts.vocabulary import Name
 from gateway.app_services import app_services_of, install
-from gateway.cached import Cached
+from gateway.auth.limits import limiter
+from gateway.auth.sessions import PROGRAM, Sessions
+from gateway.caches.cached import Cached
 from gateway.clock import SystemClock
-from gateway.limits import limiter
 from gateway.open311.rendering import encode
-from gateway.sessions import PROGRAM, Sessions
 from gateway.tokens import account_of_program
 from tests.component.gateway.cell import THEN, Cell, a_receipt, code_of
 from tests.component.gateway.open311_examples import EXAMPLES, NUMBER, REPORT, V2, Example

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from gateway.paced_socket import SHORT_BODY_BYTES, PacedSocket, has_arrived
+from gateway.server.paced_socket import SHORT_BODY_BYTES, PacedSocket, has_arrived
 
 GET = b"GET / HTTP/1.1\r\nHost: x\r\n"
 PATIENCE_S = 0.4

@@ -4,8 +4,8 @@ from uuid import UUID
 import pytest
 from PIL import Image
 
+from gateway.http.refusals import MediaTypeRefused
 from gateway.media.inspection import Inspector
-from gateway.refusals import MediaTypeRefused
 from tests.component.gateway.cell import Cell, code_of
 from tests.component.gateway.pictures import EXE, a_bomb, a_photo, a_photo_that_knows_where
 

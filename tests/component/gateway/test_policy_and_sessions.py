@@ -13,9 +13,9 @@ from contracts.commands.people import CodeRequested, PhoneHolder, PhoneHolders
 from contracts.commands.registry import AccountView
 from contracts.vocabulary import Role
 from gateway import open311
+from gateway.auth.sessions import STAFF, Sessions
+from gateway.http.security import Protected
 from gateway.policy import POLICY, PolicyGapError, compile_policy, routes_of
-from gateway.security import Protected
-from gateway.sessions import STAFF, Sessions
 from gateway.site.routes import ROUTES
 from tests.component.gateway.cell import Cell, an_account, code_of
 from tests.component.gateway.fakes import MemorySessions

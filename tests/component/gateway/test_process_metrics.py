@@ -1,7 +1,7 @@
 import os
 from pathlib import Path
 
-from gateway.process_metrics import GunicornCollector
+from gateway.server.process_metrics import GunicornCollector
 
 TICKS, PAGE = os.sysconf("SC_CLK_TCK"), os.sysconf("SC_PAGE_SIZE")
 

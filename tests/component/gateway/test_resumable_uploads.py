@@ -13,13 +13,13 @@ import msgspec
 import pytest
 
 from chassis.refusal import NotFound
-from gateway import tus
 from gateway.app import create_app
 from gateway.app_services import app_services_of
+from gateway.http import tus
+from gateway.http.refusals import MediaTypeRefused, VideoUnavailable
 from gateway.media.storage import Storage
 from gateway.media.sweeping import Sweeper
-from gateway.paced_socket import SHORT_BODY_BYTES
-from gateway.refusals import MediaTypeRefused, VideoUnavailable
+from gateway.server.paced_socket import SHORT_BODY_BYTES
 from gateway.settings import GatewaySettings
 from tests.component.gateway.cell import Cell, code_of
 from tests.component.gateway.fakes import FakeRpc

@@ -11,9 +11,9 @@ import pytest
 from chassis.principal import Principal
 from contracts.commands.registry import AccountView
 from contracts.commands.sessions import SessionEnd, SessionStatus
-from gateway.limits import limiter
-from gateway.register import Register
-from gateway.sessions import STAFF, Sessions
+from gateway.auth.limits import limiter
+from gateway.auth.register import Register
+from gateway.auth.sessions import STAFF, Sessions
 from tests.component.gateway.cell import Cell, a_receipt, a_report, an_account, code_of
 from tests.component.gateway.fakes import MemorySessions
 

@@ -6,7 +6,7 @@ import msgspec
 import pytest
 
 from contracts.commands.registry import AccountView
-from gateway.sessions import STAFF, Sessions
+from gateway.auth.sessions import STAFF, Sessions
 from tests.component.gateway.cell import Cell, an_account, code_of
 from tests.component.gateway.fakes import MemorySessions
 

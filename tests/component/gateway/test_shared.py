@@ -4,7 +4,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from gateway.shared import Shared
+from gateway.caches.shared import Shared
 
 
 class Clock:

@@ -4,9 +4,9 @@ from uuid import UUID
 
 import pytest
 
+from gateway.http.refusals import MediaTypeRefused, ResolutionTooHigh, VideoTooLong
 from gateway.media.inspection import Inspector, libmagic
 from gateway.media.video import Videos
-from gateway.refusals import MediaTypeRefused, ResolutionTooHigh, VideoTooLong
 from tests.component.gateway.cell import Cell, code_of
 from tests.component.gateway.pictures import EXE, MP4, PDF, WEBM, a_photo
 

@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 from gunicorn.config import Config
 
-from gateway import worker as workers
-from gateway.worker import Worker
+from gateway.server import worker as workers
+from gateway.server.worker import Worker
 
 LATER_S = 0.2
 GET = b"GET /%s HTTP/1.1\r\nHost: x\r\n\r\n"

@@ -3,7 +3,7 @@
 import os
 from types import SimpleNamespace
 
-from gateway.worker import Worker
+from gateway.server.worker import Worker
 
 
 def a_worker(*, parent: int) -> Worker:

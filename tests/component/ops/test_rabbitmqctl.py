@@ -2,10 +2,10 @@ from subprocess import CompletedProcess
 
 import pytest
 
-from ops import rabbitmq
 from ops.cell import Cell
 from ops.errors import OperatorError
-from ops.rabbitmq import RabbitNode
+from ops.servers import rabbitmq
+from ops.servers.rabbitmq import RabbitNode
 
 NOT_RUNNING = CompletedProcess(
     (), 64, "", "Error: this command requires the 'rabbit' app to be running on the target node."

@@ -2,7 +2,7 @@ import os
 import subprocess
 import sys
 
-from ops.scheduling import schedule_as_batch
+from ops.runtime.scheduling import schedule_as_batch
 
 TELL_OF_A_CHILD = """
 import os, sys

@@ -9,9 +9,9 @@ import pytest
 
 from fault.proxy import Proxy, proxied
 from ops.cell import Cell
-from ops.postgres import PostgresServer
 from ops.program import RunningProgram
-from ops.rabbitmq import RabbitNode
+from ops.servers.postgres import PostgresServer
+from ops.servers.rabbitmq import RabbitNode
 from tests.support.servers import _create_chassis as create_chassis
 from tests.support.servers import remove, temporary_cell
 from tests.support.toy.cell import ToyCell

@@ -7,7 +7,7 @@ import pytest
 
 from chassis.bus.link import Link
 from contracts import naming, topology
-from ops.rabbitmq import RabbitNode
+from ops.servers.rabbitmq import RabbitNode
 from tests.support.servers import connect
 
 

@@ -6,7 +6,7 @@ from qiaotou_department import Department, Order, Settings
 from qiaotou_department.link import Link
 
 from contracts import topology
-from ops.rabbitmq import RabbitNode
+from ops.servers.rabbitmq import RabbitNode
 from tests.integration.department.standing_in import CODE, Dispatch
 
 

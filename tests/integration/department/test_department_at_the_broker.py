@@ -27,7 +27,7 @@ from qiaotou_department.sender import (
 from qiaotou_department.webhook import NotDelivered
 
 from contracts import topology
-from ops.rabbitmq import RabbitNode
+from ops.servers.rabbitmq import RabbitNode
 from tests.integration.department.standing_in import CODE, QUEUE, Dispatch, Proxy, a_message, eventually
 from tests.support.servers import connect
 from tests.unit.department.fake_cell import a_change, an_offer

@@ -11,8 +11,8 @@ import yaml
 from contracts.naming import reply_queue
 from deploy.prometheus import targets
 from ops.cell import Cell
-from ops.rabbitmq import RabbitNode
-from ops.status import alarms
+from ops.runtime.status import alarms
+from ops.servers.rabbitmq import RabbitNode
 from tests.support.servers import connect
 from tests.support.toy.process import eventually
 

@@ -8,10 +8,10 @@ import requests
 
 from deploy.prometheus import targets
 from gateway.operations.rules import read_rules
-from ops import prometheus
 from ops.cell import PROCESSES, Cell
 from ops.program import RunningProgram
-from ops.servers import Servers
+from ops.servers import prometheus
+from ops.servers.servers import Servers
 from tests.support.toy.process import eventually
 
 pytestmark = pytest.mark.slow

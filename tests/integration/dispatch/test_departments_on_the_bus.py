@@ -21,10 +21,10 @@ from contracts.events.registry import DepartmentDefined
 from contracts.naming import EVENTS_EXCHANGE, department_queue, reply_queue
 from contracts.topology import REPLIES, department_user
 from ops.cell import REPOSITORY, Cell
-from ops.databases import Databases
-from ops.department_queues import retire_shared_replies
 from ops.program import Program, RunningProgram
-from ops.rabbitmq import RabbitNode
+from ops.servers.databases import Databases
+from ops.servers.department_queues import retire_shared_replies
+from ops.servers.rabbitmq import RabbitNode
 from services.dispatch.work_order.work_order import order_id_of
 from tests.integration.dispatch.district import ask, define, let_pass, state
 from tests.support.messages import an_event, rows

@@ -12,7 +12,7 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.migrate import migrate
 from contracts.department import Part
-from ops.databases import Databases
+from ops.servers.databases import Databases
 from services.dispatch.work_order.party import PartState
 from services.dispatch.work_order.repository import Cases, Orders
 from tests.support.messages import rows

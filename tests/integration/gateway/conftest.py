@@ -4,7 +4,7 @@ import pytest
 import sqlalchemy as sa
 
 from chassis.data.engine import Database
-from ops.databases import Databases
+from ops.servers.databases import Databases
 
 
 @pytest.fixture(scope="session")

@@ -10,9 +10,9 @@ import pytest
 from chassis.data.engine import Database
 from fault.proxy import Proxy, proxied
 from gateway import tokens
-from gateway.repository import SqlSessions
-from ops.databases import Databases
-from ops.rabbitmq import RabbitNode
+from gateway.auth.repository import SqlSessions
+from ops.servers.databases import Databases
+from ops.servers.rabbitmq import RabbitNode
 from tests.integration.gateway.running import Gateway
 from tests.support.toy.process import eventually
 

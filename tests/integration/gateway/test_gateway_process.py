@@ -11,9 +11,9 @@ import pytest
 
 from chassis.data.engine import Database
 from gateway import tokens
-from gateway.repository import SqlSessions
-from ops.databases import Databases
-from ops.rabbitmq import RabbitNode
+from gateway.auth.repository import SqlSessions
+from ops.servers.databases import Databases
+from ops.servers.rabbitmq import RabbitNode
 from tests.integration.gateway.running import Gateway
 
 pytestmark = pytest.mark.slow

@@ -16,6 +16,8 @@ from contracts.commands.sessions import SessionEnd
 from contracts.vocabulary import Role
 from gateway import tokens
 from gateway.answers import Account
+from gateway.auth.repository import SqlFilters, SqlSessions
+from gateway.auth.sessions import DEPARTMENT, STAFF, EndedSession, Sessions
 from gateway.filters import MOST, SavedFilter
 from gateway.holds import SqlHolds
 from gateway.media.capture import Capture
@@ -23,8 +25,6 @@ from gateway.media.repository import SqlTransfers, SqlUploads
 from gateway.media.transfer import Transfer
 from gateway.media.upload import UNUSED_KEPT, Upload
 from gateway.models import metadata
-from gateway.repository import SqlFilters, SqlSessions
-from gateway.sessions import DEPARTMENT, STAFF, EndedSession, Sessions
 
 CLERK = Account(
     account_id=str(uuid4()),

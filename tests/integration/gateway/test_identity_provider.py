@@ -14,10 +14,10 @@ from werkzeug.test import TestResponse
 
 from chassis.rpc_client import RemoteRefusal
 from contracts.commands.registry import AccountView
+from gateway.auth.limits import limiter
+from gateway.http.refusals import IdentityNotVerified
 from gateway.identity.provider import IdentityProvider
 from gateway.identity.settings import provider_settings
-from gateway.limits import limiter
-from gateway.refusals import IdentityNotVerified
 from gateway.settings import GatewaySettings
 from tests.component.gateway.cell import Cell, code_of
 from tests.support.identity_provider import CLIENT, Provider, identity_provider

@@ -13,12 +13,12 @@ import pytest
 
 from chassis.data.engine import Database
 from gateway import tokens
-from gateway.paced_socket import SILENCE_S
-from gateway.repository import SqlSessions
-from gateway.requests import BODY_S
-from gateway.worker import HEAD_S, LINGER_S
-from ops.databases import Databases
-from ops.rabbitmq import RabbitNode
+from gateway.auth.repository import SqlSessions
+from gateway.routing.hooks import BODY_S
+from gateway.server.paced_socket import SILENCE_S
+from gateway.server.worker import HEAD_S, LINGER_S
+from ops.servers.databases import Databases
+from ops.servers.rabbitmq import RabbitNode
 from tests.component.gateway.pictures import PDF
 from tests.integration.gateway.running import Gateway
 

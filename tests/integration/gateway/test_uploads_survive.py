@@ -18,9 +18,9 @@ import sqlalchemy as sa
 
 from chassis.data.engine import Database
 from gateway import tokens
-from gateway.repository import SqlSessions
-from ops.databases import Databases
-from ops.rabbitmq import RabbitNode
+from gateway.auth.repository import SqlSessions
+from ops.servers.databases import Databases
+from ops.servers.rabbitmq import RabbitNode
 from tests.component.gateway.pictures import PDF
 from tests.integration.gateway.running import Gateway
 from tests.support.videos import a_video_with_location

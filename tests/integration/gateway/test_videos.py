@@ -15,11 +15,11 @@ from PIL import Image
 
 from chassis.refusal import Refusal, Unavailable
 from contracts.vocabulary import MediaKind
+from gateway.http.refusals import MediaTypeRefused, ResolutionTooHigh, VideoTooLong
 from gateway.media import video as videos
 from gateway.media.confined import ProgramFailedError, run
 from gateway.media.inspection import FileType, Inspector, libmagic
 from gateway.media.video import RenderedVideo, Videos
-from gateway.refusals import MediaTypeRefused, ResolutionTooHigh, VideoTooLong
 from tests.support.videos import a_video, a_video_with_location, an_iphone_video
 
 pytestmark = pytest.mark.slow

@@ -3,7 +3,7 @@ from collections.abc import Iterator
 import pytest
 
 from chassis.data.engine import Database
-from ops.databases import Databases
+from ops.servers.databases import Databases
 from tests.support.tables import empty
 
 

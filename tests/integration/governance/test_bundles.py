@@ -11,11 +11,11 @@ from qiaotou_verifier.bundle import read
 from qiaotou_verifier.votes import Asked, Kept, State, VoteReport, verify_vote
 
 from chassis.context import Context
+from chassis.crypto.signing import SigningKey
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, NotFound
-from chassis.signing import SigningKey
 from contracts.commands import votes as asks
 from contracts.commands.bundles import Audience, BundleView
 from contracts.commands.votes import BallotMode

@@ -13,9 +13,9 @@ from qiaotou_verifier.run_offs import run_off
 from qiaotou_verifier.votes import Asked, State, verify_vote
 
 from chassis.context import Context
+from chassis.crypto.signing import SigningKey
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
-from chassis.signing import SigningKey
 from contracts.commands import votes as asks
 from contracts.commands.bundles import Audience
 from contracts.commands.elections import NameCandidates, NominatedBy

@@ -12,10 +12,10 @@ from qiaotou_verifier.bundle import read
 from qiaotou_verifier.votes import Asked, State, VoteReport, verify_vote
 
 from chassis.context import Context
+from chassis.crypto.signing import SigningKey
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
 from chassis.refusal import NotFound
-from chassis.signing import SigningKey
 from contracts.commands import votes as asks
 from contracts.commands.bundles import Audience
 from contracts.commands.paper import EnterSlip, HandInPaper, PaperChannel, ResolveSlip

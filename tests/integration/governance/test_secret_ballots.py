@@ -15,8 +15,8 @@ from chassis.context import Context
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
 from contracts.commands import votes as asks
-from ops.databases import Databases
-from ops.postgres import PostgresServer
+from ops.servers.databases import Databases
+from ops.servers.postgres import PostgresServer
 from ops.waiting import wait_until
 from services.governance.vote import timers
 from services.governance.vote.ballot import Ballot, receipt_of

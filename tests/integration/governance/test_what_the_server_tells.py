@@ -8,12 +8,12 @@ import pytest
 import sqlalchemy as sa
 
 from chassis.context import Context
+from chassis.crypto.signing import SigningKey
 from chassis.data import bulk
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
-from chassis.signing import SigningKey
 from ops.cell import Cell
-from ops.postgres import PostgresServer
+from ops.servers.postgres import PostgresServer
 from services.governance.vote import signing, timers
 from services.governance.vote.models import ballot_box, participation
 from tests.support.messages import rows

@@ -11,15 +11,15 @@ import sqlalchemy as sa
 from qiaotou_verifier.check import verify
 
 from chassis.context import Context
+from chassis.crypto.signing import SigningKey
 from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, MalformedCursor, NotFound
-from chassis.signing import SigningKey
 from contracts.commands.figures import Figures
 from contracts.commands.intake import ArchiveCase
 from contracts.events.dispatch import WorkOrderOffered
 from contracts.queries.intake import GetFigures, ListFigureCases, ListLogLeaves, RankCommunities
-from ops.postgres import PostgresServer
+from ops.servers.postgres import PostgresServer
 from services.intake.archive import queries as archive
 from services.intake.archive.keeping import append_all_seals, append_seals
 from services.intake.figures import projection, queries

@@ -5,8 +5,8 @@ from collections.abc import Callable, Iterator
 import pytest
 
 from contracts.streams import STREAMS
-from ops.parking_lot import ParkingLot
-from ops.rabbitmq import RabbitNode
+from ops.parked.repository import ParkingLot
+from ops.servers.rabbitmq import RabbitNode
 from tests.integration.ops.works import SERVICE, Works
 
 

@@ -10,10 +10,10 @@ from click.testing import CliRunner, Result
 from chassis.data.engine import Database
 from contracts.commands.registry import AccountView
 from gateway.answers import Account
-from gateway.repository import SqlSessions
-from gateway.sessions import STAFF, Session, Sessions
-from ops import account_admin
-from ops.account_admin import AccountAdmin
+from gateway.auth.repository import SqlSessions
+from gateway.auth.sessions import STAFF, Session, Sessions
+from ops.admin import accounts
+from ops.admin.accounts import AccountAdmin
 from ops.commands.account import commands
 from services.registry import demo, seed
 from services.registry.accounts.passwords import passwords
@@ -70,7 +70,7 @@ class District:
 
 @pytest.fixture
 def district(database: Callable[[str], str], monkeypatch: pytest.MonkeyPatch) -> Iterator[District]:
-    monkeypatch.setattr(account_admin, "CACHED_S", 0)
+    monkeypatch.setattr(accounts, "CACHED_S", 0)
     for name, value in ENVIRONMENT.items():
         monkeypatch.setenv(name, value)
     for cached in (passwords, person_settings):

@@ -9,14 +9,14 @@ import pytest
 import requests
 
 from contracts import topology
-from ops.broker_access import BrokerAccess, accepts_login
 from ops.cell import Cell
-from ops.department_queues import DepartmentQueues, QueueState
 from ops.errors import OperatorError
-from ops.external_broker import ExternalBroker
 from ops.program import RunningProgram
-from ops.rabbitmq import RabbitNode
-from ops.servers import Broker
+from ops.servers.broker_access import BrokerAccess, accepts_login
+from ops.servers.department_queues import DepartmentQueues, QueueState
+from ops.servers.external_broker import ExternalBroker
+from ops.servers.rabbitmq import RabbitNode
+from ops.servers.servers import Broker
 from tests.support.servers import connect, remove, temporary_cell
 
 pytestmark = pytest.mark.slow
@@ -210,7 +210,7 @@ def test_a_dead_letter_keeps_both_queues(station: Station, queues: DepartmentQue
 def test_a_queue_that_is_consumed_still_is_not_removed(
     station: Station, queues: DepartmentQueues, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("ops.department_queues._CONSUMERS_GONE_S", 0.2)
+    monkeypatch.setattr("ops.servers.department_queues._CONSUMERS_GONE_S", 0.2)
     with connect(station.url(USER)) as connection:
         connection.channel().basic_consume(USER, callback=print)
         with pytest.raises(OperatorError, match="still consumes"):

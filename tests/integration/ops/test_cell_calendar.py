@@ -15,8 +15,8 @@ from chassis.data.engine import Database
 from chassis.processing.events import EventProcessor
 from chassis.working_calendar import Year
 from contracts.events.registry import CalendarPublished
-from ops import doctor
-from ops.cell_calendar import CellCalendar
+from ops.admin import doctor
+from ops.admin.calendar import CellCalendar
 from ops.commands.calendar import load, show
 from ops.errors import OperatorError
 from services.dispatch.responsibility.handlers import EVENTS as DISPATCH

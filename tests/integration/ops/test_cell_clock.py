@@ -19,11 +19,11 @@ from chassis.processing.events import EventProcessor
 from contracts import naming
 from contracts.envelope import decode
 from contracts.topology import REPLIES
+from ops.admin.clock import CellClock
 from ops.cell import SERVICES
-from ops.cell_clock import CellClock
-from ops.draining import drain
 from ops.errors import OperatorError
-from ops.rabbitmq import RabbitNode
+from ops.runtime.draining import drain
+from ops.servers.rabbitmq import RabbitNode
 from tests.support.messages import an_event
 from tests.support.tables import empty
 
@@ -240,7 +240,7 @@ def test_a_clock_that_is_kept_open_moves_over_the_connections_that_it_has(
     clock = district.clock()
     with clock.connected():
         for name in ("monitored_traffic", "Database"):
-            monkeypatch.setattr(f"ops.cell_clock.{name}", none_more)
+            monkeypatch.setattr(f"ops.admin.clock.{name}", none_more)
         clock.advance(DAY)
         assert clock.advance(DAY).ahead == 2 * DAY
     assert district.offsets() == {2 * DAY}
@@ -251,7 +251,7 @@ def test_what_was_taken_is_not_looked_at_again(district: District, monkeypatch: 
     for service in FOLLOWERS:
         district.take(service, event)
     decoded = []
-    monkeypatch.setattr("ops.draining.decode", lambda body: decoded.append(body) or decode(body))
+    monkeypatch.setattr("ops.runtime.draining.decode", lambda body: decoded.append(body) or decode(body))
     with district.clock().connected() as traffic:
         traffic.drain(within_s=SOON)
         looked_at = len(decoded)
@@ -274,7 +274,7 @@ def test_a_service_that_goes_on_sending_is_not_idle(
         )
 
     slept = time.sleep
-    monkeypatch.setattr("ops.draining.time.sleep", sleep)
+    monkeypatch.setattr("ops.runtime.draining.time.sleep", sleep)
     with pytest.raises(OperatorError, match="keep sending"):
         district.drain()
 

@@ -13,9 +13,9 @@ from gateway.media.links import LEAST_KEY_CHARACTERS
 from ops import container
 from ops.cell import PROCESSES, REPOSITORY, Cell
 from ops.definitions import department_codes
-from ops.department_settings import settings
-from ops.postgres import PostgresServer
-from ops.servers import Servers
+from ops.runtime.department_settings import settings
+from ops.servers.postgres import PostgresServer
+from ops.servers.servers import Servers
 
 pytestmark = pytest.mark.slow
 

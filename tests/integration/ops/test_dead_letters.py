@@ -15,12 +15,12 @@ from chassis.bus.publisher import Message, Publisher
 from contracts.envelope import ORDERING_KEY_HEADER
 from contracts.naming import DEPARTMENTS_EXCHANGE, department_queue
 from contracts.topology import DEPARTMENT_DELIVERY_LIMIT, STREAMS
-from ops import dead_letters
-from ops.dead_letters import DeadLetters, FetchedLetters
 from ops.errors import OperatorError
-from ops.parked_message import MessageFilter
-from ops.rabbitmq import RabbitNode
-from ops.unhandled_messages import UnhandledMessages
+from ops.parked import dead_letters
+from ops.parked.dead_letters import DeadLetters, FetchedLetters
+from ops.parked.message import MessageFilter
+from ops.parked.unhandled import UnhandledMessages
+from ops.servers.rabbitmq import RabbitNode
 from tests.support.servers import connect
 from tests.support.toy.process import eventually
 

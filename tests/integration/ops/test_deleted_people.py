@@ -10,21 +10,21 @@ from uuid import UUID
 import pytest
 
 from chassis.context import Context
+from chassis.crypto.period_keys import PERIOD, UNREADABLE_AFTER
+from chassis.crypto.sealing import Spot, UnsealableError
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
-from chassis.period_keys import PERIOD, UNREADABLE_AFTER
 from chassis.principal import Principal, the_system
-from chassis.sealing import Spot, UnsealableError
 from contracts.vocabulary import Role
 from ops.cell import DATABASES, Cell
-from ops.display import Display
 from ops.errors import OperatorError
-from ops.processes import keys_for_persons
 from ops.recovery import keys
 from ops.recovery.backup import Backup
 from ops.recovery.keys import Keys
 from ops.recovery.restore import Restore
-from ops.servers import Servers
+from ops.runtime.display import Display
+from ops.runtime.processes import keys_for_persons
+from ops.servers.servers import Servers
 from services.registry import seed
 from services.registry.people import reads
 from services.registry.people.deletion import delete_person, keep_deleted

@@ -6,8 +6,8 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from ops.delivery import delivery_variables, problems
 from ops.errors import OperatorError
+from ops.runtime.delivery import delivery_variables, problems
 from tests.support.mailbox import mailbox
 from tests.support.sms_provider import sms_provider
 from tests.support.tls import certificate

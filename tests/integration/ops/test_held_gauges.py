@@ -6,7 +6,7 @@ import psycopg
 
 from chassis.bus.inbound import Inbound
 from chassis.health import InboxCollector
-from ops.parking_lot import ParkingLot
+from ops.parked.repository import ParkingLot
 from tests.integration.ops.works import SERVICE, Works, a_lamp
 
 

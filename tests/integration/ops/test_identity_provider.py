@@ -1,6 +1,6 @@
 """What `./qiaotou doctor` says of the identity provider."""
 
-from ops.doctor import identity_provider
+from ops.admin.doctor import identity_provider
 from tests.support.token_issuer import issuing
 
 

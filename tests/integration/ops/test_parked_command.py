@@ -12,14 +12,14 @@ from chassis.bus.inbound import Inbound
 from chassis.data.engine import Database
 from chassis.processing import parking
 from contracts.streams import STREAMS
-from ops import doctor
+from ops.admin import doctor
 from ops.cell import Cell
 from ops.cli import main
-from ops.databases import Databases
-from ops.display import Display
-from ops.parked_view import show_open
-from ops.rabbitmq import RabbitNode
-from ops.unhandled_messages import unhandled_messages_of
+from ops.parked.unhandled import unhandled_messages_of
+from ops.parked.view import show_open
+from ops.runtime.display import Display
+from ops.servers.databases import Databases
+from ops.servers.rabbitmq import RabbitNode
 from tests.integration.ops.works import SERVICE, a_lamp
 from tests.support.servers import connect
 from tests.support.toy.process import eventually

@@ -5,7 +5,7 @@ from chassis.bus.inbound import Inbound
 from chassis.processing import parking
 from contracts.envelope import ORDERING_KEY_HEADER
 from ops.errors import OperatorError
-from ops.parking_lot import ParkingLot
+from ops.parked.repository import ParkingLot
 from tests.integration.ops.works import SERVICE, Works, a_lamp
 
 pytestmark = pytest.mark.slow

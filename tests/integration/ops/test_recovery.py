@@ -23,19 +23,19 @@ from contracts.streams import STREAMS, follows
 from ops.cell import DATABASES, SERVICES, Cell
 from ops.commands.recovery import restore
 from ops.department_list import DepartmentList
-from ops.display import Display
 from ops.errors import OperatorError
-from ops.postgres import PostgresServer
-from ops.processes import sealing_keys, signing_key
 from ops.program import RunningProgram
 from ops.recovery import keys, manifest
 from ops.recovery.backup import Backup, verify
 from ops.recovery.manifest import Manifest
 from ops.recovery.restore import Restore, check_backup, resume_databases
 from ops.recovery.rollback import next_epoch
-from ops.servers import Servers, saved_servers
-from ops.startup import check_restore_complete, restore_marker
-from ops.supervision import Supervisor
+from ops.runtime.display import Display
+from ops.runtime.processes import sealing_keys, signing_key
+from ops.runtime.startup import check_restore_complete, restore_marker
+from ops.runtime.supervision import Supervisor
+from ops.servers.postgres import PostgresServer
+from ops.servers.servers import Servers, saved_servers
 from tests.support.servers import remove, temporary_cell
 
 pytestmark = pytest.mark.slow
@@ -448,7 +448,7 @@ def test_the_rest_is_not_done_for_a_cell_that_runs_or_has_its_own_database(
 
 
 def test_a_restore_that_was_broken_off_is_not_started(elsewhere: Cell) -> None:
-    from ops.startup import Startup  # noqa: PLC0415 - what it starts is a whole cell
+    from ops.runtime.startup import Startup  # noqa: PLC0415 - what it starts is a whole cell
 
     restore_marker(elsewhere).touch()
     with pytest.raises(OperatorError, match="interrupted"):

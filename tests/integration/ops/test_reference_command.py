@@ -8,8 +8,8 @@ import pytest
 from click.testing import CliRunner, Result
 
 from chassis.data.engine import Database
+from ops.admin.reference import ReferenceAdmin
 from ops.commands.reference import commands
-from ops.reference_admin import ReferenceAdmin
 from services.registry import seed
 
 

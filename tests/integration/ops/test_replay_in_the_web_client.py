@@ -9,7 +9,7 @@ from chassis.refusal import Forbidden, IllegalTransition, NotFound
 from contracts.envelope import uuid7
 from contracts.parked import ListParked, ReplayParked
 from contracts.vocabulary import Role
-from ops.parking_lot import ParkingLot
+from ops.parked.repository import ParkingLot
 from services.parked import list_parked, replay_parked
 from tests.integration.ops.works import Works, a_lamp
 

@@ -11,11 +11,11 @@ from chassis.data.engine import Database
 from chassis.relay import databases as databases_of_relay
 from contracts import naming, topology
 from ops.cell import Cell
-from ops.databases import Databases, check_sessions
 from ops.errors import OperatorError
-from ops.postgres import PostgresServer
 from ops.program import RunningProgram
-from ops.rabbitmq import RabbitNode
+from ops.servers.databases import Databases, check_sessions
+from ops.servers.postgres import PostgresServer
+from ops.servers.rabbitmq import RabbitNode
 from ops.waiting import wait_until
 from tests.support.servers import connect, end, remove, temporary_cell
 

@@ -6,7 +6,7 @@ import pytest
 from chassis.processing import parking, settling
 from chassis.processing.chain import unknown_hashes
 from ops.errors import OperatorError
-from ops.parking_lot import ParkingLot
+from ops.parked.repository import ParkingLot
 from tests.integration.ops.works import SERVICE, Works, a_lamp
 
 

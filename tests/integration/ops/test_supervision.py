@@ -8,7 +8,7 @@ import pytest
 
 from ops.cell import Cell
 from ops.program import CELL_VARIABLE, Program, processes_of
-from ops.supervision import Supervisor
+from ops.runtime.supervision import Supervisor
 
 STAGES = (("first",), ("second",))
 

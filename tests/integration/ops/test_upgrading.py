@@ -7,12 +7,12 @@ import pytest
 
 from chassis.data.migrate import migrate
 from ops.cell import Cell
-from ops.databases import Databases, migrations_of
 from ops.errors import OperatorError
-from ops.major_version import convert, old_programs
-from ops.postgres import PostgresServer
 from ops.program import RunningProgram
-from ops.rehearsal import try_on_a_copy
+from ops.servers.databases import Databases, migrations_of
+from ops.servers.postgres import PostgresServer
+from ops.upgrade.dry_run import try_on_a_copy
+from ops.upgrade.postgresql import convert, old_programs
 from tests.support.servers import remove, temporary_cell
 
 pytestmark = pytest.mark.slow

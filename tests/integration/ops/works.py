@@ -13,7 +13,7 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import EventProcessor, on
 from contracts.naming import PARTITIONS, inbox_queue
-from ops.rabbitmq import RabbitNode
+from ops.servers.rabbitmq import RabbitNode
 from tests.support.messages import an_event
 from tests.support.servers import connect
 

@@ -3,7 +3,7 @@ from collections.abc import Callable, Iterator
 import pytest
 
 from chassis.data.engine import Database
-from ops.databases import Databases
+from ops.servers.databases import Databases
 from services.registry import seed
 from services.registry.accounts.passwords import passwords
 from services.registry.people.settings import person_settings

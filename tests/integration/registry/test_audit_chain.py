@@ -10,7 +10,7 @@ from structlog.testing import capture_logs
 
 from chassis.data.engine import Database
 from chassis.processing.chain import linked, unknown_hashes
-from ops import audit
+from ops.admin import audit
 from services.registry.audit import HeadLog
 from tests.integration.registry.test_noted_callers import noting, told
 from tests.integration.registry.test_people import CLERK, flower, reveal

@@ -11,8 +11,8 @@ import pytest
 import sqlalchemy as sa
 
 from chassis.context import Context
+from chassis.crypto.period_keys import new_file, period_of, read, replace
 from chassis.data.engine import Database
-from chassis.period_keys import new_file, period_of, read, replace
 from chassis.principal import SHARED_PHONE, Principal
 from contracts.commands.callers import NoteCaller
 from contracts.commands.data_requests import AnswerDataRequest, AskAboutOwnData, DataWish

@@ -6,7 +6,7 @@ import pytest
 from click.testing import CliRunner, Result
 
 from chassis.data.engine import Database
-from ops import people_admin
+from ops.admin import people
 from ops.cell import Cell
 from ops.cli import main
 from services.registry.importing import background
@@ -31,12 +31,12 @@ def run(estate: Database, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> It
     keys = {"QIAOTOU_SEALING_KEYS": f"1:{'1' * 64}", "QIAOTOU_INDEX_KEY": "a" * 64, "QIAOTOU_MODE": "test"}
     for name, value in keys.items():
         monkeypatch.setenv(name, value)
-    monkeypatch.setattr(people_admin, "keys_for_persons", lambda _: keys)
+    monkeypatch.setattr(people, "keys_for_persons", lambda _: keys)
     monkeypatch.setattr(Cell, "mode", "test")
     (tmp_path / "run").mkdir()
     servers = type("Servers", (), {"databases": _Databases(estate)})
-    monkeypatch.setattr(people_admin, "Servers", lambda _: servers)
-    monkeypatch.setattr(people_admin.time, "sleep", lambda _: background.work(estate))
+    monkeypatch.setattr(people, "Servers", lambda _: servers)
+    monkeypatch.setattr(people.time, "sleep", lambda _: background.work(estate))
 
     def run(*arguments: str) -> Result:
         return CliRunner().invoke(main, ["people", "--cell", str(tmp_path), "import", *arguments])

@@ -6,10 +6,10 @@ from uuid import UUID, uuid4
 
 import pytest
 
+from chassis.crypto.transit import Recipient, sealed_for
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import NotFound
-from chassis.transit import Recipient, sealed_for
 from contracts.commands.imports import ImportState, ImportView, StartImport
 from contracts.commands.people import ImportKind
 from contracts.queries.imports import GetImport, GetImportFile

@@ -7,8 +7,8 @@ import msgspec
 import pytest
 import sqlalchemy as sa
 
+from chassis.crypto.merkle import Frontier, leaf_hash
 from chassis.data.engine import Database
-from chassis.merkle import Frontier, leaf_hash
 from chassis.principal import INHERITED, Principal
 from chassis.refusal import MalformedCursor, NotFound
 from contracts import roll

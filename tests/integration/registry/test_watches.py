@@ -13,7 +13,7 @@ from contracts.queries.rounds import (
     ListEntries,
     ListWatches,
 )
-from ops.delivery import problems
+from ops.runtime.delivery import problems
 from services.registry.people.deletion import delete_person
 from services.registry.people.own_data import own_record
 from services.registry.rounds.handlers import forget_left_homes

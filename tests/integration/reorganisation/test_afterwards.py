@@ -7,8 +7,8 @@ import pytest
 from msgspec.structs import replace
 from qiaotou_verifier.check import verify
 
+from chassis.crypto.signing import SigningKey
 from chassis.principal import INHERITED
-from chassis.signing import SigningKey
 from contracts.commands.funds import ReverseEntry
 from contracts.commands.intake import ArchiveCase
 from contracts.commands.reorganisations import EditReorganisation

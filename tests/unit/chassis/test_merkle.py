@@ -4,7 +4,7 @@ from hashlib import sha256
 
 import pytest
 
-from chassis.merkle import Frontier, leaf_hash
+from chassis.crypto.merkle import Frontier, leaf_hash
 
 LEAVES = ("", "00", "10", "2021", "3031", "40414243", "5051525354555657", "606162636465666768696a6b6c6d6e6f")
 ROOTS = (

@@ -6,7 +6,7 @@ from uuid import UUID
 
 import pytest
 
-from chassis.period_keys import (
+from chassis.crypto.period_keys import (
     PERIOD,
     UNREADABLE_AFTER,
     DestroyedKeyError,
@@ -16,8 +16,8 @@ from chassis.period_keys import (
     read,
     replace,
 )
-from chassis.sealing import NoSealingKeysError, Spot, UnsealableError, Vault
-from chassis.transit import sealed_for
+from chassis.crypto.sealing import NoSealingKeysError, Spot, UnsealableError, Vault
+from chassis.crypto.transit import sealed_for
 
 HERE = Spot("person", UUID(int=1), "phone")
 KEYS, INDEX = f"1:{'1' * 64}", "a" * 64

@@ -2,7 +2,7 @@ from uuid import UUID
 
 import pytest
 
-from chassis.sealing import NoSealingKeysError, Spot, UnsealableError, Vault, version_of
+from chassis.crypto.sealing import NoSealingKeysError, Spot, UnsealableError, Vault, version_of
 
 ROW, OTHER = UUID(int=1), UUID(int=2)
 HERE = Spot("person", ROW, "phone")

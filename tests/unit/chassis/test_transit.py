@@ -1,6 +1,6 @@
 import pytest
 
-from chassis.transit import Recipient, UnreadableFileError, sealed_for
+from chassis.crypto.transit import Recipient, UnreadableFileError, sealed_for
 
 FILE = "户编码,姓名\n".encode() * 1_000
 

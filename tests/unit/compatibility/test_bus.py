@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ops.compatibility.bus import breaks
+from devtools.compatibility.bus import breaks
 
 STRING = {"type": "string"}
 

@@ -3,8 +3,8 @@
 import click
 import pytest
 
-from ops.compatibility.commands import commands
-from ops.compatibility.surface import called
+from devtools.compatibility.commands import commands
+from devtools.compatibility.surface import called
 
 Parameters = tuple[click.Parameter, ...]
 

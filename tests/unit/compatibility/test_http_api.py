@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ops.compatibility.http_api import breaks
+from devtools.compatibility.http_api import breaks
 
 Change = Callable[[dict[str, Any]], object]
 STRING = {"type": "string"}

@@ -4,7 +4,7 @@ import msgspec
 import pytest
 
 from contracts.events import ALL
-from ops.compatibility.messages import breaks
+from devtools.compatibility.messages import breaks
 from tests.contract import goldens
 
 EVENT = goldens.on_the_bus()[0]

@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from ops.compatibility.packages import in_javascript, in_python
-from ops.compatibility.surface import called
+from devtools.compatibility.packages import in_javascript, in_python
+from devtools.compatibility.surface import called
 
 
 class Order:

@@ -4,10 +4,10 @@ import json
 import re
 
 from contracts import asyncapi, department
+from devtools.compatibility import bus, http_api, messages, surface
+from devtools.compatibility.baselines import Baseline, baselines, corrections
+from devtools.compatibility.breaks import report
 from gateway import openapi
-from ops.compatibility import bus, http_api, messages, surface
-from ops.compatibility.baselines import Baseline, baselines, corrections
-from ops.compatibility.breaks import report
 from tests.contract import goldens
 from tests.support.released import EVERY
 

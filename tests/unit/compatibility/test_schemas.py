@@ -4,9 +4,9 @@ from typing import Any
 
 import pytest
 
-from ops.compatibility.inputs import Inputs
-from ops.compatibility.outputs import Outputs
-from ops.compatibility.schemas import Reader
+from devtools.compatibility.inputs import Inputs
+from devtools.compatibility.outputs import Outputs
+from devtools.compatibility.schemas import Reader
 
 STRING, NULL = {"type": "string"}, {"type": "null"}
 UUID = {"type": "string", "format": "uuid"}

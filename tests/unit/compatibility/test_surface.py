@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from ops.compatibility.surface import breaks
+from devtools.compatibility.surface import breaks
 
 SURFACE: dict[str, Any] = {
     "commands": {},

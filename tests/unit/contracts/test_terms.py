@@ -1,6 +1,6 @@
 from contracts.terms import TERMS
 from contracts.vocabulary import Role
-from ops.lifecycle import MACHINES, chinese_words
+from devtools.lifecycle import MACHINES, chinese_words
 
 NAMES = (
     "case",

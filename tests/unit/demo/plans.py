@@ -2,7 +2,7 @@
 
 from functools import cache
 
-from demo.plan import Plan, half_year
+from demo.plans.plan import Plan, half_year
 from services.registry import reference_data
 from tests.support.examples import examples
 

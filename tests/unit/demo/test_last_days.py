@@ -5,8 +5,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from demo.last_days import last_days
 from demo.pictures import PAPER
+from demo.plans.last_days import last_days
 from tests.support.examples import every
 from tests.unit.demo.plans import DATA
 from tests.unit.demo.test_plan_follows_lifecycles import Walk

@@ -7,10 +7,10 @@ from fractions import Fraction
 
 import pytest
 
-from demo.plan import Plan, half_year
-from demo.planned_case import Action, ActionKind, PlannedCase
-from demo.slots import BEGIN, END
-from demo.volumes import REFORMED, apportion, scaled
+from demo.plans.plan import Plan, half_year
+from demo.plans.planned_case import Action, ActionKind, PlannedCase
+from demo.plans.slots import BEGIN, END
+from demo.plans.volumes import REFORMED, apportion, scaled
 from tests.unit.demo.plans import DATA, SCALES, SEEDS, planned
 
 pytestmark = pytest.mark.whole

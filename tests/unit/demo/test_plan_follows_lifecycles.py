@@ -8,8 +8,8 @@ from pathlib import Path
 import msgspec
 import pytest
 
-from demo.plan import Plan
-from demo.planned_case import Action, ActionKind, FinalState, PlannedCase
+from demo.plans.plan import Plan
+from demo.plans.planned_case import Action, ActionKind, FinalState, PlannedCase
 from tests.unit.demo.plans import SEEDS, planned
 
 UNIT = Path(__file__).parents[1]

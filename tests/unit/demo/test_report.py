@@ -8,9 +8,9 @@ import pytest
 from rich.console import Console
 
 from demo import report_view
+from demo.plans.volumes import REFORMED
 from demo.report import DemoReport, build_report, percent, verification_of
 from demo.report_view import community_names
-from demo.volumes import REFORMED
 from tests.unit.demo.plans import DATA, planned
 
 PLAN = planned(2012)

@@ -1,7 +1,7 @@
 from datetime import date, time
 
 from chassis.working_calendar import Calendar
-from demo.slots import BEGIN, END, Slots
+from demo.plans.slots import BEGIN, END, Slots
 from services.registry.calendar.published import known_years
 
 CALENDAR = Calendar.of(known_years())

@@ -5,8 +5,8 @@ from threading import Barrier
 
 import pytest
 
+from demo.http_client import Client
 from demo.users import Users
-from ops.http_client import Client
 
 THREADS = 3
 

@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 
 from contracts.department import CompleteOrder, OrderOffered, Reconcile, ReplyAccepted, SignOrder
+from demo.subscriber import Message, Subscriber
 from fault.history import CLIENTS, RECEIVED, Log, Outcome, entries, received_messages
 from fault.load import department as module
 from fault.load.department import RECONCILE_AFTER_S, REPEAT_AFTER_S, Department
-from ops.subscriber import Message, Subscriber
 
 ORDER = {
     "order_id": "0195b0a6-0000-7000-8000-000000000001",

@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
+from demo.http_client import RefusedError
 from fault.history import CLIENTS, Log, Outcome, entries
 from fault.load import recording_client as module
 from fault.load.recording_client import GivenUpError, LongestWait, RecordingClient, Request
-from ops.http_client import RefusedError
 
 REQUEST = Request("r0000007", "report", "worker-c01-g01", "token", "/api/v1/cases", {"grid": "c01-g01"})
 HANG_UP = 0

@@ -3,8 +3,8 @@ import io
 import pytest
 from rich.console import Console
 
-from ops import checks
-from ops.display import Display
+from devtools import checks
+from ops.runtime.display import Display
 
 
 @pytest.fixture

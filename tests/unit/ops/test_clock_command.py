@@ -11,7 +11,7 @@ from contracts.streams import follows
 from ops.cell import Cell
 from ops.cli import main
 from ops.commands.clock import Duration, Moment
-from ops.servers import save_servers
+from ops.servers.servers import save_servers
 
 
 @pytest.mark.parametrize(

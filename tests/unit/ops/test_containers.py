@@ -14,7 +14,7 @@ from ops.cell import REPOSITORY, SERVICES, Cell
 from ops.container import prepare
 from ops.errors import OperatorError
 from ops.process_counts import kind_of, names_of, read_counts
-from ops.startup import restore_marker
+from ops.runtime.startup import restore_marker
 
 COMPOSE = yaml.safe_load((REPOSITORY / "docker-compose.yml").read_text(encoding="utf-8"))
 MORE = yaml.safe_load(

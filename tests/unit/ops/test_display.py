@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from ops.display import Display
+from ops.runtime.display import Display
 
 ONE_CELL = 12.2
 

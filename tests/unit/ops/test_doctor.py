@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 import pytest
 
-from ops import doctor
+from ops.admin import doctor
 from ops.cell import Cell
 
 GIB = 2**30

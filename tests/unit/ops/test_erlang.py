@@ -2,7 +2,7 @@ import os
 
 import pytest
 
-from ops import erlang
+from ops.servers import erlang
 
 
 @pytest.mark.parametrize(("cores", "has_one"), [(None, True), (2, True), (4, False)])

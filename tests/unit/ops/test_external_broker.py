@@ -10,10 +10,10 @@ import pytest
 import requests
 
 from contracts import topology
-from ops.broker_version import check_version
 from ops.cell import Cell
 from ops.errors import OperatorError
-from ops.external_broker import ExternalBroker
+from ops.servers.broker_version import check_version
+from ops.servers.external_broker import ExternalBroker
 
 CODES = ("CGJ", "GAF")
 LIMITS: list[dict[str, Any]] = [

@@ -6,8 +6,8 @@ from contextlib import ExitStack, closing
 import pytest
 
 from bench.client import LoadClient
-from ops import http_client
-from ops.http_client import Client, RefusedError
+from demo import http_client
+from demo.http_client import Client, RefusedError
 from tests.support.answers import Answers
 
 WHOLE = b'HTTP/1.1 201 Created\r\nContent-Length: 12\r\n\r\n{"ok": true}'

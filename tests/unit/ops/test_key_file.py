@@ -7,11 +7,11 @@ from pathlib import Path
 
 import pytest
 
-from ops import period_keys
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.recovery import keys
 from ops.recovery.manifest import Manifest
+from ops.runtime import period_keys
 
 PASSWORD = "broker:department.CGJ"
 

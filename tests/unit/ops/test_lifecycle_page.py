@@ -9,8 +9,8 @@ from typing import Any, ClassVar
 import pytest
 
 from chassis.lifecycle import Row, Trigger
-from ops import lifecycle
-from ops.lifecycle import MACHINES, Machine, chinese_words, diagram, document, rows
+from devtools import lifecycle
+from devtools.lifecycle import MACHINES, Machine, chinese_words, diagram, document, rows
 
 
 class State(StrEnum):
@@ -115,4 +115,4 @@ def test_a_stale_page_is_noticed_and_written_anew(
     with lifecycle.PATH.open("a", encoding="utf-8") as page:
         page.write("An edit by hand.\n")
     assert lifecycle.main(["--check"]) == 1
-    assert "python -m ops.lifecycle" in capsys.readouterr().err
+    assert "python -m devtools.lifecycle" in capsys.readouterr().err

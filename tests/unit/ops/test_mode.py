@@ -10,12 +10,12 @@ from demo.__main__ import main as demo
 from ops import container
 from ops.cell import Cell
 from ops.cli import main
-from ops.display import Display
 from ops.errors import OperatorError
-from ops.mode import requested, settled
-from ops.production import check_passwords
-from ops.servers import saved_servers
-from ops.startup import Startup
+from ops.runtime.display import Display
+from ops.runtime.mode import requested, settled
+from ops.runtime.production import check_passwords
+from ops.runtime.startup import Startup
+from ops.servers.servers import saved_servers
 
 
 @pytest.fixture

@@ -3,9 +3,10 @@ from typing import Any
 
 import pytest
 
-from ops import debian, doctor
+from ops.admin import doctor
 from ops.cell import REPOSITORY
 from ops.errors import OperatorError
+from ops.servers import debian
 
 
 @pytest.fixture

@@ -11,10 +11,10 @@ from chassis.processing.parking import FORK, SUSPECTED
 from contracts.envelope import utc_now
 from ops.commands import parked
 from ops.commands.parked import Since
-from ops.display import Display
 from ops.errors import OperatorError
-from ops.parked_message import MessageFilter, Parked, format_duration, grouped
-from ops.parked_view import show_list
+from ops.parked.message import MessageFilter, Parked, format_duration, grouped
+from ops.parked.view import show_list
+from ops.runtime.display import Display
 
 NOON = datetime(2026, 11, 28, 4, 0, tzinfo=UTC)
 CASE = "0193a7c2-5b1e-7c7a-9d3e-2f4b6a8c0d1e"

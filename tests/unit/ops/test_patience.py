@@ -8,11 +8,11 @@ from types import SimpleNamespace
 
 import pytest
 
-from ops import patience, reference_events
-from ops.display import Display
 from ops.errors import OperatorError
-from ops.patience import LONGEST_S, Patience, effort_s
-from ops.reference_events import wait_for_reference_data
+from ops.runtime import reference_events, startup_timeout
+from ops.runtime.display import Display
+from ops.runtime.reference_events import wait_for_reference_data
+from ops.runtime.startup_timeout import LONGEST_S, Patience, effort_s
 
 
 class Clock:
@@ -31,7 +31,7 @@ class Clock:
 @pytest.fixture
 def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
     made = Clock()
-    monkeypatch.setattr(patience, "time", made)
+    monkeypatch.setattr(startup_timeout, "time", made)
     monkeypatch.setattr(reference_events, "time", made)
     return made
 
@@ -42,7 +42,7 @@ def ends_after(
     """Let a program start that never gets ready; return when patience ends, and what was said."""
     supervisor = SimpleNamespace(processes=lambda: {"intake": SimpleNamespace(pid=1)})
     began, display = clock.now, Display(record=True)
-    monkeypatch.setattr(patience, "effort_s", lambda _pid: effort(clock.now - began))
+    monkeypatch.setattr(startup_timeout, "effort_s", lambda _pid: effort(clock.now - began))
     waiting = Patience(supervisor, display)  # type: ignore[arg-type]
     while not waiting.is_over(["intake"]):
         clock.sleep(0.5)

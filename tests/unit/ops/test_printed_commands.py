@@ -4,7 +4,7 @@ import subprocess
 from pathlib import Path
 
 from ops.cell import Cell
-from ops.department_settings import loading, settings_path
+from ops.runtime.department_settings import loading, settings_path
 
 
 def test_settings_are_loaded_from_a_folder_with_blanks(tmp_path: Path) -> None:

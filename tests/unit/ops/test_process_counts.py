@@ -9,9 +9,9 @@ from ops.cli import main
 from ops.definitions import department_codes
 from ops.errors import OperatorError
 from ops.process_counts import read_counts
-from ops.processes import applications
 from ops.program import Program
-from ops.servers import Servers, save_servers
+from ops.runtime.processes import applications
+from ops.servers.servers import Servers, save_servers
 
 
 @pytest.fixture

@@ -4,13 +4,13 @@ from uuid import UUID
 import pytest
 from click.testing import CliRunner
 
-from chassis.sealing import Spot, Vault
+from chassis.crypto.sealing import Spot, Vault
 from ops.cell import Cell
 from ops.cli import people
 from ops.errors import OperatorError
-from ops.processes import Wiring, applications
 from ops.program import base_environment
-from ops.servers import Servers, save_servers
+from ops.runtime.processes import Wiring, applications
+from ops.servers.servers import Servers, save_servers
 
 GIVEN = {
     "QIAOTOU_WORKING_HOURS": "09:00-12:00,13:30-17:30",

@@ -2,7 +2,7 @@ from pathlib import Path
 
 import pytest
 
-from ops import pytest_run
+from devtools import pytest_run
 from ops.cell import REPOSITORY
 
 FAILS_ONCE = """

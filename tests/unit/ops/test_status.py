@@ -4,8 +4,8 @@ from contextlib import closing
 
 import pytest
 
-from ops import status
-from ops.status import alarms
+from ops.runtime import status
+from ops.runtime.status import alarms
 from tests.support.answers import Answers
 
 MEMORY, DISK, FILES = (

@@ -6,7 +6,7 @@ import pytest
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.program import Program
-from ops.supervision import configuration, ini_value
+from ops.runtime.supervision import configuration, ini_value
 
 
 def test_a_percent_sign_is_not_taken_for_an_expansion() -> None:

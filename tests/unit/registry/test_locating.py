@@ -4,7 +4,7 @@ import pytest
 
 from contracts.events.registry import Tier
 from contracts.vocabulary import Point
-from demo.locations import grids_of, location_in
+from demo.plans.locations import grids_of, location_in
 from services.registry import reference_data
 from services.registry.organisation.locating import nearest_grid
 from services.registry.organisation.place import Place

@@ -8,7 +8,7 @@ import pytest
 
 from chassis.lifecycle import Trigger
 from contracts.commands import governance
-from ops import forms
+from devtools import forms
 from services.dispatch.work_order import lifecycle as work_order
 from services.governance.hearing import lifecycle as hearing
 from services.governance.topic import lifecycle as topic

@@ -1,0 +1,1 @@
+"""Generated cases, orders and messages that fill a cell before a measurement."""

@@ -1,0 +1,61 @@
+"""What notify and governance keep of generated cases: messages, and what waits for the conference. Pure."""
+
+from collections.abc import Iterator
+from uuid import UUID, uuid5
+
+from bench.generated.timelines import Life
+from services.governance.meeting.lifecycle import State as ItemState
+from services.governance.meeting.meeting import Item, item_id_of
+from services.intake.case.lifecycle import State, Step
+from services.notify.message.message import Note
+from services.notify.message.repository import NewMessage
+from services.notify.message.templates import Template
+
+# What the reporter hears of each step.
+_HEARD = {
+    Step.REPORT: Template.REPORTED,
+    Step.CLASSIFY: Template.CLASSIFIED,
+    Step.ORDER_SIGNED: Template.STARTED,
+    Step.ORDER_SUSPENDED: Template.SUSPENDED,
+    Step.ORDER_COMPLETED: Template.ANSWERED,
+    Step.PASS_CHECK: Template.CHECKED,
+    Step.RECORD_DISSATISFIED: Template.ESCALATED,
+    Step.RECORD_SATISFIED: Template.CLOSED,
+    Step.ARCHIVE: Template.ARCHIVED,
+    Step.MERGE: Template.MERGED,
+    Step.REFUSE: Template.REFUSED,
+    Step.WITHDRAW: Template.WITHDRAWN,
+}
+
+
+def messages_of(life: Life) -> Iterator[NewMessage]:
+    """Yield the messages to a case's reporter, oldest first."""
+    case = life.case
+    for entry in life.entries if case.reporter_id is not None else ():
+        if template := _HEARD.get(entry.step):
+            assert case.reporter_id is not None
+            note = Note(case.reporter_id, template, case.case_id, case.number, case.category, entry.at)
+            yield NewMessage(_event_id(case.case_id, entry.position), note)
+
+
+def item_of(life: Life) -> Item | None:
+    """Return what waits for the joint conference, None where the case does not."""
+    case = life.case
+    if case.state is not State.AWAITING_CONFERENCE:
+        return None
+    assert case.category is not None, "an escalated case has a category"
+    return Item(
+        id=item_id_of(case.case_id, case.conferences),
+        case_id=case.case_id,
+        number=case.number,
+        category=case.category,
+        community=case.community,
+        cycle=case.cycle,
+        conference=case.conferences,
+        escalated_at=case.state_since,
+        state=ItemState.WAITING,
+    )
+
+
+def _event_id(case_id: UUID, position: int) -> UUID:
+    return uuid5(case_id, f"event {position}")

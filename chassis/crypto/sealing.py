@@ -1,0 +1,199 @@
+"""Encrypted columns: AES-256-GCM with versioned keys, searchable by a keyed hash.
+
+An encrypted value consists of a header that names its key, a random nonce (twelve bytes) and the ciphertext
+with its tag. The header is the version of the key (two bytes); or zero, the period and the version (two bytes
+each), where a key that is destroyed with its period is mixed in. Table, row and column are authenticated with
+the value, so one that is copied to another place cannot be decrypted there. Source: NIST SP 800-38D.
+"""
+
+import hmac
+import re
+from collections.abc import Mapping
+from contextlib import suppress
+from datetime import datetime
+from hashlib import sha256
+from pathlib import Path
+from secrets import token_bytes
+from typing import NamedTuple
+from uuid import UUID
+
+from cryptography.exceptions import InvalidTag
+from cryptography.hazmat.primitives.ciphers.aead import AESGCM
+
+from chassis.crypto.period_keys import DestroyedKeyError, PeriodKeys
+from chassis.crypto.transit import Recipient, UnreadableFileError
+
+# The length of the hashes by which values are found.
+HASH_BYTES = 32
+_NUMBER_BYTES, _NONCE_BYTES = 2, 12
+_OF_PERIOD = bytes(_NUMBER_BYTES)
+_KEYS = re.compile(r"[1-9][0-9]{0,4}:[0-9a-f]{64}(,[1-9][0-9]{0,4}:[0-9a-f]{64})*")
+_INDEX_KEY = re.compile(r"[0-9a-f]{64}")
+_LARGEST_VERSION = 2**16 - 1
+
+
+class NoSealingKeysError(RuntimeError):
+    """`QIAOTOU_SEALING_KEYS` or `QIAOTOU_INDEX_KEY` is missing or malformed."""
+
+
+class UnsealableError(RuntimeError):
+    """A value cannot be decrypted: it was changed or moved, or its key is unknown."""
+
+
+class Spot(NamedTuple):
+    """The place where an encrypted value is stored."""
+
+    table: str
+    row: UUID
+    column: str
+
+    @property
+    def data(self) -> bytes:
+        """The bytes that are authenticated with the value."""
+        return f"{self.table}\0{self.row}\0{self.column}".encode()
+
+
+class Vault:
+    """Encrypts and decrypts values; encrypts with the highest version of the key, in the present period."""
+
+    def __init__(
+        self, keys: Mapping[int, bytes], *, index_key: bytes, periods: PeriodKeys | None = None
+    ) -> None:
+        self._keys = keys
+        self._index_key = index_key
+        self._ciphers: dict[bytes, AESGCM] = {}
+        self.version = max(keys)
+        self.periods = periods
+
+    @classmethod
+    def parse(cls, keys: str, index_key: str, period_keys: str = "") -> "Vault":
+        """Parse `1:<64 hex>,2:<64 hex>` and 64 hex digits; `period_keys` is the path of a file, if any.
+
+        Raises: NoSealingKeysError.
+        """
+        if not _KEYS.fullmatch(keys) or not _INDEX_KEY.fullmatch(index_key):
+            raise NoSealingKeysError("QIAOTOU_SEALING_KEYS and QIAOTOU_INDEX_KEY are missing or malformed")
+        pairs = [each.split(":") for each in keys.split(",")]
+        known = {int(version): bytes.fromhex(key) for version, key in pairs}
+        if len(known) != len(pairs) or max(known) > _LARGEST_VERSION:
+            raise NoSealingKeysError(
+                "the versions in QIAOTOU_SEALING_KEYS must be distinct and at most 65535"
+            )
+        try:
+            periods = PeriodKeys(Path(period_keys)) if period_keys else None
+        except (OSError, ValueError) as error:
+            raise NoSealingKeysError(f"{period_keys} (QIAOTOU_PERIOD_KEYS) cannot be read") from error
+        return cls(known, index_key=bytes.fromhex(index_key), periods=periods)
+
+    @property
+    def header(self) -> bytes:
+        """What values begin with that are encrypted now; others have an older key."""
+        version = _number(self.version)
+        return version if self.periods is None else _OF_PERIOD + _number(self.periods.current) + version
+
+    def follow(self, now: datetime) -> int:
+        """Begin the period that the cell clock has reached, if it is a new one; return the present one."""
+        if self.periods is None:
+            return 0
+        self.periods.reach(now)
+        return self.periods.current
+
+    def settle(self, period: int) -> None:
+        """Destroy the keys that nothing needs, now that everything is encrypted with that of `period`."""
+        if self.periods is not None and self.periods.settle(period):
+            self._ciphers.clear()
+
+    def seal(self, text: str, spot: Spot) -> bytes:
+        """Encrypt a value that is stored at `spot`."""
+        header, nonce = self.header, token_bytes(_NONCE_BYTES)
+        return header + nonce + self._cipher(header).encrypt(nonce, text.encode(), spot.data)
+
+    def open(self, sealed: bytes, spot: Spot) -> str:
+        """Decrypt a value that was stored at `spot`. Raises: UnsealableError."""
+        length = 3 * _NUMBER_BYTES if sealed.startswith(_OF_PERIOD) else _NUMBER_BYTES
+        header, nonce = sealed[:length], sealed[length : length + _NONCE_BYTES]
+        try:
+            return self._cipher(header).decrypt(nonce, sealed[length + _NONCE_BYTES :], spot.data).decode()
+        except (InvalidTag, ValueError) as error:
+            raise UnsealableError("the value was changed or moved") from error
+
+    def _cipher(self, header: bytes) -> AESGCM:
+        """Return the cipher of a header. Raises: UnsealableError."""
+        found = self._ciphers.get(header)
+        if found is None:
+            found = self._ciphers[header] = AESGCM(self._key(header))
+        return found
+
+    def _key(self, header: bytes) -> bytes:
+        key = self._keys.get(int.from_bytes(header[-_NUMBER_BYTES:]))
+        if key is None:
+            raise UnsealableError("the version of the key is unknown")
+        if len(header) == _NUMBER_BYTES:
+            return key
+        if self.periods is None:
+            raise UnsealableError("the keys of the periods are unknown")
+        try:
+            of_period = self.periods.key_of(int.from_bytes(header[_NUMBER_BYTES:-_NUMBER_BYTES]))
+        except DestroyedKeyError as error:
+            raise UnsealableError("the key was destroyed") from error
+        return hmac.digest(key, of_period, sha256)
+
+    def index(self, text: str, *, column: str) -> bytes:
+        """Return a keyed hash to find a value by; without the key, values cannot be guessed from it."""
+        return _hash(self._index_key, text, column)
+
+    def person_index(self, text: str, *, column: str) -> bytes:
+        """Return the hash that is stored to find a person by; its key is destroyed as those of the values."""
+        periods = self.periods
+        key = self._index_key if periods is None else self._index_key_of(periods, periods.current)
+        return _hash(key, text, column)
+
+    def person_indexes(self, text: str, *, column: str) -> tuple[bytes, ...]:
+        """Return every hash under which a person may be stored, the newest first."""
+        if self.periods is None:
+            return (self.index(text, column=column),)
+        keys = [self._index_key_of(self.periods, period) for period in reversed(self.periods.in_use)]
+        if not self.periods.is_settled:
+            keys.append(self._index_key)
+        return tuple(_hash(key, text, column) for key in keys)
+
+    def _index_key_of(self, periods: PeriodKeys, period: int) -> bytes:
+        return hmac.digest(self._index_key, periods.key_of(period), sha256)
+
+    def recipient(self) -> Recipient:
+        """Return who can read files for this vault; the same in each process that has its keys."""
+        return self._recipients()[0]
+
+    def open_file(self, sealed: bytes, *, largest: int) -> bytes:
+        """Return a file of at most `largest` bytes, also one of an earlier period.
+
+        Raises: UnreadableFileError.
+        """
+        first, *earlier = self._recipients()
+        try:
+            return first.open(sealed, largest=largest)
+        except UnreadableFileError:
+            for each in earlier:
+                with suppress(UnreadableFileError):
+                    return each.open(sealed, largest=largest)
+            raise
+
+    def _recipients(self) -> list[Recipient]:
+        keys = [self._index_key]
+        if self.periods is not None:
+            keys = [*(self._index_key_of(self.periods, each) for each in reversed(self.periods.kept)), *keys]
+        return [Recipient(hmac.digest(key, b"\0transit", sha256)) for key in keys]
+
+
+def _hash(key: bytes, text: str, column: str) -> bytes:
+    return hmac.digest(key, column.encode() + b"\0" + text.encode(), sha256)
+
+
+def _number(number: int) -> bytes:
+    return number.to_bytes(_NUMBER_BYTES)
+
+
+def version_of(sealed: bytes) -> int:
+    """Return the version of the key that a value was encrypted with."""
+    start = 2 * _NUMBER_BYTES if sealed.startswith(_OF_PERIOD) else 0
+    return int.from_bytes(sealed[start : start + _NUMBER_BYTES])

@@ -1,0 +1,120 @@
+"""Specifies every case of the half-year, community by community, before it gets a date. Pure."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from datetime import date
+from random import Random
+from typing import NamedTuple
+
+from demo.plans import open_scenarios, scenario_mix
+from demo.plans.case_builder import HOTLINE, RESIDENT
+from demo.plans.closed_scenarios import STRAIGHT
+from demo.plans.matters import BACKLOG, DISPUTES, Matter, Matters
+from demo.plans.planned_case import CountedAs
+from demo.plans.scenarios import Scenario
+from demo.plans.slots import BEGIN, DAY
+from demo.plans.volumes import REFORMED, Volume
+
+WORKER, CLERK = "worker", "clerk"
+Reporters = tuple[tuple[str, int], ...]
+_WORKERS: Reporters = ((WORKER, 1),)
+_CLERKS: Reporters = ((CLERK, 1),)
+_RESIDENTS: Reporters = ((RESIDENT, 1),)
+_OTHERS: Reporters = ((RESIDENT, 45), (HOTLINE, 30), (CLERK, 25))
+_OF_DISPUTES: Reporters = ((WORKER, 55), (CLERK, 30), (HOTLINE, 15))
+# The backlog is registered when the service centres open.
+_FIRST_WEEK = (BEGIN, BEGIN + 8 * DAY)
+
+RngOf = Callable[[str], Random]
+
+
+class CaseSpec(NamedTuple):
+    """A case to be planned, on one of `matters`, reported by one of `reporters` (with weights).
+
+    `period` are the days on which it may begin, where they differ from those of its scenario.
+    """
+
+    key: str
+    community: str
+    counted_as: CountedAs
+    scenario: Scenario
+    matters: Sequence[Matter]
+    reporters: Reporters = _WORKERS
+    period: tuple[date, date] | None = None
+
+
+def case_specs(
+    volumes: Mapping[str, Volume], matters: Matters, *, scale: float, rng_of: RngOf
+) -> Iterator[CaseSpec]:
+    """Yield all cases except duplicates, which are derived from planned ones."""
+    yield from _headline(volumes, matters, scale=scale, rng=rng_of("the five"))
+    for community, volume in volumes.items():
+        rng = rng_of(community)
+        if community not in REFORMED:
+            yield from _elsewhere(community, volume, matters, rng)
+        yield from _found_by_others(community, volume, matters, rng)
+        yield from _disputes(community, volume, matters, rng)
+        yield from _backlog(community, volume, matters)
+        yield from _settled_on_spot(community, volume, matters)
+        yield from _cancelled(community, volume, matters)
+
+
+def _headline(
+    volumes: Mapping[str, Volume], matters: Matters, *, scale: float, rng: Random
+) -> Iterator[CaseSpec]:
+    """Specify the cases of the five communities together, so that the shares of the scenarios are exact."""
+    closed = [each for each in REFORMED for _ in range(volumes[each].reported - volumes[each].open)]
+    for place, scenario in enumerate(scenario_mix.headline_closed(len(closed), scale, rng)):
+        yield CaseSpec(f"h{place:04d}", closed[place], CountedAs.HEADLINE, scenario, matters.usual())
+    left = [each for each in REFORMED for _ in range(volumes[each].open)]
+    for place, still in enumerate(scenario_mix.headline_open(len(left), rng)):
+        choice = matters.usual() if still.category is None else (matters[still.category],)
+        yield CaseSpec(f"o{place:04d}", left[place], CountedAs.HEADLINE, still.scenario, choice)
+
+
+def _elsewhere(community: str, volume: Volume, matters: Matters, rng: Random) -> Iterator[CaseSpec]:
+    scenarios = [
+        *scenario_mix.elsewhere_closed(volume.reported - volume.open, rng),
+        *(still.scenario for still in scenario_mix.elsewhere_open(volume.open, rng)),
+    ]
+    for place, scenario in enumerate(scenarios):
+        yield CaseSpec(f"e-{community}-{place:04d}", community, CountedAs.HEADLINE, scenario, matters.usual())
+
+
+def _found_by_others(community: str, volume: Volume, matters: Matters, rng: Random) -> Iterator[CaseSpec]:
+    for place, scenario in enumerate(scenario_mix.others_closed(volume.found, rng)):
+        key = f"f-{community}-{place:04d}"
+        yield CaseSpec(key, community, CountedAs.OTHERS, scenario, matters.usual(), _OTHERS)
+
+
+def _disputes(community: str, volume: Volume, matters: Matters, rng: Random) -> Iterator[CaseSpec]:
+    in_progress = open_scenarios.SCENARIOS["in progress"]
+    left = min(volume.disputes_open, volume.disputes)
+    scenarios = [*scenario_mix.disputes_closed(volume.disputes - left, rng), *[in_progress] * left]
+    for place, scenario in enumerate(scenarios):
+        key = f"d-{community}-{place:04d}"
+        yield CaseSpec(key, community, CountedAs.DISPUTE, scenario, matters.of(DISPUTES), _OF_DISPUTES)
+
+
+def _backlog(community: str, volume: Volume, matters: Matters) -> Iterator[CaseSpec]:
+    left = min(volume.backlog_open, volume.backlog)
+    scenarios = [*[STRAIGHT] * (volume.backlog - left), *[open_scenarios.SCENARIOS["given more time"]] * left]
+    for place, scenario in enumerate(scenarios):
+        key, choice = f"p-{community}-{place:04d}", (matters[BACKLOG],)
+        yield CaseSpec(key, community, CountedAs.PETITION, scenario, choice, _CLERKS, _FIRST_WEEK)
+
+
+def _settled_on_spot(community: str, volume: Volume, matters: Matters) -> Iterator[CaseSpec]:
+    small = [each for each in matters.usual() if each.small]
+    for place in range(volume.spot):
+        key = f"s-{community}-{place:04d}"
+        yield CaseSpec(key, community, CountedAs.SPOT, open_scenarios.SCENARIOS["settled on the spot"], small)
+
+
+def _cancelled(community: str, volume: Volume, matters: Matters) -> Iterator[CaseSpec]:
+    scenarios = [
+        *[open_scenarios.SCENARIOS["withdrawn"]] * volume.withdrawn,
+        *[open_scenarios.SCENARIOS["given up"]] * volume.given_up,
+    ]
+    for place, scenario in enumerate(scenarios):
+        key = f"w-{community}-{place:04d}"
+        yield CaseSpec(key, community, CountedAs.NONE, scenario, matters.usual(), _RESIDENTS)

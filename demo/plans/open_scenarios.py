@@ -1,0 +1,168 @@
+"""The scenarios in which a case is still open at the end, was settled on the spot, or was cancelled. Pure."""
+
+from collections.abc import Callable
+from datetime import date
+
+from contracts.vocabulary import SuspensionReason
+from demo.plans import steps
+from demo.plans.case_builder import CaseBuilder
+from demo.plans.planned_case import FinalState
+from demo.plans.scenarios import (
+    Scenario,
+    archive_sometimes,
+    dissatisfied_rounds,
+    extend,
+    failed_calls,
+    limit_at_least,
+    other_department,
+    report_and_classify,
+    sign_and_complete,
+    suspend,
+)
+from demo.plans.slots import BEGIN, END
+
+_AUTUMN = (date(2012, 9, 20), END)
+_LATELY = (date(2012, 11, 12), END)
+# A reporter who is asked on these days need not have answered yet.
+_THE_LAST_DAYS = (date(2012, 11, 29), END)
+# Reviews are at most thirty days ahead; these come after the end of the plan.
+_SINCE_NOVEMBER = (date(2012, 11, 6), date(2012, 11, 26))
+_REVIEWED_AFTER_DAYS = (26, 29)
+_LONG_AGO = (BEGIN, date(2012, 10, 20))
+_LONG_ENOUGH = (BEGIN, date(2012, 11, 20))
+
+
+def _working(case: CaseBuilder) -> None:
+    report_and_classify(case)
+    steps.sign(case)
+
+
+def _extended(case: CaseBuilder) -> None:
+    report_and_classify(case)
+    steps.sign(case)
+    extend(case)
+
+
+def _returned(case: CaseBuilder) -> None:
+    report_and_classify(case)
+    steps.return_(case, other_department(case.lead))
+
+
+def _recalled(case: CaseBuilder) -> None:
+    report_and_classify(case)
+    steps.sign(case)
+    steps.recall(case)
+
+
+def _suspended(reason: SuspensionReason) -> Callable[[CaseBuilder], None]:
+    def build(case: CaseBuilder) -> None:
+        report_and_classify(case)
+        steps.sign(case)
+        suspend(case, _REVIEWED_AFTER_DAYS, reason)
+
+    return build
+
+
+def _unchecked(case: CaseBuilder) -> None:
+    report_and_classify(case)
+    sign_and_complete(case)
+
+
+def _unvisited(case: CaseBuilder) -> None:
+    report_and_classify(case)
+    sign_and_complete(case)
+    steps.pass_check(case)
+
+
+def _tried(case: CaseBuilder) -> None:
+    _unvisited(case)
+    failed_calls(case, 2)
+
+
+def _reworking(case: CaseBuilder) -> None:
+    report_and_classify(case)
+    sign_and_complete(case)
+    steps.fail_check(case)
+    steps.sign(case)
+
+
+def _dissatisfied(case: CaseBuilder) -> None:
+    report_and_classify(case)
+    dissatisfied_rounds(case, 1)
+    steps.sign(case)
+
+
+def _before_the_conference(case: CaseBuilder) -> None:
+    report_and_classify(case)
+    dissatisfied_rounds(case, 3)
+
+
+def _asked(case: CaseBuilder) -> None:
+    steps.report(case)
+    steps.ask(case)
+
+
+def _settled_on_spot(case: CaseBuilder) -> None:
+    steps.settle_on_spot(case)
+    archive_sometimes(case)
+
+
+def _withdrawn(case: CaseBuilder) -> None:
+    steps.report(case)
+    steps.withdraw(case)
+
+
+def _refused(case: CaseBuilder) -> None:
+    steps.report(case)
+    steps.refuse(case)
+
+
+SCENARIOS: dict[str, Scenario] = {
+    each.name: each
+    for each in (
+        Scenario(
+            "unsorted", steps.report, categorised=False, final_state=FinalState.OPEN, period=_THE_LAST_DAYS
+        ),
+        Scenario("unanswered", _asked, categorised=False, final_state=FinalState.OPEN, period=_THE_LAST_DAYS),
+        Scenario("unsigned", report_and_classify, final_state=FinalState.OPEN, period=_LATELY),
+        Scenario("in progress", _working, final_state=FinalState.OPEN, period=_AUTUMN),
+        Scenario(
+            "given more time", _extended, limit_at_least(3), final_state=FinalState.OPEN, period=_AUTUMN
+        ),
+        Scenario("returned still", _returned, final_state=FinalState.OPEN, period=_LATELY),
+        Scenario("recalled still", _recalled, limit_at_least(1), final_state=FinalState.OPEN, period=_LATELY),
+        Scenario(
+            "suspended for the season",
+            _suspended(SuspensionReason.SEASON),
+            limit_at_least(5),
+            final_state=FinalState.OPEN,
+            period=_SINCE_NOVEMBER,
+        ),
+        Scenario(
+            "suspended by a court",
+            _suspended(SuspensionReason.COURT),
+            limit_at_least(5),
+            final_state=FinalState.OPEN,
+            period=_SINCE_NOVEMBER,
+        ),
+        Scenario(
+            "suspended for money",
+            _suspended(SuspensionReason.BUDGET),
+            limit_at_least(5),
+            final_state=FinalState.OPEN,
+            period=_SINCE_NOVEMBER,
+        ),
+        Scenario("unchecked", _unchecked, final_state=FinalState.OPEN, period=_LATELY),
+        Scenario("unvisited", _unvisited, final_state=FinalState.OPEN, period=_LATELY),
+        Scenario("not reached", _tried, final_state=FinalState.OPEN, period=_LATELY),
+        Scenario("worked at again", _reworking, final_state=FinalState.OPEN, period=_AUTUMN),
+        Scenario("dissatisfied still", _dissatisfied, final_state=FinalState.OPEN, period=_AUTUMN),
+        Scenario(
+            "before the conference", _before_the_conference, final_state=FinalState.OPEN, period=_LONG_AGO
+        ),
+        Scenario("settled on the spot", _settled_on_spot),
+        Scenario("withdrawn", _withdrawn, categorised=False, final_state=FinalState.ASIDE),
+        Scenario("given up", _asked, categorised=False, final_state=FinalState.ASIDE, period=_LONG_ENOUGH),
+        Scenario("refused", _refused, categorised=False, final_state=FinalState.ASIDE),
+    )
+}

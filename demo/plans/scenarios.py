@@ -1,0 +1,133 @@
+"""The building blocks that the scenarios share. Pure."""
+
+from collections.abc import Callable
+from datetime import date
+from typing import NamedTuple
+
+from contracts.vocabulary import SuspensionReason
+from demo.plans import steps
+from demo.plans.case_builder import CaseBuilder
+from demo.plans.matters import Matter
+from demo.plans.planned_case import FinalState
+from demo.plans.slots import BEGIN, DAY, END
+
+_LATE = 0.05
+_ARCHIVED_BY_HAND = 0.65
+# The department that another one suggests, and the dispatcher chooses, when it returns an order.
+_OTHER_DEPARTMENT = {
+    "CGJ": "ZJJ",
+    "ZJJ": "CGJ",
+    "STJ": "CGJ",
+    "GAF": "CGJ",
+    "XFD": "YJJ",
+    "YJJ": "ZJJ",
+    "COM": "MZJ",
+    "MZJ": "RSJ",
+    "RSJ": "MZJ",
+    "GRS": "ZJJ",
+    "GSS": "ZJJ",
+    "SCJ": "CGJ",
+    "WJJ": "YBJ",
+}
+CENTRE = "DDC"
+
+
+class Scenario(NamedTuple):
+    """The course of a case through the closed loop.
+
+    `categorised` False: the dispatcher has to classify it. It begins in `period`, whose end is exclusive.
+    """
+
+    name: str
+    build: Callable[[CaseBuilder], None]
+    fits: Callable[[Matter], bool] = lambda _: True
+    categorised: bool = True
+    anonymous: bool = False
+    final_state: FinalState = FinalState.CLOSED
+    period: tuple[date, date] = (BEGIN, END)
+
+
+def limit_at_least(fewest: int) -> Callable[[Matter], bool]:
+    """Return a filter for matters that are not urgent and have a limit of at least so many days."""
+    return lambda matter: not matter.urgent and matter.limit.days >= fewest
+
+
+def limit_at_most(most: int) -> Callable[[Matter], bool]:
+    """Return a filter for matters with a limit of at most so many days."""
+    return lambda matter: matter.limit.days <= most
+
+
+def other_department(department: str) -> str:
+    """Return the department that this one suggests when it returns an order."""
+    return _OTHER_DEPARTMENT.get(department, CENTRE)
+
+
+def report_and_classify(case: CaseBuilder) -> None:
+    """Report the case, and classify it where the reporter has not."""
+    steps.report(case)
+    if not case.details.categorised:
+        steps.classify(case)
+
+
+def sign_and_complete(case: CaseBuilder) -> None:
+    """The department signs for the order, works on it, and completes it."""
+    steps.sign(case)
+    complete(case)
+
+
+def complete(case: CaseBuilder) -> None:
+    """The department completes the order, occasionally late."""
+    case.wait_until_done(late=case.rng.random() < _LATE)
+    steps.complete(case)
+
+
+def check_and_close(case: CaseBuilder) -> None:
+    """The grid worker confirms the result, and the reporter is satisfied."""
+    steps.pass_check(case)
+    steps.satisfied(case)
+    archive_sometimes(case)
+
+
+def archive_sometimes(case: CaseBuilder) -> None:
+    """The archivist archives about two cases in three; a timer archives the others after fifteen days."""
+    if case.rng.random() < _ARCHIVED_BY_HAND:
+        case.wait_for_working_slots(1, 8)
+        if case.slot < len(case.slots):
+            steps.archive(case)
+
+
+def return_and_redirect(case: CaseBuilder) -> None:
+    """退回, 改派."""
+    other = other_department(case.lead)
+    steps.return_(case, other)
+    steps.redirect(case, other)
+
+
+def extend(case: CaseBuilder) -> None:
+    """申请延期, 准予延期."""
+    days = max(1, case.matter.limit.days // 2)
+    steps.ask_extension(case, days)
+    steps.grant_extension(case, days)
+
+
+def suspend(case: CaseBuilder, days: tuple[int, int], reason: SuspensionReason) -> date:
+    """申请挂起, 准予挂起 for about so many days; return the day of the review."""
+    until = case.today + case.rng.randint(*days) * DAY
+    steps.ask_suspension(case, reason, until)
+    steps.grant_suspension(case, until)
+    return until
+
+
+def dissatisfied_rounds(case: CaseBuilder, times: int) -> None:
+    """The reporter is dissatisfied with the result so many times."""
+    for _ in range(times):
+        sign_and_complete(case)
+        steps.pass_check(case)
+        steps.dissatisfied(case)
+
+
+def failed_calls(case: CaseBuilder, times: int) -> None:
+    """Nobody answers so many calls; three calls are spread over two working days."""
+    for _ in range(times):
+        case.wait_for_working_slots()
+        steps.attempt(case)

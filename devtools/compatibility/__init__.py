@@ -1,0 +1,4 @@
+"""Whether a program written against a released version goes on working.
+
+`python -m devtools.compatibility` keeps what a release promises; the unit tests compare the code with each.
+"""

@@ -1,0 +1,106 @@
+"""What a whole cell has stored, in one small file: its databases as SQL, its media, its keys."""
+
+import subprocess
+import tarfile
+import tempfile
+from datetime import UTC, datetime
+from pathlib import Path
+
+import msgspec
+import psycopg
+
+from devtools.compatibility.people import GRID
+from ops.admin import clock
+from ops.cell import DATABASES, SERVICES, Cell
+from ops.program import RunningProgram
+from ops.recovery import archive, keys
+from ops.recovery.restore import resume_databases
+from ops.runtime.display import Display
+from ops.servers.postgres import PostgresServer
+from ops.servers.servers import Servers
+
+_KEYS, _MEDIA, _STATE = "keys.json", "media.tar", "state.json"
+# Sealed persons take two thirds of the room; those of the grid that votes are enough.
+_THIN = (
+    "DELETE FROM residence WHERE NOT starts_with(household, %(grid)s)",
+    "DELETE FROM ownership WHERE person_id NOT IN (SELECT person_id FROM residence)",
+    "DELETE FROM person WHERE person_id NOT IN (SELECT person_id FROM residence)",
+)
+_TRANSACTION = "SELECT pg_current_xact_id()::text"
+# SQL brings no transaction ids along, and figures follow the timeline by them.
+_GO_ON = "DO $$ BEGIN WHILE pg_current_xact_id() <= '{}'::xid8 LOOP COMMIT; END LOOP; END $$"
+
+
+class _State(msgspec.Struct, frozen=True):
+    """What the cell clock showed, and the last transaction's id."""
+
+    mode: str
+    at: datetime
+    transaction: int
+
+
+def keep(cell: Cell, path: Path) -> None:
+    """Write what a running demo cell has stored; most of its persons are gone afterwards."""
+    registry = Servers(cell).databases.url("registry")
+    with psycopg.connect(registry) as connection:
+        for statement in _THIN:
+            connection.execute(statement.encode(), {"grid": GRID})
+    with tempfile.TemporaryDirectory() as made:
+        folder = Path(made)
+        for service in DATABASES:
+            options = ("--no-owner", "--no-privileges", f"--file={_sql(folder, service)}")
+            _run(cell, "pg_dump", service, *options)
+        archive.pack(cell.media, folder / _MEDIA)
+        keys.write(keys.of_cell(cell), folder / _KEYS)
+        with psycopg.connect(registry) as connection:
+            ((transaction,),) = connection.execute(_TRANSACTION).fetchall()
+        state = _State(cell.mode, clock.of(cell).read().now, int(transaction))
+        (folder / _STATE).write_bytes(msgspec.json.encode(state))
+        with tarfile.open(path, "w:xz", preset=9) as tar:
+            tar.add(folder, "")
+
+
+def reopen(path: Path, cell: Cell) -> None:
+    """Let an empty cell go on from what was kept, as after a restore; it is stopped afterwards."""
+    with tempfile.TemporaryDirectory() as made:
+        folder = Path(made)
+        with tarfile.open(path) as tar:
+            # Debian's Python 3.11.2 does not have this filter yet.
+            tar.extraction_filter = getattr(tarfile, "data_filter", None)
+            tar.extractall(folder)  # noqa: S202 - made by `keep`
+        keys.install(keys.read(folder / _KEYS), cell)
+        archive.unpack(folder / _MEDIA, cell.media, user=None)
+        state = msgspec.json.decode((folder / _STATE).read_bytes(), type=_State)
+        cell.save_mode(state.mode)
+        postgres = PostgresServer(cell)
+        running = RunningProgram(postgres.prepare(), cell.logs / "postgres.log")
+        try:
+            postgres.wait(running.check)
+            _load(cell, folder, state)
+            resume_databases(cell, Servers(cell), Display(quiet=True), mode=state.mode)
+        finally:
+            running.stop()
+
+
+def _load(cell: Cell, folder: Path, state: _State) -> None:
+    databases = Servers(cell).databases
+    databases.create()
+    for service in DATABASES:
+        options = ("--quiet", "--no-psqlrc", "--output=/dev/null", "--set=ON_ERROR_STOP=1")
+        _run(cell, "psql", service, *options, f"--file={_sql(folder, service)}")
+    with psycopg.connect(databases.url("registry"), autocommit=True) as connection:
+        connection.execute(_GO_ON.format(state.transaction).encode())
+    ahead = state.at - datetime.now(UTC)
+    for service in SERVICES:
+        with psycopg.connect(databases.url(service)) as connection:
+            connection.execute("UPDATE cell_clock SET ahead = %s", [ahead])
+
+
+def _sql(folder: Path, service: str) -> Path:
+    return folder / f"{service}.sql"
+
+
+def _run(cell: Cell, program: str, service: str, *options: str) -> None:
+    """Run one of PostgreSQL's programs on a database."""
+    url = Servers(cell).databases.url(service)
+    subprocess.run([PostgresServer(cell).tool(program), *options, url], check=True)

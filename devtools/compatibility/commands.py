@@ -1,0 +1,67 @@
+"""The commands of a terminal, each as a JSON Schema of what can be said after it."""
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+import click
+from qiaotou_department.cli import main as department
+from qiaotou_verifier.cli import main as verifier
+
+from bench.__main__ import main as bench
+from demo.__main__ import main as demo
+from devtools.compatibility.schemas import Schema
+from fault.__main__ import main as fault
+from ops.cli import main as qiaotou
+
+PROGRAMS: dict[str, click.Command] = {
+    "./qiaotou": qiaotou,
+    # These are handed what follows them as it is.
+    "./qiaotou bench": bench,
+    "./qiaotou demo": demo,
+    "./qiaotou fault": fault,
+    "qiaotou-department": department,
+    "qiaotou-verify": verifier,
+}
+_NUMBERS = {"Int": "integer", "IntRange": "integer", "Float": "number", "FloatRange": "number"}
+
+
+def commands(programs: Mapping[str, click.Command] = PROGRAMS) -> dict[str, Schema]:
+    """Return every command by all of its words."""
+    found: dict[str, Schema] = {}
+    for name, program in programs.items():
+        found.update(
+            _commands(name, program.to_info_dict(click.Context(program, **program.context_settings)))
+        )
+    return found
+
+
+def _commands(name: str, told: Mapping[str, Any]) -> Iterator[tuple[str, Schema]]:
+    arguments = [each for each in told["params"] if each["param_type_name"] == "argument"]
+    places = {f"argument {at}": each for at, each in enumerate(arguments, start=1)}
+    options = [each for each in told["params"] if each["param_type_name"] == "option"]
+    said = {word: each for each in options for word in (*each["opts"], *each["secondary_opts"])} | places
+    yield (
+        name,
+        {
+            "type": "object",
+            "properties": {word: _parameter(each) for word, each in said.items()},
+            "required": [word for word, each in said.items() if each["required"]],
+        },
+    )
+    for word, command in told.get("commands", {}).items():
+        yield from _commands(f"{name} {word}", command)
+
+
+def _parameter(told: Mapping[str, Any]) -> Schema:
+    """Return what may be given: a list, of one where it cannot be said again."""
+    if told.get("is_flag"):
+        return {"type": "boolean"}
+    kind = told["type"]
+    value: dict[str, Any] = {"type": _NUMBERS.get(kind["param_type"], "string")}
+    if "choices" in kind:
+        value["enum"] = list(kind["choices"])
+    value |= {f"{end}imum": kind[end] for end in ("min", "max") if kind.get(end) is not None}
+    if isinstance(told["default"], str | int | float) and kind["param_type"] != "Path":
+        value["default"] = told["default"]
+    several = told["multiple"] or told["nargs"] == -1
+    return {"type": "array", "items": value, **({} if several else {"maxItems": told["nargs"]})}

@@ -1,0 +1,80 @@
+"""The HTTP API: what a client of a released version loses by today's, operation by operation."""
+
+from collections.abc import Iterator
+
+from devtools.compatibility.breaks import Break, gone
+from devtools.compatibility.inputs import Inputs
+from devtools.compatibility.operations import Document, Operation, operations
+from devtools.compatibility.outputs import Outputs
+from devtools.compatibility.schemas import Reader, Schema
+
+
+def breaks(released: Document, today: Document) -> Iterator[Break]:
+    """Yield everything that an OpenAPI document promised and today's does not."""
+    comparison, there = _Comparison(Reader(released), Reader(today)), operations(today)
+    for name, operation in operations(released).items():
+        if name in there:
+            yield from comparison.breaks(name, operation, there[name])
+        else:
+            yield Break(name, "the operation is gone", "Leave it its method and its path")
+
+
+# An operation that everybody may use now refuses nobody for their session.
+_OF_SESSIONS = frozenset({"401 unauthenticated", "403 forbidden"})
+
+
+class _Comparison:
+    def __init__(self, released: Reader, today: Reader) -> None:
+        self._inputs = Inputs(released, today)
+        self._outputs = Outputs(released, today)
+
+    def breaks(self, where: str, released: Operation, today: Operation) -> Iterator[Break]:
+        yield from self._parameters(where, released.parameters, today.parameters)
+        yield from self._body(f"{where} body", released.body, today.body)
+        yield from self._answers(where, released.answers, today.answers)
+        refusals = released.refusals if today.sessions else released.refusals - _OF_SESSIONS
+        yield from gone("refusal", refusals, today.refusals, "Refuse as before", where=where)
+        if today.sessions and not released.sessions:
+            yield Break(where, "one has to sign in now", "Let everybody ask")
+        elif today.sessions:
+            yield from gone(
+                "session", released.sessions, today.sessions, "Let people in as before", where=where
+            )
+
+    def _parameters(
+        self, where: str, released: dict[str, Schema], today: dict[str, Schema]
+    ) -> Iterator[Break]:
+        yield from gone("parameter", released, today, "Take it as before", where=where)
+        for name, parameter in today.items():
+            was = released.get(name, {})
+            if parameter.get("required") and not was.get("required"):
+                yield Break(f"{where} {name}", "it has to be sent now", "Give it a default")
+            if was:
+                yield from self._inputs.breaks(was["schema"], parameter["schema"], f"{where} {name}")
+
+    def _body(self, where: str, released: Schema, today: Schema) -> Iterator[Break]:
+        if today.get("required") and not released.get("required"):
+            yield Break(where, "it has to be sent now", "Do without it")
+        taken = today.get("content", {})
+        for type_, content in released.get("content", {}).items():
+            if type_ in taken:
+                yield from self._inputs.breaks(content["schema"], taken[type_]["schema"], where)
+            else:
+                yield Break(where, f"{type_} is not taken any more", "Take it beside the new type")
+
+    def _answers(self, where: str, released: dict[str, Schema], today: dict[str, Schema]) -> Iterator[Break]:
+        yield from gone("status", released, today, "Answer with the same status", where=where)
+        for status in released.keys() & today.keys():
+            was, is_ = released[status], today[status]
+            place = f"{where} {status}"
+            yield from gone(
+                "header", was.get("headers", {}), is_.get("headers", {}), "Send it as before", where=place
+            )
+            contents = is_.get("content", {})
+            yield from gone(
+                "type", was.get("content", {}), contents, "Answer with the same type", where=place
+            )
+            for type_ in was.get("content", {}).keys() & contents.keys():
+                yield from self._outputs.breaks(
+                    was["content"][type_]["schema"], contents[type_]["schema"], place
+                )

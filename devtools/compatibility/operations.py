@@ -1,0 +1,63 @@
+"""The operations of an OpenAPI document, each as a client sees it."""
+
+import re
+from collections.abc import Mapping
+from http import HTTPStatus
+from typing import Any, NamedTuple
+
+from devtools.compatibility.schemas import Reader, Schema
+
+Document = Mapping[str, Any]
+
+_METHODS = frozenset({"delete", "get", "head", "options", "patch", "post", "put"})
+_NAME = re.compile(r"{(\w+)}")
+
+
+class Operation(NamedTuple):
+    """One method of one path.
+
+    `parameters` are known by where they stand and their name, those of the path by their place. `sessions`
+    are the ways to sign in, none where nobody has to; `refusals` the public codes, each after its status.
+    """
+
+    id: str
+    parameters: dict[str, Schema]
+    body: Schema
+    answers: dict[str, Schema]
+    refusals: set[str]
+    sessions: set[str]
+
+
+def operations(document: Document) -> dict[str, Operation]:
+    """Return every operation by method and path, whatever the parts of the path are called."""
+    reader = Reader(document)
+    return {
+        f"{method.upper()} {_NAME.sub('{}', path)}": _operation(reader, path, item, item[method])
+        for path, item in document["paths"].items()
+        for method in item.keys() & _METHODS
+    }
+
+
+def _operation(reader: Reader, path: str, item: Schema, operation: Schema) -> Operation:
+    answers = {status: reader.resolved(each) for status, each in operation["responses"].items()}
+    refusals = {status for status in answers if int(status) >= HTTPStatus.BAD_REQUEST}
+    parameters = [reader.resolved(each) for each in (*item.get("parameters", ()), *operation["parameters"])]
+    return Operation(
+        id=operation.get("operationId", ""),
+        parameters={_known_by(each, _NAME.findall(path)): each for each in parameters},
+        body=reader.resolved(operation.get("requestBody", {})),
+        answers={status: each for status, each in answers.items() if status not in refusals},
+        refusals={f"{status} {code}" for status in refusals for code in _codes(answers[status])},
+        sessions={way for each in operation.get("security", ()) for way in each},
+    )
+
+
+def _known_by(parameter: Schema, path: list[str]) -> str:
+    name = parameter["name"]
+    return (
+        f"path {path.index(name) + 1}" if parameter["in"] == "path" else f"{parameter['in']} {name.lower()}"
+    )
+
+
+def _codes(refusal: Schema) -> set[str]:
+    return {code for content in refusal.get("content", {}).values() for code in content.get("examples", ())}

@@ -1,0 +1,49 @@
+"""What a client reads: what a released version answered has to be there today, and be what it was."""
+
+from collections.abc import Iterator, Mapping
+
+from devtools.compatibility.breaks import Break
+from devtools.compatibility.schemas import DEEPEST, Kind, Reader, Schema
+
+
+class Outputs:
+    """Compares the outputs of two documents. New fields and new values of a list are no break."""
+
+    def __init__(self, released: Reader, today: Reader) -> None:
+        self._released = released
+        self._today = today
+
+    def breaks(self, released: Schema, today: Schema, where: str) -> Iterator[Break]:
+        """Yield what a client relied on and does not find today."""
+        if where.count(".") > DEEPEST:
+            return
+        kinds, strange = self._released.kinds(released), []
+        for kind in self._today.kinds(today):
+            changed = [list(self._changed(each, kind, where)) for each in kind.among(kinds)]
+            if changed:
+                yield from min(changed, key=len)
+            else:
+                strange.append(kind.type)
+        if strange:
+            what = f"it may be {' or '.join(strange)} now"
+            yield Break(where, what, "Answer what is new in a field beside this one")
+
+    def _changed(self, released: Kind, today: Kind, where: str) -> Iterator[Break]:
+        was, is_ = released.schema.get("format"), today.schema.get("format")
+        if was not in (None, is_):
+            yield Break(where, f"the format was {was} and is {is_ or 'free'}", "Leave the format as it was")
+        if released.listed and today.listed and (lost := sorted(map(str, released.listed - today.listed))):
+            yield Break(where, f"{', '.join(lost)} is not answered any more", "Leave every value its name")
+        for place, schema in released.elements.items():
+            yield from self.breaks(schema, today.elements.get(place, {}), f"{where}{place}")
+        yield from self._fields(released.schema, today.schema, where)
+
+    def _fields(self, released: Schema, today: Schema, where: str) -> Iterator[Break]:
+        answered: Mapping[str, Schema] = today.get("properties", {})
+        for name, schema in released.get("properties", {}).items():
+            if name not in answered:
+                yield Break(f"{where}.{name}", "it is gone", "Answer it as before")
+                continue
+            if name in released.get("required", ()) and name not in today.get("required", ()):
+                yield Break(f"{where}.{name}", "it may be absent now", "Answer it always")
+            yield from self.breaks(schema, answered[name], f"{where}.{name}")

@@ -1,0 +1,61 @@
+"""The people of a demo cell, as they ask and act over HTTP."""
+
+from contextlib import AbstractContextManager
+from datetime import datetime, timedelta
+from typing import Any
+
+from demo.http_client import Client
+from ops.cell import Cell
+from ops.errors import OperatorError
+from ops.ports import LOOPBACK
+from ops.waiting import wait_until
+from services.registry.demo import PASSWORD
+
+GRID, COMMITTEE = "c02-g01", "committee-c02"
+_ROLL_S = 60
+
+
+class People(AbstractContextManager["People"]):
+    """Everybody of one cell, each signed in once."""
+
+    def __init__(self, cell: Cell) -> None:
+        self._client = Client(LOOPBACK, cell.ports["gateway"])
+        self._tokens: dict[str, str] = {}
+
+    def __exit__(self, *_: object) -> None:
+        self._client.close()
+
+    def get(self, login: str, path: str) -> dict[str, Any]:
+        """Return what somebody is answered, without the time at which it was asked."""
+        answer = self._client.get(f"/api/v1{path}", token=self._token(login))
+        answer.pop("at", None)
+        return answer
+
+    def post(self, login: str, path: str, body: dict[str, Any]) -> dict[str, Any]:
+        """Return what somebody's step is answered. Raises: RefusedError."""
+        return self._client.post(f"/api/v1{path}", body, token=self._token(login))
+
+    def _token(self, login: str) -> str:
+        if login not in self._tokens:
+            said = {"login": login, "password": PASSWORD}
+            self._tokens[login] = self._client.post("/api/v1/sessions", said)["token"]
+        return self._tokens[login]
+
+
+def announce_vote(people: People, now: datetime) -> None:
+    """Let a grid's households be asked, up to the notice: a later version goes on from there."""
+    said = {
+        "place": GRID,
+        "roll_kind": "households",
+        "mode": "open",
+        "title": "公共晾衣架",
+        "text": "是否在小区增设公共晾衣架?",
+    }
+    vote = f"/votes/{people.post(COMMITTEE, '/votes', said)['vote_id']}"
+    people.post(COMMITTEE, f"{vote}/rule", {"rule": "CN-1990.residents"})
+    people.post(COMMITTEE, f"{vote}/roll", {"as_of": now.date().isoformat()})
+    if not wait_until(lambda: people.get(COMMITTEE, vote)["state"] == "roll_published", seconds=_ROLL_S):
+        raise OperatorError("The roll was not published.")
+    people.post(COMMITTEE, f"{vote}/roll/freeze", {})
+    times = {"opens_at": now + timedelta(minutes=30), "closes_at": now + timedelta(days=20)}
+    people.post(COMMITTEE, f"{vote}/notice", {name: at.isoformat() for name, at in times.items()})

@@ -1,0 +1,63 @@
+"""What no document describes: commands, packages, metrics, environment variables, who may ask for what."""
+
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from devtools.compatibility.breaks import Break, gone
+from devtools.compatibility.commands import commands
+from devtools.compatibility.inputs import Inputs
+from devtools.compatibility.metrics import metrics
+from devtools.compatibility.packages import packages
+from devtools.compatibility.schemas import Reader, Schema
+from devtools.compatibility.variables import variables
+from gateway.policy import POLICY
+
+Surface = Mapping[str, Any]
+
+_PART = re.compile(r"<[^>]+>")
+
+
+def surface() -> Surface:
+    """Return everything of the code of now."""
+    return {
+        "commands": commands(),
+        "packages": packages(),
+        "metrics": metrics(),
+        "variables": variables(),
+        "roles": roles(),
+    }
+
+
+def roles() -> dict[str, list[str] | None]:
+    """Return the roles that may use each operation, None where whoever has signed in may."""
+    return {
+        f"{method} {_PART.sub('{}', route)}": None if access.roles is None else sorted(access.roles)
+        for (method, route), access in POLICY.items()
+    }
+
+
+def breaks(released: Surface, today: Surface) -> Iterator[Break]:
+    """Yield everything that was there for somebody else's program and is not any more."""
+    yield from called("command", released["commands"], today["commands"])
+    yield from called("name", released["packages"], today["packages"])
+    yield from gone("metric", released["metrics"], today["metrics"], "Go on counting under this name")
+    for name, labels in released["metrics"].items():
+        there = today["metrics"].get(name, labels)
+        yield from gone("label", labels, there, "Leave the metric its labels", where=name)
+    yield from gone("variable", released["variables"], today["variables"], "Read it as before")
+    for operation, admitted in released["roles"].items():
+        there = today["roles"].get(operation)
+        if there is not None:
+            yield from gone("role", admitted or ["any"], there, "Let it ask as before", where=operation)
+
+
+def called(kind: str, released: Mapping[str, Schema], today: Mapping[str, Schema]) -> Iterator[Break]:
+    """Yield what can be called no more, or no more as it was."""
+    yield from gone(kind, released, today, "Leave it as it was called")
+    inputs = Inputs(Reader({}), Reader({}))
+    for name in (name for name in released if name in today):
+        yield from inputs.breaks(released[name], today[name], name)
+        was, is_ = (each.get("by_place", []) for each in (released[name], today[name]))
+        if is_[: len(was)] != was:
+            yield Break(name, f"its parameters were in the order {', '.join(was)}", "Add new ones after them")

@@ -1,0 +1,1 @@
+"""Sessions, the access rules of routes, and rate limits."""

@@ -1,0 +1,186 @@
+"""The SQL of sessions and saved filters. Times are real time, not that of the cell's clock."""
+
+from collections.abc import Sequence
+from datetime import timedelta
+from typing import Any
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy.dialects.postgresql import insert
+
+from chassis.data.engine import Database
+from contracts.appointments import Appointment
+from contracts.commands.sessions import SessionEnd
+from gateway.auth.sessions import STAFF, EndedSession, Session
+from gateway.filters import MOST, SavedFilter
+from gateway.models import saved_filters, sessions
+
+_SESSION = [sessions.c[name] for name in Session.__struct_fields__]
+_OPEN = sa.select(*_SESSION).where(
+    sessions.c.revoked_at.is_(None), sessions.c.expires_at > sa.func.clock_timestamp()
+)
+_FIND_SESSION = _OPEN.where(sessions.c.token_hash == sa.bindparam("token_hash"))
+_SESSIONS_OF = _OPEN.where(sessions.c.account_id == sa.bindparam("account_id"), sessions.c.kind == STAFF)
+_RECORD_USE = sa.text(
+    "UPDATE sessions SET used_at = :used_at, expires_at = :expires_at"
+    " WHERE token_hash = :token_hash AND revoked_at IS NULL"
+)
+_REVOKE = sa.text(
+    "UPDATE sessions SET revoked_at = clock_timestamp(), end_reason = :reason"
+    " WHERE token_hash = :token_hash AND revoked_at IS NULL"
+)
+# Sessions that have ended before get the reason too: their devices still hold data.
+_CLOSE = sa.text(
+    "UPDATE sessions SET revoked_at = coalesce(revoked_at, clock_timestamp()), end_reason = 'closed'"
+    " WHERE account_id = :account_id AND kind = 'staff'"
+)
+_ENDED = sa.text(
+    "SELECT account_id, end_reason FROM sessions WHERE token_hash = :token_hash AND end_reason IS NOT NULL"
+)
+_REVOKE_ALL = sa.text(
+    "UPDATE sessions SET revoked_at = clock_timestamp() WHERE account_id = :account_id AND kind = :kind"
+    " AND revoked_at IS NULL AND expires_at > clock_timestamp()"
+)
+_APPOINT = (
+    sa.update(sessions)
+    .where(sessions.c.account_id == sa.bindparam("whose"), sessions.c.kind == "staff")
+    .values(display_name=sa.bindparam("name"), appointments=sa.bindparam("given"))
+)
+_LOCK_ACCOUNT = sa.text("SELECT pg_advisory_xact_lock(hashtext(:account_id))")
+_FILTER_NAMES = sa.text("SELECT name FROM saved_filters WHERE account_id = :account_id")
+_FILTER_KEY = "saved_filters_pkey"
+_REVOKE_AT = sa.text(
+    "UPDATE sessions SET revoked_at = clock_timestamp(), end_reason = 'closed'"
+    " WHERE scope ->> 'department' = :department AND revoked_at IS NULL"
+)
+_FORGET_SESSIONS = sa.text(
+    "DELETE FROM sessions WHERE least(revoked_at, expires_at) < clock_timestamp() - CAST(:kept AS interval)"
+)
+
+
+class SqlSessions:
+    """Sessions in PostgreSQL."""
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+
+    def add(self, session: Session) -> None:
+        """Store a session."""
+        with self._database.engine.begin() as connection:
+            row = msgspec.structs.asdict(session)
+            appointments = msgspec.to_builtins(session.appointments)
+            connection.execute(sa.insert(sessions).values(**row | {"appointments": appointments}))
+
+    def find(self, token_hash: bytes) -> Session | None:
+        """Return a session that is neither revoked nor expired."""
+        with self._database.reading() as connection:
+            row = connection.execute(_FIND_SESSION, {"token_hash": token_hash}).one_or_none()
+        return None if row is None else _session(row)
+
+    def of_account(self, account_id: str) -> Sequence[Session]:
+        """Return the open sessions of a person; a department's tokens are none."""
+        with self._database.reading() as connection:
+            return [_session(row) for row in connection.execute(_SESSIONS_OF, {"account_id": account_id})]
+
+    def record_use(self, session: Session) -> None:
+        """Store when a session was last used, and until when it lasts now."""
+        with self._database.engine.begin() as connection:
+            connection.execute(_RECORD_USE, msgspec.structs.asdict(session))
+
+    def record_place(self, session: Session) -> None:
+        """Store where somebody is after a reorganisation or a change of the register."""
+        changed = sa.update(sessions).where(sessions.c.token_hash == session.token_hash)
+        names = ("scope", "display_name", "appointments", "reorganisations", "revision")
+        with self._database.engine.begin() as connection:
+            connection.execute(
+                changed.values({name: msgspec.to_builtins(getattr(session, name)) for name in names})
+            )
+
+    def revoke(self, token_hash: bytes, reason: SessionEnd | None = None) -> None:
+        """End a session."""
+        with self._database.engine.begin() as connection:
+            connection.execute(_REVOKE, {"token_hash": token_hash, "reason": reason and reason.value})
+
+    def close_account(self, account_id: str) -> None:
+        """End the sessions of an account that is closed for good."""
+        with self._database.engine.begin() as connection:
+            connection.execute(_CLOSE, {"account_id": account_id})
+
+    def ended(self, token_hash: bytes) -> EndedSession | None:
+        """Return a session that was ended for a reason."""
+        with self._database.reading() as connection:
+            row = connection.execute(_ENDED, {"token_hash": token_hash}).one_or_none()
+        return None if row is None else EndedSession(row.account_id, SessionEnd(row.end_reason))
+
+    def revoke_all(self, account_id: str, *, kind: str) -> int:
+        """End every session of an account; return their number."""
+        with self._database.engine.begin() as connection:
+            return connection.execute(_REVOKE_ALL, {"account_id": account_id, "kind": kind}).rowcount
+
+    def revoke_staff(self, account_id: str) -> None:
+        """End the sessions of somebody."""
+        self.revoke_all(account_id, kind=STAFF)
+
+    def appoint(self, account_id: str, *, display_name: str, appointments: Sequence[Appointment]) -> None:
+        """Change the name and the appointments in the sessions of somebody."""
+        given = {"whose": account_id, "name": display_name, "given": msgspec.to_builtins(appointments)}
+        with self._database.engine.begin() as connection:
+            connection.execute(_APPOINT, given)
+
+    def revoke_at(self, department: str) -> int:
+        """End every session of a department, of its software and of its people; return their number."""
+        with self._database.engine.begin() as connection:
+            return connection.execute(_REVOKE_AT, {"department": department}).rowcount
+
+    def forget_ended(self, *, after: timedelta) -> int:
+        """Delete the sessions that ended so long ago; return their number."""
+        with self._database.engine.begin() as connection:
+            return connection.execute(_FORGET_SESSIONS, {"kept": after}).rowcount
+
+
+def _session(row: sa.Row[Any]) -> Session:
+    # msgspec takes plain strings as names only; SQLAlchemy's are of a class of their own.
+    found = dict(zip(Session.__struct_fields__, row, strict=True))
+    return msgspec.convert(found | {"token_hash": bytes(found["token_hash"])}, Session)
+
+
+class SqlFilters:
+    """Saved filters in PostgreSQL."""
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+
+    def all(self, account_id: str) -> tuple[SavedFilter, ...]:
+        """Return the filters of an account, sorted by name."""
+        return self._read(saved_filters.c.account_id == account_id)
+
+    def find(self, account_id: str, name: str) -> SavedFilter | None:
+        """Return a filter."""
+        mine = saved_filters.c.account_id == account_id
+        return next(iter(self._read(mine & (saved_filters.c.name == name))), None)
+
+    def keep(self, account_id: str, kept: SavedFilter) -> bool:
+        """Save a filter, or replace that of the same name. Return False if there are too many."""
+        row = {"account_id": account_id, **msgspec.structs.asdict(kept)}
+        new = {"list": kept.list, "parameters": kept.parameters}
+        keep = insert(saved_filters).values(row).on_conflict_do_update(constraint=_FILTER_KEY, set_=new)
+        with self._database.engine.begin() as connection:
+            # The lock prevents two requests from both adding the last allowed filter.
+            connection.execute(_LOCK_ACCOUNT, {"account_id": account_id})
+            names = set(connection.execute(_FILTER_NAMES, {"account_id": account_id}).scalars())
+            if len(names | {kept.name}) > MOST:
+                return False
+            connection.execute(keep)
+        return True
+
+    def drop(self, account_id: str, name: str) -> None:
+        """Delete a filter if it exists."""
+        mine = saved_filters.c.account_id == account_id
+        with self._database.engine.begin() as connection:
+            connection.execute(sa.delete(saved_filters).where(mine, saved_filters.c.name == name))
+
+    def _read(self, wanted: sa.ColumnElement[bool]) -> tuple[SavedFilter, ...]:
+        names = saved_filters.c.name, saved_filters.c.list, saved_filters.c.parameters
+        with self._database.reading() as connection:
+            rows = connection.execute(sa.select(*names).where(wanted).order_by(saved_filters.c.name)).all()
+        return tuple(SavedFilter(**row._mapping) for row in rows)  # noqa: SLF001 - public in SQLAlchemy

@@ -1,0 +1,376 @@
+"""Sessions with opaque tokens. The database only has their hashes.
+
+Each worker process caches sessions for two seconds, so it can accept a session for that time after another
+process has revoked it. Sessions of residents follow the register (ADR 0040).
+"""
+
+import secrets
+import threading
+import time
+from collections.abc import Callable, Sequence
+from datetime import UTC, date, datetime, timedelta
+from hashlib import sha256
+from typing import Protocol
+
+import msgspec
+
+from chassis.local_time import local_day
+from chassis.principal import FURTHER_GRIDS, SHARED_PHONE, Principal
+from contracts.appointments import Appointment, standing_on
+from contracts.commands.sessions import SessionEnd
+from contracts.retention import period_of
+from contracts.vocabulary import Role
+from gateway.answers import Account
+from gateway.auth.register import Register
+from gateway.auth.reorganised import Reorganisations
+
+PREFIX = "qt_"
+CACHED_S = 2.0
+# Sessions of a named device last so long after their last use, which is stored every ten minutes.
+ON_DEVICE, _USE_STORED_AFTER = timedelta(days=30), timedelta(minutes=10)
+# A phone number may be given to somebody else, so residents show again that it is theirs.
+RESIDENT_LIFETIME = timedelta(days=180)
+ENDED_KEPT = period_of("gateway", "sessions")
+_CACHE_SIZE = 20_000
+_LONGEST_TOKEN = 100
+# The key of a program is accepted by Open311 alone.
+STAFF, DEPARTMENT, PROGRAM = "staff", "department", "program"
+
+
+class Session(msgspec.Struct, frozen=True, kw_only=True):
+    """A session with its account, roles and place. If there are appointments, these follow from them."""
+
+    token_hash: bytes
+    kind: str
+    account_id: str
+    roles: tuple[str, ...]
+    scope: dict[str, str]
+    display_name: str
+    created_at: datetime
+    expires_at: datetime
+    device: str | None = None
+    used_at: datetime | None = None
+    appointments: tuple[Appointment, ...] = ()
+    # How many reorganisations were in force when its place was last read.
+    reorganisations: int = 0
+    # Of a resident: the revision of accounts at its last check, and the last sign-out before it began.
+    revision: int = 0
+    last_sign_out: int = 0
+
+    @property
+    def follows_register(self) -> bool:
+        """Return whether it is a resident's; accounts with appointments are changed by operators."""
+        return self.roles == (Role.RESIDENT,) and not self.appointments
+
+    @property
+    def last_used_at(self) -> datetime:
+        """Return when the session was last used, as far as that is stored."""
+        return self.used_at or self.created_at
+
+    def used(self, now: datetime) -> "Session":
+        """Return the session after a use, which prolongs that of a device."""
+        expires_at = self.expires_at if self.device is None else now + ON_DEVICE
+        return msgspec.structs.replace(self, used_at=now, expires_at=expires_at).limited()
+
+    def limited(self) -> "Session":
+        """Return the session with the end that no use postpones, if it is a resident's."""
+        latest = self.created_at + RESIDENT_LIFETIME
+        if Role.RESIDENT in self.roles and self.expires_at > latest:
+            return msgspec.structs.replace(self, expires_at=latest)
+        return self
+
+    def on(self, day: date) -> "Session":
+        """Return the session with its roles and its place on a day."""
+        if not self.appointments:
+            return self
+        standing = standing_on(self.appointments, day)
+        further = {FURTHER_GRIDS: " ".join(standing.further_grids)} if standing.further_grids else {}
+        return msgspec.structs.replace(self, roles=standing.roles, scope=_scope(standing) | further)
+
+    def account(self) -> Account:
+        """Return the account of the session."""
+        return Account(
+            account_id=self.account_id,
+            display_name=self.display_name,
+            roles=self.roles,
+            community=self.scope.get("community"),
+            grid=self.scope.get("grid"),
+            department=self.scope.get("department"),
+            shared_phone=SHARED_PHONE.items() <= self.scope.items(),
+            further_grids=tuple(self.scope.get(FURTHER_GRIDS, "").split()),
+        )
+
+
+class Caller(msgspec.Struct, frozen=True):
+    """The session of a request, with the principal that is sent to the services.
+
+    It is not confirmed if the register has changed and registry does not say what that means for it.
+    """
+
+    session: Session
+    principal: Principal
+    is_confirmed: bool = True
+
+
+class EndedSession(msgspec.Struct, frozen=True):
+    """A session whose client has to drop what it has stored."""
+
+    account_id: str
+    reason: SessionEnd
+
+
+class SessionRepository(Protocol):
+    """The repository of sessions."""
+
+    def add(self, session: Session) -> None:
+        """Store a session."""
+
+    def find(self, token_hash: bytes) -> Session | None:
+        """Return a session that is neither revoked nor expired."""
+
+    def revoke(self, token_hash: bytes, reason: SessionEnd | None = None) -> None:
+        """End a session."""
+
+    def close_account(self, account_id: str) -> None:
+        """End the sessions of an account that is closed for good."""
+
+    def ended(self, token_hash: bytes) -> EndedSession | None:
+        """Return a session that was ended for a reason."""
+
+    def record_use(self, session: Session) -> None:
+        """Store when a session was last used, and until when it lasts now."""
+
+    def record_place(self, session: Session) -> None:
+        """Store where somebody is after a reorganisation or a change of the register."""
+
+    def of_account(self, account_id: str) -> Sequence[Session]:
+        """Return the open sessions of a person; a department's tokens are none."""
+
+    def revoke_staff(self, account_id: str) -> None:
+        """End the sessions of somebody."""
+
+    def forget_ended(self, *, after: timedelta) -> int:
+        """Delete the sessions that ended so long ago; return their number."""
+
+    def appoint(self, account_id: str, *, display_name: str, appointments: Sequence[Appointment]) -> None:
+        """Change the name and the appointments in the sessions of somebody."""
+
+
+class _Place(Protocol):
+    """An account or a standing."""
+
+    @property
+    def community(self) -> str | None: ...
+    @property
+    def grid(self) -> str | None: ...
+    @property
+    def department(self) -> str | None: ...
+
+
+class _CachedCaller(msgspec.Struct, frozen=True):
+    caller: Caller
+    until: float
+    revision: int
+
+
+class Sessions:
+    """Opens, finds and ends sessions."""
+
+    def __init__(
+        self,
+        repository: SessionRepository,
+        *,
+        lifetime: timedelta,
+        monotonic: Callable[[], float] = time.monotonic,
+        system_time: Callable[[], datetime | None] = lambda: None,
+        reorganisations: Reorganisations | None = None,
+        register: Register | None = None,
+    ) -> None:
+        self._register = register or Register()
+        self._reorganisations = reorganisations or Reorganisations()
+        self._repository = repository
+        self._system_time = system_time
+        self._lifetime = lifetime
+        self._monotonic = monotonic
+        self._cache: dict[bytes, _CachedCaller] = {}
+        self._lock = threading.Lock()
+
+    def open(
+        self,
+        *,
+        account: Account,
+        kind: str,
+        device: str | None = None,
+        appointments: tuple[Appointment, ...] = (),
+        revision: int = 0,
+        last_sign_out: int = 0,
+    ) -> tuple[str, Session]:
+        """Open a session and return it with its token, which is not stored."""
+        token = PREFIX + secrets.token_urlsafe(32)
+        now = datetime.now(UTC)
+        session = Session(
+            token_hash=_hash(token),
+            kind=kind,
+            account_id=account.account_id,
+            roles=account.roles,
+            scope=_scope(account) | (SHARED_PHONE if account.shared_phone else {}),
+            display_name=account.display_name,
+            created_at=now,
+            expires_at=now + (self._lifetime if device is None else ON_DEVICE),
+            device=device,
+            appointments=appointments,
+            revision=revision,
+            last_sign_out=last_sign_out,
+        )
+        self._repository.add(session)
+        return token, session
+
+    def find(self, token: str) -> Caller | None:
+        """Return the caller with a token.
+
+        None if there is no such session, if it has ended, or if none of its roles counts today.
+        """
+        if not _is_token(token):
+            return None
+        token_hash = _hash(token)
+        cached = self._cache.get(token_hash)
+        if cached is None or self._is_stale(cached):
+            cached = self._load(token_hash)
+            if cached is None:
+                self._cache.pop(token_hash, None)
+                return None
+        caller = cached.caller
+        return caller if caller.session.expires_at > datetime.now(UTC) else None
+
+    def ended(self, token: str) -> EndedSession | None:
+        """Return why the session of a token was ended; None if it has expired, or if there is no reason."""
+        return self._repository.ended(_hash(token)) if _is_token(token) else None
+
+    def revoke(self, session: Session) -> None:
+        """End a session; in this process that takes effect at once."""
+        self._repository.revoke(session.token_hash)
+        self._cache.pop(session.token_hash, None)
+
+    def of_account(self, account_id: str) -> Sequence[Session]:
+        """Return the open sessions of a person."""
+        found = [each.limited() for each in self._repository.of_account(account_id)]
+        # One that began before a sign-out is revoked only at its next use.
+        last_sign_out, now = max((each.last_sign_out for each in found), default=0), datetime.now(UTC)
+        return [each for each in found if each.last_sign_out == last_sign_out and each.expires_at > now]
+
+    def close_account(self, account_id: str) -> None:
+        """End the sessions of an account that is closed for good."""
+        self._repository.close_account(account_id)
+        self._forget(account_id)
+
+    def revoke_staff(self, account_id: str) -> None:
+        """End the sessions of somebody."""
+        self._repository.revoke_staff(account_id)
+        self._forget(account_id)
+
+    def appoint(self, account_id: str, *, display_name: str, appointments: Sequence[Appointment]) -> None:
+        """Let a change of an account apply to the sessions that are open."""
+        self._repository.appoint(account_id, display_name=display_name, appointments=appointments)
+        self._forget(account_id)
+
+    def sweep(self) -> int:
+        """Delete the sessions that ended long ago; return their number."""
+        return self._repository.forget_ended(after=ENDED_KEPT)
+
+    def _is_stale(self, cached: _CachedCaller) -> bool:
+        return cached.until < self._monotonic() or cached.revision < self._revision_for(cached.caller.session)
+
+    def _revision_for(self, session: Session) -> int:
+        return self._register.revision() if session.follows_register else 0
+
+    def _load(self, token_hash: bytes) -> _CachedCaller | None:
+        session = self._repository.find(token_hash)
+        if session is None or session.limited().expires_at <= datetime.now(UTC):
+            return None
+        today = self._today()
+        session = self._reorganised(session.limited()).on(today)
+        revision = self._revision_for(session)
+        if session.revision < revision:
+            session = self._checked(session)
+        if session is None or not session.roles:
+            return None
+        return self._add_to_cache(self._used(session), revision)
+
+    def _checked(self, session: Session) -> Session | None:
+        """Return a resident's session as the register has it now, None if that ends it."""
+        status = self._register.status_of(Principal(subject=session.account_id), session.last_sign_out)
+        if status is None:
+            return session
+        if status.end is not None:
+            self._repository.revoke(session.token_hash, status.end)
+            return None
+        account = status.account or session.account()
+        checked = msgspec.structs.replace(
+            session,
+            scope=_moved(session, account),
+            display_name=account.display_name,
+            revision=status.revision,
+        )
+        self._repository.record_place(checked)
+        return checked
+
+    def _reorganised(self, session: Session) -> Session:
+        """Return a session with the place that the reorganisations have given to its account."""
+        count = self._reorganisations.count
+        if session.kind != STAFF or session.reorganisations >= count:
+            return session
+        account = self._reorganisations.account_of(Principal(subject=session.account_id))
+        if account is None:
+            return session
+        moved = msgspec.structs.replace(
+            session, scope=_moved(session, account), appointments=account.appointments, reorganisations=count
+        )
+        self._repository.record_place(moved)
+        return moved
+
+    def _used(self, session: Session) -> Session:
+        now = datetime.now(UTC)
+        if now - session.last_used_at < _USE_STORED_AFTER:
+            return session
+        session = session.used(now)
+        self._repository.record_use(session)
+        return session
+
+    def _today(self) -> date:
+        return local_day(self._system_time() or datetime.now(UTC))
+
+    def _forget(self, account_id: str) -> None:
+        with self._lock:
+            for token_hash, cached in list(self._cache.items()):
+                if cached.caller.session.account_id == account_id:
+                    self._cache.pop(token_hash, None)
+
+    def _add_to_cache(self, session: Session, revision: int) -> _CachedCaller:
+        scope = session.scope | self._reorganisations.inherited(session.roles, session.scope)
+        principal = Principal(subject=session.account_id, roles=frozenset(session.roles), scope=scope)
+        caller = Caller(session, principal, is_confirmed=session.revision >= revision)
+        cached = _CachedCaller(caller, self._monotonic() + CACHED_S, revision)
+        with self._lock:
+            if len(self._cache) >= _CACHE_SIZE:
+                self._cache.clear()
+            self._cache[session.token_hash] = cached
+        return cached
+
+
+def _scope(at: _Place) -> dict[str, str]:
+    places = {"community": at.community, "grid": at.grid, "department": at.department}
+    return {place: code for place, code in places.items() if code is not None}
+
+
+def _moved(session: Session, to: _Place) -> dict[str, str]:
+    """Return the scope of a session at another place."""
+    return _scope(to) | (SHARED_PHONE if session.account().shared_phone else {})
+
+
+def _is_token(token: str) -> bool:
+    return token.startswith(PREFIX) and len(token) <= _LONGEST_TOKEN
+
+
+def _hash(token: str) -> bytes:
+    # A fast hash is enough for a token with 256 random bits.
+    return sha256(token.encode()).digest()

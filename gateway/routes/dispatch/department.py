@@ -1,0 +1,119 @@
+"""The orders of a department, and sandbox orders."""
+
+from typing import Any
+from uuid import UUID
+
+import msgspec
+from flask import Response
+
+from chassis.refusal import NotFound
+from chassis.rpc_client import RemoteRefusal
+from contracts.commands import dispatch, orders
+from contracts.commands.case_views import CaseView
+from contracts.commands.orders import AnswerView, OrderPage
+from contracts.limits import Search
+from contracts.queries.dispatch import GetAnswer, GetOrder, ListOrders
+from contracts.queries.intake import FindHandledCases, GetCaseForDepartment
+from gateway.answers import DepartmentOrder
+from gateway.app_services import ask
+from gateway.auth.access import DEPARTMENT
+from gateway.http.responses import answer
+from gateway.media.serving import SHOWN_TYPES
+from gateway.routes import evidence, lists
+from gateway.routes.sandbox import example_case
+from gateway.routing.forwarding import query_view
+from gateway.routing.routes import Routes
+from gateway.schemas.derived import query_of
+
+routes = Routes("department", "The orders of a department.")
+
+ORDER = "/department/orders/<uuid:order_id>"
+# The cases of these orders are neither closed nor set aside.
+_OPEN = ("offered", "signed", "suspended")
+_list = query_view(ListOrders, lists.orders)
+
+
+class OrdersAsked(ListOrders):
+    """The parameters of a department's list."""
+
+    q: Search | None = None
+
+
+routes.command(
+    "/department/sandbox/orders",
+    dispatch.MakeSandboxOrder,
+    DEPARTMENT,
+    makes="order",
+    status=201,
+    location="/department/orders/{order_id}",
+    problems=("not_the_sandbox", "unknown_category", "key_reused", "conflict"),
+    example={"category": "0202"},
+)
+
+
+@routes.view(
+    "GET",
+    "/department/orders",
+    DEPARTMENT,
+    answer=OrderPage,
+    query=query_of(OrdersAsked, without=("department", "waiting", "case_ids")),
+    problems=("invalid", "malformed_cursor"),
+)
+def list_orders(query: dict[str, Any]) -> Response:
+    """List your department's orders, led or co-handled.
+
+    `q` finds the orders of the newest thousand cases that contain the words. If `state` is that of an open
+    order, only open cases are searched.
+    """
+    if (words := query.pop("q", None)) is not None:
+        found = ask(FindHandledCases(q=words, unfinished=query.get("state") in _OPEN))
+        query["case_ids"] = found.case_ids
+    return _list(query)
+
+
+@routes.view("GET", ORDER, DEPARTMENT, answer=DepartmentOrder, problems=("unknown_order",))
+def get_order(order_id: UUID) -> Response:
+    """Return one of your orders with its case; a sandbox order has an example case."""
+    order = lists.order(_order(order_id))
+    case = example_case(order) if order.sandbox else _case(order.case_id)
+    return answer(DepartmentOrder(**msgspec.structs.asdict(order), case=case))
+
+
+@routes.view(
+    "GET",
+    f"{ORDER}/media/<uuid:media_id>",
+    DEPARTMENT,
+    binary=SHOWN_TYPES,
+    problems=("unknown_order", "not_found"),
+)
+def order_media(order_id: UUID, media_id: UUID) -> Response:
+    """Return a file of one of your orders: of its case, or of its result."""
+    order = _order(order_id)
+    held = next((each for each in order.evidence if each.media_id == media_id), None)
+    held = held or evidence.of_case(order.case_id, media_id)
+    if held is None:
+        raise NotFound
+    return evidence.send(held)
+
+
+@routes.view("GET", "/department/answers/<uuid:message_id>", DEPARTMENT, answer=AnswerView)
+def get_answer(message_id: UUID) -> Response:
+    """Return what came of a message that your software has sent over the queue.
+
+    The same answer is in your queue, but perhaps behind many orders.
+    """
+    return answer(ask(GetAnswer(message_id=message_id)))
+
+
+def _order(order_id: UUID) -> orders.OrderView:
+    return ask(GetOrder(order_id=order_id))
+
+
+def _case(case_id: UUID) -> CaseView | None:
+    """Return the case of an order, None once another department has it."""
+    try:
+        return ask(GetCaseForDepartment(case_id=case_id))
+    except RemoteRefusal as refusal:
+        if refusal.code != NotFound.code:
+            raise
+        return None

@@ -1,0 +1,152 @@
+"""The steps of a department's officer 经办人. The software of a department uses the bus instead.
+
+The body of a step can have its reason or its result. That is handed in first, with ids from the same key, so
+that a repeat does nothing twice.
+"""
+
+from collections.abc import Callable
+from typing import Any
+from uuid import UUID
+
+from flask import Response
+from marshmallow import Schema
+
+from contracts.commands import dispatch
+from contracts.commands.dispatch import StatementKind
+from gateway.app_services import carry_out, principal
+from gateway.auth.access import DEPARTMENT
+from gateway.http.headers import command_id, expected_version, made_by
+from gateway.http.responses import answer
+from gateway.routes import evidence
+from gateway.routes.common import WORDS
+from gateway.routes.dispatch.department import ORDER
+from gateway.routes.dispatch.results import RESULT
+from gateway.routing.routes import Routes
+from gateway.schemas import department as schemas
+
+routes = Routes("officer", "The steps of a department's officer.")
+
+_STEP = ("unknown_order", "illegal_transition", "stale_version", "key_reused")
+_LEADS = (*_STEP, "not_the_lead")
+_STATEMENT = (*WORDS, "unknown_statement", "statement_differs")
+_RESULT = (*WORDS, "unknown_result", "result_differs", "unknown_media", "evidence_missing")
+
+# Hands in the reason or the result of a body, and returns the fields of the step that refer to it.
+HandIn = Callable[[dict[str, Any], UUID, UUID], dict[str, Any]]
+
+
+def _statement(kind: StatementKind) -> HandIn:
+    def hand_in(body: dict[str, Any], order_id: UUID, command: UUID) -> dict[str, Any]:
+        if "text" not in body:
+            return {}
+        receipt = carry_out(
+            dispatch.HandInStatement(
+                command_id=command,
+                statement_id=made_by(command, "statement"),
+                order_id=order_id,
+                kind=kind,
+                text=body["text"],
+                legal_basis=body.get("legal_basis", ""),
+            )
+        )
+        return {"statement_id": receipt.statement_id, "statement_sha256": receipt.sha256}
+
+    return hand_in
+
+
+def _result(body: dict[str, Any], order_id: UUID, command: UUID) -> dict[str, Any]:
+    if "result_id" in body:
+        return {}
+    receipt = carry_out(
+        dispatch.HandInResult(
+            command_id=command,
+            result_id=made_by(command, "result"),
+            order_id=order_id,
+            text=body["text"],
+            contact=body["contact"],
+            evidence=evidence.own(body["evidence"]),
+        )
+    )
+    return {"result_id": receipt.result_id, "result_sha256": receipt.sha256}
+
+
+def _declare(
+    step: str,
+    message: type[dispatch.OrderCommand],
+    body: type[Schema],
+    hand_in: HandIn,
+    *,
+    problems: tuple[str, ...],
+    example: dict[str, Any],
+) -> None:
+    def view(body: dict[str, Any], order_id: UUID) -> Response:
+        command, version = command_id(principal().subject), expected_version()
+        named = hand_in(body, order_id, made_by(command, "hand in"))
+        given = {name: value for name, value in body.items() if name in message.__struct_fields__}
+        given |= {**named, "command_id": command, "order_id": order_id, "expected_version": version}
+        return answer(carry_out(message(**given)))
+
+    view.__name__, view.__doc__ = message.method, message.__doc__
+    routes.view(
+        "POST",
+        f"{ORDER}/{step}",
+        DEPARTMENT,
+        body=body,
+        answer=dispatch.OrderReceipt,
+        versioned=True,
+        problems=problems,
+        example=example,
+    )(view)
+
+
+routes.command(
+    f"{ORDER}/signature",
+    dispatch.SignOrder,
+    DEPARTMENT,
+    problems=_LEADS,
+    example={"done_at": "2026-03-03T10:15:00+08:00"},
+)
+_declare(
+    "return",
+    dispatch.ReturnOrder,
+    schemas.OrderReturn,
+    _statement(StatementKind.RETURN),
+    problems=(*_LEADS, *_STATEMENT, "designated", "returned_before", "unknown_department"),
+    example={
+        "text": "该路段路灯由供电公司维护, 不属我局职责。",
+        "legal_basis": "部门职责清单第三条",
+        "suggested": "GDS",
+    },
+)
+_declare(
+    "extension",
+    dispatch.AskExtension,
+    schemas.Extension,
+    _statement(StatementKind.EXTENSION),
+    problems=(*_LEADS, *_STATEMENT, "never_extended", "past_due", "asked_before", "too_many_days"),
+    example={"days": 2, "text": "配件须从外地调运, 申请延期两个工作日。"},
+)
+_declare(
+    "suspension",
+    dispatch.AskSuspension,
+    schemas.Suspension,
+    _statement(StatementKind.SUSPENSION),
+    problems=(*_LEADS, *_STATEMENT, "asked_before", "review_too_far"),
+    example={"reason": "season", "review_on": "2026-03-20", "text": "沥青须在气温回升后铺设, 申请挂起。"},
+)
+_declare(
+    "parts",
+    dispatch.CompletePart,
+    schemas.Completion,
+    _result,
+    problems=(*_STEP, *_RESULT, "not_a_co_handler", "part_not_open"),
+    example=RESULT,
+)
+_declare(
+    "completion",
+    dispatch.CompleteOrder,
+    schemas.Completion,
+    _result,
+    problems=(*_LEADS, *_RESULT, "parts_open"),
+    example=RESULT,
+)

@@ -1,0 +1,79 @@
+"""The orders of the district, and the decisions of the dispatcher."""
+
+from contracts.commands import dispatch
+from contracts.queries.dispatch import GetOrder, ListOrders
+from gateway.auth.access import DISPATCHER, DISTRICT
+from gateway.routes import lists
+from gateway.routes.common import WORDS
+from gateway.routing.routes import Routes
+
+routes = Routes("orders", "The orders of the district, and the decisions of the dispatcher.")
+
+_ORDER = "/orders/<uuid:order_id>"
+_STEP = ("unknown_order", "illegal_transition", "stale_version", "key_reused", "not_the_sandbox")
+
+routes.query(
+    "/orders",
+    ListOrders,
+    DISTRICT,
+    name="list_district_orders",
+    without=("case_ids",),
+    finish=lists.orders,
+    problems=("malformed_cursor", "unknown_department"),
+)
+routes.query(
+    _ORDER,
+    GetOrder,
+    DISTRICT,
+    name="get_district_order",
+    finish=lists.order,
+    problems=("unknown_order",),
+)
+routes.command(
+    f"{_ORDER}/redirection",
+    dispatch.RedirectOrder,
+    DISPATCHER,
+    status=201,
+    location="/orders/{order_id}",
+    problems=(*_STEP, "unknown_department", "not_current"),
+    example={"department": "GDS"},
+)
+routes.command(
+    f"{_ORDER}/recall",
+    dispatch.RecallOrder,
+    DISPATCHER,
+    problems=(*_STEP, *WORDS),
+    example={"reason": "经核实属供电公司职责, 现收回另派。"},
+)
+routes.command(
+    f"{_ORDER}/extension/grant", dispatch.GrantExtension, DISPATCHER, problems=(*_STEP, "not_asked")
+)
+routes.command(
+    f"{_ORDER}/extension/denial",
+    dispatch.DenyExtension,
+    DISPATCHER,
+    problems=(*_STEP, *WORDS, "not_asked"),
+    example={"reason": "配件本市有售, 请按原时限办理。"},
+)
+routes.command(
+    f"{_ORDER}/suspension/grant",
+    dispatch.GrantSuspension,
+    DISPATCHER,
+    problems=(*_STEP, "not_asked", "review_too_far"),
+    example={"review_on": "2026-03-20"},
+)
+routes.command(
+    f"{_ORDER}/suspension/denial",
+    dispatch.DenySuspension,
+    DISPATCHER,
+    problems=(*_STEP, *WORDS, "not_asked"),
+    example={"reason": "不影响当前施工, 请继续办理。"},
+)
+routes.command(f"{_ORDER}/resumption", dispatch.ResumeOrder, DISPATCHER, problems=_STEP)
+routes.command(
+    f"{_ORDER}/parts/<department>/excuse",
+    dispatch.ExcusePart,
+    DISPATCHER,
+    problems=(*_STEP, *WORDS, "not_found", "part_not_open"),
+    example={"reason": "现场已断电, 无须供电部门配合。"},
+)

@@ -1,0 +1,10 @@
+"""The responsibility matrix 责任清单: which department is responsible for a category, and since when."""
+
+from contracts.queries.dispatch import GetResponsibilities, GetResponsibilityHistory
+from gateway.auth.access import SIGNED_IN
+from gateway.routing.routes import Routes
+
+routes = Routes("responsibility", "The departments that are responsible for categories.")
+
+routes.query("/responsibility", GetResponsibilities, SIGNED_IN)
+routes.query("/responsibility/<category>", GetResponsibilityHistory, SIGNED_IN, problems=("not_found",))

@@ -1,0 +1,1 @@
+"""Routes of governance: topics, hearings, assemblies, votes, tasks and funds."""

@@ -1,0 +1,57 @@
+"""Taking part in a vote: entitlements, ballots, objections."""
+
+from contracts.commands import votes
+from contracts.queries.governance import ListEntitlements, ListObjections
+from contracts.vocabulary import Role
+from gateway.auth.access import COMMITTEE, RESIDENT, only
+from gateway.routes.common import WORDS
+from gateway.routes.governance.votes import STEP, VOTE
+from gateway.routing.routes import Routes
+
+routes = Routes("ballots", "Taking part in a vote.")
+
+routes.query(f"{VOTE}/entitlements", ListEntitlements, RESIDENT, problems=("not_found",))
+routes.command(
+    f"{VOTE}/ballots",
+    votes.CastBallot,
+    RESIDENT,
+    status=201,
+    problems=(
+        "not_found",
+        "conflict",
+        "not_on_roll",
+        "proof_needed",
+        "vote_not_open",
+        "participated",
+        "ballot_unfit",
+        "unknown_option",
+    ),
+    example={
+        "entitlement_id": "5a0c8f2e-6d0b-4f52-9d35-1c7a9e6b2f10",
+        "ballot_id": "c3b1f0de-2f4a-4a57-8f0e-7d9b5a1e6c42",
+        "choice": ["yes"],
+        "nonce": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08",
+    },
+)
+routes.query(
+    f"{VOTE}/objections",
+    ListObjections,
+    only(Role.RESIDENT, Role.COMMITTEE, Role.DISPATCHER, Role.INSPECTOR),
+    problems=("not_found",),
+)
+routes.command(
+    f"{VOTE}/objections",
+    votes.ObjectToVote,
+    RESIDENT,
+    makes="objection",
+    status=201,
+    problems=(*STEP, *WORDS, "conflict", "too_late"),
+    example={"text": "名册中缺少3号楼2单元的两户居民。"},
+)
+routes.command(
+    f"{VOTE}/objections/<uuid:objection_id>/answer",
+    votes.AnswerObjection,
+    COMMITTEE,
+    problems=(*STEP, *WORDS, "already_resolved"),
+    example={"upheld": True, "reason": "经核对确有遗漏, 重新编制名册。"},
+)

@@ -1,0 +1,100 @@
+"""Topics 议题 of residents, and the work that decisions have led to."""
+
+from contracts.commands import topics
+from contracts.queries.governance import (
+    GetTopic,
+    ListDecidedWork,
+    ListSubjects,
+    ListTopicActions,
+    ListTopics,
+    ListTopicsOfCommunity,
+)
+from contracts.vocabulary import Role
+from gateway.auth.access import COMMITTEE, PUBLIC, RESIDENT, only
+from gateway.routes.common import WORDS
+from gateway.routes.open_data import csv_route
+from gateway.routing.routes import Routes
+
+routes = Routes("topics", "Topics of residents, and the work that decisions have led to.")
+
+_TOPIC = "/topics/<uuid:topic_id>"
+_STEP = ("not_found", "illegal_transition")
+_RAISERS = only(Role.RESIDENT, Role.COMMITTEE)
+_READERS = only(
+    Role.RESIDENT,
+    Role.COMMITTEE,
+    Role.CLERK,
+    Role.DISPATCHER,
+    Role.ARCHIVIST,
+    Role.INSPECTOR,
+    Role.OPERATOR,
+)
+_COLUMNS = (
+    "topic_id",
+    "community",
+    "subject",
+    "title",
+    "state",
+    "raised_by",
+    "raised_at",
+    "supporters",
+    "hearing_required",
+    "hearing_id",
+)
+_WORK = (
+    "case_id",
+    "number",
+    "case_state",
+    "done",
+    "origin",
+    "origin_id",
+    "community",
+    "grid",
+    "category",
+    "text",
+    "due_on",
+    "certified_at",
+    "moved_at",
+)
+
+routes.query("/topics/subjects", ListSubjects, PUBLIC)
+routes.query("/topics", ListTopics, PUBLIC, problems=("malformed_cursor",))
+csv_route(routes, "/topics/csv", ListTopics, _COLUMNS, name="topics")
+routes.query("/topics/raised", ListTopicsOfCommunity, _READERS, problems=("malformed_cursor",))
+routes.query(_TOPIC, GetTopic, PUBLIC, problems=("not_found",))
+routes.query(f"{_TOPIC}/actions", ListTopicActions, COMMITTEE, problems=("not_found",))
+routes.command(
+    "/topics",
+    topics.RaiseTopic,
+    _RAISERS,
+    makes="topic",
+    status=201,
+    location="/topics/{topic_id}",
+    problems=(*WORDS, "unknown_subject", "not_found", "conflict"),
+    example={
+        "subject": "public_facility",
+        "title": "小区内兴办幼儿园",
+        "text": "小区适龄儿童较多, 建议利用闲置的锅炉房旧址兴办一所幼儿园。",
+    },
+)
+routes.command(f"{_TOPIC}/support", topics.SupportTopic, RESIDENT, problems=(*_STEP, "supported_before"))
+routes.command(
+    f"{_TOPIC}/support/retraction", topics.RetractSupport, RESIDENT, problems=(*_STEP, "not_supported")
+)
+routes.command(f"{_TOPIC}/withdrawal", topics.WithdrawTopic, _RAISERS, problems=_STEP)
+routes.command(
+    f"{_TOPIC}/admission",
+    topics.AdmitTopic,
+    COMMITTEE,
+    problems=(*_STEP, *WORDS, "unknown_subject", "hearing_required"),
+    example={"reason": "属居民会议讨论决定的事项, 予以受理。", "subject": None},
+)
+routes.command(
+    f"{_TOPIC}/decline",
+    topics.DeclineTopic,
+    COMMITTEE,
+    problems=(*_STEP, *WORDS),
+    example={"reason": "不属于居民自治范围, 已告知提出人。"},
+)
+routes.query("/decided-work", ListDecidedWork, PUBLIC, problems=("malformed_cursor",))
+csv_route(routes, "/decided-work/csv", ListDecidedWork, _WORK, name="work")

@@ -1,0 +1,177 @@
+"""Votes 表决, from the draft to the cases that they become."""
+
+from typing import Any
+
+from contracts.commands import votes
+from contracts.queries.governance import GetVote, ListVoteActions, ListVotes, ListVotesForCaller
+from contracts.vocabulary import Role
+from gateway.auth.access import COMMITTEE, PUBLIC, RESIDENT, only
+from gateway.routes.common import WORDS
+from gateway.routes.open_data import Row, csv_route
+from gateway.routing.routes import Routes
+
+routes = Routes("votes", "Votes, from the draft to the cases that they become.")
+
+VOTE = "/votes/<uuid:vote_id>"
+STEP = ("not_found", "illegal_transition", "stale_version", "key_reused")
+_LEADERS = only(Role.COMMITTEE, Role.DISPATCHER)
+_SAME = (
+    "vote_id",
+    "community",
+    "place",
+    "title",
+    "subject",
+    "roll_kind",
+    "mode",
+    "state",
+    "rule",
+    "opens_at",
+    "closes_at",
+    "published_at",
+)
+_COUNTED = ("roll", "ballots", "invalid", "quarantined")
+_OPTIONS = ("yes", "no", "abstain")
+_DECIDED = ("valid", "passed", "decided_by")
+
+
+def _row(vote: Row) -> Row:
+    """Return a vote as a row of the table. Data that is not published yet is empty."""
+    totals: dict[str, Any] = vote["totals"] or {}
+    options, outcome = totals.get("options", {}), vote["outcome"] or {}
+    return (
+        vote
+        | {name: totals.get(name) for name in _COUNTED}
+        | {name: options.get(name) for name in _OPTIONS}
+        | {name: outcome.get(name) for name in _DECIDED}
+    )
+
+
+routes.query("/votes", ListVotes, PUBLIC, problems=("malformed_cursor",))
+routes.query("/me/votes", ListVotesForCaller, RESIDENT, problems=("malformed_cursor",))
+csv_route(routes, "/votes/csv", ListVotes, (*_SAME, *_COUNTED, *_OPTIONS, *_DECIDED), name="votes", row=_row)
+routes.query(VOTE, GetVote, PUBLIC, problems=("not_found",))
+routes.query(f"{VOTE}/actions", ListVoteActions, _LEADERS, problems=("not_found",))
+_CONTENT = (*WORDS, "rule_unfit", "unknown_place", "unknown_subject", "not_repeatable", "no_run_off")
+_DRAFT = {
+    "place": "c01",
+    "subject": "question",
+    "roll_kind": "households",
+    "mode": "secret",
+    "title": "小区内兴办幼儿园",
+    "text": "是否同意利用闲置的锅炉房旧址兴办一所幼儿园?",
+    "important": True,
+}
+routes.command(
+    "/votes",
+    votes.DraftVote,
+    COMMITTEE,
+    makes="vote",
+    status=201,
+    location="/votes/{vote_id}",
+    problems=(*_CONTENT, "not_found", "conflict", "key_reused"),
+    example=_DRAFT,
+)
+routes.command(f"{VOTE}/draft", votes.EditDraft, COMMITTEE, problems=(*STEP, *_CONTENT), example=_DRAFT)
+routes.command(f"{VOTE}/taking-back", votes.TakeBack, COMMITTEE, problems=STEP)
+routes.command(
+    f"{VOTE}/study",
+    votes.RecordStudy,
+    COMMITTEE,
+    problems=(*STEP, *WORDS, "occurred_in_future"),
+    example={"studied_on": "2026-03-02", "text": "经社区党委研究, 同意提交居民表决。"},
+)
+routes.command(
+    f"{VOTE}/rule",
+    votes.BindRule,
+    COMMITTEE,
+    problems=(*STEP, "not_studied", "rule_unfit", "subject_needed", "hearing_required"),
+    example={"rule": "CN-2026.residents"},
+)
+routes.command(
+    f"{VOTE}/roll",
+    votes.RequestRoll,
+    COMMITTEE,
+    problems=(*STEP, "invalid", "please_confirm", "roll_under_way"),
+    example={"as_of": "2026-03-02"},
+)
+routes.command(
+    f"{VOTE}/roll/freeze",
+    votes.FreezeRoll,
+    COMMITTEE,
+    problems=(
+        *STEP,
+        "too_early",
+        "objections_open",
+        "objection_upheld",
+        "roll_differs",
+        "too_few_electors",
+    ),
+)
+_TIMES = {
+    "opens_at": "2026-03-20T08:00:00+08:00",
+    "closes_at": "2026-03-22T18:00:00+08:00",
+    "extended_until": "2026-03-25T18:00:00+08:00",
+}
+routes.command(
+    f"{VOTE}/notice",
+    votes.GiveNotice,
+    COMMITTEE,
+    problems=(*STEP, "invalid", "please_confirm", "too_early", "no_candidates"),
+    example=_TIMES,
+)
+routes.command(
+    f"{VOTE}/notice/corrections",
+    votes.CorrectNotice,
+    COMMITTEE,
+    problems=(
+        *STEP,
+        *WORDS,
+        "invalid",
+        "please_confirm",
+        "too_early",
+        "rule_unfit",
+        "subject_needed",
+        "hearing_required",
+    ),
+    example={**_TIMES, "reason": "投票日期写错。"},
+)
+routes.command(f"{VOTE}/count", votes.BeginCount, COMMITTEE, problems=STEP)
+routes.command(f"{VOTE}/count/end", votes.FinishCount, COMMITTEE, problems=(*STEP, "slips_missing"))
+routes.command(f"{VOTE}/publication", votes.PublishResult, COMMITTEE, problems=STEP)
+routes.command(
+    f"{VOTE}/recount",
+    votes.RecountVote,
+    COMMITTEE,
+    problems=(*STEP, "papers_not_marked"),
+    example={"reason": "第17号纸质选票两次录入均有误。"},
+)
+routes.command(
+    f"{VOTE}/certification",
+    votes.CertifyVote,
+    COMMITTEE,
+    problems=(
+        *STEP,
+        *WORDS,
+        "too_early",
+        "objections_open",
+        "objection_upheld",
+        "nothing_decided",
+        "unknown_grid",
+        "unknown_category",
+    ),
+    example={"items": [{"grid": "c01-g01", "category": "0204", "text": "在锅炉房旧址兴办幼儿园, 请立项。"}]},
+)
+routes.command(
+    f"{VOTE}/work",
+    votes.AddWork,
+    COMMITTEE,
+    problems=(*STEP, *WORDS, "unknown_grid", "unknown_category"),
+    example={"items": [{"grid": "c01-g01", "category": "0204", "text": "请同时整修通往幼儿园的道路。"}]},
+)
+routes.command(
+    f"{VOTE}/voiding",
+    votes.VoidVote,
+    _LEADERS,
+    problems=(*STEP, *WORDS),
+    example={"reason": "公告的议题表述有误, 须重新公告。"},
+)

@@ -1,0 +1,1 @@
+"""Routes of intake: cases from report to archive, and the figures about them."""

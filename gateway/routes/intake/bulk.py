@@ -1,0 +1,74 @@
+"""Bulk requests: the same step for many cases, with a command for each."""
+
+from functools import partial
+from typing import Any
+from uuid import UUID
+
+from flask import Response
+
+from chassis.context import Context
+from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
+from contracts.commands.intake import CaseCommand, CaseReceipt
+from contracts.vocabulary import Role
+from gateway.answers import BulkDone, BulkOutcome
+from gateway.app_services import TIMEOUT_S, Rpc, app_services, context, principal
+from gateway.auth.access import only
+from gateway.http.errors import refused
+from gateway.http.headers import command_id, made_by
+from gateway.http.responses import answer
+from gateway.routing.routes import Routes
+from gateway.schemas.bulk import COMMANDS, Bulk
+
+routes = Routes("bulk", "The same step for many cases.")
+
+_OK = 200
+_Outcome = CaseReceipt | RemoteRefusal | ServiceUnavailable | NoAnswer
+
+
+@routes.view(
+    "POST",
+    "/cases/bulk",
+    only(Role.DISPATCHER, Role.ARCHIVIST),
+    body=Bulk,
+    answer=BulkDone,
+    example={
+        "step": "classify",
+        "items": [
+            {
+                "case_id": "6a0f4c1e-1f57-5a3d-9a67-2f8e1b0c7d42",
+                "category": "0202",
+                "lead": None,
+                "co_handlers": [],
+                "expected_version": 1,
+            }
+        ],
+    },
+)
+def bulk(body: dict[str, Any]) -> Response:
+    """Classify, refuse, merge, ask about or archive up to a hundred cases, in no particular order.
+
+    The answer is 200 with a status and a receipt or a problem for each case. If one of them is `unavailable`
+    or `unknown_outcome`, send the same request again: no step is carried out twice.
+    """
+    key, message = command_id(principal().subject), COMMANDS[body["step"]]
+    commands = [
+        message(command_id=made_by(key, f"item {index}"), **item) for index, item in enumerate(body["items"])
+    ]
+    carry_out = partial(_carry_out, app_services().rpc, context())
+    outcomes = app_services().thread_pool.map(carry_out, commands)
+    items = [_item(command.case_id, each) for command, each in zip(commands, outcomes, strict=True)]
+    return answer(BulkDone(items=tuple(items)))
+
+
+def _carry_out(rpc: Rpc, asked: Context, command: CaseCommand) -> _Outcome:
+    try:
+        return rpc.call(command, context=asked, timeout_s=TIMEOUT_S)
+    except (RemoteRefusal, ServiceUnavailable, NoAnswer) as error:
+        return error
+
+
+def _item(case_id: UUID, outcome: _Outcome) -> BulkOutcome:
+    if isinstance(outcome, CaseReceipt):
+        return BulkOutcome(case_id=case_id, status=_OK, receipt=outcome)
+    problem = refused(outcome)
+    return BulkOutcome(case_id=case_id, status=problem.status, problem=problem)

@@ -1,0 +1,159 @@
+"""Reporting and reading cases."""
+
+from typing import Any
+from uuid import UUID
+
+from flask import Response
+
+from chassis.refusal import NotFound
+from contracts.commands import intake
+from contracts.commands.case_views import CaseView
+from contracts.commands.orders import Ledger, OrderPage
+from contracts.queries.dispatch import GetLedger, ListOrdersOfCase
+from contracts.queries.intake import (
+    CountSupporters,
+    GetCase,
+    GetSeal,
+    GetTimeline,
+    ListCases,
+    ListNearbyCases,
+)
+from contracts.vocabulary import Evidence, Role
+from gateway.app_services import app_services, ask, principal
+from gateway.auth.access import GRID_WORKER, SIGNED_IN, only
+from gateway.caches.places import check_report
+from gateway.http.headers import etag, is_known
+from gateway.http.responses import answer
+from gateway.media.serving import SHOWN_TYPES
+from gateway.routes import evidence, lists
+from gateway.routes.common import CASE, PHOTO, WORDS
+from gateway.routes.locating import grid_of_report
+from gateway.routing.routes import Routes
+from gateway.schemas.derived import query_of
+from gateway.server.postponing import can_postpone, postponed, waiting_thread
+
+routes = Routes("cases", "Cases.")
+
+READERS = only(*(role for role in Role if role is not Role.DEPARTMENT))
+REPORTING = only(Role.RESIDENT, Role.GRID_WORKER, Role.CLERK, Role.HOTLINE)
+_REPORTED = (
+    *WORDS,
+    "foreign_grid",
+    "unknown_grid",
+    "unknown_category",
+    "unknown_media",
+    "occurred_in_future",
+    "key_reused",
+    "conflict",
+    "evidence_missing",
+)
+
+
+def _check_grid(body: dict[str, Any]) -> None:
+    if body.get("grid"):
+        check_report(principal(), body["grid"], app_services().places)
+
+
+routes.command(
+    "/cases",
+    intake.ReportCase,
+    REPORTING,
+    makes="case",
+    status=201,
+    location="/cases/{case_id}",
+    check=_check_grid,
+    work_out=grid_of_report,
+    problems=(*_REPORTED, "place_unclear"),
+    example={
+        "grid": "c01-g01",
+        "category": "0202",
+        "text": "路灯不亮, 夜间行走不便, 请尽快维修。",
+        "occurred_at": "2026-03-02T19:30:00+08:00",
+        "channel": "app",
+        "evidence": [PHOTO],
+    },
+)
+routes.command(
+    "/cases/on-the-spot",
+    intake.SettleOnSpot,
+    GRID_WORKER,
+    makes="case",
+    status=201,
+    location="/cases/{case_id}",
+    check=_check_grid,
+    problems=(*_REPORTED, "not_small", "not_confirmed"),
+    example={
+        "grid": "c01-g01",
+        "category": "0101",
+        "text": "单元门口堆放的杂物已和住户一起清走。",
+        "occurred_at": "2026-03-02T09:10:00+08:00",
+        "before": [PHOTO],
+        "after": ["7c1d2f57-5b0e-5a7a-8f0f-1f0d3b6c9e22"],
+        "confirmed": True,
+    },
+)
+routes.query("/cases", ListCases, SIGNED_IN, finish=lists.cases, problems=("invalid", "malformed_cursor"))
+routes.query("/cases/nearby", ListNearbyCases, REPORTING, finish=lists.nearby)
+routes.command(
+    f"{CASE}/support",
+    intake.SupportCase,
+    only(Role.RESIDENT, Role.GRID_WORKER),
+    problems=("not_found", "illegal_transition", "stale_version", "key_reused", "foreign_grid"),
+)
+routes.query(f"{CASE}/timeline", GetTimeline, READERS, problems=("not_found",))
+routes.query(f"{CASE}/seal", GetSeal, READERS, problems=("not_found",))
+routes.query(f"{CASE}/supporters", CountSupporters, READERS, problems=("not_found",))
+
+
+@routes.view(
+    "GET",
+    CASE,
+    SIGNED_IN,
+    # The document of version 0.1.0 allows null for `min_version`.
+    query=query_of(GetCase, without=("case_id",), nullable=True),
+    answer=CaseView,
+    problems=("not_found",),
+)
+def get_case(query: dict[str, Any], case_id: UUID) -> Response:
+    """Return a case; `min_version` waits up to two seconds for the effect of your last command."""
+    wanted = query.get("min_version")
+    with waiting_thread(wanted=wanted is not None) as may_wait:
+        view = ask(GetCase(case_id=case_id, min_version=wanted if may_wait else None))
+    if wanted is not None and view.version < wanted and not may_wait and can_postpone():
+        return postponed()
+    if is_known(view.version):
+        return Response(status=304, headers={"ETag": etag(view.version)})
+    return answer(view)
+
+
+@routes.view("GET", f"{CASE}/orders", READERS, answer=OrderPage, problems=("not_found",))
+def orders(case_id: UUID) -> Response:
+    """Return the work orders of a case with the departments' results, newest first."""
+    # Intake checks whether the caller may see the case.
+    ask(GetCase(case_id=case_id))
+    return answer(lists.orders(ask(ListOrdersOfCase(case_id=case_id))))
+
+
+@routes.view("GET", f"{CASE}/deadlines", READERS, answer=Ledger, problems=("not_found",))
+def deadlines(case_id: UUID) -> Response:
+    """Return every deadline that a case has had, oldest first. Entries of this ledger never change."""
+    ask(GetCase(case_id=case_id))
+    return answer(ask(GetLedger(case_id=case_id)))
+
+
+@routes.view("GET", f"{CASE}/media/<uuid:media_id>", READERS, binary=SHOWN_TYPES, problems=("not_found",))
+def case_media(case_id: UUID, media_id: UUID) -> Response:
+    """Return a file of a case, or of a department's result for it."""
+    return evidence.send(_evidence_of(case_id, media_id))
+
+
+def _evidence_of(case_id: UUID, media_id: UUID) -> Evidence:
+    """Return the reference of a file of the case or of a result of its orders. Raises: NotFound."""
+    held = evidence.of_case(case_id, media_id)
+    if held is None:
+        found = ask(ListOrdersOfCase(case_id=case_id))
+        results = [each for order in found.items for each in order.evidence]
+        held = next((each for each in results if each.media_id == media_id), None)
+    if held is None:
+        raise NotFound
+    return held

@@ -1,0 +1,56 @@
+"""Figures, rankings and the archive's log."""
+
+from typing import Any
+
+from flask import Response
+
+from contracts.commands.figures import Figures
+from contracts.commands.overview import Overview
+from contracts.queries.intake import (
+    GetFigures,
+    GetLogHead,
+    GetOverview,
+    GetWorkload,
+    ListCurrentCases,
+    ListFigureCases,
+    ListLogLeaves,
+    RankCommunities,
+)
+from contracts.vocabulary import Role
+from gateway.app_services import app_services, ask
+from gateway.auth.access import DISTRICT, PUBLIC, only
+from gateway.http.responses import Prepared, answer
+from gateway.routing.routes import Routes
+from gateway.schemas.derived import query_of
+
+routes = Routes("figures", "Figures, rankings and the archive's log.")
+
+routes.query("/figures", GetFigures, PUBLIC)
+routes.query("/figures/ranking", RankCommunities, PUBLIC)
+routes.query("/figures/cases", ListFigureCases, DISTRICT, problems=("invalid", "malformed_cursor"))
+routes.query("/figures/workload", GetWorkload, DISTRICT, problems=("invalid",))
+routes.query("/figures/overview/cases", ListCurrentCases, DISTRICT, problems=("invalid", "malformed_cursor"))
+routes.query("/archive/log", GetLogHead, PUBLIC, problems=("not_found",))
+routes.query("/archive/log/leaves", ListLogLeaves, PUBLIC)
+
+
+@routes.view(
+    "GET",
+    "/figures/grids",
+    # A grid has one worker, so its figures are only for those who are responsible for grids.
+    only(Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR, Role.CLERK, Role.COMMITTEE),
+    query=query_of(GetFigures, without=("scope", "cut_on")),
+    answer=Figures,
+)
+def grid_figures(query: dict[str, Any]) -> Response:
+    """Return every figure of each grid."""
+    return answer(ask(GetFigures(scope="grid", **query)))
+
+
+@routes.view("GET", "/figures/overview", DISTRICT, answer=Overview)
+def overview() -> Response:
+    """Return how the district stands now: what waits at each step, what is late, and how fast it is done.
+
+    Everybody who asks within a quarter of a second gets the same answer.
+    """
+    return app_services().overview.get(lambda: Prepared.of(ask(GetOverview()))).answer()

@@ -1,0 +1,102 @@
+"""The steps after a department's answer: check, return visit and archive."""
+
+from uuid import UUID
+
+from flask import Response
+
+from contracts.commands import intake
+from contracts.commands.people import PersonRevealed, Revealable
+from contracts.queries.intake import GetReporterToCall
+from contracts.queries.registry import RevealPerson
+from contracts.vocabulary import Role
+from gateway.app_services import ask
+from gateway.auth.access import ARCHIVIST, GRID_WORKER, only
+from gateway.http.responses import answer
+from gateway.routes.common import CASE, PHOTO, STEP, WORDS
+from gateway.routes.intake.reporter import REPORTERS, REPORTING
+from gateway.routing.routes import Routes
+
+routes = Routes("follow-up", "The steps after a department's answer.")
+
+# A dispatcher calls the reporter of a confidential case, the clerk any other.
+_CALLERS = only(Role.CLERK, Role.DISPATCHER)
+_CHECK = (*STEP, "evidence_missing", "too_far_away", "unknown_media", "handler_may_not_check", *WORDS)
+
+routes.command(
+    f"{CASE}/checks", intake.PassCheck, GRID_WORKER, problems=_CHECK, example={"evidence": [PHOTO]}
+)
+routes.command(
+    f"{CASE}/checks/failed",
+    intake.FailCheck,
+    GRID_WORKER,
+    problems=_CHECK,
+    example={"reason": "灯罩仍然破损, 只换了一盏灯泡。", "evidence": [PHOTO]},
+)
+routes.command(
+    f"{CASE}/visits/satisfied",
+    intake.RecordSatisfied,
+    REPORTERS,
+    problems=STEP,
+    example={"resolved": True, "score": 5, "channel": "phone"},
+)
+routes.command(
+    f"{CASE}/visits/dissatisfied",
+    intake.RecordDissatisfied,
+    REPORTERS,
+    problems=(*STEP, *WORDS),
+    example={"reason": "路灯修好一天后又不亮了, 请再派人查看。", "channel": "phone"},
+)
+routes.command(
+    f"{CASE}/visits/attempts",
+    intake.RecordAttempt,
+    _CALLERS,
+    problems=(*STEP, "occurred_in_future"),
+    example={"channel": "phone", "at": "2026-03-05T10:20:00+08:00"},
+)
+routes.command(
+    f"{CASE}/visits/unreachable", intake.RecordUnreachable, _CALLERS, problems=(*STEP, "too_few_attempts")
+)
+routes.command(
+    f"{CASE}/place",
+    intake.CorrectPlace,
+    only(Role.DISPATCHER, Role.GRID_WORKER),
+    problems=(*STEP, *WORDS, "unknown_grid", "evidence_missing"),
+    example={
+        "reason": "地图上的位置偏了五百多米, 已到现场核对。",
+        "point": {"longitude_deg": 113.57, "latitude_deg": 37.87},
+    },
+)
+routes.command(
+    f"{CASE}/evidence",
+    intake.AddEvidence,
+    only(*REPORTING, Role.DEPARTMENT),
+    problems=(*STEP, "evidence_missing", "unknown_media"),
+    example={"evidence": [PHOTO]},
+)
+routes.command(f"{CASE}/archive", intake.ArchiveCase, ARCHIVIST, problems=STEP)
+
+
+@routes.view(
+    "POST",
+    f"{CASE}/contact",
+    _CALLERS,
+    answer=PersonRevealed,
+    keyed=False,
+    problems=("not_found", "foreign_grid", "illegal_transition", "reporter_unknown"),
+)
+def contact_of_reporter(case_id: UUID) -> Response:
+    """Return name and phone of a reporter for the return visit; this is recorded.
+
+    For the clerk of the community; of a confidential case, for a dispatcher alone.
+    """
+    reporter = ask(GetReporterToCall(case_id=case_id))
+    return answer(
+        ask(
+            RevealPerson(
+                person_id=reporter.account_id,
+                fields=(Revealable.NAME, Revealable.PHONE),
+                reason=f"回访案件 {reporter.number}",
+                confidential=reporter.confidential,
+            )
+        )
+    )

@@ -1,0 +1,41 @@
+"""Who is at work on a case now."""
+
+from uuid import UUID
+
+from flask import Response
+
+from contracts.queries.intake import GetCase
+from contracts.vocabulary import Role
+from gateway.answers import HoldView
+from gateway.app_services import app_services, ask, caller, principal
+from gateway.auth.access import only
+from gateway.http.responses import answer
+from gateway.routes.common import CASE
+from gateway.routing.routes import Routes
+
+routes = Routes("holds", "Who is at work on a case now.")
+
+_STAFF = only(*(role for role in Role if role is not Role.RESIDENT))
+_HOLD = f"{CASE}/hold"
+
+
+@routes.view("PUT", _HOLD, _STAFF, answer=HoldView, problems=("not_found",))
+def hold(case_id: UUID) -> Response:
+    """Say that you are at work on a case, and learn whether a colleague is.
+
+    It lasts for a minute: repeat it while the case is open on your screen. It stops nobody; `If-Match` does.
+    """
+    # Intake checks whether the caller may see the case.
+    ask(GetCase(case_id=case_id))
+    own = principal().subject
+    held = app_services().holds.take(case_id, own, caller().session.display_name)
+    if held is None or held.account_id == own:
+        return answer(HoldView(held_by=None, until=None if held is None else held.until))
+    return answer(HoldView(held_by=held.name, until=held.until))
+
+
+@routes.view("DELETE", _HOLD, _STAFF, status=204)
+def let_go(case_id: UUID) -> Response:
+    """Say that you have left a case. Nothing happens if you were not at work on it."""
+    app_services().holds.drop(case_id, principal().subject)
+    return Response(status=204)

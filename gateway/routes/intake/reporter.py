@@ -1,0 +1,36 @@
+"""The steps of a reporter. Intake checks that the case is theirs."""
+
+from contracts.commands import intake
+from contracts.vocabulary import Role
+from gateway.auth.access import only
+from gateway.routes.common import CASE, PHOTO, STEP, WORDS
+from gateway.routing.routes import Routes
+
+routes = Routes("reporter", "The steps of a reporter.")
+
+# Roles that can be reporters. Dispatcher and committee are the reporters of cases that come from a decision.
+REPORTING = (
+    Role.RESIDENT,
+    Role.GRID_WORKER,
+    Role.CLERK,
+    Role.HOTLINE,
+    Role.DISPATCHER,
+    Role.COMMITTEE,
+)
+REPORTERS = only(*REPORTING)
+
+routes.command(f"{CASE}/withdrawal", intake.WithdrawCase, REPORTERS, problems=STEP)
+routes.command(
+    f"{CASE}/answer",
+    intake.AnswerQuestion,
+    REPORTERS,
+    problems=(*STEP, *WORDS, "evidence_missing", "unknown_media"),
+    example={"text": "在公交站东侧, 一共两盏不亮。", "evidence": [PHOTO]},
+)
+routes.command(
+    f"{CASE}/reopening",
+    intake.ReopenCase,
+    only(*REPORTING, Role.INSPECTOR),
+    problems=(*STEP, *WORDS, "too_late_to_reopen"),
+    example={"reason": "结案三天后同一盏路灯又不亮了, 请再派人查看。"},
+)

@@ -1,0 +1,47 @@
+"""The steps of the guidance centre with a report: question, classification, merge and refusal."""
+
+from contracts.commands import intake
+from gateway.auth.access import DISPATCHER
+from gateway.routes.common import CASE, STEP, WORDS
+from gateway.routing.routes import Routes
+
+routes = Routes("triage", "The steps of the guidance centre with a report.")
+
+routes.command(
+    f"{CASE}/question",
+    intake.AskReporter,
+    DISPATCHER,
+    problems=(*STEP, *WORDS, "reporter_unknown"),
+    example={"question": "请问路灯在公交站的哪一侧, 一共几盏不亮?"},
+)
+routes.command(
+    f"{CASE}/classification",
+    intake.ClassifyCase,
+    DISPATCHER,
+    problems=(*STEP, "unknown_category", "unknown_department"),
+    example={"category": "0202", "lead": None, "co_handlers": []},
+)
+routes.command(
+    f"{CASE}/merge",
+    intake.MergeCase,
+    DISPATCHER,
+    problems=(*STEP, "master_not_open", "same_case", "danger_would_be_lost"),
+    example={"master": "6a0f4c1e-1f57-5a3d-9a67-2f8e1b0c7d42"},
+)
+routes.command(
+    f"{CASE}/split",
+    intake.SplitCase,
+    DISPATCHER,
+    makes="second",
+    status=201,
+    location="/cases/{case_id}",
+    problems=(*STEP, *WORDS, "conflict"),
+    example={"text": "另外小区南门的井盖也坏了, 走路会踩空。"},
+)
+routes.command(
+    f"{CASE}/refusal",
+    intake.RefuseCase,
+    DISPATCHER,
+    problems=STEP,
+    example={"reason": "in_court", "channel": "court"},
+)

@@ -1,0 +1,71 @@
+"""Public lists as CSV files of the newest items."""
+
+import csv
+import io
+from collections.abc import Callable, Sequence
+from datetime import datetime
+from typing import Any
+
+import msgspec
+from flask import Response
+
+from chassis import spreadsheet
+from contracts.rpc import Query
+from gateway.app_services import ask
+from gateway.auth.access import PUBLIC
+from gateway.routing.routes import Routes
+from gateway.schemas.derived import query_of
+
+_CSV = "text/csv"
+_MOST_ROWS = 2_000
+_PAGE = 100
+# Spreadsheets recognise UTF-8 by this byte order mark.
+_MARK = "\ufeff"
+
+Row = dict[str, Any]
+
+
+def csv_route(
+    routes: Routes,
+    path: str,
+    message: type[Query[Any]],
+    columns: Sequence[str],
+    *,
+    name: str,
+    row: Callable[[Row], Row] = lambda item: item,
+) -> None:
+    """Declare a route for the newest 2,000 items of a list as a CSV file in UTF-8, with times of Shanghai.
+
+    Columns have the names of the JSON fields, unless `row` converts an item to other columns.
+    """
+
+    def view(query: dict[str, Any]) -> Response:
+        items: list[msgspec.Struct] = []
+        cursor: str | None = ""
+        while cursor is not None and len(items) < _MOST_ROWS:
+            page = ask(message(cursor=cursor or None, limit=_PAGE, **query))
+            items.extend(page.items)
+            cursor = page.next_cursor
+        return _file(name, columns, [row(_read(each)) for each in items[:_MOST_ROWS]])
+
+    view.__name__ = f"{message.method}_file"
+    view.__doc__ = f"{(message.__doc__ or '').partition('.')[0]}: the newest 2,000, as CSV."
+    parameters = query_of(message, without=("cursor", "limit"))
+    routes.view("GET", path, PUBLIC, query=parameters, binary=(_CSV,))(view)
+
+
+def _read(item: msgspec.Struct) -> Row:
+    found: Row = msgspec.to_builtins(item, builtin_types=(datetime,))
+    return found
+
+
+def _file(name: str, columns: Sequence[str], rows: Sequence[Row]) -> Response:
+    stream = io.StringIO()
+    writer = csv.writer(stream, lineterminator="\r\n")
+    writer.writerow(columns)
+    writer.writerows([spreadsheet.cell(row[column]) for column in columns] for row in rows)
+    response = Response(
+        (_MARK + stream.getvalue()).encode(), content_type=f"{_CSV}; charset=utf-8; header=present"
+    )
+    response.headers["Content-Disposition"] = f'attachment; filename="{name}.csv"'
+    return response

@@ -1,0 +1,1 @@
+"""Routes of registry: accounts, people, reference data and community life."""

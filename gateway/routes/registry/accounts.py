@@ -1,0 +1,244 @@
+"""The accounts of staff, for operators; invitations, and the caller's own password."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Any
+from uuid import UUID
+
+from flask import Response
+
+from chassis.rpc_client import NoAnswer
+from contracts.commands.accounts import (
+    ChangeAccount,
+    CloseAccount,
+    InvitationAccepted,
+    InvitationIssued,
+    InviteAccount,
+    RecoveryCodes,
+    SecondFactorOffered,
+    StaffAccount,
+)
+from contracts.queries.accounts import (
+    AcceptInvitation,
+    AcceptSecondFactor,
+    ChangePassword,
+    GetAccountHistory,
+    GetStaffAccount,
+    IssueInvitation,
+    ListAccounts,
+    ListGrids,
+    OfferSecondFactor,
+)
+from contracts.vocabulary import Role
+from gateway.answers import AccountInvited
+from gateway.app_services import app_services, ask, caller, carry_out, principal, site
+from gateway.auth import devices, limits
+from gateway.auth.access import OPERATOR, PUBLIC, SIGNED_IN, only
+from gateway.http.headers import command_id, made_by
+from gateway.http.responses import answer
+from gateway.routing.routes import Routes
+from gateway.schemas.bodies import (
+    InvitationAddress,
+    NewAccount,
+    NewPassword,
+    OwnCredentials,
+    PasswordChange,
+    SecondFactorCode,
+)
+from gateway.schemas.derived import body_of
+
+routes = Routes("accounts", "The accounts of staff, their invitations, passwords and second factors.")
+
+_ACCOUNT = "/accounts/<uuid:account_id>"
+_APPOINTED = ("unknown_grid", "unknown_department", "key_reused")
+_NOT_SIGNED_IN = ("wrong_credentials", "code_needed", "wrong_second_factor", "too_many_requests")
+_EXAMPLE = {"roles": ["grid_worker"], "community": "c01", "grid": "c01-g01", "first_day": "2026-07-01"}
+
+routes.query("/grids", ListGrids, only(*(role for role in Role if role is not Role.RESIDENT)))
+routes.query("/accounts", ListAccounts, OPERATOR, problems=("malformed_cursor",))
+routes.query(_ACCOUNT, GetStaffAccount, OPERATOR, problems=("not_found",))
+routes.query(f"{_ACCOUNT}/history", GetAccountHistory, OPERATOR, problems=("not_found",))
+
+
+@routes.view(
+    "POST",
+    "/accounts",
+    OPERATOR,
+    body=NewAccount,
+    answer=AccountInvited,
+    status=201,
+    problems=(*_APPOINTED, "conflict"),
+    headers=("Location",),
+    example={
+        "login": "zhang.san",
+        "display_name": "张三",
+        "appointments": [_EXAMPLE],
+        "email": "zhang.san@district.example",
+    },
+)
+def invite_account(body: dict[str, Any]) -> Response:
+    """Open an account, and invite its owner to set a password: by e-mail, or by the link that is returned.
+
+    A repeat with the same key returns the same account with a new invitation; the earlier one ends.
+    """
+    command, email = command_id(principal().subject), body.pop("email", None)
+    account = carry_out(InviteAccount(command_id=command, account_id=made_by(command, "account"), **body))
+    invitation = ask(IssueInvitation(account_id=account.account_id, site=site(), email=email))
+    invited = AccountInvited(account=account, invitation=invitation)
+    return answer(invited, status=201, location=f"/accounts/{account.account_id}")
+
+
+@routes.view(
+    "POST",
+    f"{_ACCOUNT}/invitations",
+    OPERATOR,
+    body=InvitationAddress,
+    answer=InvitationIssued,
+    status=201,
+    keyed=False,
+    problems=("not_found", "account_closed"),
+    example={"email": "zhang.san@district.example"},
+)
+def issue_invitation(body: dict[str, Any], account_id: UUID) -> Response:
+    """Let somebody set a new password, e.g. because it was lost. Password and sessions end at once."""
+    with _ending_sessions(account_id):
+        invitation = ask(IssueInvitation(account_id=account_id, site=site(), **body))
+    return answer(invitation, status=201)
+
+
+@routes.view(
+    "POST",
+    f"{_ACCOUNT}/change",
+    OPERATOR,
+    body=body_of(ChangeAccount, without=("command_id", "account_id")),
+    answer=StaffAccount,
+    problems=(*_APPOINTED, "not_found", "account_closed", "last_operator"),
+    example={"appointments": [_EXAMPLE]},
+)
+def change_account(body: dict[str, Any], account_id: UUID) -> Response:
+    """Change the name of an account, or replace its appointments. What is left out stays.
+
+    Open sessions have the new roles within two seconds.
+    """
+    command = ChangeAccount(command_id=command_id(principal().subject), account_id=account_id, **body)
+    with _ending_sessions(account_id, only_if_unknown=True):
+        changed = carry_out(command)
+    _appoint(changed)
+    return answer(changed)
+
+
+@routes.view(
+    "POST",
+    f"{_ACCOUNT}/close",
+    OPERATOR,
+    body=body_of(CloseAccount, without=("command_id", "account_id")),
+    answer=StaffAccount,
+    problems=(
+        "not_found",
+        "conflict",
+        "account_closed",
+        "last_operator",
+        "place_unattended",
+        "successor_elsewhere",
+        "key_reused",
+    ),
+    example={"successor": "0b9f7f0e-6f0e-4b0c-8f3e-0d6a1f0f7c11"},
+)
+def close_account(body: dict[str, Any], account_id: UUID) -> Response:
+    """Close the account of somebody who has left, and end its sessions. It cannot be opened again.
+
+    The successor takes over its present and future appointments, except that of an operator. Without a
+    successor, this is refused if nobody else has the same role at the same place, unless `unattended` is set.
+    """
+    command = CloseAccount(command_id=command_id(principal().subject), account_id=account_id, **body)
+    with _ending_sessions(account_id, only_if_unknown=True):
+        closed = carry_out(command)
+    app_services().sessions.close_account(str(account_id))
+    if command.successor is not None:
+        _appoint(ask(GetStaffAccount(account_id=command.successor)))
+    return answer(closed)
+
+
+@routes.view(
+    "POST",
+    "/invitations/accept",
+    PUBLIC,
+    body=NewPassword,
+    answer=InvitationAccepted,
+    keyed=False,
+    problems=("wrong_invitation", "too_many_requests"),
+    example={"token": "what follows # in the link", "password": "a long password"},
+)
+@limits.guarded
+def accept_invitation(body: dict[str, Any]) -> Response:
+    """Set a password by the token of an invitation. Then sign in with the login that is returned."""
+    return answer(ask(AcceptInvitation(**body)))
+
+
+@routes.view(
+    "POST",
+    "/me/password",
+    SIGNED_IN,
+    body=PasswordChange,
+    status=204,
+    keyed=False,
+    problems=("wrong_password", "not_found", "too_many_requests"),
+    example={"current": "the present password", "new": "another long password"},
+)
+@limits.guarded
+def change_password(body: dict[str, Any]) -> Response:
+    """Change your own password. Your other sessions end."""
+    ask(ChangePassword(**body))
+    devices.end_others(app_services().sessions, caller().session)
+    return Response(status=204)
+
+
+@routes.view(
+    "POST",
+    "/second-factor",
+    PUBLIC,
+    body=OwnCredentials,
+    answer=SecondFactorOffered,
+    keyed=False,
+    problems=_NOT_SIGNED_IN,
+    example={"login": "zhang.san", "password": "a long password"},
+)
+@limits.guarded
+def offer_second_factor(body: dict[str, Any]) -> Response:
+    """Return the secret for an authenticator app. It counts once a code of it has been accepted."""
+    return answer(ask(OfferSecondFactor(**body)))
+
+
+@routes.view(
+    "POST",
+    "/second-factor/accept",
+    PUBLIC,
+    body=SecondFactorCode,
+    answer=RecoveryCodes,
+    keyed=False,
+    problems=_NOT_SIGNED_IN,
+    example={"login": "zhang.san", "password": "a long password", "code": "042137"},
+)
+@limits.guarded
+def accept_second_factor(body: dict[str, Any]) -> Response:
+    """Let the new authenticator app count from now on, and return codes for the case that it is lost."""
+    return answer(ask(AcceptSecondFactor(**body)))
+
+
+def _appoint(account: StaffAccount) -> None:
+    """Let the appointments of an account apply to its open sessions."""
+    app_services().sessions.appoint(
+        str(account.account_id), display_name=account.display_name, appointments=account.appointments
+    )
+
+
+@contextmanager
+def _ending_sessions(account_id: UUID, *, only_if_unknown: bool = False) -> Iterator[None]:
+    """End the sessions of an account after a change, and also if nobody knows whether it was made."""
+    try:
+        yield
+    except NoAnswer:
+        app_services().sessions.revoke_staff(str(account_id))
+        raise
+    if not only_if_unknown:
+        app_services().sessions.revoke_staff(str(account_id))

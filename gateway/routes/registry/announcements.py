@@ -1,0 +1,51 @@
+"""Announcements 通知 to everybody who lives in some places."""
+
+from typing import Any
+
+from flask import Response
+
+from contracts.commands.announcements import Announce, AnnouncementPreview, EndAnnouncement
+from contracts.queries.announcements import ListAnnouncements, PreviewAnnouncement
+from gateway.app_services import ask
+from gateway.auth.access import DISPATCHER, SIGNED_IN
+from gateway.http.responses import answer
+from gateway.routes.common import WORDS
+from gateway.routing.routes import Routes
+from gateway.schemas.derived import body_of
+
+routes = Routes("announcements", "One text for everybody who lives in some places.")
+
+_EXAMPLE = {"places": ["c02-g01"], "text": "供水主管爆裂，停水到今晚8点。小区东门有送水车。"}
+
+routes.query("/announcements", ListAnnouncements, SIGNED_IN)
+routes.command(
+    "/announcements",
+    Announce,
+    DISPATCHER,
+    makes="announcement",
+    status=201,
+    problems=("unknown_place", *WORDS),
+    example=_EXAMPLE,
+)
+routes.command(
+    "/announcements/<uuid:announcement_id>/end",
+    EndAnnouncement,
+    DISPATCHER,
+    problems=("not_found", "illegal_transition", *WORDS),
+    example={"text": "已恢复供水，请先放掉浑水再用。"},
+)
+
+
+@routes.view(
+    "POST",
+    "/announcements/preview",
+    DISPATCHER,
+    body=body_of(PreviewAnnouncement),
+    answer=AnnouncementPreview,
+    keyed=False,
+    problems=("unknown_place",),
+    example=_EXAMPLE,
+)
+def preview_announcement(body: dict[str, Any]) -> Response:
+    """Whom an announcement would reach, how and when. Nothing is sent."""
+    return answer(ask(PreviewAnnouncement(**body)))

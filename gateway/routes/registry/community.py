@@ -1,0 +1,137 @@
+"""Community life: neighbour watches, volunteers, what is near, and the one window."""
+
+from contracts.commands import community, volunteers, watches
+from contracts.queries.rounds import (
+    GetCertificate,
+    GetCommunityLife,
+    GetDirectory,
+    GetVolunteering,
+    ListWatches,
+)
+from contracts.vocabulary import Role
+from gateway.auth.access import CLERK, PUBLIC, RESIDENT, SIGNED_IN, only
+from gateway.routes.common import WORDS
+from gateway.routing.routes import Routes
+
+routes = Routes("community", "Neighbour watches, volunteers, what is near, and the one window.")
+
+_CARERS = only(Role.GRID_WORKER, Role.CLERK)
+_ALL = only(Role.GRID_WORKER, Role.CLERK, Role.RESIDENT)
+_PLANNERS = only(Role.CLERK, Role.COMMITTEE, Role.DISPATCHER, Role.INSPECTOR)
+_STEP = ("not_found", "illegal_transition")
+_WATCH, _TASK = "/watches/<uuid:commitment_id>", "/volunteers/tasks/<uuid:commitment_id>"
+_ONE, *_PAIR = (f"01893f5a-0000-7000-8000-00000000000{each}" for each in (1, 2, 3))
+
+routes.query("/watches", ListWatches, SIGNED_IN)
+routes.command(
+    "/watches",
+    watches.AgreeWatch,
+    _CARERS,
+    makes="commitment",
+    status=201,
+    problems=("not_found", "evidence_missing", *WORDS),
+    example={
+        "person_id": _ONE,
+        "neighbours": _PAIR,
+        "weekdays": [1, 3, 5],
+        "hour": 9,
+        "about": "窗帘拉开了",
+        "signed": True,
+    },
+)
+routes.command(
+    f"{_WATCH}/signs", watches.SeeWell, _ALL, problems=_STEP, example={"done_at": "2026-03-02T08:30:00+08:00"}
+)
+routes.command(
+    f"{_WATCH}/absence",
+    watches.ReportAway,
+    _ALL,
+    problems=(*_STEP, "proof_needed"),
+    example={"until": "2026-03-08"},
+)
+routes.command(f"{_WATCH}/leave", watches.LeaveWatch, RESIDENT, problems=(*_STEP, "proof_needed"))
+
+routes.query("/volunteers", GetVolunteering, _ALL)
+routes.query(
+    "/volunteers/certificate",
+    GetCertificate,
+    only(Role.CLERK, Role.RESIDENT),
+    problems=("not_found", "proof_needed"),
+)
+routes.command(
+    "/volunteers/teams",
+    volunteers.FoundTeam,
+    CLERK,
+    makes="team",
+    status=201,
+    problems=WORDS,
+    example={"name": "助老服务队"},
+)
+routes.command(
+    "/volunteers/teams/<uuid:team_id>/members",
+    volunteers.JoinTeam,
+    _ALL,
+    problems=("not_found",),
+    example={"joins": True},
+)
+routes.command(
+    "/volunteers/teams/<uuid:team_id>/acceptance",
+    volunteers.AcceptMember,
+    only(Role.CLERK, Role.RESIDENT),
+    problems=("not_found", "proof_needed"),
+    example={"person_id": _ONE},
+)
+routes.command(
+    "/volunteers/teams/<uuid:team_id>/leader",
+    volunteers.NameLeader,
+    CLERK,
+    problems=("not_found",),
+    example={"person_id": _ONE},
+)
+routes.command(
+    "/volunteers/tasks",
+    volunteers.AskForHelp,
+    _ALL,
+    makes="commitment",
+    status=201,
+    problems=("not_found", "unknown_household", *WORDS),
+    example={"about": "腿脚不便，想请人上门理发", "on": "2026-03-07"},
+)
+routes.command(
+    f"{_TASK}/offer",
+    volunteers.OfferTask,
+    _CARERS,
+    problems=(*_STEP, *WORDS),
+    example={"team_id": _ONE, "task": "上门理发"},
+)
+routes.command(f"{_TASK}/volunteers", volunteers.JoinTask, _ALL, problems=_STEP, example={"joins": True})
+routes.command(
+    f"{_TASK}/hours",
+    volunteers.RecordHours,
+    _CARERS,
+    problems=_STEP,
+    example={"given": [{"person_id": _ONE, "minutes": 90}]},
+)
+
+routes.query("/directory", GetDirectory, PUBLIC)
+routes.query("/communities/<string:code>", GetCommunityLife, _PLANNERS, problems=("not_found",))
+routes.command(
+    "/directory",
+    community.SaveListing,
+    CLERK,
+    makes="listing",
+    status=201,
+    problems=("not_found", *WORDS),
+    example={
+        "name": "老年活动室",
+        "premises": {"use": "activity", "area_hundredths_m2": 12000, "tenure": "lent", "step_free": True},
+    },
+)
+routes.command(
+    "/directory/<uuid:listing_id>/removal",
+    community.RemoveListing,
+    CLERK,
+    problems=("not_found", *WORDS),
+    example={"reason": "已停业"},
+)
+routes.command("/window/contacts", community.CountContact, CLERK, example={"settled": True})

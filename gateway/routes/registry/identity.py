@@ -1,0 +1,134 @@
+"""Signing in through the district's identity provider."""
+
+import hmac
+from http import HTTPStatus
+from typing import Any
+
+import msgspec
+from flask import Response, after_this_request, request
+
+from chassis.refusal import NotFound
+from contracts.queries.accounts import SignInByProvider
+from gateway.answers import IdentityProviderView, SessionOpened, SignInBegun
+from gateway.app_services import app_services, ask, site
+from gateway.auth import limits
+from gateway.auth.access import PUBLIC
+from gateway.http.errors import wants_chinese
+from gateway.http.refusals import SignInExpired
+from gateway.http.responses import PREFIX, answer
+from gateway.identity.provider import IdentityProvider
+from gateway.identity.ticket import LIFETIME, Ticket
+from gateway.routes.registry.sessions import opened
+from gateway.routing.routes import Routes
+from gateway.schemas.bodies import ProviderAnswer
+
+routes = Routes("identity", "Signing in through the district's identity provider (OpenID Connect).")
+
+_COOKIE, _PATH = "qiaotou_identity", "/sessions/provider"
+_RETURN = "/signed-in"
+
+
+@routes.view("GET", _PATH, PUBLIC, answer=IdentityProviderView)
+def identity_provider() -> Response:
+    """Return the name of the identity provider, if the district has one."""
+    provider = app_services().provider
+    name = (
+        None
+        if provider is None
+        else provider.name or ("统一身份认证" if wants_chinese() else "your district account")
+    )
+    return answer(IdentityProviderView(name=name))
+
+
+@routes.view(
+    "POST",
+    _PATH,
+    PUBLIC,
+    answer=SignInBegun,
+    keyed=False,
+    problems=("not_found", "provider_unavailable", "too_many_requests"),
+    headers=("Set-Cookie",),
+)
+@limits.guarded
+def begin_at_provider() -> Response:
+    """Begin to sign in: open `url` in the browser that has got the cookie of this answer."""
+    url, ticket = _provider().begin(f"{site().rstrip('/')}{_RETURN}")
+    return _keep(answer(SignInBegun(url=url)), ticket)
+
+
+@routes.view(
+    "POST",
+    f"{_PATH}/accept",
+    PUBLIC,
+    body=ProviderAnswer,
+    answer=SessionOpened,
+    status=201,
+    keyed=False,
+    problems=(
+        "not_found",
+        "sign_in_expired",
+        "identity_not_verified",
+        "provider_unavailable",
+        "no_account",
+        "own_account_closed",
+        "other_identity",
+        "no_role_today",
+        "code_needed",
+        "wrong_second_factor",
+        "second_factor_needed",
+        "too_many_requests",
+    ),
+    headers=("Set-Cookie",),
+    example={"authorization_code": "what the provider calls code", "state": "what the provider calls state"},
+)
+@limits.guarded
+def accept_from_provider(body: dict[str, Any]) -> Response:
+    """Sign in with the provider's answer. After `code_needed`, repeat the request with a `code`.
+
+    An operator has invited the person before; the first time, the provider's login names the account.
+    """
+    provider, ticket = _provider(), _ticket(body["state"])
+    identity = ticket.identity or provider.identify(ticket, body["authorization_code"])
+    ticket = msgspec.structs.replace(ticket, identity=identity)
+
+    @after_this_request
+    def keep(response: Response) -> Response:
+        # The provider's answer counts once there, so a repeat with a code needs what we know from it.
+        return _forget(response) if response.status_code == HTTPStatus.CREATED else _keep(response, ticket)
+
+    found = ask(SignInByProvider(**msgspec.structs.asdict(identity), code=body["code"]))
+    return opened(found, body["device"])
+
+
+def _provider() -> IdentityProvider:
+    """Return the provider. Raises: NotFound if there is none."""
+    provider = app_services().provider
+    if provider is None:
+        raise NotFound("this district has no identity provider")
+    return provider
+
+
+def _ticket(state: str) -> Ticket:
+    """Return what this browser keeps of the sign-in with this state. Raises: SignInExpired."""
+    ticket = app_services().tickets.read(request.cookies.get(_COOKIE, ""))
+    if ticket is None or not hmac.compare_digest(ticket.state.encode(), state.encode()):
+        raise SignInExpired
+    return ticket
+
+
+def _keep(response: Response, ticket: Ticket) -> Response:
+    response.set_cookie(
+        _COOKIE,
+        app_services().tickets.sign(ticket),
+        max_age=LIFETIME,
+        path=f"{PREFIX}{_PATH}",
+        secure=app_services().settings.secure_cookies,
+        httponly=True,
+        samesite="Strict",
+    )
+    return response
+
+
+def _forget(response: Response) -> Response:
+    response.delete_cookie(_COOKIE, path=f"{PREFIX}{_PATH}", httponly=True, samesite="Strict")
+    return response

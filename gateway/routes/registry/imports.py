@@ -1,0 +1,98 @@
+"""Long files of persons and units, which are imported in the background."""
+
+from typing import Any
+from uuid import UUID
+
+import msgspec
+from flask import Response, request
+
+from chassis.crypto.transit import Recipient, sealed_for
+from chassis.refusal import NotFound
+from contracts.commands.imports import ImportReceipt, ImportView, StartImport
+from contracts.commands.people import ImportKind
+from contracts.queries.imports import GetImport, GetImportFile, GetImportKey, GetImportSample
+from contracts.vocabulary import Role
+from gateway.app_services import ask, carry_out, principal
+from gateway.auth.access import only
+from gateway.http.headers import command_id, made_by
+from gateway.http.parsing import only_file
+from gateway.http.refusals import PayloadTooLarge
+from gateway.http.responses import answer
+from gateway.routes.registry.people import in_words
+from gateway.routing.routes import Routes
+from gateway.schemas.bodies import LongImportForm
+from gateway.settings import MIB
+
+routes = Routes("imports", "Long files of persons and units, imported in the background.")
+
+_IMPORT = "/people/import-jobs/<uuid:import_id>"
+_EDITORS = only(Role.COMMITTEE, Role.CLERK)
+_CSV = "text/csv"
+_XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+# Registry reads the file before it answers.
+_TIMEOUT_S = 60.0
+# In a request it grows by a third, and the broker takes 8 MB.
+_LARGEST_PACKED_BYTES = 5 * MIB
+_LARGEST_RESULT_BYTES = 64 * MIB
+
+
+@routes.view("GET", "/people/import-samples/<kind>", _EDITORS, binary=(_XLSX,), problems=("not_found",))
+def import_sample(kind: str) -> Response:
+    """Return an empty table (.xlsx) for `persons` or `units`; its second sheet explains the columns."""
+    if kind not in list(ImportKind):
+        raise NotFound
+    found = ask(GetImportSample(kind=ImportKind(kind)))
+    response = Response(found.content, content_type=_XLSX)
+    response.headers["Content-Disposition"] = f'attachment; filename="{kind}.xlsx"'
+    return response
+
+
+@routes.view(
+    "POST",
+    "/people/import-jobs",
+    _EDITORS,
+    form=LongImportForm,
+    answer=ImportReceipt,
+    status=202,
+    problems=("too_many_imports", "unsupported_media_type", "key_reused"),
+    headers=("Location",),
+)
+def start_import(form: dict[str, Any]) -> Response:
+    """Import persons or units of your community in the background, from a file sent as the part `file`.
+
+    Up to 50,000 rows and 20 MB, or 5 MB once compressed; a longer file is refused at once. All rows are
+    imported, or none; with `skip_faulty` the right ones are, and the others are returned in the result file.
+    With `dry_run` nothing is imported. `correct` is that of `/people/imports`.
+    """
+    command = command_id(principal().subject)
+    key = ask(GetImportKey())
+    content = sealed_for(key.public, only_file(request).stream.read())
+    if len(content) > _LARGEST_PACKED_BYTES:
+        raise PayloadTooLarge(limit_bytes=_LARGEST_PACKED_BYTES)
+    asked = StartImport(command_id=command, import_id=made_by(command, "import"), content=content, **form)
+    receipt = carry_out(asked, timeout_s=_TIMEOUT_S)
+    return answer(receipt, status=202, location=f"/people/import-jobs/{receipt.import_id}")
+
+
+@routes.view("GET", _IMPORT, _EDITORS, answer=ImportView, problems=("not_found",))
+def get_import(import_id: UUID) -> Response:
+    """Return how far one of your imports is, and what was wrong with its rows."""
+    found = ask(GetImport(import_id=import_id))
+    return answer(msgspec.structs.replace(found, faults=in_words(found.faults)))
+
+
+@routes.view(
+    "GET", f"{_IMPORT}/file", _EDITORS, binary=(_CSV,), problems=("not_found", "import_not_finished")
+)
+def import_file(import_id: UUID) -> Response:
+    """Return the result of one of your imports: how each column was read, and the rows with errors.
+
+    They stand there as in your file, with their number and what is wrong. Put them right and import it.
+    """
+    reader = Recipient()
+    found = ask(GetImportFile(import_id=import_id, reader=reader.public), timeout_s=_TIMEOUT_S)
+    content = reader.open(found.content, largest=_LARGEST_RESULT_BYTES)
+    response = Response(content, content_type=f"{_CSV}; charset=utf-8; header=present")
+    response.headers["Cache-Control"] = "private, no-store"
+    response.headers["Content-Disposition"] = f'attachment; filename="import-{import_id}.csv"'
+    return response

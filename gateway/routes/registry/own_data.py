@@ -1,0 +1,117 @@
+"""What the system knows of a person: for themselves, and for a clerk who hands it to them."""
+
+from typing import Any
+from uuid import UUID
+
+from flask import Response
+
+from contracts.commands.data_requests import (
+    AnswerDataRequest,
+    AskAboutOwnData,
+    DataRequestReceipt,
+    DataRequestState,
+    DataWish,
+    NoteDataRequest,
+)
+from contracts.queries.own_data import ListDataRequests
+from contracts.vocabulary import Role
+from gateway.app_services import app_services, carry_out, principal
+from gateway.auth.access import RESIDENT, only
+from gateway.http.headers import command_id
+from gateway.http.responses import answer
+from gateway.own_data.file import HTML, TEMPLATES, as_file
+from gateway.own_data.gathering import OwnData, handed_out, open_cases_of, own_data
+from gateway.routing.routes import Routes
+from gateway.schemas.bodies import HandOut
+from gateway.schemas.derived import body_of
+
+routes = Routes("own data", "What the system knows of a person.")
+routes.blueprint.template_folder = str(TEMPLATES)
+_KEEPERS = only(Role.COMMITTEE, Role.CLERK)
+_ASKING = ("data_asked_before", "key_reused")
+
+routes.command(
+    "/me/data/requests",
+    AskAboutOwnData,
+    RESIDENT,
+    makes="request",
+    status=201,
+    problems=(*_ASKING, "not_found", "proof_needed"),
+    example={"kind": "correction", "text": "我的名字是王小花，不是王晓花"},
+)
+routes.command(
+    "/people/<uuid:person_id>/data-requests",
+    NoteDataRequest,
+    _KEEPERS,
+    makes="request",
+    status=201,
+    problems=(*_ASKING, "not_found"),
+    example={"kind": "deletion", "text": "本人到窗口申请，已搬离本区"},
+)
+routes.query("/data-requests", ListDataRequests, _KEEPERS)
+
+
+@routes.view("GET", "/me/data", RESIDENT, answer=OwnData, problems=("proof_needed",))
+def get_own_data() -> Response:
+    """Return everything that the system knows of you, and who has seen it without masks, when and why."""
+    response = answer(own_data())
+    response.headers["Cache-Control"] = "private, no-store"
+    return response
+
+
+@routes.view("GET", "/me/data/file", RESIDENT, binary=(HTML,), problems=("proof_needed",))
+def get_own_data_file() -> Response:
+    """Return the same as a file that every browser shows and prints.
+
+    Programs find the answer of `/me/data` in it, as JSON in the element with the id `data`.
+    """
+    return as_file(own_data())
+
+
+@routes.view(
+    "POST",
+    "/people/<uuid:person_id>/data",
+    _KEEPERS,
+    body=HandOut,
+    binary=(HTML,),
+    keyed=False,
+    problems=("not_found",),
+    example={"reason": "本人到窗口申请，已核对身份证"},
+)
+def hand_out_data(body: dict[str, Any], person_id: UUID) -> Response:
+    """Return the file of `/me/data/file` for a person of your community, to be handed to them.
+
+    The request and its reason are recorded. Notes of visits and care are in it only for a clerk who reads
+    them in the diary too, and only while the person lives.
+    """
+    return as_file(handed_out(person_id, body["reason"]))
+
+
+@routes.view(
+    "POST",
+    "/people/<uuid:person_id>/data-requests/<uuid:request_id>/answer",
+    _KEEPERS,
+    body=body_of(AnswerDataRequest, without=("command_id", "person_id", "request_id", "open_cases")),
+    answer=DataRequestReceipt,
+    problems=("not_found", "illegal_transition", "another_clerk", "data_still_needed", "key_reused"),
+    example={"agreed": False, "answer": "您名下还有房屋，请在过户后再申请"},
+)
+def answer_data_request(body: dict[str, Any], person_id: UUID, request_id: UUID) -> Response:
+    """Answer what a person of your community asks about their data.
+
+    Correct the data first, by `POST /people/{person_id}/corrections`. A deletion is carried out when a second
+    member of staff agrees, and cannot be undone. It is refused while the person owns property, is on the roll
+    of a vote that can still be contested, or has a report that is not settled.
+    """
+    receipt = carry_out(
+        AnswerDataRequest(
+            command_id=command_id(principal().subject),
+            person_id=person_id,
+            request_id=request_id,
+            open_cases=open_cases_of(person_id) if body["agreed"] else 0,
+            **body,
+        )
+    )
+    if (receipt.kind, receipt.state) == (DataWish.DELETION, DataRequestState.DONE):
+        app_services().sessions.close_account(str(person_id))
+    return answer(receipt)

@@ -1,0 +1,222 @@
+"""Persons and units of property, for the residents' committee and the service centre."""
+
+from collections.abc import Iterable
+from typing import Any
+from uuid import UUID
+
+import msgspec
+from flask import Response, request
+
+from contracts.commands import people
+from contracts.commands.callers import NoteCaller
+from contracts.commands.homes import Homes
+from contracts.commands.people import (
+    CallerFound,
+    ImportReport,
+    ImportRows,
+    PersonPage,
+    PersonRevealed,
+    RowFault,
+)
+from contracts.commands.sessions import SignOutPerson
+from contracts.queries.homes import FindHomes, ListHomes
+from contracts.queries.registry import (
+    CheckRows,
+    FindCaller,
+    FindPersons,
+    GetPerson,
+    ListCorrections,
+    ListPersons,
+    ListReveals,
+    ListRollChanges,
+    ListRollEntries,
+    ListUnits,
+    RevealPerson,
+)
+from contracts.queries.sessions import ListSignOuts
+from contracts.row_faults import row_fault
+from contracts.vocabulary import Role
+from gateway.app_services import ask, carry_out, principal
+from gateway.auth.access import only
+from gateway.http.errors import wants_chinese
+from gateway.http.headers import command_id
+from gateway.http.parsing import only_file
+from gateway.http.responses import answer
+from gateway.routing.routes import Routes
+from gateway.schemas.bodies import HomeSearch, ImportForm, PersonSearch, PhoneNumber, Reveal
+
+routes = Routes("people", "Persons and units of property.")
+
+_PERSON = "/people/<uuid:person_id>"
+_EDITORS = only(Role.COMMITTEE, Role.CLERK)
+# The district only sees masked data.
+_READERS = only(Role.COMMITTEE, Role.CLERK, Role.DISPATCHER, Role.INSPECTOR)
+_FOR_CALLERS = only(Role.HOTLINE, Role.CLERK)
+_PAGE = ("not_found", "malformed_cursor")
+_HOUSEHOLDS = ("unknown_household", "household_has_head", "key_reused")
+# A file of ten thousand rows takes seconds.
+_IMPORT_TIMEOUT_S = 60.0
+_HOUSEHOLD = "c02-g01-s01-d1-h101"
+
+routes.query("/people", ListPersons, _READERS, problems=_PAGE)
+routes.query("/units", ListUnits, _READERS, problems=_PAGE)
+routes.query("/homes", ListHomes, _READERS, problems=("not_found",))
+routes.query(_PERSON, GetPerson, _READERS, problems=("not_found",))
+routes.query(f"{_PERSON}/reveals", ListReveals, _READERS, problems=("not_found",))
+routes.command(
+    "/people",
+    people.RegisterPerson,
+    _EDITORS,
+    makes="person",
+    status=201,
+    location="/people/{person_id}",
+    problems=(*_HOUSEHOLDS, "conflict"),
+    example={
+        "household": _HOUSEHOLD,
+        "relation": "head",
+        "since": "2012-06-01",
+        "name": "王小花",
+        "birthday": "1970-01-01",
+    },
+)
+routes.command(
+    f"{_PERSON}/residence",
+    people.MovePerson,
+    _EDITORS,
+    problems=(*_HOUSEHOLDS, "not_found", "move_out_of_order"),
+    example={"household": _HOUSEHOLD, "relation": "child", "on": "2026-03-02"},
+)
+routes.command(
+    f"{_PERSON}/corrections",
+    people.CorrectPerson,
+    _EDITORS,
+    problems=(*_HOUSEHOLDS, "not_found", "conflict", "move_out_of_order"),
+    example={"reason": "与身份证核对，姓名写错", "name": "王晓花", "remove": ["phone"]},
+)
+routes.query(f"{_PERSON}/corrections", ListCorrections, _READERS, problems=("not_found",))
+routes.command(f"{_PERSON}/sign-outs", SignOutPerson, _EDITORS, problems=("not_found", "key_reused"))
+routes.query(f"{_PERSON}/sign-outs", ListSignOuts, _READERS, problems=("not_found",))
+routes.query("/rolls/<uuid:roll_id>/changes", ListRollChanges, _READERS, problems=("not_found",))
+routes.query(
+    "/rolls/<uuid:roll_id>/entries",
+    ListRollEntries,
+    only(Role.RESIDENT, Role.COMMITTEE, Role.CLERK, Role.DISPATCHER, Role.INSPECTOR),
+    problems=_PAGE,
+)
+
+
+@routes.view(
+    "POST",
+    f"{_PERSON}/reveal",
+    _EDITORS,
+    body=Reveal,
+    answer=PersonRevealed,
+    keyed=False,
+    problems=("not_found",),
+    example={"fields": ["phone"], "reason": "电话回访, 核实漏水情况"},
+)
+def reveal_person(body: dict[str, Any], person_id: UUID) -> Response:
+    """Return unmasked data of a person of your community. The request and its reason are recorded."""
+    return answer(ask(RevealPerson(person_id=person_id, fields=body["fields_"], reason=body["reason"])))
+
+
+@routes.view(
+    "POST",
+    "/people/search",
+    _EDITORS,
+    body=PersonSearch,
+    answer=PersonPage,
+    keyed=False,
+    example={"name": "王小花"},
+)
+def find_persons(body: dict[str, Any]) -> Response:
+    """Return up to fifty persons of your community with a name, a phone or an identity number, behind masks.
+
+    Send one of the three; a part of the name is enough. Those who have left or died are among them.
+    """
+    return answer(ask(FindPersons(**body)))
+
+
+@routes.view(
+    "POST",
+    "/homes/search",
+    _EDITORS,
+    body=HomeSearch,
+    answer=Homes,
+    keyed=False,
+    example={"address": "1号楼101"},
+)
+def find_homes(body: dict[str, Any]) -> Response:
+    """Return up to fifty homes of your community with an address like this.
+
+    Its words and whole numbers are enough, in their order: `四矿1-2-101`.
+    """
+    return answer(ask(FindHomes(**body)))
+
+
+@routes.view(
+    "POST",
+    "/people/callers",
+    _FOR_CALLERS,
+    body=PhoneNumber,
+    answer=CallerFound,
+    keyed=False,
+    problems=("not_found", "several_persons"),
+    example={"phone": "12000000000"},
+)
+def find_caller(body: dict[str, Any]) -> Response:
+    """Return the resident with a phone number, so that a report for them becomes their own."""
+    return answer(ask(FindCaller(**body)))
+
+
+routes.command(
+    "/people/callers/notes",
+    NoteCaller,
+    _FOR_CALLERS,
+    makes="caller",
+    status=201,
+    problems=("key_reused",),
+    example={"phone": "12000000000", "name": "王女士"},
+)
+
+
+@routes.view(
+    "POST",
+    "/people/imports",
+    _EDITORS,
+    form=ImportForm,
+    answer=ImportReport,
+    problems=("broken_rows", "unsupported_media_type", "key_reused"),
+)
+def import_rows(form: dict[str, Any]) -> Response:
+    """Import persons or units of your community from a file, sent as the part `file`: all rows, or none.
+
+    A workbook (.xlsx, .xls) or a text table (.csv, .txt) of up to 10,000 rows and 5 MB. With `dry_run`
+    nothing is imported, and the answer says how each column was read and what is wrong, row by row. With
+    `correct`, persons on record are put right where the file differs.
+    docs/operator/people.md describes the columns.
+    """
+    command = command_id(principal().subject)
+    content = only_file(request).stream.read()
+    if form["dry_run"]:
+        return _told(
+            ask(
+                CheckRows(kind=form["kind"], content=content, correct=form["correct"]),
+                timeout_s=_IMPORT_TIMEOUT_S,
+            )
+        )
+    rows = ImportRows(command_id=command, kind=form["kind"], content=content, correct=form["correct"])
+    return answer(carry_out(rows, timeout_s=_IMPORT_TIMEOUT_S))
+
+
+def _told(report: ImportReport) -> Response:
+    return answer(msgspec.structs.replace(report, faults=in_words(report.faults)))
+
+
+def in_words(faults: Iterable[RowFault]) -> tuple[RowFault, ...]:
+    """Return the faults of a file, also told in words."""
+    chinese = wants_chinese()
+    return tuple(
+        msgspec.structs.replace(each, text=row_fault(each.column, each.code, chinese=chinese))
+        for each in faults
+    )

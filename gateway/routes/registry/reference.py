@@ -1,0 +1,79 @@
+"""Places, categories, departments, terms and working days."""
+
+from typing import Any
+
+from flask import Response
+
+from contracts.commands.people import CommunityView
+from contracts.outlines import Outlines
+from contracts.queries.registry import (
+    GetCalendarYear,
+    GetCommunity,
+    ListCategories,
+    ListDepartments,
+    ListOutlines,
+    ListPlaces,
+)
+from contracts.terms import TERMS, Terms
+from gateway.answers import Categories, Departments, Places
+from gateway.app_services import app_services, ask
+from gateway.auth.access import PUBLIC, SIGNED_IN
+from gateway.http.parsing import code_in_path
+from gateway.http.responses import reusable
+from gateway.map_tiles import MapView, map_of
+from gateway.routing.routes import Routes
+from gateway.schemas.derived import query_of
+
+routes = Routes("reference", "Places, categories, departments, terms and working days.")
+
+routes.query("/calendar/<int(fixed_digits=4):year>", GetCalendarYear, SIGNED_IN, problems=("not_found",))
+_TAGGED = ("ETag",)
+
+
+@routes.view(
+    "GET",
+    "/reference/communities/<code>",
+    PUBLIC,
+    answer=CommunityView,
+    problems=("not_found",),
+    headers=_TAGGED,
+)
+def community(code: str) -> Response:
+    """Return a community's bodies and resident groups."""
+    return reusable(ask(GetCommunity(code=code_in_path(code))))
+
+
+@routes.view("GET", "/reference/places", PUBLIC, query=query_of(ListPlaces), answer=Places, headers=_TAGGED)
+def places(query: dict[str, Any]) -> Response:
+    """Return the units that exist on a day, today by default: communities, grids, buildings."""
+    return reusable(Places(items=ask(ListPlaces(**query))))
+
+
+@routes.view("GET", "/reference/outlines", PUBLIC, answer=Outlines, headers=_TAGGED)
+def outlines() -> Response:
+    """Return the outlines of communities and grids as GeoJSON; none where the district has no map."""
+    return reusable(ask(ListOutlines()))
+
+
+@routes.view("GET", "/reference/map", PUBLIC, answer=MapView, headers=_TAGGED)
+def map_tiles() -> Response:
+    """Return the tiles that maps show under the outlines, if the district has a map service."""
+    return reusable(map_of(app_services().settings))
+
+
+@routes.view("GET", "/reference/categories", PUBLIC, answer=Categories, headers=_TAGGED)
+def categories() -> Response:
+    """Return the categories of both levels."""
+    return reusable(Categories(items=ask(ListCategories())))
+
+
+@routes.view("GET", "/reference/departments", PUBLIC, answer=Departments, headers=_TAGGED)
+def departments() -> Response:
+    """Return the departments."""
+    return reusable(Departments(items=ask(ListDepartments())))
+
+
+@routes.view("GET", "/reference/terms", PUBLIC, answer=Terms, headers=_TAGGED)
+def terms() -> Response:
+    """Return the names of roles, and of the states and steps of every life cycle, in both languages."""
+    return reusable(TERMS)

@@ -1,0 +1,135 @@
+"""Changes of the district's reference data, for its operators."""
+
+from typing import Any
+
+from flask import Response, request
+
+from chassis.refusal import NotFound
+from contracts.commands import reference
+from contracts.commands.reference import ReferenceChanges, ReferenceKind
+from contracts.commands.registry import CalendarView
+from contracts.queries.intake import CountOpenCases
+from contracts.queries.registry import CheckReference, CheckYear, ExportReference, ListReferenceChanges
+from contracts.vocabulary import Role
+from gateway.app_services import ask, carry_out, principal
+from gateway.auth.access import only
+from gateway.http.headers import command_id
+from gateway.http.parsing import only_file
+from gateway.http.responses import answer
+from gateway.routing.routes import Routes
+from gateway.schemas.bodies import ReferenceForm, YearForm
+
+routes = Routes("reference changes", "Changes of places, categories, departments and working days.")
+
+_OPERATOR = only(Role.OPERATOR)
+_PROBLEMS = ("unfit_reference", "key_reused")
+_TIMEOUT_S = 30.0
+_CSV = "text/csv"
+_TABLES = {
+    "categories": ReferenceKind.CATEGORY,
+    "departments": ReferenceKind.DEPARTMENT,
+    "places": ReferenceKind.PLACE,
+}
+
+routes.query("/reference/changes", ListReferenceChanges, _OPERATOR)
+routes.query("/reference/open-cases", CountOpenCases, _OPERATOR)
+routes.command(
+    "/reference/places",
+    reference.DefinePlace,
+    _OPERATOR,
+    problems=_PROBLEMS,
+    example={
+        "code": "c01-g09",
+        "on": "2027-01-01",
+        "tier": "grid",
+        "parent": "c01",
+        "name_zh": "第九网格",
+        "name_en": "Grid 9",
+    },
+)
+routes.command(
+    "/reference/categories",
+    reference.DefineCategory,
+    _OPERATOR,
+    problems=_PROBLEMS,
+    example={"code": "0101", "on": "2027-01-01", "name_zh": "垃圾暴露", "name_en": "rubbish"},
+)
+routes.command(
+    "/reference/departments",
+    reference.DefineDepartment,
+    _OPERATOR,
+    problems=(*_PROBLEMS, "unknown_department"),
+    example={"code": "CGJ", "on": "2027-01-01", "name_zh": "城市管理局", "name_en": "City management"},
+)
+routes.command(
+    "/reference/working-hours",
+    reference.SetWorkingHours,
+    _OPERATOR,
+    problems=_PROBLEMS,
+    example={"on": "2027-06-01", "hours": "08:30-12:00,14:30-18:00"},
+)
+routes.command(
+    "/calendar/<int(fixed_digits=4):year>",
+    reference.PublishYear,
+    _OPERATOR,
+    problems=("key_reused",),
+    example={"holidays": ["2027-01-01"], "working_weekends": ["2027-02-20"]},
+)
+
+
+@routes.view(
+    "POST",
+    "/reference/changes",
+    _OPERATOR,
+    form=ReferenceForm,
+    answer=ReferenceChanges,
+    problems=(*_PROBLEMS, "unsupported_media_type"),
+)
+def load_reference(form: dict[str, Any]) -> Response:
+    """Add and change places, categories, departments and outlines from a file, sent as the part `file`.
+
+    All of its rows count, or none. `on` is the day from which they hold, today by default. With `dry_run`
+    nothing is changed, and the answer lists what would change.
+    docs/operator/reference-data.md describes the columns.
+    """
+    command, content = command_id(principal().subject), only_file(request).stream.read()
+    how = {"on": form["on"], "coordinates": form["coordinates"]}
+    if form["dry_run"]:
+        return answer(ask(CheckReference(content=content, **how), timeout_s=_TIMEOUT_S))
+    asked = reference.LoadReference(command_id=command, content=content, **how)
+    return answer(carry_out(asked, timeout_s=_TIMEOUT_S))
+
+
+@routes.view("GET", "/reference/tables/<table>", _OPERATOR, binary=(_CSV,), problems=("not_found",))
+def reference_table(table: str) -> Response:
+    """Return the present `categories`, `departments` or `places` as a file, to change and send back."""
+    if table not in _TABLES:
+        raise NotFound
+    found = ask(ExportReference(kind=_TABLES[table]))
+    # Excel recognises UTF-8 by its byte order mark.
+    response = Response(
+        found.content.encode("utf-8-sig"), content_type=f"{_CSV}; charset=utf-8; header=present"
+    )
+    response.headers["Cache-Control"] = "private, no-store"
+    response.headers["Content-Disposition"] = f'attachment; filename="{table}.csv"'
+    return response
+
+
+@routes.view(
+    "POST",
+    "/calendar",
+    _OPERATOR,
+    form=YearForm,
+    answer=CalendarView,
+    problems=(*_PROBLEMS, "unsupported_media_type"),
+)
+def load_year(form: dict[str, Any]) -> Response:
+    """Publish the working days of a year from a file, sent as the part `file`.
+
+    Its columns are `date` and `works`. With `dry_run` nothing is published, and the answer is the year as the
+    file has it.
+    """
+    command, content = command_id(principal().subject), only_file(request).stream.read()
+    if form["dry_run"]:
+        return answer(ask(CheckYear(content=content)))
+    return answer(carry_out(reference.LoadYear(command_id=command, content=content)))

@@ -1,0 +1,134 @@
+"""Reorganisations 区划调整, the history of places, and the chart of the organisation."""
+
+from uuid import UUID
+
+import msgspec
+from flask import Response
+
+from contracts.commands import reorganisations as asks
+from contracts.commands.funds import FundsChange, UnderWay
+from contracts.queries import organisation as queries
+from contracts.queries.dispatch import CountOpenOrders
+from contracts.queries.funds import GetCivicEffects
+from contracts.queries.intake import CountOpenCases
+from contracts.vocabulary import Role
+from gateway.app_services import ask
+from gateway.auth.access import DISPATCHER, PUBLIC, only
+from gateway.http.responses import answer
+from gateway.routes.common import WORDS
+from gateway.routing.routes import Routes
+
+routes = Routes("organisation", "Reorganisations, the history of places, and the chart of the organisation.")
+
+_ONE = "/reorganisations/<uuid:reorganisation_id>"
+_STAFF = only(Role.DISPATCHER, Role.INSPECTOR, Role.CLERK, Role.COMMITTEE)
+_HEIRS = only(Role.DISPATCHER, Role.CLERK, Role.COMMITTEE)
+_STEP = ("not_found", "illegal_transition")
+_PLANNED = (*_STEP, "stale_version", "unfit_plan")
+_DRAFT = {
+    "title": "梅园社区并入竹园社区",
+    "effective_on": "2027-06-01",
+    "plan": {"ended": [{"place": "c38", "heir": "c37"}]},
+}
+
+
+class ReorganisationPreview(msgspec.Struct, frozen=True, kw_only=True):
+    """The open cases and orders of the grids that change, the money, and the decisions under way."""
+
+    open_cases: int
+    open_orders: int
+    funds: tuple[FundsChange, ...]
+    under_way: tuple[UnderWay, ...]
+
+
+routes.query("/organisation", queries.GetChart, PUBLIC)
+routes.query("/organisation/staff", queries.ListStaffOfUnits, DISPATCHER)
+routes.query(
+    "/reference/places/<string:code>/history", queries.GetPlaceHistory, PUBLIC, problems=("not_found",)
+)
+routes.query("/reorganisations", queries.ListReorganisations, PUBLIC)
+routes.query("/reorganisations/files", queries.ListReorganisationFiles, _STAFF)
+routes.query(_ONE, queries.GetReorganisation, PUBLIC, problems=("not_found",))
+routes.query(f"{_ONE}/file", queries.GetReorganisationFile, _STAFF, problems=("not_found",))
+
+
+@routes.view(
+    "GET",
+    f"{_ONE}/preview",
+    only(Role.DISPATCHER, Role.INSPECTOR),
+    answer=ReorganisationPreview,
+    problems=("not_found", "unfit_plan"),
+)
+def reorganisation_preview(reorganisation_id: UUID) -> Response:
+    """Return what a reorganisation would touch today. Of one in force, the money is that of its day."""
+    event = ask(queries.GetPlannedEvent(reorganisation_id=reorganisation_id)).event
+    civic, cases, orders = ask(GetCivicEffects(event=event)), ask(CountOpenCases()), ask(CountOpenOrders())
+    return answer(
+        ReorganisationPreview(
+            open_cases=sum(cases.grids.get(each.grid, 0) for each in event.grids),
+            open_orders=sum(orders.grids.get(each.grid, 0) for each in event.grids),
+            funds=civic.funds,
+            under_way=civic.under_way,
+        )
+    )
+
+
+routes.command(
+    "/reorganisations",
+    asks.DraftReorganisation,
+    DISPATCHER,
+    makes="reorganisation",
+    status=201,
+    problems=("unfit_plan", *WORDS),
+    example=_DRAFT,
+)
+routes.command(
+    f"{_ONE}/plan", asks.EditReorganisation, DISPATCHER, problems=(*_PLANNED, *WORDS), example=_DRAFT
+)
+routes.command(
+    f"{_ONE}/consultation",
+    asks.ConsultOnReorganisation,
+    DISPATCHER,
+    problems=_PLANNED,
+    example={"until": "2027-05-01"},
+)
+routes.command(
+    f"{_ONE}/approval",
+    asks.ApproveReorganisation,
+    DISPATCHER,
+    problems=(*_PLANNED, "too_early", "another_reorganisation", *WORDS),
+    example={"document": "关于调整社区区划的批复", "opinions": "居民希望保留原服务点，已采纳。"},
+)
+routes.command(
+    f"{_ONE}/elections",
+    asks.RecordElection,
+    DISPATCHER,
+    problems=(*_STEP, "unfit_plan", "conflict", *WORDS),
+    example={
+        "community": "c37",
+        "body": "representatives",
+        "elected_on": "2027-05-20",
+        "document": "选举结果报告单",
+    },
+)
+routes.command(
+    f"{_ONE}/handover",
+    asks.SignHandover,
+    _HEIRS,
+    problems=(*_STEP, *WORDS),
+    example={
+        "place": "c38",
+        "kind": "seal",
+        "giver": "原居委会主任",
+        "taker": "新居委会主任",
+        "day": "2027-06-04",
+    },
+)
+routes.command(f"{_ONE}/settlement", asks.SettleReorganisation, _HEIRS, problems=(*_STEP, "handover_open"))
+routes.command(
+    f"{_ONE}/withdrawal",
+    asks.WithdrawReorganisation,
+    DISPATCHER,
+    problems=(*_STEP, *WORDS),
+    example={"reason": "多数居民不赞成"},
+)

@@ -1,0 +1,193 @@
+"""Signing in and out."""
+
+from typing import Any
+from uuid import UUID
+
+from flask import Response, request
+
+from contracts.commands.people import CodeRequested, PhoneHolders
+from contracts.commands.registry import AccountView
+from contracts.queries.registry import (
+    CheckPassword,
+    ListDemoLogins,
+    ListPhoneHolders,
+    RequestCode,
+    SignInByCode,
+)
+from gateway.answers import Account, Me, SessionOpened
+from gateway.app_services import app_services, ask, caller
+from gateway.auth import devices, limits
+from gateway.auth.access import PUBLIC, SIGNED_IN
+from gateway.auth.devices import DeviceSessions
+from gateway.auth.sessions import STAFF, Session
+from gateway.http.responses import answer
+from gateway.routing.authentication import COOKIE
+from gateway.routing.routes import Routes
+from gateway.schemas.bodies import CodeRequest, CodeSignIn, Credentials, OneTimeCode
+
+routes = Routes("sessions", "Signing in and out.")
+
+routes.query("/sessions/demo", ListDemoLogins, PUBLIC)
+
+
+@routes.view(
+    "POST",
+    "/sessions",
+    PUBLIC,
+    body=Credentials,
+    answer=SessionOpened,
+    status=201,
+    keyed=False,
+    problems=(
+        "wrong_credentials",
+        "code_needed",
+        "wrong_second_factor",
+        "second_factor_needed",
+        "no_role_today",
+        "too_many_requests",
+    ),
+    headers=("Set-Cookie",),
+    example={"login": "worker-c01-g01", "password": "a long password"},
+)
+@limits.guarded
+def open_session(credentials: dict[str, Any]) -> Response:
+    """Sign in with login and password.
+
+    Only this answer has the token. Programs send it as `Authorization: Bearer`; browsers use the cookie.
+    """
+    device = credentials.pop("device")
+    return opened(ask(CheckPassword(**credentials)), device)
+
+
+@routes.view(
+    "POST",
+    "/sessions/codes",
+    PUBLIC,
+    body=CodeRequest,
+    answer=CodeRequested,
+    status=202,
+    keyed=False,
+    problems=("too_many_requests",),
+    example={"phone": "12000000000"},
+)
+@limits.guarded
+def request_code(body: dict[str, Any]) -> Response:
+    """Send a one-time code to a resident's phone, at most ten a day.
+
+    It is valid for ten minutes and five attempts. The answer is the same whether the phone is known or not.
+    """
+    return answer(ask(RequestCode(**body)), status=202)
+
+
+@routes.view(
+    "POST",
+    "/sessions/residents/persons",
+    PUBLIC,
+    body=OneTimeCode,
+    answer=PhoneHolders,
+    keyed=False,
+    problems=("wrong_code", "too_many_requests"),
+    example={"request_id": "0b9f7f0e-6f0e-4b0c-8f3e-0d6a1f0f7c11", "code": "042137"},
+)
+@limits.guarded
+def list_phone_holders(body: dict[str, Any]) -> Response:
+    """Return who can sign in by a one-time code, if several people share the phone. The code stays valid."""
+    return answer(ask(ListPhoneHolders(**body)))
+
+
+@routes.view(
+    "POST",
+    "/sessions/residents",
+    PUBLIC,
+    body=CodeSignIn,
+    answer=SessionOpened,
+    status=201,
+    keyed=False,
+    problems=("wrong_code", "wrong_proof", "proof_needed", "several_persons", "too_many_requests"),
+    headers=("Set-Cookie",),
+    example={"request_id": "0b9f7f0e-6f0e-4b0c-8f3e-0d6a1f0f7c11", "code": "042137"},
+)
+@limits.guarded
+def open_residents_session(body: dict[str, Any]) -> Response:
+    """Sign a resident in by a one-time code. The first time, their account is opened.
+
+    Where several people share the phone, `person_id` says who signs in.
+    """
+    device = body.pop("device")
+    return opened(ask(SignInByCode(**body)), device)
+
+
+@routes.view("GET", "/me", SIGNED_IN, answer=Me)
+def who_am_i() -> Response:
+    """Return the account that is signed in, with its roles and its place."""
+    session = caller().session
+    response = answer(Me(kind=session.kind, expires_at=session.expires_at, account=session.account()))
+    if COOKIE in request.cookies and "Authorization" not in request.headers:
+        _set_cookie(response, request.cookies[COOKIE], session)
+    return response
+
+
+@routes.view("GET", "/me/sessions", SIGNED_IN, answer=DeviceSessions)
+def own_sessions() -> Response:
+    """Return your open sessions, with the names of their devices."""
+    return answer(devices.listed(app_services().sessions, caller().session))
+
+
+@routes.view("DELETE", "/me/sessions", SIGNED_IN, status=204)
+def end_other_sessions() -> Response:
+    """End all your sessions except this one. Their tokens can still be accepted for two seconds."""
+    devices.end_others(app_services().sessions, caller().session)
+    return Response(status=204)
+
+
+@routes.view("DELETE", "/me/sessions/<uuid:session_id>", SIGNED_IN, status=204, problems=("not_found",))
+def end_own_session(session_id: UUID) -> Response:
+    """End one of your sessions. Its token can still be accepted for two seconds."""
+    devices.end(app_services().sessions, caller().session, session_id)
+    return Response(status=204)
+
+
+@routes.view("DELETE", "/sessions/current", SIGNED_IN, status=204)
+def end_session() -> Response:
+    """Sign out. The token can still be accepted for two seconds."""
+    app_services().sessions.revoke(caller().session)
+    response = Response(status=204)
+    if COOKIE in request.cookies:
+        response.delete_cookie(COOKIE, path="/api/", httponly=True, samesite="Strict")
+    return response
+
+
+def opened(found: AccountView, device: str | None) -> Response:
+    """Return the answer with a new session for an account."""
+    account = Account(
+        account_id=str(found.account_id),
+        display_name=found.display_name,
+        roles=found.roles,
+        community=found.community,
+        grid=found.grid,
+        department=found.department,
+        shared_phone=found.shared_phone,
+    )
+    token, session = app_services().sessions.open(
+        account=account,
+        kind=STAFF,
+        device=device,
+        appointments=found.appointments,
+        revision=found.revision,
+        last_sign_out=found.last_sign_out,
+    )
+    response = answer(SessionOpened(token=token, expires_at=session.expires_at, account=account), status=201)
+    _set_cookie(response, token, session)
+    return response
+
+
+def _set_cookie(response: Response, token: str, session: Session) -> None:
+    response.set_cookie(
+        COOKIE,
+        token,
+        expires=session.expires_at,
+        path="/api/",
+        secure=app_services().settings.secure_cookies,
+        httponly=True,
+        samesite="Strict",
+    )

@@ -1,0 +1,1 @@
+"""Declaring routes, authorizing and forwarding their requests, and describing them in OpenAPI."""

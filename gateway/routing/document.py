@@ -1,0 +1,92 @@
+"""The OpenAPI 3.1 document of an application."""
+
+from collections.abc import Iterable
+from typing import Any, cast
+
+import msgspec
+from flask import Flask
+from flask_smorest import Api
+
+from contracts.errors import CODES
+from gateway.routing.description import answer_schemas, finish, shared
+from gateway.routing.routes import Operation, Routes
+
+Document = dict[str, Any]
+
+VERSION = "1.0.0"
+_EXTENSION = "qiaotou.openapi"
+_DESCRIPTION = """\
+The HTTP API of a district that governs its communities directly.
+
+Requests that change something need an `Idempotency-Key`. A repeat with the same key and content is carried
+out once and gets the same answer. With `If-Match: "v3"` a request is refused if there is a newer version.
+Refusals are problem documents (RFC 9457) with a stable `code`; `title` is in the language of
+`Accept-Language`, Chinese by
+default."""
+
+
+class _Api(Api):  # type: ignore[misc]
+    """flask-smorest without its error documents; `gateway.http.errors` makes them."""
+
+    DEFAULT_ERROR_RESPONSE_NAME = None
+
+    def _register_error_handlers(self) -> None:
+        """Do nothing: `gateway.http.errors` registers its handlers."""
+
+
+class _Source(msgspec.Struct):
+    """The source of a document, and the document once it was rendered."""
+
+    api: Any
+    operations: dict[tuple[str, str], Operation]
+    rendered: bytes = b""
+
+
+def register(app: Flask, every: Iterable[Routes]) -> None:
+    """Register routes with their documentation."""
+    app.config.update(API_TITLE="Qiaotou", API_VERSION=VERSION, OPENAPI_VERSION="3.1.0")
+    api = _Api(app)
+    operations: dict[tuple[str, str], Operation] = {}
+    for routes in every:
+        api.register_blueprint(routes.blueprint)
+        operations.update(routes.operations)
+    app.extensions[_EXTENSION] = _Source(api, operations)
+
+
+def rendered(app: Flask) -> bytes:
+    """Return the document as JSON. It is rendered once and is the same for the same code."""
+    source = cast("_Source", app.extensions[_EXTENSION])
+    if not source.rendered:
+        made = msgspec.json.encode(build(app), order="deterministic")
+        source.rendered = msgspec.json.format(made, indent=2) + b"\n"
+    return source.rendered
+
+
+def build(app: Flask) -> Document:
+    """Return the whole document."""
+    source = cast("_Source", app.extensions[_EXTENSION])
+    spec: Document = source.api.spec.to_dict()
+    schemas = spec["components"]["schemas"]
+    for unused in ("Error", "PaginationMetadata"):
+        schemas.pop(unused, None)
+    answers = answer_schemas(each.answer for each in source.operations.values())
+    assert not schemas.keys() & answers.keys(), "a body and an answer have the same name"
+    schemas.update(answers)
+    for (method, route), operation in source.operations.items():
+        path = source.api.flask_plugin.flaskpath2openapi(route)
+        finish(spec["paths"][path][method.lower()], operation, schemas=schemas)
+    return {
+        **spec,
+        "info": _info(),
+        "servers": [{"url": "/", "description": "The cell that serves this document."}],
+        "components": {"schemas": schemas, **shared(CODES)},
+    }
+
+
+def _info() -> Document:
+    return {
+        "title": "Qiaotou",
+        "version": VERSION,
+        "description": _DESCRIPTION,
+        "license": {"name": "Apache-2.0", "identifier": "Apache-2.0"},
+    }

@@ -1,0 +1,1 @@
+"""Administering a running cell: accounts, people, reference data, departments and diagnosis."""

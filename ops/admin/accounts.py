@@ -1,0 +1,143 @@
+"""The accounts of a running cell, for an operator at the machine: also where no administrator can sign in."""
+
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from datetime import date
+from uuid import UUID
+
+import msgspec
+
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from contracts.appointments import Appointment
+from contracts.commands.accounts import CloseAccount, InvitationIssued, InviteAccount, StaffAccount
+from contracts.envelope import uuid7
+from contracts.queries.accounts import GetStaffAccount, IssueInvitation, ListAccounts
+from contracts.vocabulary import Role
+from gateway.auth.repository import SqlSessions
+from gateway.auth.sessions import CACHED_S
+from ops.admin.service_database import AT_THE_MACHINE, Urls, context_of_operator, service_database
+from ops.errors import OperatorError
+from services.registry.accounts import invitations, repository, staff_handlers, staff_queries
+
+
+class AccountAdmin:
+    """Administers accounts. `site` is the address at which people open the web client."""
+
+    def __init__(self, databases: Urls, *, site: str) -> None:
+        self._databases = databases
+        self.site = site
+
+    def all(self, *, role: Role | None, place: str | None, closed: bool) -> list[StaffAccount]:
+        """Return the accounts of staff by login. Raises: OperatorError."""
+        found: list[StaffAccount] = []
+        query = ListAccounts(role=role, place=place, closed=closed, limit=staff_queries.MOST)
+        with self._registry() as database:
+            while True:
+                page = staff_queries.list_accounts(database, AT_THE_MACHINE, query)
+                found += page.items
+                if page.next_cursor is None:
+                    return found
+                query = msgspec.structs.replace(query, cursor=page.next_cursor)
+
+    def invite(self, login: str, name: str, appointment: Appointment) -> InvitationIssued:
+        """Open an account, and return the invitation to set its password. Raises: OperatorError."""
+        asked = InviteAccount(
+            command_id=uuid7(),
+            account_id=uuid7(),
+            login=login,
+            display_name=name,
+            appointments=(appointment,),
+        )
+        with self._registry() as database:
+            _carry_out(database, lambda uow: staff_handlers.invite(asked, uow))
+            return self._issue(database, asked.account_id)
+
+    def reset_password(self, login: str, *, remove_second_factor: bool) -> InvitationIssued:
+        """End the password and the sessions of an account; return an invitation. Raises: OperatorError."""
+        with self._registry() as database:
+            account_id = _account(database, login)
+            issued = self._issue(database, account_id, remove_second_factor=remove_second_factor)
+        self._end_sessions(account_id, SqlSessions.revoke_staff)
+        return issued
+
+    def close(self, login: str, *, successor: str | None, unattended: bool) -> StaffAccount:
+        """Close an account, and end its sessions. Raises: OperatorError."""
+        with self._registry() as database:
+            asked = CloseAccount(
+                command_id=uuid7(),
+                account_id=_account(database, login),
+                successor=None if successor is None else _account(database, successor),
+                unattended=unattended,
+            )
+            closed = _carry_out(database, lambda uow: staff_handlers.close(asked, uow))
+            if asked.successor is not None:
+                query = GetStaffAccount(account_id=asked.successor)
+                self._appoint(staff_queries.staff_account(database, AT_THE_MACHINE, query))
+        self._end_sessions(asked.account_id, SqlSessions.close_account)
+        return closed
+
+    def _issue(
+        self, database: Database, account_id: UUID, *, remove_second_factor: bool = False
+    ) -> InvitationIssued:
+        asked = IssueInvitation(
+            account_id=account_id, site=self.site, remove_second_factor=remove_second_factor
+        )
+        return invitations.issue(database, context_of_operator(), asked)
+
+    def _appoint(self, account: StaffAccount) -> None:
+        with self._sessions() as sessions:
+            sessions.appoint(
+                str(account.account_id),
+                display_name=account.display_name,
+                appointments=account.appointments,
+            )
+
+    def _end_sessions(self, account_id: UUID, end: Callable[[SqlSessions, str], None]) -> None:
+        with self._sessions() as sessions:
+            end(sessions, str(account_id))
+        time.sleep(CACHED_S)
+
+    @contextmanager
+    def _registry(self) -> Iterator[Database]:
+        with service_database(self._databases, "registry") as database:
+            yield database
+
+    @contextmanager
+    def _sessions(self) -> Iterator[SqlSessions]:
+        with service_database(self._databases, "gateway") as database:
+            yield SqlSessions(database)
+
+
+def appointment(
+    roles: tuple[Role, ...],
+    *,
+    community: str | None,
+    grid: str | None,
+    department: str | None,
+    first_day: date | None,
+    last_day: date | None,
+) -> Appointment:
+    """Return an appointment; the code of a grid begins with that of its community."""
+    return Appointment(
+        roles=roles,
+        community=community or (None if grid is None else grid.partition("-")[0]),
+        grid=grid,
+        department=department,
+        first_day=first_day,
+        last_day=last_day,
+    )
+
+
+def _account(database: Database, login: str) -> UUID:
+    with database.reading() as connection:
+        found = repository.holder_of(connection, login)
+    if found is None:
+        raise OperatorError(f"There is no account {login}; ./qiaotou account list shows them all.")
+    return found.account.account_id
+
+
+def _carry_out(database: Database, step: Callable[[UnitOfWork], StaffAccount]) -> StaffAccount:
+    with database.writing(context_of_operator()) as uow:
+        return step(uow)

@@ -1,0 +1,234 @@
+"""`./qiaotou doctor`: looks for problems of the machine and the cell, and suggests solutions."""
+
+import shutil
+import sys
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from datetime import timedelta
+from pathlib import Path
+
+import msgspec
+import psycopg
+
+from chassis.health import INBOX_STATE
+from contracts.streams import STREAMS
+from gateway.identity.provider import IdentityProvider
+from ops import interpreter
+from ops.admin.calendar import CellCalendar
+from ops.cell import SERVICES, Cell
+from ops.errors import OperatorError
+from ops.parked.message import format_duration
+from ops.parked.unhandled import unhandled_messages_of
+from ops.ports import is_free
+from ops.program import processes_of
+from ops.runtime.delivery import environment_of, problems, settings_of
+from ops.runtime.identity import provider_of
+from ops.runtime.status import OK, components
+from ops.runtime.supervision import Supervisor
+from ops.servers import debian
+from ops.servers.servers import Servers
+
+GOOD, WARN, BAD = "good", "warn", "bad"
+_GIB = 2**30
+_LEAST_DISK_GIB, _LEAST_MEMORY_GIB = 2, 1.5
+_OUTBOX = (
+    "SELECT count(*), coalesce(extract(epoch FROM clock_timestamp() - min(created_at)), 0) "
+    "FROM outbox WHERE sent_at IS NULL"
+)
+_SLOW_OUTBOX_S = 10
+
+
+class Finding(msgspec.Struct, frozen=True):
+    """The result of one check, with advice if it is not good."""
+
+    verdict: str
+    about: str
+    text: str
+
+
+def examine_machine(folder: Path) -> list[Finding]:
+    """Check the machine before a cell is started in this folder."""
+    there = next(each for each in folder.absolute().parents if each.exists())
+    cell = Finding(GOOD, "cell", f"there is none in {folder}; ./qiaotou up starts one")
+    return [_python(), _space([there]), _memory(), _packages(), cell]
+
+
+def examine(cell: Cell) -> list[Finding]:
+    """Check the machine and, as far as possible, the cell."""
+    found = [_python(), disk(cell), _memory(), _packages()]
+    running = Supervisor(cell).is_running()
+    found.extend(_up(cell) if running else _down(cell))
+    return found
+
+
+def _python() -> Finding:
+    version = sys.version.split()[0]
+    if not interpreter.is_supported():
+        return Finding(BAD, "Python", f"{version}; 3.11 to 3.13 are tested")
+    if not interpreter.is_optimized():
+        text = f"{version}, built without optimizations, so everything is slower"
+        return Finding(
+            WARN, "Python", f"{text}; install your distribution's, remove .venv and run ./qiaotou up"
+        )
+    return Finding(GOOD, "Python", version)
+
+
+def disk(cell: Cell) -> Finding:
+    """Check the free space of the cell's folder and of its servers' data, whichever has less."""
+    return _space([each for each in (cell.folder, (cell.folder / "elsewhere").resolve()) if each.exists()])
+
+
+def _space(folders: Iterable[Path]) -> Finding:
+    bytes_free, folder = min((shutil.disk_usage(each).free, each) for each in folders)
+    free = bytes_free / _GIB
+    text = f"{free:.1f} GiB free at {folder}"
+    if free < _LEAST_DISK_GIB:
+        return Finding(BAD, "disk", f"{text}; below 0.2 GiB the broker accepts no messages: free some space")
+    return Finding(GOOD, "disk", text)
+
+
+def _memory() -> Finding:
+    with open("/proc/meminfo", encoding="ascii") as file:  # noqa: PTH123
+        facts = dict(line.split(":") for line in file)
+    free = int(facts["MemAvailable"].split()[0]) * 1024 / _GIB
+    verdict = GOOD if free > _LEAST_MEMORY_GIB else WARN
+    return Finding(verdict, "memory", f"{free:.1f} GiB available; a cell needs about 1 GiB")
+
+
+def _packages() -> Finding:
+    if absent := debian.missing(broker=True):
+        text = f"not installed: {', '.join(absent)}; ./qiaotou up installs them where it may"
+        return Finding(WARN, "packages", text)
+    if without := debian.missing_optional():
+        return Finding(WARN, "packages", "; ".join(without.values()))
+    unneeded = "".join(f". {advice}" for advice in debian.missing_prometheus().values())
+    return Finding(GOOD, "packages", f"RabbitMQ, libmagic and ffmpeg are installed{unneeded}")
+
+
+def _down(cell: Cell) -> Iterator[Finding]:
+    yield _secrets(cell)
+    yield Finding(GOOD, "cell", f"{cell.folder} is not running; ./qiaotou up starts it")
+    if left := processes_of(cell.folder):
+        pids = ", ".join(map(str, sorted(left)))
+        yield Finding(WARN, "processes", f"{pids} survived a crash; ./qiaotou down ends them")
+    if taken := [f"{name} {port}" for name, port in cell.ports.items() if not is_free(port)]:
+        yield Finding(
+            WARN, "ports", f"used by other programs: {', '.join(taken)}; ./qiaotou up chooses new ones"
+        )
+
+
+def _secrets(cell: Cell) -> Finding:
+    try:
+        return Finding(GOOD, "secrets", f"{len(cell.secrets())} are known")
+    except OperatorError as error:
+        return Finding(BAD, "secrets", str(error))
+
+
+def _up(cell: Cell) -> Iterator[Finding]:
+    servers, found = Servers(cell), components(cell)
+    for each in found:
+        if each.state == OK:
+            yield Finding(GOOD, each.name, each.address)
+        else:
+            advice = f"{each.state} {each.detail}; see {cell.logs / each.name}.log"
+            yield Finding(BAD, each.name, advice)
+    yield _guarded("broker users", lambda: _broker_users(servers))
+    yield _guarded("dead letters", lambda: dead_letters(unhandled_messages_of(cell).dead()))
+    yield _guarded("identity provider", lambda: identity_provider(_environment(cell, "gateway")))
+    if any(each.name == "postgres" and each.state != OK for each in found):
+        yield Finding(WARN, "other checks", "need the database; run ./qiaotou doctor again once it responds")
+        return
+    yield _guarded("working days", lambda: working_days(CellCalendar(servers.databases)))
+    yield _guarded("messages to people", lambda: messages_to_people(cell, servers))
+    for service in SERVICES:
+        yield _guarded(f"{service} lag", lambda service=service: _lag(servers, service))  # type: ignore[misc]
+
+
+def _guarded(about: str, look: Callable[[], Finding]) -> Finding:
+    try:
+        return look()
+    except (OperatorError, psycopg.OperationalError) as error:
+        return Finding(BAD, about, str(error).strip())
+
+
+def _broker_users(servers: Servers) -> Finding:
+    servers.broker.check_departments()
+    return Finding(GOOD, "broker users", "every department has its topic permissions")
+
+
+def messages_to_people(cell: Cell, servers: Servers) -> Finding:
+    """Check that codes and invitations can be sent, and whether recent ones were."""
+    environ = _environment(cell, "registry")
+    about, settings = "messages to people", settings_of(environ)
+    missing = [
+        name for name, given in (("text messages", settings.sms), ("e-mail", settings.email)) if not given
+    ]
+    if found := list(problems(environ, servers.databases.url("registry"))):
+        return Finding(WARN, about, f"{'; '.join(found)}: see docs/operator/delivery.md")
+    if missing:
+        verdict = WARN if cell.mode == "production" else GOOD
+        return Finding(verdict, about, f"{' and '.join(missing)} not set up: see docs/operator/delivery.md")
+    return Finding(GOOD, about, "provider and mail server accept the settings")
+
+
+def identity_provider(environ: Mapping[str, str]) -> Finding:
+    """Check that the identity provider of a gateway with this environment answers, if there is one."""
+    about, settings = "identity provider", provider_of(environ)
+    if settings is None:
+        return Finding(GOOD, about, "not set up: staff sign in with passwords")
+    if problem := IdentityProvider(settings).problem():
+        return Finding(WARN, about, f"{settings.issuer}: {problem}; see docs/operator/accounts.md")
+    return Finding(GOOD, about, f"{settings.issuer} answers")
+
+
+def _environment(cell: Cell, process: str) -> dict[str, str]:
+    return environment_of(Supervisor(cell).processes()[process].pid)
+
+
+def working_days(calendar: CellCalendar) -> Finding:
+    """Check that the calendar years that are needed now are published and known to every service."""
+    years = calendar.years()
+    published = _spans(each.year for each in years if not each.provisional)
+    text = f"{published} published, {_spans(each.year for each in years if each.provisional)} provisional"
+    if missing := calendar.missing():
+        advice = "./qiaotou calendar load, with --file where chinesecalendar does not have it yet"
+        return Finding(WARN, "working days", f"{text}; {_spans(missing)} is needed now: {advice}")
+    if behind := calendar.behind():
+        late = ", ".join(f"{service} {_spans(each)}" for service, each in behind.items())
+        return Finding(WARN, "working days", f"{text}; not received yet: {late}")
+    return Finding(GOOD, "working days", text)
+
+
+def _spans(years: Iterable[int]) -> str:
+    """Return e.g. `2004-2026, 2028`, or `none`."""
+    spans: list[list[int]] = []
+    for year in sorted(years):
+        if spans and spans[-1][-1] == year - 1:
+            spans[-1].append(year)
+        else:
+            spans.append([year])
+    return ", ".join(f"{span[0]}-{span[-1]}" if len(span) > 1 else str(span[0]) for span in spans) or "none"
+
+
+def dead_letters(found: dict[str, int]) -> Finding:
+    """Check for dead letters; `found` is their number by department."""
+    if not found:
+        return Finding(GOOD, "dead letters", "none")
+    text = ", ".join(f"{number} of {code}" for code, number in found.items())
+    return Finding(WARN, "dead letters", f"{text}; ./qiaotou parked list")
+
+
+def _lag(servers: Servers, service: str) -> Finding:
+    about = f"{service} lag"
+    with psycopg.connect(servers.databases.url(service), connect_timeout=5) as connection:
+        unsent, oldest_s = connection.execute(_OUTBOX).fetchone() or (0, 0)
+        state = connection.execute(INBOX_STATE.encode()).fetchone() or (0,) * 5
+    waiting, parked, parked_s, held, held_s = state
+    text = f"{unsent} unsent, {waiting} waiting, {parked} parked"
+    if oldest_s > _SLOW_OUTBOX_S:
+        return Finding(BAD, about, f"{text}; the oldest unsent for {oldest_s:.0f} s: see the relay's log")
+    if parked and service in STREAMS:
+        text += f", the oldest for {format_duration(timedelta(seconds=parked_s))}"
+        if held:
+            text += f"; {held} held up, up to {format_duration(timedelta(seconds=held_s))}"
+        return Finding(WARN, about, f"{text}; ./qiaotou parked list")
+    return Finding(GOOD, about, text)

@@ -1,0 +1,131 @@
+"""Preparing a production cell: its databases, its keys with a copy elsewhere, and the first administrator."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from chassis.refusal import Refusal
+from contracts.commands.registry import OpenAccount
+from ops import definitions
+from ops.cell import Cell
+from ops.department_list import DepartmentList
+from ops.errors import OperatorError
+from ops.program import RunningProgram, end_processes
+from ops.recovery import keys
+from ops.runtime import mode, production
+from ops.runtime.department_settings import write_settings
+from ops.runtime.display import Display
+from ops.runtime.processes import applications
+from ops.runtime.startup import check_restore_complete, delete_data, install_packages, migrate, seed
+from ops.runtime.supervision import Supervisor
+from ops.servers.servers import Servers, save_servers, servers_from_environment
+from services.registry.accounts.first_administrator import (
+    AdministratorExists,
+    has_administrator,
+    open_first_administrator,
+)
+
+_SECOND = "This cell has an administrator already, who opens all other accounts. Start it with ./qiaotou up."
+
+
+class Initialisation:
+    """Prepares one cell. It can be repeated until the administrator exists."""
+
+    def __init__(self, cell: Cell, display: Display, *, replace_demo: bool = False) -> None:
+        self._cell = cell
+        self._display = display
+        self._replace_demo = replace_demo
+
+    def check(self, keys_file: Path) -> None:
+        """Check what can be checked before anything is asked or written. Raises: OperatorError."""
+        if (asked := mode.requested()) not in {None, mode.PRODUCTION}:
+            raise OperatorError(f"./qiaotou init prepares a production cell, but {mode.VARIABLE} is {asked}.")
+        if self._replace_demo:
+            mode.refuse_production(self._cell, "--replace, which deletes all data")
+        else:
+            self._check_cell()
+        production.check_passwords(servers_from_environment())
+        if keys_file.resolve().is_relative_to(self._cell.folder):
+            raise OperatorError(
+                f"{keys_file} would be lost together with {self._cell.folder}. Name a file in another place, "
+                "best on another machine or a USB stick."
+            )
+        if self._cell.secrets() and not self._replace_demo:
+            keys.check_place(keys.of_cell(self._cell), keys_file)
+        else:
+            keys.check_writable(keys_file)
+
+    def run(self, administrator: OpenAccount, keys_file: Path) -> None:
+        """Prepare the cell, which is stopped afterwards. Raises: OperatorError."""
+        if self._replace_demo:
+            delete_data(self._cell)
+            self._cell.reset_identity()
+            self._cell = Cell(self._cell.folder)
+        self._cell.save_mode(mode.PRODUCTION)
+        given = save_servers(self._cell)
+        install_packages(self._display, broker="AMQP_URI" not in given)
+        if "DATABASE_URL" not in given:
+            end_processes(self._cell.folder)
+            self._cell.replace_taken_ports()
+        servers = Servers(self._cell)
+        with self._database_running(servers):
+            with self._display.stage("Creating databases and loading reference data"):
+                servers.databases.create()
+                migrate(servers)
+                seed(self._cell, servers, mode=mode.PRODUCTION)
+                _check_no_administrator(servers)
+                write_settings(self._cell, servers)
+            with self._display.stage("Creating keys and their copy"):
+                _create_secrets(self._cell, servers)
+                keys.write(keys.of_cell(self._cell), keys_file)
+            with self._display.stage("Creating the first administrator"):
+                _open(administrator, servers)
+
+    def _check_cell(self) -> None:
+        if self._cell.known_mode not in {None, mode.PRODUCTION}:
+            raise OperatorError(
+                f"{self._cell.folder} holds a {self._cell.mode}, whose passwords are public. Delete it with "
+                "./qiaotou init --replace, or name another folder with --cell."
+            )
+        check_restore_complete(self._cell)
+        if Supervisor(self._cell).is_running():
+            raise OperatorError(
+                "The cell is running, so it has an administrator, who opens all other accounts."
+            )
+
+    @contextmanager
+    def _database_running(self, servers: Servers) -> Iterator[None]:
+        if servers.postgres is None:
+            yield
+            return
+        with self._display.stage("Creating PostgreSQL's files"):
+            program = servers.postgres.prepare()
+        running = RunningProgram(program, self._cell.logs / "postgres.log")
+        try:
+            with self._display.stage("Starting PostgreSQL"):
+                servers.postgres.wait(running.check)
+            yield
+        finally:
+            running.stop()
+
+
+def _create_secrets(cell: Cell, servers: Servers) -> None:
+    """Create every secret that the cell will use, so that the copy is complete."""
+    definitions.of_cell(cell, DepartmentList(cell).codes())
+    applications(cell, servers, mode=mode.PRODUCTION)
+
+
+def _check_no_administrator(servers: Servers) -> None:
+    with production.registry_database(servers) as database:
+        if has_administrator(database):
+            raise OperatorError(_SECOND)
+
+
+def _open(administrator: OpenAccount, servers: Servers) -> None:
+    with production.registry_database(servers) as database:
+        try:
+            open_first_administrator(database, administrator)
+        except AdministratorExists as error:
+            raise OperatorError(_SECOND) from error
+        except Refusal as error:
+            raise OperatorError(f"The administrator cannot be created: {error}.") from error

@@ -1,0 +1,87 @@
+"""Imports of persons and units for an operator at the machine; registry carries them out."""
+
+import os
+import time
+from collections.abc import Iterator
+from uuid import UUID
+
+from chassis.context import Context
+from chassis.crypto.transit import Recipient, sealed_for
+from chassis.principal import SYSTEM, Principal
+from contracts.commands.exports import Language
+from contracts.commands.imports import ImportState, ImportView, StartImport
+from contracts.commands.people import ImportKind
+from contracts.envelope import uuid7
+from contracts.queries.imports import GetImport, GetImportFile
+from contracts.vocabulary import Role
+from ops.admin.service_database import service_database
+from ops.cell import Cell
+from ops.errors import OperatorError
+from ops.runtime.processes import keys_for_persons
+from ops.servers.servers import Servers
+from services.registry.importing import background
+from services.registry.importing.job import LARGEST_BYTES
+from services.registry.people import reads
+from services.registry.people.settings import person_settings
+
+_LOOK_S = 0.5
+_UNDER_WAY = (ImportState.QUEUED, ImportState.CHECKING, ImportState.WRITING)
+
+
+class PeopleAdmin:
+    """Imports files for one community. Raises: OperatorError."""
+
+    def __init__(self, cell: Cell, community: str) -> None:
+        # Registry's functions find the keys where its process does.
+        os.environ.update(keys_for_persons(cell) | {"QIAOTOU_MODE": cell.mode})
+        person_settings.cache_clear()
+        self._databases = Servers(cell).databases
+        self._principal = Principal(
+            subject=SYSTEM, roles=frozenset({SYSTEM, Role.CLERK}), scope={"community": community}
+        )
+        with service_database(self._databases, "registry") as database, database.reading() as connection:
+            if reads.community_of_place(connection, community) != community:
+                raise OperatorError(f"There is no community {community}.")
+
+    def start(
+        self,
+        content: bytes,
+        *,
+        kind: str,
+        correct: bool,
+        skip_faulty: bool,
+        dry_run: bool,
+        language: str,
+    ) -> UUID:
+        """Hand in a file, and return the id of its import."""
+        asked = StartImport(
+            command_id=uuid7(),
+            import_id=uuid7(),
+            kind=ImportKind(kind),
+            content=sealed_for(person_settings().vault.recipient().public, content),
+            correct=correct,
+            skip_faulty=skip_faulty,
+            dry_run=dry_run,
+            language=Language(language),
+        )
+        context = Context(principal=self._principal, correlation_id=str(asked.command_id))
+        with service_database(self._databases, "registry") as database, database.writing(context) as uow:
+            return background.start(asked, uow).import_id
+
+    def follow(self, import_id: UUID) -> Iterator[ImportView]:
+        """Yield how far an import is, until it has ended."""
+        with service_database(self._databases, "registry") as database:
+            while True:
+                found = background.get_import(database, self._principal, GetImport(import_id=import_id))
+                yield found
+                if found.state not in _UNDER_WAY:
+                    return
+                time.sleep(_LOOK_S)
+
+    def result(self, import_id: UUID) -> bytes:
+        """Return the result file."""
+        reader = Recipient()
+        asked = GetImportFile(import_id=import_id, reader=reader.public)
+        with service_database(self._databases, "registry") as database:
+            found = background.import_file(database, self._principal, asked)
+        return reader.open(found.content, largest=4 * LARGEST_BYTES)

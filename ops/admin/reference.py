@@ -1,0 +1,54 @@
+"""The reference data of a running cell, for an operator at the machine."""
+
+from datetime import date
+
+from contracts.commands.reference import (
+    LoadReference,
+    ReferenceChange,
+    ReferenceChanges,
+    ReferenceKind,
+    SetWorkingHours,
+)
+from contracts.envelope import uuid7
+from contracts.outlines import Coordinates
+from contracts.queries.registry import CheckReference, ExportReference, ListReferenceChanges
+from ops.admin.service_database import AT_THE_MACHINE, Urls, context_of_operator, service_database
+from services.registry.reference import handlers, queries
+
+
+class ReferenceAdmin:
+    """Reads and changes places, categories, departments and working hours. Raises: OperatorError."""
+
+    def __init__(self, databases: Urls) -> None:
+        self._databases = databases
+
+    def load(
+        self, content: bytes, *, on: date | None, dry_run: bool, coordinates: Coordinates = Coordinates.WGS_84
+    ) -> ReferenceChanges:
+        """Change what a file contains from a day on, or only return what would change."""
+        with service_database(self._databases, "registry") as database:
+            if dry_run:
+                query = CheckReference(content=content, on=on, coordinates=coordinates)
+                return queries.check_reference(database, context_of_operator(), query)
+            asked = LoadReference(command_id=uuid7(), content=content, on=on, coordinates=coordinates)
+            with database.writing(context_of_operator()) as uow:
+                return handlers.load(asked, uow)
+
+    def set_hours(self, hours: str, *, on: date) -> ReferenceChange:
+        """Change the working hours from a day on."""
+        asked = SetWorkingHours(command_id=uuid7(), on=on, hours=hours)
+        with (
+            service_database(self._databases, "registry") as database,
+            database.writing(context_of_operator()) as uow,
+        ):
+            return handlers.set_working_hours(asked, uow)
+
+    def changes(self) -> ReferenceChanges:
+        """Return the version and every change, the latest first."""
+        with service_database(self._databases, "registry") as database:
+            return queries.list_changes(database, AT_THE_MACHINE, ListReferenceChanges())
+
+    def table(self, kind: ReferenceKind) -> str:
+        """Return the present places, categories or departments as CSV."""
+        with service_database(self._databases, "registry") as database:
+            return queries.export_reference(database, AT_THE_MACHINE, ExportReference(kind=kind)).content

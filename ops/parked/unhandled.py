@@ -1,0 +1,82 @@
+"""Every message that waits for the operator: parked messages of services and dead letters of departments."""
+
+from collections.abc import Sequence
+
+from ops.cell import Cell
+from ops.department_list import DepartmentList
+from ops.errors import OperatorError
+from ops.parked.dead_letters import DeadLetters, code_of
+from ops.parked.message import MessageFilter, Parked
+from ops.parked.repository import ParkingLot
+from ops.parked.settlements import Settlement
+from ops.runtime.draining import UrlSource
+from ops.servers.servers import Servers
+
+
+class UnhandledMessages:
+    """Lists, replays and skips both kinds by their keys."""
+
+    def __init__(self, *, databases: UrlSource, broker: UrlSource, departments: Sequence[str]) -> None:
+        self._lot = ParkingLot(databases=databases, broker=broker)
+        self._dead = DeadLetters(databases=databases, broker=broker, departments=departments)
+
+    def all(self, wanted: MessageFilter, *, settled: bool = False) -> list[Parked]:
+        """Return the selected messages, the oldest first. Raises: OperatorError."""
+        found = [*self._lot.all(settled=settled), *self._dead.all()]
+        return sorted(filter(wanted.matches, found), key=lambda each: each.parked_at)
+
+    def get(self, key: str) -> Parked:
+        """Return a message. Raises: OperatorError for an unknown key."""
+        if code_of(key) is None:
+            return self._lot.get(key)
+        for each in self._dead.all():
+            if each.key == key:
+                return each
+        raise OperatorError(f"There is no dead letter {key}; ./qiaotou parked list shows them all.")
+
+    def replay(self, keys: Sequence[str], *, by: str, because: str) -> list[str]:
+        """Send messages again; return their keys. Raises: OperatorError at the first that must not be."""
+        done = []
+        for key in keys:
+            if code_of(key) is None:
+                self._lot.replay(key, by=by, because=because)
+                done.append(key)
+        return done + self._letters(keys, by=by, because=because)
+
+    def skip(self, key: str, *, by: str, because: str) -> bool:
+        """Skip a message; return whether others that waited for it go on. Raises: OperatorError."""
+        code = code_of(key)
+        if code is None:
+            return self._lot.skip(key, by=by, because=because)
+        if not self._dead.skip(code, lambda each: each.key == key, by=by, because=because):
+            raise OperatorError(f"There is no dead letter {key}; ./qiaotou parked list shows them all.")
+        return False
+
+    def parked(self) -> int:
+        """Return the number of parked messages. Raises: OperatorError."""
+        return len(self._lot.all())
+
+    def dead(self) -> dict[str, int]:
+        """Return the number of dead letters of each department that has any. Raises: OperatorError."""
+        return self._dead.counts()
+
+    def history(self) -> list[Settlement]:
+        """Return the record of settled messages, the oldest first."""
+        return self._lot.history()
+
+    def _letters(self, keys: Sequence[str], *, by: str, because: str) -> list[str]:
+        done: list[str] = []
+        for code in dict.fromkeys(code for key in keys if (code := code_of(key))):
+            done += self._dead.replay(code, lambda each: each.key in keys, by=by, because=because)
+        if missing := {key for key in keys if code_of(key)} - set(done):
+            raise OperatorError(
+                f"There is no dead letter {', '.join(sorted(missing))}; ./qiaotou parked list shows them all."
+            )
+        return done
+
+
+def unhandled_messages_of(cell: Cell) -> UnhandledMessages:
+    """Return the unhandled messages of a cell, including those of removed departments."""
+    servers, roster = Servers(cell), DepartmentList(cell)
+    departments = (*roster.codes(), *roster.amendments().removed)
+    return UnhandledMessages(databases=servers.databases, broker=servers.broker, departments=departments)

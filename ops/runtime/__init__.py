@@ -1,0 +1,1 @@
+"""Starting a cell, supervising its processes and showing their state."""

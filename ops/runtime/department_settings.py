@@ -1,0 +1,98 @@
+"""What a department's software needs to connect: its broker user, its token and the address of the API."""
+
+import shlex
+from collections.abc import Collection, Iterable, Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from urllib.parse import urlsplit
+
+from chassis.data.engine import Database
+from contracts.topology import department_user
+from gateway import tokens
+from gateway.auth.repository import SqlSessions
+from ops.cell import Cell
+from ops.department_list import DepartmentList
+from ops.files import replace_private
+from ops.ports import LOOPBACK
+from ops.servers.servers import DEPARTMENTS_API, DEPARTMENTS_BROKER, Servers, saved_servers
+
+_TOKEN = "QIAOTOU_TOKEN"  # noqa: S105 - the name of a setting
+
+
+def api_url(cell: Cell) -> str:
+    """Return the address of the cell's API."""
+    return f"http://{LOOPBACK}:{cell.ports['gateway']}"
+
+
+def settings_path(cell: Cell, code: str) -> Path:
+    """Return the path of a department's settings."""
+    return cell.departments / f"{code}.env"
+
+
+def loading(cell: Cell, code: str) -> str:
+    """Return the shell command that loads a department's settings."""
+    return f". {shlex.quote(str(settings_path(cell, code)))}"
+
+
+def settings(cell: Cell, code: str) -> dict[str, str]:
+    """Return a department's settings, empty where it has none."""
+    path = settings_path(cell, code)
+    lines = path.read_text(encoding="utf-8").splitlines() if path.exists() else []
+    return dict(line.removeprefix("export ").split("=", 1) for line in lines if "=" in line)
+
+
+def write_settings(cell: Cell, servers: Servers, *, renewed: Collection[str] = ()) -> None:
+    """Write the settings of every department; only those in `renewed` or without a token get a new one."""
+    codes = DepartmentList(cell).codes()
+    known = {
+        code: token for code in codes if code not in renewed and (token := settings(cell, code).get(_TOKEN))
+    }
+    known |= _issue_tokens(servers, [code for code in codes if code not in known])
+    given = saved_servers(cell)
+    for code in codes:
+        values = {
+            "QIAOTOU_DEPARTMENT": code,
+            "QIAOTOU_AMQP_URI": _reachable(
+                servers.broker.url(department_user(code)), given.get(DEPARTMENTS_BROKER)
+            ),
+            "QIAOTOU_API": given.get(DEPARTMENTS_API) or api_url(cell),
+            _TOKEN: known[code],
+        }
+        lines = (f"export {name}={value}\n" for name, value in values.items())
+        replace_private(settings_path(cell, code), "".join(lines))
+
+
+def _reachable(url: str, address: str | None) -> str:
+    """Return a broker URL with the address that departments use, such as `amqps://broker.example:5671`."""
+    if address is None:
+        return url
+    own, public = urlsplit(url), urlsplit(address)
+    login = own.netloc.rpartition("@")[0]
+    return f"{public.scheme}://{login}@{public.netloc}{own.path}"
+
+
+def revoke_tokens(servers: Servers, code: str) -> None:
+    """Revoke every token of a department."""
+    with sessions_of(servers) as sessions:
+        tokens.revoke(sessions, code)
+
+
+def revoke_all_sessions(servers: Servers, code: str) -> None:
+    """Revoke every token of a department, and the sessions of its staff."""
+    with sessions_of(servers) as sessions:
+        sessions.revoke_at(code)
+
+
+def _issue_tokens(servers: Servers, codes: Iterable[str]) -> dict[str, str]:
+    with sessions_of(servers) as sessions:
+        return {code: tokens.issue(sessions, code) for code in codes}
+
+
+@contextmanager
+def sessions_of(servers: Servers) -> Iterator[SqlSessions]:
+    """Open the sessions of the cell's gateway."""
+    database = Database(servers.databases.url("gateway"), pool_size=1)
+    try:
+        yield SqlSessions(database)
+    finally:
+        database.close()

@@ -1,0 +1,115 @@
+"""Output in the terminal."""
+
+import re
+import sys
+import time
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from datetime import datetime
+from html import unescape
+
+from rich.cells import cell_len
+from rich.console import Console
+from rich.markup import escape
+from rich.table import Table
+
+from ops.runtime.status import Component
+from services.registry.demo import PASSWORD
+
+_STATE_SIGNS = {"ok": "[green]●[/green]", "starting": "[yellow]●[/yellow]", "failing": "[red]●[/red]"}
+_VERDICT_SIGNS = {"good": "[green]✓[/green]", "warn": "[yellow]![/yellow]"}
+_LOGINS = (
+    ("resident 居民", "resident", "reports from anywhere, votes"),
+    ("grid worker 网格员", "worker-c01-g01", "reports, checks; one for each grid"),
+    ("clerk 社区服务中心", "clerk-c01", "return visits; c01 to c38"),
+    ("her colleagues", "clerk2-c01, clerk3-c01", "enter paper ballots with her"),
+    ("hotline 热线", "hotline", "enters reports from callers"),
+    ("dispatcher 区指导中心", "dispatcher", "classifies, assigns departments"),
+    ("department 区直部门", "officer-cgj", "sees orders; one for each department"),
+    ("committee 居委会", "committee-c01", "meetings; c01 to c38"),
+    ("archivist 档案员", "archivist", "archives and seals"),
+    ("inspector 督查员", "inspector", "reads everything"),
+    ("operator 运维", "operator", "runs the cell"),
+)
+_SVG_TEXT = re.compile(r'textLength="([\d.]+)"([^>]*)>([^<]+)</text>')
+# The font would be downloaded from another server; viewers have a monospaced one.
+_SVG_FONT = re.compile(r"@font-face \{.*?\}\s*", re.DOTALL)
+
+
+class Display:
+    """Prints progress, tables and advice; nothing when `quiet`. With `record`, `svg` returns the output."""
+
+    def __init__(self, *, quiet: bool = False, record: bool = False) -> None:
+        # A pipe or a log has no width, and Rich would squeeze tables into 80 columns.
+        width = None if sys.stdout.isatty() else 110
+        self.console = Console(highlight=False, quiet=quiet, width=width, record=record)
+
+    @contextmanager
+    def stage(self, title: str) -> Iterator[None]:
+        """Show a spinner, and in the end how many seconds it took."""
+        began = time.monotonic()
+        with self.console.status(f"{title} …"):
+            yield
+        self.console.print(f"[green]✓[/green] {title:<58} [dim]{time.monotonic() - began:5.1f} s[/dim]")
+
+    def print(self, text: str = "") -> None:
+        """Print a line."""
+        self.console.print(text)
+
+    def warning(self, text: str) -> None:
+        """Print something that the operator should know."""
+        self.console.print(f"[yellow]![/yellow] {escape(text)}")
+
+    def error(self, text: str) -> None:
+        """Print what is wrong and what to do about it."""
+        self.console.print(f"[red]✗[/red] {escape(text)}")
+
+    def finding(self, verdict: str, about: str, text: str) -> None:
+        """Print the result of one check."""
+        sign = _VERDICT_SIGNS.get(verdict, "[red]✗[/red]")
+        self.console.print(f"{sign} {about:<18} {escape(text)}")
+
+    def components(self, components: Sequence[Component]) -> None:
+        """Print the state of every component."""
+        table = Table(title="Qiaotou 桥头", title_justify="left", header_style="bold")
+        for column in (" ", "component", "state", "address", "pid", "since"):
+            table.add_column(column, no_wrap=column != "state", overflow="fold")
+        for each in components:
+            table.add_row(
+                _STATE_SIGNS.get(each.state, "[red]○[/red]"),
+                each.name,
+                each.state if not each.detail else f"{each.state} ({each.detail})",
+                each.address,
+                str(each.pid or ""),
+                _since(each.since),
+            )
+        self.console.print(table)
+
+    def table(self, title: str, columns: Sequence[str], rows: Sequence[Sequence[str]]) -> None:
+        """Print a table."""
+        table = Table(title=title, title_justify="left", header_style="bold")
+        for column in columns:
+            table.add_column(column, overflow="fold")
+        for row in rows:
+            table.add_row(*row)
+        self.console.print(table)
+
+    def logins(self) -> None:
+        """Print one login of a demo cell for each role."""
+        rows = [(role, login, PASSWORD, does) for role, login, does in _LOGINS]
+        self.table("One login for each role", ("role", "login", "password", "may"), rows)
+
+    def svg(self, *, title: str) -> str:
+        """Return the recorded output as an SVG file that loads nothing from other servers."""
+        return _SVG_TEXT.sub(_fitted, _SVG_FONT.sub("", self.console.export_svg(title=title)))
+
+
+def _since(start: float | None) -> str:
+    return datetime.fromtimestamp(start).astimezone().strftime("%m-%d %H:%M:%S") if start else ""
+
+
+def _fitted(found: re.Match[str]) -> str:
+    """Make Chinese characters two cells wide, which Rich's export counts as one."""
+    length, rest, shown = found.groups()
+    text = unescape(shown)
+    return f'textLength="{float(length) * cell_len(text) / len(text):g}"{rest}>{shown}</text>'

@@ -1,0 +1,39 @@
+"""The first cases of a demo cell: without them a newcomer would see empty lists."""
+
+from pathlib import Path
+
+import psycopg
+
+from ops.cell import Cell
+from ops.errors import OperatorError
+from ops.program import CELL_VARIABLE, run_module
+from ops.runtime.display import Display
+from ops.servers.servers import Servers
+
+_ANY = "SELECT EXISTS (SELECT FROM cases)"
+
+
+def marker(cell: Cell) -> Path:
+    """Return the file that exists while the clock of the cell runs through the days of its first cases."""
+    return cell.folder / "first-cases"
+
+
+def has_cases(cell: Cell) -> bool:
+    """Return whether anything has been reported in a running cell."""
+    with psycopg.connect(Servers(cell).databases.url("intake")) as connection:
+        row = connection.execute(_ANY).fetchone()
+    return bool(row and row[0])
+
+
+def add(cell: Cell, display: Display) -> None:
+    """Have the people of an empty demo cell report and handle some fifty cases of the last days."""
+    interrupted = marker(cell).exists()
+    if has_cases(cell) and not interrupted:
+        return
+    log = cell.logs / "first-cases.log"
+    title = "Setting the clock back to real time" if interrupted else "Adding fifty cases of the last days"
+    try:
+        with display.stage(title):
+            run_module(("demo.first_cases", str(cell.folder)), {CELL_VARIABLE: str(cell.folder)}, log=log)
+    except OperatorError:
+        display.warning(f"That failed; {log} says why. Everything else works.")

@@ -1,0 +1,47 @@
+"""What a production cell requires: an administrator, and no secret that everybody knows."""
+
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from urllib.parse import unquote, urlsplit
+
+from chassis.data.engine import Database
+from ops.errors import OperatorError
+from ops.servers.servers import Servers
+from services.registry.accounts.first_administrator import has_administrator
+
+# Of images, packages and tutorials.
+_WELL_KNOWN = frozenset(
+    {"guest", "postgres", "rabbitmq", "admin", "password", "secret", "changeme", "qiaotou"}
+)
+
+
+def check_passwords(given: Mapping[str, str]) -> None:
+    """Check the servers that the environment names, by variable. Raises: OperatorError."""
+    for variable, url in given.items():
+        parts = urlsplit(url)
+        # Without a login, RabbitMQ's clients use guest.
+        password = unquote(parts.password or ("guest" if variable == "AMQP_URI" else ""))
+        if password in _WELL_KNOWN or (password and password == unquote(parts.username or "")):
+            raise OperatorError(
+                f"{variable} contains a default password, which a production cell refuses. Give the user "
+                "a random one."
+            )
+
+
+def check_administrator(servers: Servers) -> None:
+    """Check that somebody can open accounts. Raises: OperatorError."""
+    with registry_database(servers) as database:
+        if not has_administrator(database):
+            raise OperatorError(
+                "This production cell has no administrator yet. Create the first one with ./qiaotou init."
+            )
+
+
+@contextmanager
+def registry_database(servers: Servers) -> Iterator[Database]:
+    """Give the database that holds the accounts."""
+    database = Database(servers.databases.url("registry"), source="registry", pool_size=1)
+    try:
+        yield database
+    finally:
+        database.close()

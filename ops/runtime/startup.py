@@ -1,0 +1,208 @@
+"""Starting a cell."""
+
+import shutil
+import time
+from collections.abc import Callable, Sequence
+from pathlib import Path
+
+from ops.cell import DATABASES, SERVICES, Cell
+from ops.department_list import DepartmentList
+from ops.errors import OperatorError
+from ops.ports import is_listening
+from ops.program import end_processes, run_module
+from ops.runtime import production
+from ops.runtime.department_settings import write_settings
+from ops.runtime.display import Display
+from ops.runtime.mode import PRODUCTION
+from ops.runtime.processes import DIRECT, SERVER_PROGRAMS, STOP_STAGES, Wiring, applications, environment
+from ops.runtime.reference_events import wait_for_reference_data
+from ops.runtime.startup_timeout import Patience
+from ops.runtime.status import is_healthy
+from ops.runtime.supervision import Supervisor
+from ops.servers import debian, prometheus
+from ops.servers.department_queues import retire_shared_replies
+from ops.servers.servers import Servers, save_servers, servers_from_environment
+
+REFERENCE_S = 60
+_PAUSE_S = 0.2
+# Less than the second for which supervisor shows that a process has exited at its start.
+_CHECK_EVERY_S = 0.5
+_DATA = ("postgres", "rabbitmq", "media", "departments", "prometheus", "elsewhere")
+
+
+class Startup:
+    """Starts one cell."""
+
+    def __init__(
+        self,
+        cell: Cell,
+        display: Display,
+        *,
+        mode: str,
+        wiring: Wiring = DIRECT,
+        with_prometheus: bool = False,
+    ) -> None:
+        self._cell = cell
+        self._with_prometheus = with_prometheus
+        self._display = display
+        self._mode = mode
+        self._wiring = wiring
+        self._supervisor = Supervisor(cell)
+        self._next_check = 0.0
+
+    def run(self) -> None:
+        """Start every process. Raises: OperatorError; the processes started so far keep running."""
+        check_restore_complete(self._cell)
+        if self._mode == PRODUCTION:
+            production.check_passwords(servers_from_environment())
+        self._clean_up()
+        self._cell.save_mode(self._mode)
+        given = save_servers(self._cell)
+        install_packages(self._display, broker="AMQP_URI" not in given)
+        servers = Servers(self._cell)
+        with self._display.stage("Configuring servers"):
+            ours = applications(self._cell, servers, mode=self._mode, wiring=self._wiring)
+            programs = [*servers.programs(), *ours]
+            if self._with_prometheus:
+                programs.append(prometheus.program(self._cell, servers))
+            self._supervisor.start(programs)
+            self._supervisor.launch([program.name for program in programs if program.name in SERVER_PROGRAMS])
+        self._start_databases(servers)
+        self._start_broker(servers)
+        self._start_processes()
+        if self._with_prometheus:
+            self._start_prometheus()
+        with self._display.stage("Sending reference data to every service"):
+            wait_for_reference_data(servers.databases, seconds=REFERENCE_S)
+
+    def _clean_up(self) -> None:
+        """End processes of an earlier run, and replace ports that other programs use now."""
+        if left := end_processes(self._cell.folder):
+            self._display.warning(f"Ended {len(left)} processes that had survived a crash.")
+        if taken := self._cell.replace_taken_ports():
+            self._display.warning(f"Chose new ports for {', '.join(taken)}: other programs use the old ones.")
+
+    def _start_databases(self, servers: Servers) -> None:
+        with self._display.stage("Starting PostgreSQL"):
+            if servers.postgres is not None:
+                servers.postgres.wait(self._starting("postgres"))
+        self.prepare_databases(servers)
+        write_settings(self._cell, servers)
+
+    def prepare_databases(self, servers: Servers) -> None:
+        """Create, migrate and seed the databases. Raises: OperatorError."""
+        stage = self._display.stage
+        with stage(f"Migrating {len(DATABASES)} databases"):
+            servers.databases.create()
+            migrate(servers)
+        with stage("Loading reference data, issuing tokens to departments"):
+            seed(self._cell, servers, mode=self._mode)
+            if self._mode == PRODUCTION:
+                production.check_administrator(servers)
+
+    def _start_broker(self, servers: Servers) -> None:
+        with self._display.stage("Starting RabbitMQ"):
+            servers.broker.wait(self._starting("rabbitmq") if servers.rabbitmq else _keep_waiting)
+            servers.broker.check_departments()
+            retire_shared_replies(servers.broker.url("operator"))
+
+    def _start_processes(self) -> None:
+        for title, kinds in (("services", SERVICES), ("relay", ("relay",)), ("gateway", ("live", "gateway"))):
+            names = self._cell.named(kinds)
+            with self._display.stage(f"Starting {title}"):
+                self._supervisor.launch(names)
+                self._wait_until_healthy(names)
+
+    def _start_prometheus(self) -> None:
+        with self._display.stage("Starting Prometheus"):
+            self._supervisor.launch([prometheus.NAME])
+            wait = self._starting(prometheus.NAME)
+            while not is_listening(self._cell.ports[prometheus.NAME]):
+                wait()
+                time.sleep(_PAUSE_S)
+
+    def _wait_until_healthy(self, names: Sequence[str]) -> None:
+        patience = Patience(self._supervisor, self._display)
+        while failing := [name for name in names if not is_healthy(self._cell, name)]:
+            self._check_starting(failing, patience)
+            time.sleep(_PAUSE_S)
+
+    def _starting(self, name: str) -> Callable[[], None]:
+        """Return a function that raises OperatorError once a server has ended or hangs."""
+        patience = Patience(self._supervisor, self._display)
+        return lambda: self._check_starting([name], patience)
+
+    def _check_starting(self, names: Sequence[str], patience: Patience) -> None:
+        # Asking supervisor ten times a second would take a tenth of the CPU of a start.
+        if time.monotonic() < self._next_check:
+            return
+        self._next_check = time.monotonic() + _CHECK_EVERY_S
+        known = self._supervisor.processes()
+        for name in names:
+            if name not in known or known[name].statename in ("BACKOFF", "FATAL", "EXITED"):
+                raise OperatorError(f"{name} exits again and again.\n{self._log_of(name)}")
+        if patience.is_over(names):
+            raise OperatorError(f"Not ready, and idle: {', '.join(names)}.\n{self._log_of(names[0])}")
+
+    def _log_of(self, name: str) -> str:
+        path = self._cell.logs / f"{name}.log"
+        lines = path.read_text(errors="replace").splitlines()[-25:] if path.exists() else []
+        return "\n".join([*lines, f"(from {path})"])
+
+
+def _keep_waiting() -> None:
+    """Nothing is known of a server that the cell does not manage."""
+
+
+def install_packages(display: Display, *, broker: bool) -> None:
+    """Install missing Debian packages. Raises: OperatorError if a required one cannot be installed."""
+    if debian.missing(broker=broker):
+        with display.stage("Installing Debian packages"):
+            debian.install_missing(broker=broker)
+    if debian.missing_optional():
+        with display.stage("Looking for optional packages"):
+            absent = debian.install_optional()
+        for advice in absent.values():
+            display.warning(advice)
+
+
+def data_folders(cell: Cell) -> list[Path]:
+    """Return the folders that `delete_data` deletes; some may not exist, one may be a link."""
+    return [cell.folder / name for name in _DATA]
+
+
+def delete_data(cell: Cell) -> None:
+    """Stop a cell and delete its data; make a new `Cell` of the folder afterwards."""
+    Supervisor(cell).shut_down(STOP_STAGES)
+    for path in data_folders(cell):
+        if path.is_symlink():
+            shutil.rmtree(path.resolve(), ignore_errors=True)
+            path.unlink()
+        shutil.rmtree(path, ignore_errors=True)
+    DepartmentList(cell).path.unlink(missing_ok=True)
+
+
+def restore_marker(cell: Cell) -> Path:
+    """Return the file that exists while a backup is being restored."""
+    return cell.folder / "restoring"
+
+
+def check_restore_complete(cell: Cell) -> None:
+    """Raises: OperatorError after an interrupted restore, since events may be missing."""
+    if restore_marker(cell).exists():
+        raise OperatorError(
+            "A restore into this cell was interrupted. Repeat it with --replace: ./qiaotou restore OUT "
+            "--keys FILE --replace; if DATABASE_URL was restored, ./qiaotou restore --after-database."
+        )
+
+
+def migrate(servers: Servers) -> None:
+    """Migrate every database of a cell. Raises: OperatorError."""
+    for service in DATABASES:
+        servers.databases.migrate(service)
+
+
+def seed(cell: Cell, servers: Servers, *, mode: str) -> None:
+    """Load the reference data into the registry, with the cell's own departments. Raises: OperatorError."""
+    module = ("services.registry.seed", "--amendments", str(DepartmentList(cell).path))
+    run_module(module, environment(cell, servers, "registry", mode=mode), log=cell.logs / "seed.log")

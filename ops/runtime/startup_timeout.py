@@ -1,0 +1,67 @@
+"""How long a start may take: as long as the programs do something, since a busy machine needs minutes."""
+
+import time
+from collections.abc import Iterable
+from contextlib import suppress
+from pathlib import Path
+
+import psutil
+
+from ops.runtime.display import Display
+from ops.runtime.supervision import Supervisor
+
+LONGEST_S = 1800
+# A program that hangs, or waits for something in vain, computes for less than this.
+_IDLE_S, _LEAST_EFFORT_S = 60, 2.0
+_TOLD_EVERY_S = 30
+_PAUSE_S = 1.0
+
+
+class Patience:
+    """Watches programs of a cell that start, and says every 30 seconds which ones the cell waits for."""
+
+    def __init__(self, supervisor: Supervisor, display: Display) -> None:
+        self._supervisor = supervisor
+        self._display = display
+        self._began = self._active = self._seen = time.monotonic()
+        self._effort_s = 0.0
+        self._told = 1
+
+    def is_over(self, names: Iterable[str]) -> bool:
+        """Return whether these programs, which are not ready yet, have been idle for a minute."""
+        now = time.monotonic()
+        if now - self._seen < _PAUSE_S:
+            return False
+        self._seen = now
+        effort_s = self._effort_of(names)
+        if abs(effort_s - self._effort_s) > _LEAST_EFFORT_S:
+            self._effort_s, self._active = effort_s, now
+        if now - self._began > self._told * _TOLD_EVERY_S:
+            self._told += 1
+            self._display.warning(f"Still starting after {now - self._began:.0f} s: {', '.join(names)}.")
+        return now - self._active > _IDLE_S or now - self._began > LONGEST_S
+
+    def _effort_of(self, names: Iterable[str]) -> float:
+        known = self._supervisor.processes()
+        return sum(effort_s(known[name].pid) for name in names if name in known)
+
+
+def effort_s(pid: int) -> float:
+    """Return for how long a process and its children have computed, or waited for a processor to do so."""
+    try:
+        process = psutil.Process(pid)
+        members = [process, *process.children(recursive=True)]
+        computed = [each.cpu_times() for each in members]
+    except psutil.Error:
+        return 0.0
+    used_s = float(sum(each.user + each.system for each in computed))
+    return used_s + sum(_waited_s(each.pid) for each in members)
+
+
+def _waited_s(pid: int) -> float:
+    """Return the second figure of each thread's schedstat: the time on the run queue."""
+    waited_ns = 0
+    for each in Path(f"/proc/{pid}/task").glob("*/schedstat"):
+        with suppress(OSError):
+            waited_ns += int(each.read_text().split()[1])
+    return waited_ns / 1e9

@@ -1,0 +1,169 @@
+"""The state of each component, as the component itself reports it."""
+
+import http.client
+import json
+from collections.abc import Callable, Sequence
+from contextlib import closing
+from typing import Any
+from urllib.parse import urlsplit
+
+import msgspec
+import psycopg
+
+from ops.cell import Cell
+from ops.ports import LOOPBACK, is_listening
+from ops.process_counts import GATEWAY, kind_of
+from ops.runtime.supervision import ProcessInfo, Supervisor
+from ops.servers import prometheus
+from ops.servers.servers import Servers
+
+OK, STARTING, FAILING, STOPPED = "ok", "starting", "failing", "stopped"
+_TIMEOUT_S = 5
+_AMQP_PORT = 5672
+_ALARMS = {
+    "rabbitmq_alarms_memory_used_watermark": "memory alarm",
+    "rabbitmq_alarms_free_disk_space_watermark": "disk alarm",
+    "rabbitmq_alarms_file_descriptor_limit": "no file descriptors left",
+}
+# The sum over all quorum queues, of which each running one has at least 1.
+_NO_QUEUES = "rabbitmq_raft_term_total 0"
+# A broker that has just started reports that sum as 0 until it has counted.
+_UPTIME, _COUNTED_AFTER_S = "rabbitmq_erlang_uptime_seconds ", 30
+
+
+class Component(msgspec.Struct, frozen=True, kw_only=True):
+    """A component with its state; `since` in epoch seconds."""
+
+    name: str
+    state: str
+    address: str
+    pid: int | None = None
+    since: float | None = None
+    detail: str = ""
+
+
+def components(cell: Cell) -> list[Component]:
+    """Return the components of a cell, the servers first. Raises: OperatorError if its secrets are lost."""
+    cell.secrets()
+    servers = Servers(cell)
+    known = Supervisor(cell).processes()
+    found = [
+        _component("postgres", known, _database_address(cell, servers), lambda: _ask_database(servers)),
+        _component("rabbitmq", known, _broker_address(cell, servers), lambda: _ask_broker(cell, servers)),
+        *(_component(name, known, _address(cell, name), _health_of(cell, name)) for name in cell.processes),
+    ]
+    if prometheus.NAME in known:
+        where = prometheus.address(cell)
+        found.append(_component(prometheus.NAME, known, where, lambda: _ask_prometheus(cell)))
+    return found
+
+
+def health(port: int) -> tuple[bool, str]:
+    """Return whether a process of ours is healthy, and the names of its failing checks."""
+    answer = _own_report(port)
+    if answer is None:
+        return False, "no answer"
+    failing = [name for name, well in answer.get("checks", {}).items() if not well]
+    return answer.get("status") == "ok", ", ".join(failing)
+
+
+def version(cell: Cell, name: str) -> str:
+    """Return the version that a process of ours has been started with, nothing if it does not say so."""
+    return str((_own_report(_health_port(cell, name)) or {}).get("version", ""))
+
+
+def _own_report(port: int) -> dict[str, Any] | None:
+    try:
+        with closing(http.client.HTTPConnection(LOOPBACK, port, timeout=_TIMEOUT_S)) as connection:
+            connection.request("GET", "/health")
+            answer: dict[str, Any] = json.loads(connection.getresponse().read())
+    except (OSError, http.client.HTTPException, ValueError):
+        return None
+    return answer
+
+
+def alarms(port: int) -> tuple[bool, str]:
+    """Return whether a broker accepts messages, and if not, why.
+
+    A broker that hangs accepts connections and does not respond. One whose log has failed, for example on a
+    full disk, responds to everything, but its quorum queues have stopped.
+    """
+    try:
+        with closing(http.client.HTTPConnection(LOOPBACK, port, timeout=_TIMEOUT_S)) as connection:
+            connection.request("GET", "/metrics")
+            lines = connection.getresponse().read().decode().splitlines()
+    except (OSError, http.client.HTTPException):
+        return False, "no answer"
+    if _NO_QUEUES in lines and _uptime_s(lines) >= _COUNTED_AFTER_S:
+        return False, "its queues have stopped: restart it, see docs/runbook/broker-queues-stopped.md"
+    ringing = [name for metric, name in _ALARMS.items() if f"{metric} 1" in lines]
+    return not ringing, f"takes no messages: {', '.join(ringing)}" if ringing else ""
+
+
+def _uptime_s(metrics: Sequence[str]) -> float:
+    """Return how long a broker has run; one that does not say so counts as an old one."""
+    told = (line.removeprefix(_UPTIME) for line in metrics if line.startswith(_UPTIME))
+    return float(next(told, "inf"))
+
+
+def is_healthy(cell: Cell, name: str) -> bool:
+    """Return whether a process of ours reports that it is healthy."""
+    return health(_health_port(cell, name))[0]
+
+
+def _component(
+    name: str, known: dict[str, ProcessInfo], address: str, ask: Callable[[], tuple[bool, str]]
+) -> Component:
+    process = known.get(name)
+    if known and process is None:
+        # A server that the cell does not manage.
+        well, detail = ask()
+        return Component(name=name, state=OK if well else FAILING, address=address, detail=detail)
+    if process is None or not process.pid:
+        described = process.description if process else ""
+        return Component(name=name, state=STOPPED, address=address, detail=described)
+    well, detail = ask()
+    state = OK if well else STARTING if process.statename == "STARTING" else FAILING
+    return Component(
+        name=name, state=state, address=address, pid=process.pid, since=process.start, detail=detail
+    )
+
+
+def _ask_database(servers: Servers) -> tuple[bool, str]:
+    try:
+        psycopg.connect(servers.databases.url("intake"), connect_timeout=_TIMEOUT_S).close()
+    except psycopg.OperationalError as error:
+        return False, str(error).strip().splitlines()[-1]
+    return True, ""
+
+
+def _ask_broker(cell: Cell, servers: Servers) -> tuple[bool, str]:
+    where = urlsplit(servers.broker.url("operator"))
+    if not is_listening(where.port or _AMQP_PORT, host=where.hostname or LOOPBACK):
+        return False, "no answer"
+    return alarms(cell.ports["rabbitmq-metrics"]) if servers.rabbitmq else (True, "")
+
+
+def _ask_prometheus(cell: Cell) -> tuple[bool, str]:
+    well = is_listening(cell.ports[prometheus.NAME])
+    return well, "" if well else "no answer"
+
+
+def _health_of(cell: Cell, name: str) -> Callable[[], tuple[bool, str]]:
+    return lambda: health(_health_port(cell, name))
+
+
+def _health_port(cell: Cell, name: str) -> int:
+    return cell.ports[f"{name}-metrics"]
+
+
+def _address(cell: Cell, name: str) -> str:
+    return f"http://{LOOPBACK}:{cell.ports[GATEWAY if kind_of(name) == GATEWAY else f'{name}-metrics']}"
+
+
+def _database_address(cell: Cell, servers: Servers) -> str:
+    return f"{LOOPBACK}:{cell.ports['postgres']}" if servers.postgres else "DATABASE_URL"
+
+
+def _broker_address(cell: Cell, servers: Servers) -> str:
+    return f"{LOOPBACK}:{cell.ports['amqp']}" if servers.rabbitmq else "AMQP_URI"

@@ -1,0 +1,1 @@
+"""The servers that a cell runs on: PostgreSQL, RabbitMQ and Prometheus."""

@@ -1,0 +1,157 @@
+"""Installs Debian packages without starting the services that they contain."""
+
+import ctypes.util
+import os
+import shutil
+import subprocess
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+
+from ops.errors import OperatorError
+from ops.servers.rabbitmq import server_script
+
+RABBITMQ, LIBMAGIC, PROMETHEUS, FFMPEG = "rabbitmq-server", "libmagic1", "prometheus", "ffmpeg"
+FAKETIME, NGINX = "faketime", "nginx-light"
+# Where Debian puts servers; an ordinary user's PATH has it not.
+SERVERS = "/usr/sbin"
+CHROMIUM, HEADLESS_SHELL, FONTS = "chromium", "chromium-headless-shell", "fonts-noto-cjk"
+_LOCKED, _LOCK_WAIT_S, _LOCK_PAUSE_S = "Could not get lock", 300, 1.0
+_POLICY = Path("/usr/sbin/policy-rc.d")
+_REFUSE = "#!/bin/sh\n# Present only while ./qiaotou installs a package: start no service.\nexit 101\n"
+_NO_RABBITMQ = (
+    "RabbitMQ is not installed. Install Debian's package (sudo apt-get install rabbitmq-server), or run\n"
+    "  docker run -d -p 5672:5672 -p 15672:15672 rabbitmq:4.2-management\n"
+    "  docker exec <its name> rabbitmq-plugins enable rabbitmq_consistent_hash_exchange\n"
+    "and set AMQP_URI=amqp://guest:guest@127.0.0.1:5672/ before ./qiaotou up."
+)
+_NO_LIBMAGIC = "libmagic, which tells uploads apart, is not installed: sudo apt-get install libmagic1"
+_NO_PROMETHEUS = (
+    "Prometheus, which ./qiaotou up --prometheus starts, is not installed: sudo apt-get install prometheus"
+)
+_NO_FAKETIME = (
+    "faketime, by which a process's clock is wrong, is not installed: sudo apt-get install faketime"
+)
+_NO_NGINX = "nginx, whose example is tested, is not installed: sudo apt-get install nginx-light"
+_NO_CHROMIUM = (
+    "Chromium, which the web client is tested with, is not installed: "
+    "sudo apt-get install chromium fonts-noto-cjk"
+)
+_NO_FFMPEG = "ffmpeg, without which videos are refused, is not installed: sudo apt-get install ffmpeg"
+
+
+def missing(*, broker: bool) -> dict[str, str]:
+    """Return the required packages that are not installed, each with advice."""
+    absent = {}
+    if broker and server_script() is None:
+        absent[RABBITMQ] = _NO_RABBITMQ
+    if ctypes.util.find_library("magic") is None:
+        absent[LIBMAGIC] = _NO_LIBMAGIC
+    return absent
+
+
+def missing_optional() -> dict[str, str]:
+    """Return optional packages that are not installed; the cell then accepts fewer kinds of files."""
+    return {} if all(map(shutil.which, ("ffmpeg", "ffprobe"))) else {FFMPEG: _NO_FFMPEG}
+
+
+def missing_prometheus() -> dict[str, str]:
+    """Return Prometheus with advice if it is not installed."""
+    return {} if all(map(shutil.which, ("prometheus", "promtool"))) else {PROMETHEUS: _NO_PROMETHEUS}
+
+
+def missing_for_tests() -> dict[str, str]:
+    """Return the packages that tests of videos, dashboards, alerts, wrong clocks and the web client need."""
+    absent = missing_prometheus()
+    if not shutil.which("chromium"):
+        absent |= {CHROMIUM: _NO_CHROMIUM, FONTS: _NO_CHROMIUM}
+    if not nginx():
+        absent[NGINX] = _NO_NGINX
+    return missing_optional() | absent | ({} if shutil.which("faketime") else {FAKETIME: _NO_FAKETIME})
+
+
+def nginx() -> str | None:
+    """Return nginx's program, None if it is not installed."""
+    return shutil.which("nginx") or shutil.which("nginx", path=SERVERS)
+
+
+def install_missing(*, broker: bool) -> None:
+    """Install the required packages. Raises: OperatorError."""
+    _install(lambda: missing(broker=broker))
+
+
+def install_optional() -> dict[str, str]:
+    """Install the optional packages if possible; return those that are still missing."""
+    with suppress(OperatorError):
+        _install(missing_optional)
+    return missing_optional()
+
+
+def install_prometheus() -> None:
+    """Install Prometheus unless it is there. Raises: OperatorError."""
+    _install(missing_prometheus)
+
+
+def install_for_tests() -> None:
+    """Install the packages that only tests need. Raises: OperatorError."""
+    _install(missing_for_tests)
+
+
+def install_headless_shell() -> None:
+    """Install Chromium's headless shell if possible; without it the tests take longer."""
+    with suppress(OperatorError):
+        _install(lambda: {} if shutil.which(HEADLESS_SHELL) else {HEADLESS_SHELL: ""})
+
+
+def _install(look: Callable[[], dict[str, str]]) -> None:
+    """Install the packages that `look` reports as missing. Raises: OperatorError."""
+    if not (absent := look()):
+        return
+    root = _as_root()
+    if root is None or shutil.which("apt-get") is None:
+        raise OperatorError("\n".join(absent.values()))
+    with _no_service_starts(root):
+        _run([*root, "apt-get", "update", "-q"])
+        _run([*root, "apt-get", "install", "-q", "-y", "--no-install-recommends", *absent])
+    if still := look():
+        raise OperatorError("\n".join(still.values()))
+
+
+def _as_root() -> list[str] | None:
+    if os.geteuid() == 0:
+        return []
+    sudo = shutil.which("sudo")
+    if sudo is None:
+        return None
+    allowed = subprocess.run([sudo, "-n", "true"], check=False, capture_output=True).returncode == 0
+    return [sudo, "-n"] if allowed else None
+
+
+@contextmanager
+def _no_service_starts(root: list[str]) -> Iterator[None]:
+    """Keep Debian from starting services during an installation, unless the machine has its own policy."""
+    if _POLICY.exists():
+        yield
+        return
+    _run([*root, "sh", "-c", f"printf '%s' \"$1\" > {_POLICY} && chmod 755 {_POLICY}", "sh", _REFUSE])
+    try:
+        yield
+    finally:
+        _run([*root, "rm", "-f", str(_POLICY)])
+
+
+def _run(command: list[str]) -> None:
+    """Run a command, and wait for another installation that holds the lock. Raises: OperatorError."""
+    environment = os.environ | {"DEBIAN_FRONTEND": "noninteractive", "LC_ALL": "C"}
+    give_up_at = time.monotonic() + _LOCK_WAIT_S
+    while True:
+        done = subprocess.run(
+            command, check=False, capture_output=True, text=True, stdin=subprocess.DEVNULL, env=environment
+        )
+        if done.returncode == 0:
+            return
+        said = (done.stderr or done.stdout).strip()[-800:]
+        if _LOCKED not in said or time.monotonic() > give_up_at:
+            raise OperatorError(f"{' '.join(command)} failed:\n{said}\n\n{_NO_RABBITMQ}")
+        time.sleep(_LOCK_PAUSE_S)

@@ -1,0 +1,96 @@
+"""The queues of departments, inspected and deleted by the operator."""
+
+from contextlib import ExitStack
+from typing import Any, NamedTuple
+
+import amqp
+
+from contracts.naming import SHARED_REPLIES_QUEUE, department_queue
+from contracts.topology import REPLIES, Binding, department_bindings, department_queues
+from ops.errors import OperatorError
+from ops.servers.broker_connection import connected
+from ops.waiting import wait_until
+
+_CONSUMERS_GONE_S = 5.0
+
+
+class QueueState(NamedTuple):
+    """The messages that are ready on a queue, and its consumers."""
+
+    messages: int
+    consumers: int
+
+
+class DepartmentQueues:
+    """The queues of departments; `url` is the operator's."""
+
+    def __init__(self, url: str) -> None:
+        self._url = url
+
+    def states(self, codes: list[str]) -> dict[str, QueueState | None]:
+        """Return the state of each department's queue, None where it has none. Raises: OperatorError."""
+        with connected(self._url) as connection:
+            return {code: queue_state(connection, department_queue(code)) for code in codes}
+
+    def remove(self, code: str, *, drop: bool = False) -> int:
+        """Delete a department's queues, unless they hold messages that are not to be dropped.
+
+        Returns how many messages are kept. Raises: OperatorError.
+        """
+        with connected(self._url) as connection, ExitStack() as undo:
+            channel = connection.channel()
+            # First, so that no message arrives before the deletion: the relay keeps those without a queue.
+            for each in department_bindings(code):
+                channel.queue_unbind(*_ends(each))
+                undo.callback(channel.queue_bind, *_ends(each))
+            held = sum(_messages(connection, queue.name) for queue in department_queues(code))
+            if held and not drop:
+                return held
+            undo.pop_all()
+            for queue in department_queues(code):
+                channel.queue_delete(queue.name)
+        return 0
+
+
+def retire_shared_replies(url: str) -> None:
+    """Unbind the reply queue that departments shared in older versions, and delete it once it is empty.
+
+    `url` is the operator's. Raises: OperatorError.
+    """
+    with connected(url) as connection:
+        if (state := queue_state(connection, SHARED_REPLIES_QUEUE)) is None:
+            return
+        channel = connection.channel()
+        channel.queue_unbind(SHARED_REPLIES_QUEUE, REPLIES, "#")
+        if not state.messages and not state.consumers:
+            channel.queue_delete(SHARED_REPLIES_QUEUE)
+
+
+def queue_state(connection: Any, queue: str) -> QueueState | None:
+    """Return the state of a queue, None where there is no such queue."""
+    # The broker closes the channel if the queue does not exist.
+    channel = connection.channel()
+    try:
+        found = channel.queue_declare(queue, passive=True)
+    except amqp.NotFound:
+        return None
+    channel.close()
+    return QueueState(found.message_count, found.consumer_count)
+
+
+def _ends(binding: Binding) -> tuple[str, str, str]:
+    return binding.destination, binding.source, binding.routing_key
+
+
+def _messages(connection: Any, queue: str) -> int:
+    """Return how many messages a queue holds after its consumers have gone. Raises: OperatorError."""
+    state = None
+
+    def has_no_consumer() -> bool:
+        nonlocal state
+        state = queue_state(connection, queue)
+        return not (state and state.consumers)
+
+    if not wait_until(has_no_consumer, seconds=_CONSUMERS_GONE_S):
+        raise OperatorError(f"A program still consumes {queue}, which is kept. Stop it and try again.")
+    return state.messages if state else 0

@@ -1,0 +1,273 @@
+"""A private RabbitMQ node of the installed package, with its own name, ports, folders and epmd."""
+
+import json
+import shutil
+import subprocess
+import time
+from collections.abc import Callable
+from hashlib import sha256
+from pathlib import Path
+
+import amqp
+
+from contracts import topology
+from ops import definitions
+from ops.cell import Cell
+from ops.errors import OperatorError
+from ops.ports import LOOPBACK, is_listening
+from ops.program import CELL_VARIABLE, CONFIGURATION_VARIABLE, Program, as_user, base_environment
+from ops.servers import erlang, system_user
+from ops.servers.broker_version import check_version
+from ops.servers.external_broker import check_permissions
+
+_SCRIPTS = Path("/usr/lib/rabbitmq/bin")
+# A node that hangs is found earlier, by `check`.
+_START_S = 1800
+_MIB = 2**20
+_NOT_RUNNING = "requires the 'rabbit' app to be running"
+# Above this limit the broker blocks all publishers.
+MEMORY_BYTES = 1024 * _MIB
+# Its parser refuses Chinese characters, so the file of definitions is named relative to the node's folder.
+_CONFIGURATION = """
+# Written by ./qiaotou at every start.
+listeners.tcp.1 = {host}:{port}
+prometheus.tcp.ip = {host}
+prometheus.tcp.port = {metrics}
+load_definitions = definitions.json
+vm_memory_high_watermark.absolute = {memory}
+disk_free_limit.absolute = {disk}
+raft.wal_max_size_bytes = {wal}
+channel_max = {channels}
+max_message_size = {largest}
+heartbeat = 10
+management_agent.disable_metrics_collector = {without_collector}
+log.console = true
+log.console.level = info
+log.file = false
+"""
+_PLUGINS = ("rabbitmq_consistent_hash_exchange", "rabbitmq_prometheus")
+
+
+def server_script() -> Path | None:
+    """Return the server's start script, None if the package is not installed.
+
+    Debian's /usr/sbin/rabbitmq-server only works for root and the user rabbitmq.
+    """
+    script = _SCRIPTS / "rabbitmq-server"
+    if script.exists():
+        return script
+    found = shutil.which("rabbitmq-server")
+    return Path(found).resolve() if found else None
+
+
+class RabbitNode:
+    """The broker of one cell."""
+
+    def __init__(self, cell: Cell, departments: tuple[str, ...], *, plugins: tuple[str, ...] = ()) -> None:
+        script = server_script()
+        if script is None:
+            raise OperatorError("RabbitMQ is not installed.")
+        self._script = script
+        self._cell = cell
+        self._departments = departments
+        self._plugins = (*_PLUGINS, *plugins)
+        self._user = system_user.unprivileged_user("rabbitmq")
+        self._home = system_user.server_folder(cell, self._user) / "rabbitmq"
+        self.name = f"qiaotou-{cell.digest}@localhost"
+
+    def url(self, user: str) -> str:
+        """Return the URL of a broker user of the cell."""
+        password, port = self._cell.secret(f"broker:{user}"), self._cell.ports["amqp"]
+        return f"amqp://{user}:{password}@{LOOPBACK}:{port}/{self._cell.name}"
+
+    def prepare(self) -> tuple[Program, Program]:
+        """Write the configuration; return epmd and the node, to be started in this order.
+
+        Raises: OperatorError if the installed version is not supported.
+        """
+        for folder in (self._script.resolve().parents[1] / "plugins").glob("rabbit-[0-9]*"):
+            check_version(folder.name.removeprefix("rabbit-").removesuffix(".ez"))
+        system_user.make_private_folder(self._home, self._user)
+        self._begin_again()
+        self._write(".erlang.cookie", self._cell.secret("erlang cookie"), mode=0o400)
+        plugins, configuration = f"[{','.join(self._plugins)}].\n", self._configuration()
+        self._write("enabled_plugins", plugins)
+        self._write("rabbitmq-env.conf", "")
+        self._write_definitions()
+        self._write("rabbitmq.conf", configuration)
+        self._write("preload", erlang.PRELOAD)
+        node = self._program("rabbitmq", str(self._script))
+        node.environment["ERL_AFLAGS"] = "-eval file:eval(preload)"
+        node.environment[CONFIGURATION_VARIABLE] = sha256(f"{plugins}{configuration}".encode()).hexdigest()
+        return self._epmd(), node
+
+    def empty(self) -> None:
+        """Delete the data of a stopped node; it imports its definitions at the next start."""
+        shutil.rmtree(self._home / "mnesia", ignore_errors=True)
+
+    def wait(self, check: Callable[[], None]) -> None:
+        """Wait until it accepts clients; `check` raises if it has stopped or hangs. Raises: OperatorError."""
+        until = time.monotonic() + _START_S
+        while not self._takes_clients():
+            check()
+            if time.monotonic() > until:
+                raise OperatorError(f"RabbitMQ did not start within {_START_S} s; see its log.")
+            time.sleep(0.1)
+        self._unfinished.unlink(missing_ok=True)
+
+    def ctl(self, *arguments: str, timeout_s: float = 60) -> str:
+        """Run rabbitmqctl for this node and return its output. Raises: OperatorError."""
+        until = time.monotonic() + timeout_s
+        done = self._run_ctl(arguments, timeout_s)
+        while done.returncode and self._is_still_starting(done.stderr) and time.monotonic() < until:
+            done = self._run_ctl(arguments, timeout_s)
+        if done.returncode != 0:
+            raise OperatorError(f"rabbitmqctl {arguments[0]}: {done.stderr.strip() or done.stdout.strip()}")
+        return done.stdout
+
+    def _is_still_starting(self, refusal: str) -> bool:
+        """Return whether the node refuses commands although it accepts clients, which it does first."""
+        return _NOT_RUNNING in refusal and is_listening(self._cell.ports["amqp"])
+
+    def _run_ctl(self, arguments: tuple[str, ...], timeout_s: float) -> subprocess.CompletedProcess[str]:
+        return subprocess.run(  # type: ignore[no-any-return]
+            [self._script.parent / "rabbitmqctl", "-q", *arguments],
+            capture_output=True,
+            text=True,
+            check=False,
+            timeout=timeout_s,
+            cwd=self._home,
+            env=base_environment() | self._environment(),
+            **as_user(self._user),  # type: ignore[call-overload]
+        )
+
+    def import_definitions(self) -> None:
+        """Import the cell's current definitions, which its next start also uses."""
+        self._write_definitions()
+        self.ctl("import_definitions", "definitions.json")
+
+    def delete_user(self, user: str) -> None:
+        """Delete a broker user if it exists."""
+        if user in self._users():
+            self.ctl("delete_user", user)
+
+    def close_connections(self, user: str) -> None:
+        """Try to close the connections of a user."""
+        self.ctl("close_all_user_connections", user, "its access has changed")
+
+    def has_connections(self, user: str) -> bool:
+        """Return whether a user has connections, including those that are being closed."""
+        listed = self.ctl("list_connections", "user", "--formatter=json")
+        return user in {row["user"] for row in json.loads(listed)}
+
+    def check_departments(self) -> None:
+        """Raises: OperatorError if a department's user lacks its topic permissions or its limits."""
+        known = json.loads(self.ctl("export_definitions", "-"))
+        rights = [row for row in known["topic_permissions"] if row["vhost"] == self._cell.name]
+        limits = {row["name"]: row.get("limits", {}) for row in known["users"]}
+        check_permissions(self._departments, rights, limits)
+
+    @property
+    def _unfinished(self) -> Path:
+        """A file that exists until the first start has succeeded."""
+        return self._home / "unfinished"
+
+    def _begin_again(self) -> None:
+        """Delete what an interrupted first start has left.
+
+        The node would take it for data of an older version, and do without user limits and quorum queues.
+        """
+        if self._unfinished.exists():
+            self.empty()
+        if not (self._home / "mnesia").exists():
+            self._unfinished.touch()
+
+    def _users(self) -> set[str]:
+        return {row["user"] for row in json.loads(self.ctl("list_users", "--formatter=json"))}
+
+    def _write_definitions(self) -> None:
+        content = definitions.of_cell(self._cell, self._departments)
+        self._write("definitions.json", definitions.text(content))
+
+    def _takes_clients(self) -> bool:
+        if not is_listening(self._cell.ports["amqp"]):
+            return False
+        connection = amqp.Connection(
+            f"{LOOPBACK}:{self._cell.ports['amqp']}",
+            userid="operator",
+            password=self._cell.secret("broker:operator"),
+            virtual_host=self._cell.name,
+            connect_timeout=2,
+            read_timeout=5,
+            write_timeout=5,
+        )
+        try:
+            connection.connect()
+            # The last queue to be declared: clients may connect before all definitions are imported.
+            connection.channel().queue_declare(topology.queues(self._departments)[-1].name, passive=True)
+            connection.close()
+        except (OSError, amqp.AMQPError):
+            connection.collect()
+            return False
+        return True
+
+    def _configuration(self) -> str:
+        return _CONFIGURATION.format(
+            host=LOOPBACK,
+            port=self._cell.ports["amqp"],
+            metrics=self._cell.ports["rabbitmq-metrics"],
+            memory=MEMORY_BYTES,
+            disk=200 * _MIB,
+            wal=64 * _MIB,
+            channels=topology.CHANNELS_PER_CONNECTION,
+            largest=topology.LARGEST_MESSAGE_BYTES,
+            # Only the management plugin reads what it collects, at a third of an idle broker's CPU.
+            without_collector=json.dumps("rabbitmq_management" not in self._plugins),
+        )
+
+    def _epmd(self) -> Program:
+        found = shutil.which("epmd") or next(
+            iter(map(str, Path("/usr/lib/erlang").glob("erts-*/bin/epmd"))), ""
+        )
+        return self._program("epmd", found, "-address", LOOPBACK, "-port", str(self._cell.ports["epmd"]))
+
+    def _program(self, name: str, *command: str) -> Program:
+        return Program(
+            name=name,
+            command=command,
+            environment=self._environment(),
+            directory=self._home,
+            user=self._user,
+        )
+
+    def _environment(self) -> dict[str, str]:
+        # RabbitMQ fails on paths with Chinese characters. Its working directory is its home.
+        home = str(self._home) if str(self._home).isascii() else "/proc/self/cwd"
+        return {
+            CELL_VARIABLE: str(self._cell.folder),
+            "HOME": home,
+            "ERL_EPMD_PORT": str(self._cell.ports["epmd"]),
+            "ERL_EPMD_ADDRESS": LOOPBACK,
+            "RABBITMQ_NODENAME": self.name,
+            "RABBITMQ_NODE_IP_ADDRESS": LOOPBACK,
+            "RABBITMQ_NODE_PORT": str(self._cell.ports["amqp"]),
+            "RABBITMQ_DIST_PORT": str(self._cell.ports["amqp-dist"]),
+            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": erlang.options(),
+            "RABBITMQ_CONF_ENV_FILE": f"{home}/rabbitmq-env.conf",
+            "RABBITMQ_CONFIG_FILE": f"{home}/rabbitmq.conf",
+            "RABBITMQ_ADVANCED_CONFIG_FILE": f"{home}/advanced.config",
+            "RABBITMQ_ENABLED_PLUGINS_FILE": f"{home}/enabled_plugins",
+            "RABBITMQ_MNESIA_BASE": f"{home}/mnesia",
+            "RABBITMQ_GENERATED_CONFIG_DIR": f"{home}/config",
+            "RABBITMQ_LOG_BASE": f"{home}/log",
+            "RABBITMQ_LOGS": "-",
+            "RABBITMQ_PID_FILE": f"{home}/pid",
+        }
+
+    def _write(self, name: str, content: str, *, mode: int = 0o600) -> None:
+        path = self._home / name
+        path.unlink(missing_ok=True)
+        path.write_text(content, encoding="utf-8")
+        path.chmod(mode)
+        if self._user is not None:
+            shutil.chown(path, self._user)

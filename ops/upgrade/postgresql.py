@@ -1,0 +1,100 @@
+"""`./qiaotou upgrade --postgresql`: brings a stopped cell's data to the installed major version.
+
+pg_upgrade keeps the numbers of transactions, by which figures follow the timeline; a dump would lose them.
+"""
+
+import shutil
+import subprocess
+from pathlib import Path
+
+from ops.cell import Cell
+from ops.errors import OperatorError
+from ops.program import as_user, base_environment
+from ops.runtime.display import Display
+from ops.runtime.supervision import Supervisor
+from ops.servers.postgres import SUPERUSER, PostgresServer
+from ops.servers.servers import saved_servers
+
+_SYSTEM = "/usr/lib/postgresql/{major}/bin"
+# Both servers only listen on a socket in the cluster's own folder meanwhile.
+_ACCESS = "local all all trust\n"
+_CHECKSUMS = "Data page checksum version:"
+
+
+def upgrade_postgresql(cell: Cell, display: Display, *, programs: Path | None = None) -> None:
+    """Bring the data to the installed major version, and keep the old data beside it.
+
+    `programs` has the programs of the old version. Raises: OperatorError; then the old data is unchanged.
+    """
+    if Supervisor(cell).is_running():
+        raise OperatorError("The cell is running. Stop it with ./qiaotou down.")
+    if "DATABASE_URL" in saved_servers(cell):
+        raise OperatorError("This cell's PostgreSQL is the one that DATABASE_URL names. Use its own tools.")
+    postgres = PostgresServer(cell)
+    old, new = postgres.data_major, postgres.major()
+    if old is None or old == new:
+        display.print(
+            f"There is nothing to do: PostgreSQL {new} is installed, and the data is of that version."
+        )
+        return
+    with display.stage(f"Bringing the data from PostgreSQL {old} to {new}"):
+        kept = convert(postgres, old_programs(old, programs), kept_as=f"data-{old}")
+    display.print(f"./qiaotou up starts the cell. Delete {kept} once everything works.")
+
+
+def old_programs(major: int, given: Path | None) -> Path:
+    """Return the folder with the programs of an old version. Raises: OperatorError if there is none."""
+    folder = given or Path(_SYSTEM.format(major=major))
+    if not (folder / "pg_ctl").exists():
+        raise OperatorError(
+            f"{folder} has no programs of PostgreSQL {major}. Install Debian's postgresql-{major}, or name "
+            "the folder with --programs: docs/operator/operations.md#a-new-major-version-of-postgresql."
+        )
+    return folder
+
+
+def convert(postgres: PostgresServer, old: Path, *, kept_as: str) -> Path:
+    """Make a cluster of the installed version from the data; return where the old data is kept."""
+    home = postgres.data.parent
+    fresh, kept = home / "data-new", home / kept_as
+    has_checksums = _says(old / "pg_controldata", postgres.data, postgres)
+    postgres.create(fresh, "--data-checksums" if has_checksums else "--no-data-checksums")
+    for data in (postgres.data, fresh):
+        (data / "pg_hba.conf").write_text(_ACCESS)
+    done = subprocess.run(
+        [
+            postgres.tool("pg_upgrade"),
+            f"--old-bindir={old}",
+            f"--new-bindir={postgres.tool('postgres').parent}",
+            f"--old-datadir={postgres.data}",
+            f"--new-datadir={fresh}",
+            f"--username={SUPERUSER}",
+            f"--socketdir={fresh}",
+        ],
+        capture_output=True,
+        text=True,
+        check=False,
+        cwd=home,
+        env=base_environment(),
+        **as_user(postgres.user),  # type: ignore[call-overload]
+    )
+    if done.returncode != 0:
+        shutil.rmtree(fresh, ignore_errors=True)
+        raise OperatorError(f"pg_upgrade failed:\n{done.stdout[-3000:]}{done.stderr[-1000:]}")
+    postgres.data.rename(kept)
+    fresh.rename(postgres.data)
+    return kept
+
+
+def _says(program: Path, data: Path, postgres: PostgresServer) -> bool:
+    """Return whether a cluster has checksums."""
+    said = subprocess.run(
+        [program, data],
+        capture_output=True,
+        text=True,
+        check=True,
+        env=base_environment(),
+        **as_user(postgres.user),  # type: ignore[call-overload]
+    )
+    line: str = next(line for line in said.stdout.splitlines() if line.startswith(_CHECKSUMS))
+    return line.removeprefix(_CHECKSUMS).strip() != "0"

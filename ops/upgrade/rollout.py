@@ -1,0 +1,119 @@
+"""Brings a running cell to the present code: databases, broker, reference data, settings and processes."""
+
+import os
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+
+from chassis.version import software_version
+from ops.cell import DATABASES, Cell
+from ops.errors import OperatorError
+from ops.program import Program
+from ops.runtime.delivery import environment_of
+from ops.runtime.department_settings import write_settings
+from ops.runtime.display import Display
+from ops.runtime.processes import SERVER_PROGRAMS, Wiring, applications
+from ops.runtime.reference_events import wait_for_reference_data
+from ops.runtime.startup import REFERENCE_S, migrate, seed
+from ops.runtime.status import is_healthy, version
+from ops.runtime.supervision import Supervisor
+from ops.servers import prometheus
+from ops.servers.department_queues import retire_shared_replies
+from ops.servers.servers import Servers
+from ops.waiting import wait_until
+
+# Consumers come first: they know a message of the new release before any process sends it.
+UPGRADE_ORDER = ("notify", "governance", "dispatch", "intake", "registry", "live", "relay", "gateway")
+_HEALTHY_S = 120
+_OURS = "QIAOTOU_"
+
+
+def upgrade(cell: Cell, display: Display) -> None:
+    """Bring everything to the present code while the cell works. Raises: OperatorError; repeat it then."""
+    supervisor = Supervisor(cell)
+    if not supervisor.is_running():
+        raise OperatorError("The cell is not running: ./qiaotou up starts it with the new code.")
+    before = version(cell, "gateway")
+    servers = Servers(cell)
+    with display.stage(f"Migrating {len(DATABASES)} databases"):
+        migrate(servers)
+    with display.stage("Sending definitions to the broker"):
+        servers.broker.import_definitions()
+        servers.broker.check_departments()
+        retire_shared_replies(servers.broker.url("operator"))
+    changed = supervisor.reconfigure(_programs(cell, servers, supervisor))
+    for kind in UPGRADE_ORDER:
+        for name in cell.named([kind]):
+            _replace(cell, supervisor, display, name, is_changed=name in changed)
+        if kind == "registry":
+            with display.stage("Loading reference data"):
+                seed(cell, servers, mode=cell.mode)
+                write_settings(cell, servers)
+    with display.stage("Sending reference data to every service"):
+        wait_for_reference_data(servers.databases, seconds=REFERENCE_S)
+    if later := changed.intersection({*SERVER_PROGRAMS, prometheus.NAME}):
+        display.warning(
+            f"{', '.join(sorted(later))}: new settings count from the next ./qiaotou down and up."
+        )
+    now = software_version()
+    display.print(
+        f"Every process runs version {now}{f'; it was {before}' if before not in (now, '') else ''}."
+    )
+
+
+def change_process_counts(cell: Cell, display: Display, counts: dict[str, int]) -> None:
+    """Save how many processes some kinds have; in a running cell, start and stop what it takes.
+
+    Raises: OperatorError, also if the cell runs older code: its processes must not be mixed with newer ones.
+    """
+    supervisor = Supervisor(cell)
+    if supervisor.is_running() and version(cell, "gateway") not in {software_version(), ""}:
+        raise OperatorError("The cell runs another version of the code. Run ./qiaotou upgrade first.")
+    cell.save_process_counts(counts)
+    if not supervisor.is_running():
+        return
+    changed = supervisor.reconfigure(_programs(cell, Servers(cell), supervisor))
+    for name in cell.named(UPGRADE_ORDER):
+        # One that does not run was left out by an earlier change that was broken off.
+        if name in changed or not supervisor.processes()[name].pid:
+            _replace(cell, supervisor, display, name, is_changed=name in changed)
+
+
+def _replace(cell: Cell, supervisor: Supervisor, display: Display, name: str, *, is_changed: bool) -> None:
+    """Replace one process, and wait until its successor is healthy. Raises: OperatorError."""
+    does = "Replacing" if supervisor.processes()[name].pid else "Starting"
+    with display.stage(f"{does} {name}"):
+        supervisor.replace(name, is_changed=is_changed)
+        if not wait_until(lambda: is_healthy(cell, name), seconds=_HEALTHY_S):
+            log = cell.logs / f"{name}.log"
+            raise OperatorError(f"{name} is not healthy after {_HEALTHY_S} s; see {log}.")
+
+
+def _programs(cell: Cell, servers: Servers, supervisor: Supervisor) -> list[Program]:
+    """Return the cell's programs, with the settings of its last start where this shell has no others."""
+    processes = supervisor.processes()
+    with _settings_of(processes[name].pid for name in cell.processes if name in processes) as started:
+        host = started.get("QIAOTOU_HTTP_BIND", "").rpartition(":")[0]
+        wiring = Wiring(host=host) if host else Wiring()
+        programs = [*servers.programs(), *applications(cell, servers, mode=cell.mode, wiring=wiring)]
+        if prometheus.NAME in processes:
+            programs.append(prometheus.program(cell, servers))
+    return programs
+
+
+@contextmanager
+def _settings_of(pids: Iterator[int]) -> Iterator[Mapping[str, str]]:
+    """Add the settings of running processes to the environment for a while, and give them."""
+    own = dict(os.environ)
+    started = {
+        name: value
+        for pid in pids
+        if pid
+        for name, value in environment_of(pid).items()
+        if name.startswith(_OURS)
+    }
+    os.environ.update(started | own)
+    try:
+        yield started
+    finally:
+        os.environ.clear()
+        os.environ.update(own)
