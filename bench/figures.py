@@ -18,7 +18,7 @@ import sqlalchemy as sa
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
-from contracts.queries.intake import GetFigures, ListFigureCases, RankCommunities
+from contracts.intake.queries import GetFigures, ListFigureCases, RankCommunities
 from contracts.vocabulary import Role
 from services.intake.figures import queries
 from services.intake.figures.formulas import Figure

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from uuid import UUID
 
 from chassis.principal import Principal
-from contracts.commands.intake import PageOrder
+from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import Role
 from services.intake.case.cursor import CURSORS, Cursor
 from services.registry.demo import account_id_of

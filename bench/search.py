@@ -23,8 +23,8 @@ from bench.questions import KINDS, USERS, Kind
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import the_system
-from contracts.commands.intake import PageOrder
-from contracts.queries.intake import ListCases
+from contracts.intake.queries import ListCases
+from contracts.intake.views.cases import PageOrder
 from demo.http_client import Client
 from ops.cell import Cell
 from ops.ports import LOOPBACK

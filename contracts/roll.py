@@ -9,7 +9,7 @@ from hashlib import sha256
 
 import rfc8785
 
-from contracts.events.registry import RollEntry
+from contracts.registry.events import RollEntry
 
 MOST_ENTRIES = 500
 

@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from contracts.commands.dispatch import StatementKind
 from contracts.department import (
     AskExtension,
     AskSuspension,
@@ -11,6 +10,7 @@ from contracts.department import (
     ReturnOrder,
     SignOrder,
 )
+from contracts.dispatch.commands import StatementKind
 from demo.conference import Conference
 from demo.departments import Departments
 from demo.plans.planned_case import Action, ActionKind, PlannedCase

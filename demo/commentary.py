@@ -8,7 +8,7 @@ from rich.console import Console
 from rich.markup import escape
 
 from contracts.department import OrderChanged, OrderOffered
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
 from demo.plans.planned_case import SENT_BY_DEPARTMENTS, Action, ActionKind, PlannedCase
 from demo.plans.slots import Slot
 from services.registry.reference_data import ReferenceData

@@ -7,7 +7,7 @@ from itertools import cycle
 from typing import Any
 from uuid import NAMESPACE_URL, uuid5
 
-from contracts.commands.people import Relation
+from contracts.registry.views.people import Relation
 from demo.plans.slots import Slot
 from demo.users import API, Users
 from ops.cell import Cell

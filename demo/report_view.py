@@ -7,7 +7,7 @@ from rich import box
 from rich.console import Console
 from rich.table import Table
 
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
 from demo.plans.volumes import BACKLOG, BACKLOG_OPEN, REPORTED, STILL_OPEN
 from demo.report import CommunityFigures, DemoReport, Ratio
 from services.registry.reference_data import ReferenceData

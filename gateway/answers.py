@@ -5,11 +5,10 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.commands.accounts import InvitationIssued, StaffAccount
-from contracts.commands.case_views import CaseView
-from contracts.commands.intake import CaseReceipt
-from contracts.commands.orders import OrderPage, OrderView
-from contracts.commands.registry import CategoryView, DepartmentView, PlaceView
+from contracts.dispatch.views import OrderPage, OrderView
+from contracts.intake.views.cases import CaseReceipt, CaseView
+from contracts.registry.views.accounts import InvitationIssued, StaffAccount
+from contracts.registry.views.reference import CategoryView, DepartmentView, PlaceView
 from contracts.vocabulary import Point
 from gateway.filters import SavedFilter
 from gateway.http.errors import ProblemDocument

@@ -15,12 +15,13 @@ from chassis.data.engine import Database
 from chassis.decoding import prepare_types
 from chassis.principal import Principal
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
-from contracts.commands.registry import AccountView
-from contracts.commands.sessions import SessionStatus
-from contracts.events.registry import Tier
-from contracts.queries.organisation import GetReorganised
-from contracts.queries.registry import GetAccount, GetTime, ListCategories, ListDepartments, ListPlaces
-from contracts.queries.sessions import GetAccountRevision, GetSessionStatus
+from contracts.registry.events import Tier
+from contracts.registry.queries.accounts import GetAccount
+from contracts.registry.queries.organisation import GetReorganised
+from contracts.registry.queries.reference import GetTime, ListCategories, ListDepartments, ListPlaces
+from contracts.registry.queries.sessions import GetAccountRevision, GetSessionStatus
+from contracts.registry.views.accounts import AccountView
+from contracts.registry.views.sessions import SessionStatus
 from contracts.rpc import Query
 from contracts.vocabulary import Name
 from gateway import document, errors, limits, open311, requests

@@ -4,7 +4,7 @@ import re
 
 import msgspec
 
-from contracts.outlines import Coordinates
+from contracts.registry.views.outlines import Coordinates
 from gateway.settings import GatewaySettings
 
 _ADDRESS = re.compile(r"(?P<origin>https?://[a-z0-9.-]+(:[0-9]{1,5})?)/[\w./?=&%{}~+-]*", re.IGNORECASE)

@@ -1,7 +1,7 @@
 """The settings of the gateway, from environment variables."""
 
 from chassis.config import Settings
-from contracts.outlines import Coordinates
+from contracts.registry.views.outlines import Coordinates
 
 MIB = 1024 * 1024
 

@@ -5,8 +5,8 @@ from random import Random
 from typing import NamedTuple
 from uuid import UUID
 
-from contracts.commands.dispatch import ContactRecord
 from contracts.department import Part
+from contracts.dispatch.commands import ContactRecord
 from contracts.vocabulary import Card, DeadlineReason
 from services.dispatch.deadline.deadline import Deadline, Term
 from services.dispatch.work_order.lifecycle import State

@@ -14,9 +14,9 @@ from typing import Any
 from uuid import UUID
 
 from chassis.local_time import local_day
-from contracts.commands.intake import Channel
-from contracts.events.intake import Closure
-from contracts.events.registry import Tier
+from contracts.intake.events import Closure
+from contracts.intake.views.cases import Channel
+from contracts.registry.events import Tier
 from contracts.vocabulary import MediaKind, Point
 from services.intake.case.case import Case, CaseId, Document, Stage
 from services.intake.case.lifecycle import By, State

@@ -8,7 +8,7 @@ import msgspec
 
 from chassis.lifecycle import Trigger
 from chassis.working_calendar import Calendar
-from contracts.events.intake import Closure
+from contracts.intake.events import Closure
 from contracts.vocabulary import Card
 from services.intake.case.case import Case, Entry, Stage
 from services.intake.case.lifecycle import By, State, Step

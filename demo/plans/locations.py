@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from random import Random
 from typing import NamedTuple
 
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
 from services.registry.organisation.place import Place
 
 # A check has to be made within 200 m of the reported position; this is 60 m at most.

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 
 from chassis.principal import Principal
-from contracts.commands.sessions import SessionStatus
+from contracts.registry.views.sessions import SessionStatus
 from gateway.caches.cached import Cached
 
 # The longest time until a change of the register is noticed.

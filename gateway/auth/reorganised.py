@@ -3,8 +3,8 @@
 from collections.abc import Callable, Sequence
 
 from chassis.principal import INHERITED, Principal
-from contracts.commands.organisation_views import Reorganised
-from contracts.commands.registry import AccountView
+from contracts.registry.views.accounts import AccountView
+from contracts.registry.views.organisation import Reorganised
 from contracts.vocabulary import Role
 
 

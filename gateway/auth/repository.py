@@ -10,7 +10,7 @@ from sqlalchemy.dialects.postgresql import insert
 
 from chassis.data.engine import Database
 from contracts.appointments import Appointment
-from contracts.commands.sessions import SessionEnd
+from contracts.registry.views.sessions import SessionEnd
 from gateway.auth.sessions import STAFF, EndedSession, Session
 from gateway.filters import MOST, SavedFilter
 from gateway.models import saved_filters, sessions

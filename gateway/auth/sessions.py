@@ -17,7 +17,7 @@ import msgspec
 from chassis.local_time import local_day
 from chassis.principal import FURTHER_GRIDS, SHARED_PHONE, Principal
 from contracts.appointments import Appointment, standing_on
-from contracts.commands.sessions import SessionEnd
+from contracts.registry.views.sessions import SessionEnd
 from contracts.retention import period_of
 from contracts.vocabulary import Role
 from gateway.answers import Account

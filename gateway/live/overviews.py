@@ -11,7 +11,7 @@ from chassis.context import Context
 from chassis.principal import Principal
 from chassis.rpc_client import NoAnswer, RemoteRefusal, RpcClient, ServiceUnavailable
 from contracts.envelope import uuid7
-from contracts.queries.intake import GetOverview
+from contracts.intake.queries import GetOverview
 
 log = structlog.get_logger()
 

@@ -5,11 +5,11 @@ from datetime import datetime, timedelta
 
 from chassis.local_time import SHANGHAI
 from chassis.refusal import Invalid
-from contracts.commands.published import PublishedCase
-from contracts.commands.registry import PlaceView
-from contracts.events.registry import Tier
-from contracts.queries.published import ListPublishedCases
-from contracts.queries.registry import ListPlaces
+from contracts.intake.queries import ListPublishedCases
+from contracts.intake.views.cases import PublishedCase
+from contracts.registry.events import Tier
+from contracts.registry.queries.reference import ListPlaces
+from contracts.registry.views.reference import PlaceView
 from contracts.terms import TERMS
 from contracts.vocabulary import Name
 from gateway.app_services import ask, system_time

@@ -9,13 +9,14 @@ from uuid import UUID, uuid5
 import msgspec
 
 from chassis.refusal import Forbidden, Invalid
-from contracts.commands.callers import NoteCaller
-from contracts.commands.intake import Channel, ReportCase
-from contracts.commands.registry import CategoryView
-from contracts.events.registry import Tier
+from contracts.intake.commands.cases import ReportCase
+from contracts.intake.queries import ListPublishedCases
+from contracts.intake.views.cases import Channel
 from contracts.limits import LONGEST_TEXT
-from contracts.queries.published import ListPublishedCases
-from contracts.queries.registry import FindGrid, ListPlaces
+from contracts.registry.commands.people import NoteCaller
+from contracts.registry.events import Tier
+from contracts.registry.queries.reference import FindGrid, ListPlaces
+from contracts.registry.views.reference import CategoryView
 from contracts.vocabulary import Point
 from gateway.app_services import app_services, ask, carry_out, principal, system_time
 from gateway.auth.sessions import PROGRAM, Caller

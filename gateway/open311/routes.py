@@ -6,7 +6,7 @@ import msgspec
 from flask import Blueprint, Response, g, request
 
 from chassis.refusal import Invalid, NotFound
-from contracts.queries.published import ListPublishedCases
+from contracts.intake.queries import ListPublishedCases
 from gateway.auth import limits
 from gateway.http import errors
 from gateway.http.errors import ProblemDocument

@@ -5,8 +5,8 @@ from collections.abc import Iterable, Mapping
 
 from chassis.local_time import local_day
 from chassis.refusal import NotFound
-from contracts.commands.registry import CategoryView
-from contracts.queries.registry import ListCategories
+from contracts.registry.queries.reference import ListCategories
+from contracts.registry.views.reference import CategoryView
 from contracts.vocabulary import Name
 from gateway.app_services import app_services, ask, system_time
 from gateway.http.errors import wants_chinese

@@ -12,9 +12,9 @@ import msgspec
 from chassis.context import Context
 from chassis.refusal import NotFound
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
+from contracts.intake.queries import ListCases
 from contracts.naming import department_queue
 from contracts.parked import to
-from contracts.queries.intake import ListCases
 from contracts.rpc import Query
 from contracts.streams import STREAMS, follows
 from contracts.traces import ListReceived, ListSent, ReceivedMessage, Reception, SentMessage

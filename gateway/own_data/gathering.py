@@ -8,12 +8,14 @@ from uuid import UUID
 import msgspec
 
 from chassis.principal import Principal
-from contracts.commands.notify import MessageView
-from contracts.commands.own_data import JoinedReport, OwnReport, OwnStatement, OwnVote, PersonRecord
-from contracts.queries.governance import ListOwnStatements, ListOwnVotes
-from contracts.queries.intake import ListOwnReports
-from contracts.queries.notify import ListMessages
-from contracts.queries.own_data import GetOwnRecord, HandOutRecord
+from contracts.governance.queries import ListOwnStatements, ListOwnVotes
+from contracts.governance.views.privacy import OwnStatement, OwnVote
+from contracts.intake.queries import ListOwnReports
+from contracts.intake.views.cases import JoinedReport, OwnReport
+from contracts.notify.queries import ListMessages
+from contracts.notify.views import MessageView
+from contracts.registry.queries.privacy import GetOwnRecord, HandOutRecord
+from contracts.registry.views.privacy import PersonRecord
 from contracts.rpc import Query
 from contracts.vocabulary import Role
 from gateway.app_services import TIMEOUT_S, app_services, ask, context, system_time

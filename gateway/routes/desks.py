@@ -6,13 +6,13 @@ from flask import Response
 
 from chassis.refusal import Forbidden
 from chassis.rpc_client import NoAnswer, ServiceUnavailable
-from contracts.commands.case_views import CasePage
-from contracts.commands.desks import Desk, DeskCount, DeskCounts
-from contracts.commands.intake import PageOrder
-from contracts.commands.orders import OrderPage
-from contracts.queries import dispatch, intake
-from contracts.queries.dispatch import ListOrders, Waiting
-from contracts.queries.intake import ListCases, ListTriage
+from contracts.desks import Desk, DeskCount, DeskCounts
+from contracts.dispatch import queries as dispatch
+from contracts.dispatch.queries import ListOrders, Waiting
+from contracts.dispatch.views import OrderPage
+from contracts.intake import queries as intake
+from contracts.intake.queries import ListCases, ListTriage
+from contracts.intake.views.cases import CasePage, PageOrder
 from contracts.rpc import Query
 from contracts.vocabulary import Role
 from gateway.answers import Approvals

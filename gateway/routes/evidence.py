@@ -8,10 +8,10 @@ from flask import Response
 
 from chassis.refusal import NotFound
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands.case_views import EvidenceListing, HeldEvidence
-from contracts.commands.orders import OrderView
-from contracts.queries.dispatch import ListOrdersOfCase
-from contracts.queries.intake import GetEvidence, ListEvidence
+from contracts.dispatch.queries import ListOrdersOfCase
+from contracts.dispatch.views import OrderView
+from contracts.intake.queries import GetEvidence, ListEvidence
+from contracts.intake.views.cases import EvidenceListing, HeldEvidence
 from contracts.vocabulary import Evidence
 from gateway.app_services import app_services, ask, principal
 from gateway.media import serving

@@ -8,8 +8,8 @@ import msgspec
 from flask import Response
 
 from chassis.refusal import Forbidden, NotFound
-from contracts.commands.case_views import HeldEvidence
-from contracts.queries.dispatch import GetOrder
+from contracts.dispatch.queries import GetOrder
+from contracts.intake.views.cases import HeldEvidence
 from contracts.vocabulary import Point
 from gateway.answers import EvidenceFile, EvidenceFiles, MediaPosition
 from gateway.app_services import app_services, ask

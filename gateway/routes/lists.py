@@ -7,7 +7,10 @@ from uuid import UUID
 import msgspec
 
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
-from contracts.commands.case_views import (
+from contracts.dispatch.views import OrderPage, OrderView
+from contracts.governance.views.conference import Agenda, AgendaItem
+from contracts.intake.queries import ListExcerpts
+from contracts.intake.views.cases import (
     CaseExcerpt,
     CasePage,
     CaseSummary,
@@ -15,10 +18,7 @@ from contracts.commands.case_views import (
     TriageItem,
     TriagePage,
 )
-from contracts.commands.danger import OpenDangers
-from contracts.commands.governance import Agenda, AgendaItem
-from contracts.commands.orders import OrderPage, OrderView
-from contracts.queries.intake import ListExcerpts
+from contracts.intake.views.danger import OpenDangers
 from contracts.vocabulary import Name
 from gateway.app_services import app_services, ask, principal
 from gateway.media.preview import data_url

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from contracts.queries.registry import FindGrid
+from contracts.registry.queries.reference import FindGrid
 from contracts.vocabulary import Evidence, Point, Role
 from gateway.app_services import app_services, ask, principal
 

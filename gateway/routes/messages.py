@@ -5,8 +5,8 @@ from uuid import UUID
 
 from flask import Response
 
-from contracts.commands.notify import ChangeNotifications, MarkRead
-from contracts.queries.notify import GetNotifications, ListMessages, PreviewTexts
+from contracts.notify.commands import ChangeNotifications, MarkRead
+from contracts.notify.queries import GetNotifications, ListMessages, PreviewTexts
 from gateway.app_services import carry_out, principal
 from gateway.auth.access import OPERATOR, SIGNED_IN
 from gateway.http.headers import made_by

@@ -1,8 +1,7 @@
 """The example case of a sandbox order 演练工单, so that developers see a complete case."""
 
-from contracts.commands.case_views import CaseView
-from contracts.commands.intake import Channel
-from contracts.commands.orders import OrderView
+from contracts.dispatch.views import OrderView
+from contracts.intake.views.cases import CaseView, Channel
 from contracts.vocabulary import Point
 
 _TEXT = "演练工单: 此案件为示例, 供部门系统联调使用, 无须处置。"

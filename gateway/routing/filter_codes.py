@@ -4,8 +4,8 @@ from collections.abc import Iterable, Mapping
 from typing import Any, Protocol
 
 from chassis.rpc_client import NoAnswer, ServiceUnavailable
-from contracts.events.registry import Tier
-from contracts.queries.registry import ListCategories, ListDepartments, ListPlaces
+from contracts.registry.events import Tier
+from contracts.registry.queries.reference import ListCategories, ListDepartments, ListPlaces
 from contracts.rpc import Query
 from gateway.app_services import ask
 from gateway.http.refusals import invalid

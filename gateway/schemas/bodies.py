@@ -2,13 +2,13 @@
 
 from marshmallow import ValidationError, fields, validate
 
-from contracts.commands.accounts import InviteAccount
-from contracts.commands.assemblies import ConveneAssembly, Point
-from contracts.commands.exports import Language
-from contracts.commands.people import ImportKind, Revealable
-from contracts.commands.rules import Counts
+from contracts.governance.commands.assemblies import ConveneAssembly, Point
+from contracts.governance.views.rules import Counts
+from contracts.intake.commands.exports import Language
 from contracts.limits import EMAIL_ADDRESS, LONGEST_ADDRESS, length
-from contracts.outlines import Coordinates
+from contracts.registry.commands.accounts import InviteAccount
+from contracts.registry.views.outlines import Coordinates
+from contracts.registry.views.people import ImportKind, Revealable
 from contracts.vocabulary import MediaKind
 from gateway.schemas.derived import body_of, part
 from gateway.schemas.fields import Day, Flag, OneOf, QueryFlag, Strict, Text

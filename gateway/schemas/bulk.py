@@ -7,7 +7,7 @@ from typing import Any
 import marshmallow as ma
 from marshmallow import fields, validate
 
-from contracts.commands.intake import (
+from contracts.intake.commands.cases import (
     ArchiveCase,
     AskReporter,
     CaseCommand,

@@ -5,13 +5,7 @@ from typing import Any, ClassVar
 import marshmallow as ma
 from marshmallow import fields, validate
 
-from contracts.commands.dispatch import (
-    AskExtension,
-    AskSuspension,
-    CompleteOrder,
-    ContactRecord,
-    ReturnOrder,
-)
+from contracts.dispatch.commands import AskExtension, AskSuspension, CompleteOrder, ContactRecord, ReturnOrder
 from contracts.limits import LONGEST_TEXT, length
 from gateway.schemas.derived import body_of, part
 from gateway.schemas.fields import Strict, Text, evidence

@@ -7,8 +7,8 @@ from typing import Any
 import marshmallow as ma
 from marshmallow import fields
 
-from contracts.queries.dispatch import ListOrders
-from contracts.queries.intake import ListCases
+from contracts.dispatch.queries import ListOrders
+from contracts.intake.queries import ListCases
 from gateway.schemas.derived import query_of
 from gateway.schemas.fields import OneOf, Strict
 

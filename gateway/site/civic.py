@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 from uuid import UUID
 
-from contracts.queries.governance import (
+from contracts.governance.queries import (
     GetAssembly,
     GetHearing,
     GetTopic,

@@ -3,8 +3,8 @@
 from datetime import date, timedelta
 from typing import Any
 
-from contracts.commands.figures import Figures, FigureView
-from contracts.queries.intake import GetFigures
+from contracts.intake.queries import GetFigures
+from contracts.intake.views.figures import Figures, FigureView
 from gateway.app_services import app_services, ask, context
 from gateway.site.pages import page
 from gateway.site.rates import FIGURES, written

@@ -6,11 +6,10 @@ from typing import Any
 
 import msgspec
 
-from contracts.commands.assemblies import AssemblyState, AssemblySummary
-from contracts.commands.hearing_views import HearingSummary
-from contracts.commands.hearings import HearingState
-from contracts.queries.governance import ListAssemblies, ListDecidedWork, ListHearings, ListVotes
-from contracts.queries.intake import GetFigures
+from contracts.governance.queries import ListAssemblies, ListDecidedWork, ListHearings, ListVotes
+from contracts.governance.views.assemblies import AssemblyState, AssemblySummary
+from contracts.governance.views.hearings import HearingState, HearingSummary
+from contracts.intake.queries import GetFigures
 from gateway.app_services import app_services, ask
 from gateway.site.pages import page
 from gateway.site.rates import FIGURES, written

@@ -7,7 +7,7 @@ from xml.etree.ElementTree import Element, SubElement, tostring
 import msgspec
 from flask import Response
 
-from contracts.queries.governance import ListAssemblies, ListHearings, ListTopics, ListVotes
+from contracts.governance.queries import ListAssemblies, ListHearings, ListTopics, ListVotes
 from gateway.app_services import ask, site
 from gateway.http.responses import PREFIX
 from gateway.site import pages

@@ -5,9 +5,9 @@ from typing import Any
 
 import msgspec
 
-from contracts.commands.assemblies import AssemblyState
-from contracts.commands.hearings import HearingState
-from contracts.queries.governance import GetVote, ListAssemblies, ListHearings, ListVotes
+from contracts.governance.queries import GetVote, ListAssemblies, ListHearings, ListVotes
+from contracts.governance.views.assemblies import AssemblyState
+from contracts.governance.views.hearings import HearingState
 from gateway.app_services import app_services, ask
 from gateway.site.pages import page
 from gateway.site.words import Words

@@ -4,8 +4,13 @@ from typing import Any
 from uuid import UUID
 
 from chassis.refusal import NotFound
-from contracts.queries.funds import GetAccounts, ListBalances
-from contracts.queries.organisation import GetChart, GetReorganisation, ListAgreements, ListReorganisations
+from contracts.governance.queries import GetAccounts, ListBalances
+from contracts.registry.queries.organisation import (
+    GetChart,
+    GetReorganisation,
+    ListAgreements,
+    ListReorganisations,
+)
 from gateway.app_services import ask
 from gateway.http.parsing import code_in_path
 from gateway.site.pages import page

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 import msgspec
 
-from contracts.commands.figures import FigureView
+from contracts.intake.views.figures import FigureView
 from contracts.vocabulary import Name
 
 

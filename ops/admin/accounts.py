@@ -11,9 +11,10 @@ import msgspec
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.appointments import Appointment
-from contracts.commands.accounts import CloseAccount, InvitationIssued, InviteAccount, StaffAccount
 from contracts.envelope import uuid7
-from contracts.queries.accounts import GetStaffAccount, IssueInvitation, ListAccounts
+from contracts.registry.commands.accounts import CloseAccount, InviteAccount
+from contracts.registry.queries.accounts import GetStaffAccount, IssueInvitation, ListAccounts
+from contracts.registry.views.accounts import InvitationIssued, StaffAccount
 from contracts.vocabulary import Role
 from gateway.auth.repository import SqlSessions
 from gateway.auth.sessions import CACHED_S

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from chassis.refusal import Refusal
-from contracts.commands.registry import OpenAccount
+from contracts.registry.commands.accounts import OpenAccount
 from ops import definitions
 from ops.cell import Cell
 from ops.department_list import DepartmentList

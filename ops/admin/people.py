@@ -8,11 +8,12 @@ from uuid import UUID
 from chassis.context import Context
 from chassis.crypto.transit import Recipient, sealed_for
 from chassis.principal import SYSTEM, Principal
-from contracts.commands.exports import Language
-from contracts.commands.imports import ImportState, ImportView, StartImport
-from contracts.commands.people import ImportKind
 from contracts.envelope import uuid7
-from contracts.queries.imports import GetImport, GetImportFile
+from contracts.intake.commands.exports import Language
+from contracts.registry.commands.imports import StartImport
+from contracts.registry.queries.imports import GetImport, GetImportFile
+from contracts.registry.views.imports import ImportState, ImportView
+from contracts.registry.views.people import ImportKind
 from contracts.vocabulary import Role
 from ops.admin.service_database import service_database
 from ops.cell import Cell

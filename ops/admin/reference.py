@@ -2,16 +2,11 @@
 
 from datetime import date
 
-from contracts.commands.reference import (
-    LoadReference,
-    ReferenceChange,
-    ReferenceChanges,
-    ReferenceKind,
-    SetWorkingHours,
-)
 from contracts.envelope import uuid7
-from contracts.outlines import Coordinates
-from contracts.queries.registry import CheckReference, ExportReference, ListReferenceChanges
+from contracts.registry.commands.reference import LoadReference, SetWorkingHours
+from contracts.registry.queries.reference import CheckReference, ExportReference, ListReferenceChanges
+from contracts.registry.views.outlines import Coordinates
+from contracts.registry.views.reference import ReferenceChange, ReferenceChanges, ReferenceKind
 from ops.admin.service_database import AT_THE_MACHINE, Urls, context_of_operator, service_database
 from services.registry.reference import handlers, queries
 

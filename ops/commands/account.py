@@ -9,7 +9,7 @@ import click
 import msgspec
 
 from chassis.local_time import SHANGHAI
-from contracts.commands.accounts import InvitationIssued, StaffAccount
+from contracts.registry.views.accounts import InvitationIssued, StaffAccount
 from contracts.vocabulary import Role
 from ops.admin.accounts import AccountAdmin, appointment
 from ops.commands.common import cell_option, existing_cell, is_help

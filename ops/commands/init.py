@@ -6,7 +6,7 @@ from pathlib import Path
 import click
 
 from chassis.refusal import Invalid
-from contracts.commands.registry import OpenAccount
+from contracts.registry.commands.accounts import OpenAccount
 from ops.admin.initialisation import Initialisation
 from ops.cell import Cell
 from ops.commands.common import cell_option, interrupt_on_sigterm

@@ -9,9 +9,9 @@ import click
 import msgspec
 from rich.progress import Progress
 
-from contracts.commands.exports import Language
-from contracts.commands.imports import ImportState, ImportView
-from contracts.commands.people import ImportKind
+from contracts.intake.commands.exports import Language
+from contracts.registry.views.imports import ImportState, ImportView
+from contracts.registry.views.people import ImportKind
 from contracts.row_faults import row_fault
 from ops.admin.people import PeopleAdmin
 from ops.cell import Cell

@@ -8,8 +8,8 @@ from pathlib import Path
 import click
 import msgspec
 
-from contracts.commands.reference import ChangedField, ReferenceChange, ReferenceKind
-from contracts.outlines import Coordinates
+from contracts.registry.views.outlines import Coordinates
+from contracts.registry.views.reference import ChangedField, ReferenceChange, ReferenceKind
 from ops.admin.reference import ReferenceAdmin
 from ops.commands.common import cell_option, existing_cell, is_help
 from ops.runtime.display import Display

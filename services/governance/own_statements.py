@@ -4,8 +4,8 @@ from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
-from contracts.commands.own_data import OwnStatement, OwnStatements
-from contracts.queries.governance import ListOwnStatements
+from contracts.governance.queries import ListOwnStatements
+from contracts.governance.views.privacy import OwnStatement, OwnStatements
 from services.governance.standing import account_of
 
 _STATEMENTS = """

@@ -3,7 +3,7 @@
 from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
-from contracts.events.governance import DecisionMoved
+from contracts.governance.events import DecisionMoved
 
 
 def tell_pages(about: UUID, uow: UnitOfWork, *, community: str, version: int) -> None:

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from prometheus_client import Counter, Gauge, Histogram
 
-from contracts.events.intake import (
+from contracts.intake.events import (
     CaseDangerConfirmed,
     CaseDangerDismissed,
     CaseEvent,

@@ -1,7 +1,11 @@
 """The events that nobody is told of, each with the reason. A test finds missing ones."""
 
+from contracts.dispatch import events as dispatch
 from contracts.envelope import Payload
-from contracts.events import dispatch, governance, intake, notify, registry
+from contracts.governance import events as governance
+from contracts.intake import events as intake
+from contracts.notify import events as notify
+from contracts.registry import events as registry
 
 _DATA = "reference data: notify only remembers it"
 _BY_THE_CASE = "the case takes a step by it, or stays as it is"

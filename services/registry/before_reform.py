@@ -8,7 +8,7 @@ from datetime import date
 
 from msgspec.structs import replace
 
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
 from contracts.vocabulary import Role
 from services.registry.demo import DemoAccount, demo_account
 from services.registry.organisation.place import Place

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 from uuid import NAMESPACE_URL, UUID, uuid5
 
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
 from contracts.vocabulary import Role
 from services.registry.accounts.account import Account
 from services.registry.organisation.department import Department

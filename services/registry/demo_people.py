@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from typing import NamedTuple
 from uuid import NAMESPACE_URL, UUID, uuid5
 
-from contracts.commands.people import Relation, UnitUse
+from contracts.registry.views.people import Relation, UnitUse
 from services.registry.demo import RESIDENT, account_id_of
 from services.registry.organisation.place import Place
 from services.registry.people.id_number import DEMO_PREFIX, check_digit

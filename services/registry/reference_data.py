@@ -8,7 +8,7 @@ from typing import NamedTuple, TypeVar
 import msgspec
 
 from chassis.working_calendar import Year
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
 from contracts.vocabulary import Kind, Urgency
 from services.registry.calendar.published import known_years
 from services.registry.organisation.category import Category, check_categories

@@ -18,9 +18,9 @@ from chassis.data.clock import ClockIsFixedError, refuse_moved_clock
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import the_system
-from contracts.commands.people import Relation
 from contracts.envelope import uuid7
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
+from contracts.registry.views.people import Relation
 from services.registry import amendments, before_reform, demo, demo_people, reference_data
 from services.registry.accounts.account import Account, check
 from services.registry.accounts.handlers import define_account, posting_of

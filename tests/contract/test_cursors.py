@@ -7,7 +7,7 @@ from uuid import UUID
 import pytest
 
 from chassis.cursors import Cursors
-from contracts.commands.intake import PageOrder
+from contracts.intake.views.cases import PageOrder
 from services.dispatch.work_order import queries as orders
 from services.governance import paging
 from services.intake.case import cursor as cases

@@ -1,37 +1,14 @@
 import re
+from importlib import import_module
+from pkgutil import walk_packages
 
 import msgspec
 import pytest
 
+import contracts
 from contracts import department, envelope
-from contracts.commands import (
-    accounts,
-    agreements,
-    assemblies,
-    callers,
-    danger,
-    data_requests,
-    dispatch,
-    elections,
-    exports,
-    funds,
-    governance,
-    hearings,
-    imports,
-    intake,
-    notes,
-    notify,
-    paper,
-    party,
-    people,
-    reference,
-    registry,
-    reorganisations,
-    tasks,
-    topics,
-    votes,
-)
 from contracts.events import ALL
+from contracts.rpc import Command
 from tests.contract import goldens
 from tests.contract.goldens import Golden
 
@@ -73,34 +50,10 @@ def test_every_event_and_department_message_is_among_the_goldens() -> None:
 
 
 def test_every_command_is_among_the_goldens() -> None:
-    services = (
-        registry,
-        people,
-        callers,
-        data_requests,
-        imports,
-        reference,
-        accounts,
-        intake,
-        danger,
-        notes,
-        exports,
-        dispatch,
-        governance,
-        topics,
-        hearings,
-        assemblies,
-        tasks,
-        votes,
-        paper,
-        elections,
-        notify,
-        reorganisations,
-        funds,
-        agreements,
-        party,
-    )
-    declared = {command for service in services for command in service.COMMANDS}
+    modules = [import_module(each.name) for each in walk_packages(contracts.__path__, "contracts.")]
+    classes = {each for module in modules for each in vars(module).values() if isinstance(each, type)}
+    declared = {each for each in classes if issubclass(each, Command) and "method" in vars(each)}
+    assert len(declared) > 150
     assert declared <= {type(golden.body) for golden in goldens.commands()}
 
 

@@ -3,7 +3,7 @@ from hashlib import sha256
 from uuid import UUID
 
 from contracts import roll
-from contracts.events.registry import RollEntry
+from contracts.registry.events import RollEntry
 
 FIRST = UUID("0d0c1a52-3c1e-4b7a-9d55-0a1b2c3d4e5f")
 SECOND = UUID("5d0c1a52-3c1e-4b7a-9d55-0a1b2c3d4e5f")

@@ -15,7 +15,7 @@ from psycopg import sql
 
 from chassis.context import Context
 from chassis.data.engine import Database
-from contracts.events.governance import RollRequested
+from contracts.governance.events import RollRequested
 from contracts.vocabulary import RollKind
 from ops.cell import DATABASES, PROCESSES
 from ops.cli import main

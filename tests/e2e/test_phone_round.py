@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from chassis.local_time import first_moment, local_day
-from contracts.commands.people import Relation
+from contracts.registry.views.people import Relation
 from demo.community_life import community_life
 from services.registry.demo_people import person_id_of
 from tests.e2e.conftest import District

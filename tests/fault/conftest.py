@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from chassis.data.engine import Database
-from contracts.events.registry import DepartmentDefined
+from contracts.registry.events import DepartmentDefined
 from ops.cell import REPOSITORY, Cell
 from ops.definitions import department_codes
 from ops.ports import pick_free

@@ -12,9 +12,9 @@ import rfc8785
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from contracts import roll as rolls
-from contracts.commands.rules import Counts
-from contracts.commands.votes import BallotMode
-from contracts.events.registry import RollEntry
+from contracts.governance.views.rules import Counts
+from contracts.governance.views.votes import BallotMode
+from contracts.registry.events import RollEntry
 from contracts.vocabulary import RollKind
 from services.governance.rule.deciding import decide
 from services.governance.rule.rules import rule_of

@@ -17,9 +17,9 @@ from chassis.data.engine import Database
 from chassis.principal import the_system
 from chassis.rpc_client import RpcClient
 from contracts.department import OrderOffered, ReplyAccepted, SignOrder
+from contracts.dispatch.queries import CountReferences
 from contracts.envelope import ORDERING_KEY_HEADER
 from contracts.naming import EVENTS_EXCHANGE
-from contracts.queries.dispatch import CountReferences
 from contracts.topology import REPLIES, department_user
 from demo.subscriber import Subscriber
 from ops.cell import REPOSITORY

@@ -5,11 +5,12 @@ from typing import Any
 from uuid import UUID, uuid4, uuid5
 
 from chassis.data.engine import Database
-from contracts.commands import votes as asks
-from contracts.commands.elections import Candidate, GiveMandate, NameCandidates, NominatedBy
-from contracts.commands.rules import Subject
-from contracts.commands.vote_views import VoteView
-from contracts.queries.governance import GetVote
+from contracts.governance.commands import votes as asks
+from contracts.governance.commands.elections import Candidate, GiveMandate, NameCandidates
+from contracts.governance.queries import GetVote
+from contracts.governance.views.elections import NominatedBy
+from contracts.governance.views.rules import Subject
+from contracts.governance.views.votes import VoteView
 from services.governance.vote import queries, timers
 from tests.support.voting import ask, hear_roll, now, pass_time
 from tests.unit.governance.a_vote import DAY, VOTE, a_ballot, drafting, elector, entries

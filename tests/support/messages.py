@@ -12,8 +12,8 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from contracts import envelope
-from contracts.events.governance import DecisionMoved
-from contracts.events.notify import MessagesStored
+from contracts.governance.events import DecisionMoved
+from contracts.notify.events import MessagesStored
 
 _ids = count(1)
 

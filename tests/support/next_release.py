@@ -16,7 +16,7 @@ import msgspec
 from chassis.data.outbox import Outbox
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import EventProcessor, EventRoute, on
-from contracts.events.intake import AcceptedCaseEvent, CaseClassified, Classifier
+from contracts.intake.events import AcceptedCaseEvent, CaseClassified, Classifier
 
 
 class CaseClassifiedV2(AcceptedCaseEvent, frozen=True, kw_only=True):

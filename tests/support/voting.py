@@ -7,10 +7,10 @@ from uuid import uuid4
 from chassis.data.clock import cell_now, offset, set_offset
 from chassis.data.engine import Database
 from chassis.principal import Principal
-from contracts.commands import votes as asks
-from contracts.commands.vote_views import VoteView
-from contracts.events.registry import CategoryDefined, PlaceDefined, RollEntry, Tier
-from contracts.queries.governance import GetVote
+from contracts.governance.commands import votes as asks
+from contracts.governance.queries import GetVote
+from contracts.governance.views.votes import VoteView
+from contracts.registry.events import CategoryDefined, PlaceDefined, RollEntry, Tier
 from contracts.vocabulary import Kind, Urgency
 from services.governance.service import COMMANDS, EVENTS
 from services.governance.vote import queries, timers

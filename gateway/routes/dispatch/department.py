@@ -8,12 +8,13 @@ from flask import Response
 
 from chassis.refusal import NotFound
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands import dispatch, orders
-from contracts.commands.case_views import CaseView
-from contracts.commands.orders import AnswerView, OrderPage
+from contracts.dispatch import commands as dispatch
+from contracts.dispatch import views as orders
+from contracts.dispatch.queries import GetAnswer, GetOrder, ListOrders
+from contracts.dispatch.views import AnswerView, OrderPage
+from contracts.intake.queries import FindHandledCases, GetCaseForDepartment
+from contracts.intake.views.cases import CaseView
 from contracts.limits import Search
-from contracts.queries.dispatch import GetAnswer, GetOrder, ListOrders
-from contracts.queries.intake import FindHandledCases, GetCaseForDepartment
 from gateway.answers import DepartmentOrder
 from gateway.app_services import ask
 from gateway.auth.access import DEPARTMENT

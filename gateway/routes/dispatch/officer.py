@@ -11,8 +11,9 @@ from uuid import UUID
 from flask import Response
 from marshmallow import Schema
 
-from contracts.commands import dispatch
-from contracts.commands.dispatch import StatementKind
+from contracts.dispatch import commands as dispatch
+from contracts.dispatch.commands import StatementKind
+from contracts.dispatch.views import OrderReceipt
 from gateway.app_services import carry_out, principal
 from gateway.auth.access import DEPARTMENT
 from gateway.http.headers import command_id, expected_version, made_by
@@ -92,7 +93,7 @@ def _declare(
         f"{ORDER}/{step}",
         DEPARTMENT,
         body=body,
-        answer=dispatch.OrderReceipt,
+        answer=OrderReceipt,
         versioned=True,
         problems=problems,
         example=example,

@@ -1,7 +1,7 @@
 """The orders of the district, and the decisions of the dispatcher."""
 
-from contracts.commands import dispatch
-from contracts.queries.dispatch import GetOrder, ListOrders
+from contracts.dispatch import commands as dispatch
+from contracts.dispatch.queries import GetOrder, ListOrders
 from gateway.auth.access import DISPATCHER, DISTRICT
 from gateway.routes import lists
 from gateway.routes.common import WORDS

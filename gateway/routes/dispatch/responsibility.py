@@ -1,6 +1,6 @@
 """The responsibility matrix 责任清单: which department is responsible for a category, and since when."""
 
-from contracts.queries.dispatch import GetResponsibilities, GetResponsibilityHistory
+from contracts.dispatch.queries import GetResponsibilities, GetResponsibilityHistory
 from gateway.auth.access import SIGNED_IN
 from gateway.routing.routes import Routes
 

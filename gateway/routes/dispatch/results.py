@@ -1,6 +1,6 @@
 """Results and statements of departments. Messages on the bus refer to them by id and hash."""
 
-from contracts.commands import dispatch
+from contracts.dispatch import commands as dispatch
 from gateway.auth.access import DEPARTMENT
 from gateway.routes.common import PHOTO, WORDS
 from gateway.routes.dispatch.department import ORDER

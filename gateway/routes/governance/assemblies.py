@@ -4,8 +4,9 @@ from typing import Any
 
 from flask import Response
 
-from contracts.commands import assemblies
-from contracts.queries.governance import GetAssembly, ListAssemblies
+from contracts.governance.commands import assemblies
+from contracts.governance.queries import GetAssembly, ListAssemblies
+from contracts.governance.views.assemblies import AssemblyReceipt
 from gateway.app_services import carry_out, principal
 from gateway.auth.access import COMMITTEE, PUBLIC, RESIDENT
 from gateway.http.headers import command_id, made_by
@@ -47,7 +48,7 @@ routes.query(_ASSEMBLY, GetAssembly, PUBLIC, problems=("not_found",))
     "/assemblies",
     COMMITTEE,
     body=NewAssembly,
-    answer=assemblies.AssemblyReceipt,
+    answer=AssemblyReceipt,
     status=201,
     problems=(
         *_STEP,

@@ -1,7 +1,7 @@
 """Taking part in a vote: entitlements, ballots, objections."""
 
-from contracts.commands import votes
-from contracts.queries.governance import ListEntitlements, ListObjections
+from contracts.governance.commands import votes
+from contracts.governance.queries import ListEntitlements, ListObjections
 from contracts.vocabulary import Role
 from gateway.auth.access import COMMITTEE, RESIDENT, only
 from gateway.routes.common import WORDS

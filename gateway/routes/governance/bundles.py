@@ -5,8 +5,8 @@ from uuid import UUID
 
 from flask import Response, stream_with_context
 
-from contracts.commands.bundles import Audience, BundleView
-from contracts.queries.governance import GetBundle, GetBundlePart
+from contracts.governance.queries import GetBundle, GetBundlePart
+from contracts.governance.views.votes import Audience, BundleView
 from contracts.vocabulary import Role
 from gateway.app_services import ask
 from gateway.auth.access import PUBLIC, only

@@ -1,7 +1,7 @@
 """The joint conference 联席会议, for cases that three visits could not close."""
 
-from contracts.commands import governance
-from contracts.queries.governance import GetAgenda
+from contracts.governance.commands import conference as governance
+from contracts.governance.queries import GetAgenda
 from gateway.auth.access import DISPATCHER, DISTRICT
 from gateway.routes import lists
 from gateway.routes.common import WORDS

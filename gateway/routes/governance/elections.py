@@ -1,7 +1,7 @@
 """Candidates and mandates of elections 选举. The other steps are those of any vote."""
 
-from contracts.commands import elections
-from contracts.queries.governance import ListMandates
+from contracts.governance.commands import elections
+from contracts.governance.queries import ListMandates
 from contracts.vocabulary import Role
 from gateway.auth.access import COMMITTEE, PUBLIC, only
 from gateway.routes.common import WORDS

@@ -1,7 +1,7 @@
 """The money of communities 费随事转."""
 
-from contracts.commands import funds as asks
-from contracts.queries.funds import GetAccounts, GetBooks, ListBalances
+from contracts.governance.commands import funds as asks
+from contracts.governance.queries import GetAccounts, GetBooks, ListBalances
 from contracts.vocabulary import Role
 from gateway.auth.access import COMMITTEE, DISPATCHER, PUBLIC, only
 from gateway.routes.common import WORDS

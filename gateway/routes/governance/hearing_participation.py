@@ -1,7 +1,7 @@
 """Taking part in residents' hearings 居民听证会: registration, speeches, opinions and minutes."""
 
-from contracts.commands import hearings
-from contracts.queries.governance import ListRegistrations
+from contracts.governance.commands import hearings
+from contracts.governance.queries import ListRegistrations
 from contracts.vocabulary import Role
 from gateway.auth.access import COMMITTEE, only
 from gateway.routes.common import PHOTO, WORDS

@@ -1,7 +1,7 @@
 """Residents' hearings 居民听证会: preparation, publication and outcome."""
 
-from contracts.commands import hearings
-from contracts.queries.governance import (
+from contracts.governance.commands import hearings
+from contracts.governance.queries import (
     GetDraw,
     GetHearing,
     ListHearingActions,

@@ -1,7 +1,7 @@
 """Paper ballots: handed in, entered by two clerks independently, resolved by a third."""
 
-from contracts.commands import paper
-from contracts.queries.governance import ListSlips
+from contracts.governance.commands import paper
+from contracts.governance.queries import ListSlips
 from contracts.vocabulary import Role
 from gateway.auth.access import CLERK, only
 from gateway.routes.common import WORDS

@@ -4,8 +4,8 @@ from typing import Any
 
 from flask import Response
 
-from contracts.commands.rules import Verdict
-from contracts.queries.governance import JudgeCounts, ListDecisionRules
+from contracts.governance.queries import JudgeCounts, ListDecisionRules
+from contracts.governance.views.rules import Verdict
 from gateway.app_services import ask
 from gateway.auth.access import PUBLIC
 from gateway.http.responses import answer

@@ -1,7 +1,7 @@
 """The tasks that departments give to residents' committees 准入清单."""
 
-from contracts.commands.tasks import ProposeTask
-from contracts.queries.governance import GetEntryList, ListTasks
+from contracts.governance.commands.tasks import ProposeTask
+from contracts.governance.queries import GetEntryList, ListTasks
 from gateway.auth.access import DEPARTMENT, PUBLIC
 from gateway.routes.common import WORDS
 from gateway.routing.routes import Routes

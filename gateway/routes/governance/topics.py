@@ -1,7 +1,7 @@
 """Topics 议题 of residents, and the work that decisions have led to."""
 
-from contracts.commands import topics
-from contracts.queries.governance import (
+from contracts.governance.commands import topics
+from contracts.governance.queries import (
     GetTopic,
     ListDecidedWork,
     ListSubjects,

@@ -2,8 +2,8 @@
 
 from typing import Any
 
-from contracts.commands import votes
-from contracts.queries.governance import GetVote, ListVoteActions, ListVotes, ListVotesForCaller
+from contracts.governance.commands import votes
+from contracts.governance.queries import GetVote, ListVoteActions, ListVotes, ListVotesForCaller
 from contracts.vocabulary import Role
 from gateway.auth.access import COMMITTEE, PUBLIC, RESIDENT, only
 from gateway.routes.common import WORDS

@@ -8,7 +8,8 @@ from flask import Response
 
 from chassis.context import Context
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
-from contracts.commands.intake import CaseCommand, CaseReceipt
+from contracts.intake.commands.cases import CaseCommand
+from contracts.intake.views.cases import CaseReceipt
 from contracts.vocabulary import Role
 from gateway.answers import BulkDone, BulkOutcome
 from gateway.app_services import TIMEOUT_S, Rpc, app_services, context, principal

@@ -6,11 +6,10 @@ from uuid import UUID
 from flask import Response
 
 from chassis.refusal import NotFound
-from contracts.commands import intake
-from contracts.commands.case_views import CaseView
-from contracts.commands.orders import Ledger, OrderPage
-from contracts.queries.dispatch import GetLedger, ListOrdersOfCase
-from contracts.queries.intake import (
+from contracts.dispatch.queries import GetLedger, ListOrdersOfCase
+from contracts.dispatch.views import Ledger, OrderPage
+from contracts.intake.commands import cases as intake
+from contracts.intake.queries import (
     CountSupporters,
     GetCase,
     GetSeal,
@@ -18,6 +17,7 @@ from contracts.queries.intake import (
     ListCases,
     ListNearbyCases,
 )
+from contracts.intake.views.cases import CaseView
 from contracts.vocabulary import Evidence, Role
 from gateway.app_services import app_services, ask, principal
 from gateway.auth.access import GRID_WORKER, SIGNED_IN, only

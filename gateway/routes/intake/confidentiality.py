@@ -1,6 +1,6 @@
 """Confidential reports: the mark, and the version that departments and local staff read."""
 
-from contracts.commands import intake
+from contracts.intake.commands import cases as intake
 from contracts.vocabulary import Role
 from gateway.auth.access import DISPATCHER, only
 from gateway.routes.common import CASE, WORDS

@@ -4,8 +4,9 @@ from typing import Any
 
 from flask import Response
 
-from contracts.commands.danger import ConfirmDanger, DangerTrial, DismissDanger, SaveDangerRules
-from contracts.queries.intake import GetDangerRules, ListDangers, TryDangerRules
+from contracts.intake.commands.danger import ConfirmDanger, DismissDanger, SaveDangerRules
+from contracts.intake.queries import GetDangerRules, ListDangers, TryDangerRules
+from contracts.intake.views.danger import DangerTrial
 from contracts.vocabulary import Role
 from gateway.app_services import ask
 from gateway.auth.access import DISPATCHER, only

@@ -6,8 +6,9 @@ from uuid import UUID
 
 from flask import Response, stream_with_context
 
-from contracts.commands.exports import ExportFilters, ExportReceipt, ExportState, ExportView, MakeExport
-from contracts.queries.intake import GetExport, GetExportChunk
+from contracts.intake.commands.exports import ExportFilters, MakeExport
+from contracts.intake.queries import GetExport, GetExportChunk
+from contracts.intake.views.exports import ExportReceipt, ExportState, ExportView
 from contracts.vocabulary import Role
 from gateway.app_services import ask, carry_out, principal
 from gateway.auth.access import only

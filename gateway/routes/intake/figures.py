@@ -4,9 +4,7 @@ from typing import Any
 
 from flask import Response
 
-from contracts.commands.figures import Figures
-from contracts.commands.overview import Overview
-from contracts.queries.intake import (
+from contracts.intake.queries import (
     GetFigures,
     GetLogHead,
     GetOverview,
@@ -16,6 +14,7 @@ from contracts.queries.intake import (
     ListLogLeaves,
     RankCommunities,
 )
+from contracts.intake.views.figures import Figures, Overview
 from contracts.vocabulary import Role
 from gateway.app_services import app_services, ask
 from gateway.auth.access import DISTRICT, PUBLIC, only

@@ -4,10 +4,10 @@ from uuid import UUID
 
 from flask import Response
 
-from contracts.commands import intake
-from contracts.commands.people import PersonRevealed, Revealable
-from contracts.queries.intake import GetReporterToCall
-from contracts.queries.registry import RevealPerson
+from contracts.intake.commands import cases as intake
+from contracts.intake.queries import GetReporterToCall
+from contracts.registry.queries.people import RevealPerson
+from contracts.registry.views.people import PersonRevealed, Revealable
 from contracts.vocabulary import Role
 from gateway.app_services import ask
 from gateway.auth.access import ARCHIVIST, GRID_WORKER, only

@@ -4,7 +4,7 @@ from uuid import UUID
 
 from flask import Response
 
-from contracts.queries.intake import GetCase
+from contracts.intake.queries import GetCase
 from contracts.vocabulary import Role
 from gateway.answers import HoldView
 from gateway.app_services import app_services, ask, caller, principal

@@ -7,10 +7,10 @@ import msgspec
 from flask import Response
 
 from chassis.refusal import Invalid
-from contracts.commands import notes
-from contracts.commands.notes import Colleagues, NoteReceipt, Notes
-from contracts.queries.accounts import ListColleagues, NameColleagues
-from contracts.queries.intake import GetCase, ListEarlierCases, ListNotes, ListReplies
+from contracts.intake.commands import notes
+from contracts.intake.queries import GetCase, ListEarlierCases, ListNotes, ListReplies
+from contracts.intake.views.notes import Colleagues, NoteReceipt, Notes
+from contracts.registry.queries.accounts import ListColleagues, NameColleagues
 from contracts.vocabulary import Role
 from gateway.app_services import ask, carry_out, principal
 from gateway.auth.access import only

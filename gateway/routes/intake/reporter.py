@@ -1,6 +1,6 @@
 """The steps of a reporter. Intake checks that the case is theirs."""
 
-from contracts.commands import intake
+from contracts.intake.commands import cases as intake
 from contracts.vocabulary import Role
 from gateway.auth.access import only
 from gateway.routes.common import CASE, PHOTO, STEP, WORDS

@@ -1,6 +1,6 @@
 """The steps of the guidance centre with a report: question, classification, merge and refusal."""
 
-from contracts.commands import intake
+from contracts.intake.commands import cases as intake
 from gateway.auth.access import DISPATCHER
 from gateway.routes.common import CASE, STEP, WORDS
 from gateway.routing.routes import Routes

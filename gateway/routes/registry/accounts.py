@@ -8,17 +8,8 @@ from uuid import UUID
 from flask import Response
 
 from chassis.rpc_client import NoAnswer
-from contracts.commands.accounts import (
-    ChangeAccount,
-    CloseAccount,
-    InvitationAccepted,
-    InvitationIssued,
-    InviteAccount,
-    RecoveryCodes,
-    SecondFactorOffered,
-    StaffAccount,
-)
-from contracts.queries.accounts import (
+from contracts.registry.commands.accounts import ChangeAccount, CloseAccount, InviteAccount
+from contracts.registry.queries.accounts import (
     AcceptInvitation,
     AcceptSecondFactor,
     ChangePassword,
@@ -28,6 +19,13 @@ from contracts.queries.accounts import (
     ListAccounts,
     ListGrids,
     OfferSecondFactor,
+)
+from contracts.registry.views.accounts import (
+    InvitationAccepted,
+    InvitationIssued,
+    RecoveryCodes,
+    SecondFactorOffered,
+    StaffAccount,
 )
 from contracts.vocabulary import Role
 from gateway.answers import AccountInvited

@@ -4,8 +4,9 @@ from typing import Any
 
 from flask import Response
 
-from contracts.commands.announcements import Announce, AnnouncementPreview, EndAnnouncement
-from contracts.queries.announcements import ListAnnouncements, PreviewAnnouncement
+from contracts.registry.commands.announcements import Announce, EndAnnouncement
+from contracts.registry.queries.announcements import ListAnnouncements, PreviewAnnouncement
+from contracts.registry.views.announcements import AnnouncementPreview
 from gateway.app_services import ask
 from gateway.auth.access import DISPATCHER, SIGNED_IN
 from gateway.http.responses import answer

@@ -1,7 +1,7 @@
 """Community life: neighbour watches, volunteers, what is near, and the one window."""
 
-from contracts.commands import community, volunteers, watches
-from contracts.queries.rounds import (
+from contracts.registry.commands import community, volunteers, watches
+from contracts.registry.queries.rounds import (
     GetCertificate,
     GetCommunityLife,
     GetDirectory,

@@ -5,8 +5,14 @@ from typing import Any
 from flask import Response
 
 from chassis.refusal import NotFound
-from contracts.commands.contacts import LinkBegun, OwnContacts
-from contracts.queries.contacts import AcceptLink, BeginLink, ListOwnContacts, ListUndelivered, RemoveLink
+from contracts.registry.queries.accounts import (
+    AcceptLink,
+    BeginLink,
+    ListOwnContacts,
+    ListUndelivered,
+    RemoveLink,
+)
+from contracts.registry.views.accounts import LinkBegun, OwnContacts
 from contracts.vocabulary import DeliveryChannel
 from gateway.app_services import ask, site
 from gateway.auth.access import OPERATOR, SIGNED_IN

@@ -8,7 +8,7 @@ import msgspec
 from flask import Response, after_this_request, request
 
 from chassis.refusal import NotFound
-from contracts.queries.accounts import SignInByProvider
+from contracts.registry.queries.accounts import SignInByProvider
 from gateway.answers import IdentityProviderView, SessionOpened, SignInBegun
 from gateway.app_services import app_services, ask, site
 from gateway.auth import limits

@@ -8,9 +8,10 @@ from flask import Response, request
 
 from chassis.crypto.transit import Recipient, sealed_for
 from chassis.refusal import NotFound
-from contracts.commands.imports import ImportReceipt, ImportView, StartImport
-from contracts.commands.people import ImportKind
-from contracts.queries.imports import GetImport, GetImportFile, GetImportKey, GetImportSample
+from contracts.registry.commands.imports import StartImport
+from contracts.registry.queries.imports import GetImport, GetImportFile, GetImportKey, GetImportSample
+from contracts.registry.views.imports import ImportReceipt, ImportView
+from contracts.registry.views.people import ImportKind
 from contracts.vocabulary import Role
 from gateway.app_services import ask, carry_out, principal
 from gateway.auth.access import only

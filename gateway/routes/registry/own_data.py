@@ -5,15 +5,9 @@ from uuid import UUID
 
 from flask import Response
 
-from contracts.commands.data_requests import (
-    AnswerDataRequest,
-    AskAboutOwnData,
-    DataRequestReceipt,
-    DataRequestState,
-    DataWish,
-    NoteDataRequest,
-)
-from contracts.queries.own_data import ListDataRequests
+from contracts.registry.commands.privacy import AnswerDataRequest, AskAboutOwnData, NoteDataRequest
+from contracts.registry.queries.privacy import ListDataRequests
+from contracts.registry.views.privacy import DataRequestReceipt, DataRequestState, DataWish
 from contracts.vocabulary import Role
 from gateway.app_services import app_services, carry_out, principal
 from gateway.auth.access import RESIDENT, only

@@ -1,7 +1,12 @@
 """Agreements with local units 共驻共建, and Party work 双重管理."""
 
-from contracts.commands import agreements, party
-from contracts.queries.organisation import GetPartyWork, ListAgreements, ListOwnAgreements, ListOwnOffers
+from contracts.registry.commands import agreements, party
+from contracts.registry.queries.organisation import (
+    GetPartyWork,
+    ListAgreements,
+    ListOwnAgreements,
+    ListOwnOffers,
+)
 from contracts.vocabulary import Role
 from gateway.auth.access import CLERK, DISPATCHER, PUBLIC, RESIDENT, only
 from gateway.routes.common import WORDS

@@ -7,25 +7,17 @@ from uuid import UUID
 import msgspec
 from flask import Response, request
 
-from contracts.commands import people
-from contracts.commands.callers import NoteCaller
-from contracts.commands.homes import Homes
-from contracts.commands.people import (
-    CallerFound,
-    ImportReport,
-    ImportRows,
-    PersonPage,
-    PersonRevealed,
-    RowFault,
-)
-from contracts.commands.sessions import SignOutPerson
-from contracts.queries.homes import FindHomes, ListHomes
-from contracts.queries.registry import (
+from contracts.registry.commands import people
+from contracts.registry.commands.people import ImportRows, NoteCaller
+from contracts.registry.commands.sessions import SignOutPerson
+from contracts.registry.queries.people import (
     CheckRows,
     FindCaller,
+    FindHomes,
     FindPersons,
     GetPerson,
     ListCorrections,
+    ListHomes,
     ListPersons,
     ListReveals,
     ListRollChanges,
@@ -33,7 +25,15 @@ from contracts.queries.registry import (
     ListUnits,
     RevealPerson,
 )
-from contracts.queries.sessions import ListSignOuts
+from contracts.registry.queries.sessions import ListSignOuts
+from contracts.registry.views.people import (
+    CallerFound,
+    Homes,
+    ImportReport,
+    PersonPage,
+    PersonRevealed,
+    RowFault,
+)
 from contracts.row_faults import row_fault
 from contracts.vocabulary import Role
 from gateway.app_services import ask, carry_out, principal

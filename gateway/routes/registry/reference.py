@@ -4,16 +4,16 @@ from typing import Any
 
 from flask import Response
 
-from contracts.commands.people import CommunityView
-from contracts.outlines import Outlines
-from contracts.queries.registry import (
+from contracts.registry.queries.people import GetCommunity
+from contracts.registry.queries.reference import (
     GetCalendarYear,
-    GetCommunity,
     ListCategories,
     ListDepartments,
     ListOutlines,
     ListPlaces,
 )
+from contracts.registry.views.outlines import Outlines
+from contracts.registry.views.people import CommunityView
 from contracts.terms import TERMS, Terms
 from gateway.answers import Categories, Departments, Places
 from gateway.app_services import app_services, ask

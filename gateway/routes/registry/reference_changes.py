@@ -5,11 +5,15 @@ from typing import Any
 from flask import Response, request
 
 from chassis.refusal import NotFound
-from contracts.commands import reference
-from contracts.commands.reference import ReferenceChanges, ReferenceKind
-from contracts.commands.registry import CalendarView
-from contracts.queries.intake import CountOpenCases
-from contracts.queries.registry import CheckReference, CheckYear, ExportReference, ListReferenceChanges
+from contracts.intake.queries import CountOpenCases
+from contracts.registry.commands import reference
+from contracts.registry.queries.reference import (
+    CheckReference,
+    CheckYear,
+    ExportReference,
+    ListReferenceChanges,
+)
+from contracts.registry.views.reference import CalendarView, ReferenceChanges, ReferenceKind
 from contracts.vocabulary import Role
 from gateway.app_services import ask, carry_out, principal
 from gateway.auth.access import only

@@ -5,12 +5,12 @@ from uuid import UUID
 import msgspec
 from flask import Response
 
-from contracts.commands import reorganisations as asks
-from contracts.commands.funds import FundsChange, UnderWay
-from contracts.queries import organisation as queries
-from contracts.queries.dispatch import CountOpenOrders
-from contracts.queries.funds import GetCivicEffects
-from contracts.queries.intake import CountOpenCases
+from contracts.dispatch.queries import CountOpenOrders
+from contracts.governance.queries import GetCivicEffects
+from contracts.governance.views.funds import FundsChange, UnderWay
+from contracts.intake.queries import CountOpenCases
+from contracts.registry.commands import organisation as asks
+from contracts.registry.queries import organisation as queries
 from contracts.vocabulary import Role
 from gateway.app_services import ask
 from gateway.auth.access import DISPATCHER, PUBLIC, only

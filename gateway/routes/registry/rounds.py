@@ -8,9 +8,8 @@ from flask import Response
 
 from chassis import spreadsheet
 from chassis.refusal import Invalid
-from contracts.commands import rounds
-from contracts.commands.rounds import Met
-from contracts.queries.rounds import (
+from contracts.registry.commands import rounds
+from contracts.registry.queries.rounds import (
     GetGridLedger,
     GetHomeLedger,
     GetRound,
@@ -19,6 +18,7 @@ from contracts.queries.rounds import (
     ListEntries,
     ListServiceCards,
 )
+from contracts.registry.views.rounds import Met
 from contracts.vocabulary import Role
 from gateway.app_services import ask
 from gateway.auth.access import PUBLIC, only

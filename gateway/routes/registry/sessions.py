@@ -5,15 +5,10 @@ from uuid import UUID
 
 from flask import Response, request
 
-from contracts.commands.people import CodeRequested, PhoneHolders
-from contracts.commands.registry import AccountView
-from contracts.queries.registry import (
-    CheckPassword,
-    ListDemoLogins,
-    ListPhoneHolders,
-    RequestCode,
-    SignInByCode,
-)
+from contracts.registry.queries.accounts import CheckPassword, ListDemoLogins
+from contracts.registry.queries.sessions import ListPhoneHolders, RequestCode, SignInByCode
+from contracts.registry.views.accounts import AccountView
+from contracts.registry.views.people import CodeRequested, PhoneHolders
 from gateway.answers import Account, Me, SessionOpened
 from gateway.app_services import app_services, ask, caller
 from gateway.auth import devices, limits

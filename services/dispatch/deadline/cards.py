@@ -4,7 +4,7 @@ from datetime import datetime
 
 import msgspec
 
-from contracts.events.dispatch import WorkOrderCardShown
+from contracts.dispatch.events import WorkOrderCardShown
 from contracts.vocabulary import Card
 from services.dispatch.deadline.deadline import next_card
 from services.dispatch.work_order.decided import Decided, event

@@ -6,8 +6,8 @@ import sqlalchemy as sa
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
-from contracts.commands.orders import DeadlineView, Ledger
-from contracts.queries.dispatch import GetLedger
+from contracts.dispatch.queries import GetLedger
+from contracts.dispatch.views import DeadlineView, Ledger
 from services.dispatch.work_order import reads
 from services.dispatch.work_order.visibility import may_see, sees_party
 

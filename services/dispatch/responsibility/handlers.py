@@ -6,7 +6,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.data.working_years import DISTRICT, DistrictHours, WorkingHours, WorkingYears
 from chassis.processing.events import EventRoute, on
 from chassis.working_calendar import Year
-from contracts.events.registry import (
+from contracts.registry.events import (
     CalendarPublished,
     CategoryDefined,
     DepartmentDefined,

@@ -4,7 +4,7 @@ from datetime import date
 
 import msgspec
 
-from contracts.events.registry import CategoryDefined
+from contracts.registry.events import CategoryDefined
 from contracts.vocabulary import Urgency
 
 # Where the matrix names nobody, the guidance centre 指导中心 takes the matter in hand itself.

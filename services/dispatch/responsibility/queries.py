@@ -9,14 +9,14 @@ from chassis.data.engine import Database
 from chassis.local_time import local_day
 from chassis.processing.queries import answer_anyone
 from chassis.refusal import NotFound
-from contracts.commands.orders import Responsibilities, ResponsibilityView
-from contracts.naming import SHARED_REPLIES_QUEUE, reply_queue
-from contracts.queries.dispatch import (
+from contracts.dispatch.queries import (
     CountReferences,
     GetResponsibilities,
     GetResponsibilityHistory,
     ReferenceCounts,
 )
+from contracts.dispatch.views import Responsibilities, ResponsibilityView
+from contracts.naming import SHARED_REPLIES_QUEUE, reply_queue
 
 _COUNTS = sa.text(
     "SELECT (SELECT count(DISTINCT category) FROM responsibility), (SELECT count(*) FROM department), "

@@ -4,7 +4,7 @@ from datetime import datetime
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, Refusal
-from contracts.commands.orders import OrderAction
+from contracts.dispatch.views import OrderAction
 from services.dispatch.work_order.callers import Caller, caller_of
 from services.dispatch.work_order.decided import facts
 from services.dispatch.work_order.errors import UnknownResult, UnknownStatement

@@ -8,8 +8,8 @@ from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
-from contracts.commands.orders import AnswerView
-from contracts.queries.dispatch import GetAnswer
+from contracts.dispatch.queries import GetAnswer
+from contracts.dispatch.views import AnswerView
 from services.dispatch.work_order.callers import department_of
 from services.dispatch.work_order.senders import Sender, command_id_of
 

@@ -6,9 +6,9 @@ from typing import Any
 import msgspec
 
 from chassis.lifecycle import Trigger
-from contracts.commands.dispatch import StatementKind
 from contracts.department import Change, Part
-from contracts.events.dispatch import (
+from contracts.dispatch.commands import StatementKind
+from contracts.dispatch.events import (
     WorkOrderExtended,
     WorkOrderExtensionAsked,
     WorkOrderExtensionDenied,

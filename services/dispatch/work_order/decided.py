@@ -8,7 +8,7 @@ import msgspec
 
 from chassis.working_time import Due
 from contracts.department import Change, OrderChanged, OrderOffered, Part
-from contracts.events.dispatch import WorkOrderEvent
+from contracts.dispatch.events import WorkOrderEvent
 from contracts.vocabulary import DeadlineReason
 from services.dispatch.deadline.deadline import Clock, Deadline, granted
 from services.dispatch.work_order.callers import Caller

@@ -3,19 +3,17 @@
 from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
-from contracts.commands.dispatch import (
+from contracts.dispatch.commands import (
     AskExtension,
     AskSuspension,
     CompleteOrder,
     CompletePart,
     HandInResult,
     HandInStatement,
-    OrderReceipt,
-    ResultReceipt,
     ReturnOrder,
     SignOrder,
-    StatementReceipt,
 )
+from contracts.dispatch.views import OrderReceipt, ResultReceipt, StatementReceipt
 from services.dispatch import metrics
 from services.dispatch.deadline.clock import clock_of
 from services.dispatch.responsibility.matrix import SANDBOX

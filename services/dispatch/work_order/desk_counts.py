@@ -7,8 +7,8 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
-from contracts.commands.desks import Desk, DeskCount, DeskCounts
-from contracts.queries.dispatch import CountDesks, CountOpenOrders, OpenOrders
+from contracts.desks import Desk, DeskCount, DeskCounts
+from contracts.dispatch.queries import CountDesks, CountOpenOrders, OpenOrders
 from contracts.vocabulary import Role
 from services.dispatch.work_order.party import Waiting
 

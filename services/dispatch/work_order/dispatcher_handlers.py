@@ -1,17 +1,17 @@
 """The commands of dispatchers at the guidance centre: load, decide, save, outbox."""
 
 from chassis.data.unit_of_work import UnitOfWork
-from contracts.commands.dispatch import (
+from contracts.dispatch.commands import (
     DenyExtension,
     DenySuspension,
     ExcusePart,
     GrantExtension,
     GrantSuspension,
-    OrderReceipt,
     RecallOrder,
     RedirectOrder,
     ResumeOrder,
 )
+from contracts.dispatch.views import OrderReceipt
 from services.dispatch.deadline.clock import clock_of
 from services.dispatch.work_order import asking, handling, offering
 from services.dispatch.work_order.department_handlers import is_department

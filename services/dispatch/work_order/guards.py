@@ -5,7 +5,7 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.commands.dispatch import StatementKind
+from contracts.dispatch.commands import StatementKind
 from contracts.vocabulary import Kind, MediaKind, Urgency
 from services.dispatch.work_order import errors
 from services.dispatch.work_order.party import PartState, RequestKind

@@ -8,7 +8,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
 from chassis.local_time import local_day
 from chassis.processing.events import EventRoute, on
-from contracts.events.intake import (
+from contracts.intake.events import (
     AcceptedCaseEvent,
     CaseClassified,
     CaseDangerConfirmed,

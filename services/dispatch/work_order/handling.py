@@ -6,9 +6,9 @@ import msgspec
 from msgspec import UnsetType
 
 from chassis.refusal import IllegalTransition
-from contracts.commands.dispatch import StatementKind
 from contracts.department import Change, Part
-from contracts.events.dispatch import (
+from contracts.dispatch.commands import StatementKind
+from contracts.dispatch.events import (
     WorkOrderCompleted,
     WorkOrderPartCompleted,
     WorkOrderPartExcused,

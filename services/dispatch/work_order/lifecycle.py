@@ -5,7 +5,7 @@ from functools import partial
 
 from chassis import lifecycle
 from chassis.lifecycle import LifeCycle, Trigger
-from contracts.events import dispatch as events
+from contracts.dispatch import events
 from services.dispatch.work_order import guards
 from services.dispatch.work_order.guards import Facts
 

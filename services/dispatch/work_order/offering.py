@@ -9,8 +9,8 @@ import msgspec
 from chassis.lifecycle import Trigger
 from chassis.working_time import Due, Limit
 from contracts.department import Change, Part
-from contracts.events.dispatch import WorkOrderOffered, WorkOrderOfferedAgain, WorkOrderRecalled
-from contracts.events.intake import AcceptedCaseEvent
+from contracts.dispatch.events import WorkOrderOffered, WorkOrderOfferedAgain, WorkOrderRecalled
+from contracts.intake.events import AcceptedCaseEvent
 from contracts.vocabulary import DeadlineReason
 from services.dispatch.deadline.deadline import Clock, afresh, granted, sign_by
 from services.dispatch.work_order.callers import INTAKE, SYSTEM, Caller

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
-from contracts.commands.dispatch import OrderReceipt
+from contracts.dispatch.views import OrderReceipt
 from services.dispatch import metrics
 from services.dispatch.deadline import cards
 from services.dispatch.deadline.repository import Ledger, Schedule, Timetable

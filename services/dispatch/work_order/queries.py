@@ -13,9 +13,9 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
-from contracts.commands.intake import PageOrder
-from contracts.commands.orders import OrderPage, OrderView
-from contracts.queries.dispatch import GetOrder, ListOrders, ListOrdersOfCase
+from contracts.dispatch.queries import GetOrder, ListOrders, ListOrdersOfCase
+from contracts.dispatch.views import OrderPage, OrderView
+from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import Role
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.responsibility.repository import department_exists

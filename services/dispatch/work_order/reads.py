@@ -10,7 +10,7 @@ from sqlalchemy import Connection
 
 from chassis.data import direct
 from chassis.data.table_store import columns
-from contracts.commands.intake import PageOrder
+from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import Evidence
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.models import work_order

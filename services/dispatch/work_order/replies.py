@@ -20,8 +20,8 @@ from chassis.processing.commands import CommandProcessor, CommandRoute, Outcome,
 from chassis.processing.crash_guard import CrashGuard
 from chassis.processing.loading import Load
 from chassis.refusal import Internal, MalformedRequest, Refusal, Unavailable
-from contracts.commands.dispatch import OrderReceipt
 from contracts.department import ReplyAccepted, ReplyRefused
+from contracts.dispatch.views import OrderReceipt
 from services.dispatch import metrics
 from services.dispatch.work_order.answered import RECONCILED
 from services.dispatch.work_order.callers import department_of

@@ -7,7 +7,7 @@ from uuid import UUID
 import msgspec
 import rfc8785
 
-from contracts.commands.dispatch import ContactRecord, HandInResult
+from contracts.dispatch.commands import ContactRecord, HandInResult
 from contracts.vocabulary import Evidence
 from services.dispatch.work_order.errors import ContactInvalid, EvidenceInvalid
 from services.dispatch.work_order.wording import check_fit, check_length

@@ -6,8 +6,8 @@ from typing import Any
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.loading import Load
-from contracts.commands import dispatch as asked
-from contracts.commands.dispatch import OrderReceipt
+from contracts.dispatch import commands as asked
+from contracts.dispatch.views import OrderReceipt
 from services.dispatch.responsibility.repository import Departments, Responsibilities
 from services.dispatch.work_order import department_handlers as department
 from services.dispatch.work_order import dispatcher_handlers as dispatcher

@@ -5,8 +5,9 @@ from uuid import uuid5
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
 from chassis.local_time import local_day
-from contracts.commands.dispatch import MakeSandboxOrder, OrderReceipt
-from contracts.events.intake import CaseClassified, Classifier
+from contracts.dispatch.commands import MakeSandboxOrder
+from contracts.dispatch.views import OrderReceipt
+from contracts.intake.events import CaseClassified, Classifier
 from contracts.vocabulary import DeadlineReason, Kind, Urgency
 from services.dispatch.deadline.clock import clock_of
 from services.dispatch.responsibility.matrix import SANDBOX, Assignment, assigned_on

@@ -12,7 +12,7 @@ from chassis.principal import Principal
 from chassis.processing.commands import Request
 from chassis.refusal import MalformedRequest, Refusal
 from contracts import department as messages
-from contracts.commands import dispatch as commands
+from contracts.dispatch import commands
 from contracts.envelope import UNREADABLE, CloudEvent, MalformedEvent, decode, decode_data
 from contracts.topology import department_of_user
 from contracts.vocabulary import Role

@@ -8,7 +8,7 @@ from uuid import UUID
 import msgspec
 import rfc8785
 
-from contracts.commands.dispatch import HandInStatement, StatementKind
+from contracts.dispatch.commands import HandInStatement, StatementKind
 from services.dispatch.work_order.errors import LegalBasisUnfit
 from services.dispatch.work_order.wording import check_fit, check_length
 

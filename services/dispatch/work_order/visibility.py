@@ -3,7 +3,7 @@
 import msgspec
 
 from chassis.principal import Principal
-from contracts.commands.orders import EndingView, OrderView, PartView, RequestView
+from contracts.dispatch.views import EndingView, OrderView, PartView, RequestView
 from contracts.vocabulary import Role
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.work_order.decided import due_of

@@ -7,7 +7,7 @@ import msgspec
 
 from chassis.refusal import StaleVersion
 from chassis.working_time import Limit
-from contracts.commands.dispatch import OrderReceipt
+from contracts.dispatch.views import OrderReceipt
 from contracts.vocabulary import DeadlineReason, Kind, Urgency
 from services.dispatch.work_order.errors import UnknownOrder
 from services.dispatch.work_order.lifecycle import State

@@ -5,9 +5,9 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.commands.assemblies import AssemblyState as State
-from contracts.commands.assemblies import EarlierHands
-from contracts.commands.rules import Counts, Electorate, Judged
+from contracts.governance.views.assemblies import AssemblyState as State
+from contracts.governance.views.assemblies import EarlierHands
+from contracts.governance.views.rules import Counts, Electorate, Judged
 
 # Electorates that can meet and vote by a show of hands; owners and elections have votes of their own.
 MEETING = frozenset(

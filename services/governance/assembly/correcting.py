@@ -5,7 +5,8 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.commands.assemblies import CorrectHands, EarlierHands
+from contracts.governance.commands.assemblies import CorrectHands
+from contracts.governance.views.assemblies import EarlierHands
 from services.governance.assembly.assembly import AgendaPoint, Assembly
 from services.governance.assembly.deciding import (
     LONGEST_REASON,

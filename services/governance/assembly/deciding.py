@@ -8,7 +8,7 @@ import msgspec
 
 from chassis.local_time import local_day
 from chassis.refusal import Invalid
-from contracts.commands.assemblies import (
+from contracts.governance.commands.assemblies import (
     AnswerAssemblyObjection,
     ConveneAssembly,
     CountHands,
@@ -17,7 +17,7 @@ from contracts.commands.assemblies import (
     Point,
     ReconveneAssembly,
 )
-from contracts.commands.rules import DecisionRule, Subject
+from contracts.governance.views.rules import DecisionRule, Subject
 from services.governance.assembly.assembly import (
     MEETING,
     MOST_ACTIONS,

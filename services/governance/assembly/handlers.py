@@ -5,9 +5,10 @@ from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
-from contracts.commands import assemblies as asks
-from contracts.commands.assemblies import AssemblyReceipt, PlainAssemblyStep
-from contracts.commands.rules import Electorate
+from contracts.governance.commands import assemblies as asks
+from contracts.governance.commands.assemblies import PlainAssemblyStep
+from contracts.governance.views.assemblies import AssemblyReceipt
+from contracts.governance.views.rules import Electorate
 from services.governance import metrics
 from services.governance.assembly import correcting, deciding
 from services.governance.assembly.assembly import Assembly

@@ -5,8 +5,8 @@ from functools import partial
 
 from chassis import lifecycle
 from chassis.lifecycle import LifeCycle, Trigger
-from contracts.commands.assemblies import AssemblyState as State
-from contracts.events.governance import ResolutionCertified
+from contracts.governance.events import ResolutionCertified
+from contracts.governance.views.assemblies import AssemblyState as State
 from contracts.vocabulary import Role
 from services.governance.assembly import guards
 from services.governance.assembly.guards import Facts

@@ -2,8 +2,8 @@
 
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
-from contracts.commands.assemblies import AssemblyPage, AssemblyView
-from contracts.queries.governance import GetAssembly, ListAssemblies
+from contracts.governance.queries import GetAssembly, ListAssemblies
+from contracts.governance.views.assemblies import AssemblyPage, AssemblyView
 from services.governance import paging
 from services.governance.assembly import reads
 from services.governance.assembly.errors import UnknownAssembly

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from sqlalchemy import Connection
 
-from contracts.commands.assemblies import (
+from contracts.governance.views.assemblies import (
     AssemblyObjectionView,
     AssemblyPage,
     AssemblySummary,

@@ -8,9 +8,9 @@ from msgspec.structs import replace
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import EventRoute, on
-from contracts.commands.assemblies import Action
-from contracts.commands.governance import CertifyResolution
-from contracts.events.intake import CaseEscalated, CaseEvent, CaseMoved, CaseReported, CaseSettled
+from contracts.governance.commands.assemblies import Action
+from contracts.governance.commands.conference import CertifyResolution
+from contracts.intake.events import CaseEscalated, CaseEvent, CaseMoved, CaseReported, CaseSettled
 from services.governance.decided_work.repository import ReportedCase, ReportedCases, WorkItems
 from services.governance.decided_work.work import STATE_AFTER, Source, WorkItem, commission, followed
 from services.governance.reference.repository import Categories, Grid, Grids

@@ -2,8 +2,8 @@
 
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
-from contracts.commands.assemblies import WorkPage
-from contracts.queries.governance import ListDecidedWork
+from contracts.governance.queries import ListDecidedWork
+from contracts.governance.views.assemblies import WorkPage
 from services.governance import paging
 from services.governance.decided_work import reads
 

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from sqlalchemy import Connection
 
-from contracts.commands.assemblies import WorkPage, WorkView
+from contracts.governance.views.assemblies import WorkPage, WorkView
 from services.governance.decided_work.repository import WorkItems
 from services.governance.decided_work.work import WorkItem
 from services.governance.paging import CURSORS, Cursor, page_clause, parameters

@@ -7,10 +7,10 @@ from uuid import UUID, uuid5
 
 import msgspec
 
-from contracts.commands.assemblies import Action
-from contracts.events import intake as events
-from contracts.events.governance import ResolutionCertified
-from contracts.events.intake import CaseEvent
+from contracts.governance.commands.assemblies import Action
+from contracts.governance.events import ResolutionCertified
+from contracts.intake import events
+from contracts.intake.events import CaseEvent
 from services.governance.meeting.certifying import case_id_of
 from services.governance.meeting.meeting import LONGEST_TEXT, SHORTEST_TEXT
 from services.wording import fit_text

@@ -4,7 +4,8 @@ import re
 from collections.abc import Collection, Sequence
 from uuid import UUID
 
-from contracts.commands.elections import Candidate, NominatedBy, RunOff
+from contracts.governance.commands.elections import Candidate
+from contracts.governance.views.elections import NominatedBy, RunOff
 from services.governance.election.errors import (
     CandidateTwice,
     CodeUnfit,

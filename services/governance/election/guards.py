@@ -1,7 +1,7 @@
 """The conditions that elections add to the steps of a vote. Pure."""
 
-from contracts.commands.elections import ELECTING
-from contracts.commands.rules import Subject
+from contracts.governance.views.elections import ELECTING
+from contracts.governance.views.rules import Subject
 from services.governance.election.candidates import MOST_SEATS
 from services.governance.election.errors import (
     NoCandidates,

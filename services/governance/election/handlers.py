@@ -4,13 +4,13 @@ from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
-from contracts.commands.elections import (
+from contracts.governance.commands.elections import (
     GiveMandate,
     NameCandidates,
     RevokeMandate,
     WithdrawCandidate,
 )
-from contracts.commands.votes import VoteReceipt
+from contracts.governance.views.votes import VoteReceipt
 from services.governance.election import mandates, naming
 from services.governance.election.repository import (
     MandateStore,

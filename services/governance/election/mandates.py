@@ -12,8 +12,8 @@ import msgspec
 
 from chassis.principal import Principal
 from chassis.refusal import NotFound
-from contracts.commands.elections import GiveMandate, RevokeMandate
-from contracts.commands.rules import DecisionRule
+from contracts.governance.commands.elections import GiveMandate, RevokeMandate
+from contracts.governance.views.rules import DecisionRule
 from services.governance.election.errors import (
     HolderUnfit,
     MandateGiven,

@@ -8,8 +8,8 @@ import msgspec
 
 from chassis.principal import Principal
 from chassis.refusal import Invalid
-from contracts.commands.elections import Candidate, NameCandidates, WithdrawCandidate
-from contracts.commands.rules import Subject
+from contracts.governance.commands.elections import Candidate, NameCandidates, WithdrawCandidate
+from contracts.governance.views.rules import Subject
 from services.governance.election.candidates import slate, stand_again
 from services.governance.election.errors import HoldsMandate, NamedAlready, NoRunOff
 from services.governance.standing import account_of

@@ -2,8 +2,8 @@
 
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
-from contracts.commands.elections import Mandates
-from contracts.queries.governance import ListMandates
+from contracts.governance.queries import ListMandates
+from contracts.governance.views.elections import Mandates
 from services.governance.election.repository import published
 from services.governance.vote import reads
 from services.governance.vote.errors import UnknownVote

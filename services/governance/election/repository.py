@@ -9,7 +9,7 @@ import sqlalchemy as sa
 from chassis.data import bulk, direct
 from chassis.data.store import Change, Journal, Store
 from chassis.data.table_store import columns
-from contracts.commands.elections import MandateView
+from contracts.governance.views.elections import MandateView
 from services.governance.election.mandates import Mandate
 
 metadata = sa.MetaData()

@@ -11,9 +11,9 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
-from contracts.commands import funds as asks
-from contracts.commands.funds import EntryKind, Fund, LedgerReceipt
-from contracts.commands.tasks import TaskReceipt
+from contracts.governance.commands import funds as asks
+from contracts.governance.views.funds import EntryKind, Fund, LedgerReceipt
+from contracts.governance.views.tasks import TaskReceipt
 from contracts.vocabulary import Role
 from services.governance.funds import ledger
 from services.governance.funds.errors import MoneyNotLate

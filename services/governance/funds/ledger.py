@@ -13,7 +13,8 @@ from uuid import UUID
 import msgspec
 
 from chassis.refusal import Invalid
-from contracts.commands.funds import MOST_FEN, PARTY_PERCENT, EntryKind, Fund
+from contracts.governance.commands.funds import MOST_FEN, PARTY_PERCENT
+from contracts.governance.views.funds import EntryKind, Fund
 from services.governance.funds.errors import NotEnoughMoney
 
 # No code of a place has a colon.

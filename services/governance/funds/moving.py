@@ -3,8 +3,8 @@
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
-from contracts.commands.funds import EntryKind, Fund
-from contracts.events.registry import ReorganisationInForce
+from contracts.governance.views.funds import EntryKind, Fund
+from contracts.registry.events import ReorganisationInForce
 from services.governance.funds.ledger import BUDGET, Account, Transfer, after, divided
 
 

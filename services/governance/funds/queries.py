@@ -14,8 +14,8 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden, Invalid, NotFound
-from contracts.commands.funds import Accounts, Balance, Balances, FundStatement, LedgerLine, TaskMoney
-from contracts.queries.funds import GetAccounts, GetBooks, ListBalances
+from contracts.governance.queries import GetAccounts, GetBooks, ListBalances
+from contracts.governance.views.funds import Accounts, Balance, Balances, FundStatement, LedgerLine, TaskMoney
 from contracts.vocabulary import Role
 from services.governance import paging
 from services.governance.reorganisation.repository import is_known

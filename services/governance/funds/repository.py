@@ -8,7 +8,7 @@ from sqlalchemy import Connection
 
 from chassis.data import direct
 from chassis.data.table_store import TableJournal
-from contracts.commands.funds import EntryKind, Fund
+from contracts.governance.views.funds import EntryKind, Fund
 from services.governance.funds.ledger import Account, Balances, Transfer, after
 
 metadata = sa.MetaData()

@@ -9,8 +9,8 @@ from typing import NamedTuple
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Refusal
-from contracts.commands.decision_actions import DecisionAction, DecisionLack
-from contracts.commands.hearings import HearingState as State
+from contracts.governance.views.actions import DecisionAction, DecisionLack
+from contracts.governance.views.hearings import HearingState as State
 from services.governance.errors import QuorumMissed, TooEarly
 from services.governance.hearing.errors import (
     OpinionsUnanswered,

@@ -7,8 +7,9 @@ import msgspec
 
 from chassis.local_time import first_moment, local_day
 from chassis.refusal import IllegalTransition, Invalid
-from contracts.commands.hearings import NoticeHearing, Side
-from contracts.commands.topics import TopicState
+from contracts.governance.commands.hearings import NoticeHearing
+from contracts.governance.views.hearings import Side
+from contracts.governance.views.topics import TopicState
 from contracts.vocabulary import Role
 from services.governance.errors import NoticeTooShort, QuorumMissed, TooEarly
 from services.governance.hearing.errors import (

@@ -6,9 +6,9 @@ from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
-from contracts.commands import hearings as asks
-from contracts.commands.hearings import HearingReceipt, HearingState
-from contracts.commands.topics import TopicState
+from contracts.governance.commands import hearings as asks
+from contracts.governance.views.hearings import HearingReceipt, HearingState
+from contracts.governance.views.topics import TopicState
 from services.governance import metrics
 from services.governance.decided_work.handlers import commission_all
 from services.governance.decided_work.repository import WorkItems

@@ -5,8 +5,8 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.commands.hearings import Answered, Capacity, Side
-from contracts.commands.hearings import HearingState as State
+from contracts.governance.views.hearings import Answered, Capacity, Side
+from contracts.governance.views.hearings import HearingState as State
 from contracts.vocabulary import Evidence
 
 # Local hearing rules: a notice of ten days, a third interested or public, two thirds present.

@@ -9,8 +9,8 @@ from functools import partial
 
 from chassis import lifecycle
 from chassis.lifecycle import LifeCycle, Trigger
-from contracts.commands.hearings import HearingState as State
-from contracts.events.governance import ResolutionCertified
+from contracts.governance.events import ResolutionCertified
+from contracts.governance.views.hearings import HearingState as State
 from contracts.vocabulary import Role
 from services.governance.hearing import guards
 from services.governance.hearing.guards import Facts

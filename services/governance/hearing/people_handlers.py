@@ -5,8 +5,8 @@ from operator import attrgetter
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
-from contracts.commands import hearings as asks
-from contracts.commands.hearings import HearingReceipt, RegistrationReceipt
+from contracts.governance.commands import hearings as asks
+from contracts.governance.views.hearings import HearingReceipt, RegistrationReceipt
 from contracts.vocabulary import Role
 from services.governance.hearing import taking_part
 from services.governance.hearing.errors import NotPresent, UnknownRegistration

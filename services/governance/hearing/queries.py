@@ -4,7 +4,15 @@ from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
-from contracts.commands.hearing_views import (
+from contracts.governance.queries import (
+    GetDraw,
+    GetHearing,
+    ListHearingActions,
+    ListHearingDrafts,
+    ListHearings,
+    ListRegistrations,
+)
+from contracts.governance.views.hearings import (
     Draw,
     HearingActions,
     HearingDraft,
@@ -12,14 +20,6 @@ from contracts.commands.hearing_views import (
     HearingView,
     Registrations,
     RegistrationView,
-)
-from contracts.queries.governance import (
-    GetDraw,
-    GetHearing,
-    ListHearingActions,
-    ListHearingDrafts,
-    ListHearings,
-    ListRegistrations,
 )
 from contracts.vocabulary import Role
 from services.governance import paging

@@ -6,9 +6,9 @@ import msgspec
 from sqlalchemy import Connection
 
 from chassis.data import direct
-from contracts.commands import hearing_views as views
-from contracts.commands.hearings import HearingState as State
-from contracts.commands.topics import TopicState
+from contracts.governance.views import hearings as views
+from contracts.governance.views.hearings import HearingState as State
+from contracts.governance.views.topics import TopicState
 from services.governance.decided_work import reads as work
 from services.governance.hearing.hearing import Hearing, Minutes, Registration
 from services.governance.hearing.repository import Hearings, Registrations

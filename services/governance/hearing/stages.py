@@ -8,13 +8,8 @@ from uuid import UUID
 import msgspec
 
 from chassis.refusal import Invalid
-from contracts.commands.hearings import (
-    Answered,
-    DraftHearing,
-    EditHearing,
-    NoticeHearing,
-    PlainStep,
-)
+from contracts.governance.commands.hearings import DraftHearing, EditHearing, NoticeHearing, PlainStep
+from contracts.governance.views.hearings import Answered
 from services.governance.hearing.drawing import draw
 from services.governance.hearing.errors import UnknownOpinion
 from services.governance.hearing.guards import Facts, ends_at, paused_s, speech_of

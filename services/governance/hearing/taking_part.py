@@ -6,7 +6,7 @@ from uuid import UUID
 import msgspec
 
 from chassis.refusal import Invalid
-from contracts.commands.hearings import RecordOpinion, RegisterForHearing, SignMinutes
+from contracts.governance.commands.hearings import RecordOpinion, RegisterForHearing, SignMinutes
 from contracts.vocabulary import Evidence
 from services.governance.hearing.errors import RegisteredBefore
 from services.governance.hearing.guards import Facts

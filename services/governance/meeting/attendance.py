@@ -5,7 +5,7 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.commands.governance import TakeAttendance
+from contracts.governance.commands.conference import TakeAttendance
 from services.governance.errors import QuorumMissed
 from services.governance.meeting.errors import AttendanceUnfit, UnknownMeeting
 from services.governance.meeting.meeting import Meeting

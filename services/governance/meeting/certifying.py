@@ -6,8 +6,8 @@ from uuid import UUID, uuid5
 
 import msgspec
 
-from contracts.commands.governance import CertifyResolution
-from contracts.events.governance import ResolutionCertified
+from contracts.governance.commands.conference import CertifyResolution
+from contracts.governance.events import ResolutionCertified
 from services.governance.meeting.errors import DueBeforeMeeting, UnknownMeeting
 from services.governance.meeting.meeting import LONGEST_TEXT, SHORTEST_TEXT, Meeting
 from services.wording import fit_text

@@ -7,18 +7,20 @@ from chassis.lifecycle import Trigger
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.events import EventRoute, on
 from chassis.refusal import Forbidden
-from contracts.commands.governance import (
+from contracts.governance.commands.conference import (
     AdoptResolution,
-    AttendanceReceipt,
-    CertifiedReceipt,
     CertifyResolution,
     ConveneMeeting,
     DeclineItem,
-    MeetingReceipt,
-    ResolutionReceipt,
     TakeAttendance,
 )
-from contracts.events.intake import CaseEscalated
+from contracts.governance.views.conference import (
+    AttendanceReceipt,
+    CertifiedReceipt,
+    MeetingReceipt,
+    ResolutionReceipt,
+)
+from contracts.intake.events import CaseEscalated
 from services.governance import metrics
 from services.governance.decided_work.handlers import follow, known_place
 from services.governance.decided_work.repository import WorkItems

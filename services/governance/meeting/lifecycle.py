@@ -8,7 +8,7 @@ import msgspec
 
 from chassis import lifecycle
 from chassis.lifecycle import LifeCycle, Trigger
-from contracts.events.governance import ResolutionAdopted, ResolutionDeclined
+from contracts.governance.events import ResolutionAdopted, ResolutionDeclined
 from services.governance.meeting.errors import DueBeforeMeeting
 
 

@@ -7,9 +7,9 @@ from uuid import UUID, uuid5
 import msgspec
 
 from chassis.lifecycle import Trigger
-from contracts.commands.governance import AdoptResolution, ConveneMeeting, DeclineItem
-from contracts.events.governance import ResolutionAdopted, ResolutionDeclined
-from contracts.events.intake import CaseEscalated
+from contracts.governance.commands.conference import AdoptResolution, ConveneMeeting, DeclineItem
+from contracts.governance.events import ResolutionAdopted, ResolutionDeclined
+from contracts.intake.events import CaseEscalated
 from services.governance.errors import AlreadyResolved
 from services.governance.meeting.errors import UnknownItem
 from services.governance.meeting.lifecycle import RESOLVED, By, Facts, State, Step, transition

@@ -4,8 +4,8 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
-from contracts.commands.governance import Agenda
-from contracts.queries.governance import GetAgenda
+from contracts.governance.queries import GetAgenda
+from contracts.governance.views.conference import Agenda
 from contracts.vocabulary import Role
 from services.governance.meeting import reads
 from services.governance.meeting.lifecycle import OPEN

@@ -9,7 +9,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data import direct
-from contracts.commands.governance import Agenda, AgendaItem, CertifiedView, MeetingView
+from contracts.governance.views.conference import Agenda, AgendaItem, CertifiedView, MeetingView
 from services.governance.meeting.attendance import Attendance, has_quorum
 from services.governance.meeting.repository import Attendances
 

@@ -2,7 +2,7 @@
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import EventRoute, on
-from contracts.events.registry import CategoryDefined, DepartmentDefined, PlaceDefined, Tier
+from contracts.registry.events import CategoryDefined, DepartmentDefined, PlaceDefined, Tier
 from services.governance.reference.repository import (
     Categories,
     Category,

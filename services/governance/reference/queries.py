@@ -2,7 +2,7 @@
 
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
-from contracts.queries.governance import CountReferences, ReferenceCounts
+from contracts.governance.queries import CountReferences, ReferenceCounts
 from services.governance.reference.repository import counts
 
 

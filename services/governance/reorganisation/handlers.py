@@ -10,9 +10,9 @@ from chassis.principal import Principal
 from chassis.processing.events import EventRoute, on
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
-from contracts.commands.funds import CivicEffects, FundsChange
-from contracts.events.registry import ReorganisationInForce, RepresentativesElected
-from contracts.queries.funds import GetCivicEffects
+from contracts.governance.queries import GetCivicEffects
+from contracts.governance.views.funds import CivicEffects, FundsChange
+from contracts.registry.events import ReorganisationInForce, RepresentativesElected
 from contracts.vocabulary import Role
 from services.governance.funds import repository as funds
 from services.governance.funds.ledger import Transfer, after

@@ -11,8 +11,8 @@ from chassis.data import direct
 from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.refusal import Forbidden
-from contracts.commands.funds import UnderWay
-from contracts.events.registry import ReorganisationInForce
+from contracts.governance.views.funds import UnderWay
+from contracts.registry.events import ReorganisationInForce
 
 _HEIR = "%(heirs)s::jsonb ->> community"
 # By table: what has not ended yet, and who finishes it. The vote of a grid goes with the grid.

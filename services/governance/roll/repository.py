@@ -10,7 +10,7 @@ from sqlalchemy.dialects.postgresql import ARRAY, TIMESTAMP
 from chassis.data import bulk
 from chassis.data.store import Journal, Store
 from chassis.data.table_store import TableStore
-from contracts.events.registry import RollEntry
+from contracts.registry.events import RollEntry
 from services.governance.roll.roll import Roll
 
 metadata = sa.MetaData()

@@ -7,9 +7,9 @@ from uuid import UUID
 import msgspec
 
 from chassis.crypto.merkle import Frontier, leaf_hash
-from contracts.commands.rules import DecisionRule, Electorate
-from contracts.events.governance import RollRequested
-from contracts.events.registry import RollAnswered, RollEntry
+from contracts.governance.events import RollRequested
+from contracts.governance.views.rules import DecisionRule, Electorate
+from contracts.registry.events import RollAnswered, RollEntry
 from contracts.roll import area_of, leaves
 from contracts.vocabulary import RollKind
 

@@ -5,7 +5,7 @@ from operator import ge, gt, le
 
 import msgspec
 
-from contracts.commands.rules import (
+from contracts.governance.views.rules import (
     Comparison,
     Counts,
     DecisionRule,

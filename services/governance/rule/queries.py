@@ -6,8 +6,8 @@ from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.local_time import local_day
 from chassis.processing.queries import answer_anyone
-from contracts.commands.rules import DecisionRules, RuleView, Verdict
-from contracts.queries.governance import JudgeCounts, ListDecisionRules
+from contracts.governance.queries import JudgeCounts, ListDecisionRules
+from contracts.governance.views.rules import DecisionRules, RuleView, Verdict
 from services.governance.rule.deciding import what_if
 from services.governance.rule.rules import rule_hash, rule_of, rules_in_force
 

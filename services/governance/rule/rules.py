@@ -13,14 +13,7 @@ from typing import NamedTuple
 import msgspec
 import rfc8785
 
-from contracts.commands.rules import (
-    Comparison,
-    DecisionRule,
-    Electorate,
-    Inequality,
-    Subject,
-    Term,
-)
+from contracts.governance.views.rules import Comparison, DecisionRule, Electorate, Inequality, Subject, Term
 from services.governance.rule.errors import UnknownRule
 
 # 居委会组织法 2026 article 34; for the other sets this product's own minimum.

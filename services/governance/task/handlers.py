@@ -5,7 +5,8 @@ from operator import attrgetter
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Forbidden
-from contracts.commands.tasks import ProposeTask, TaskReceipt
+from contracts.governance.commands.tasks import ProposeTask
+from contracts.governance.views.tasks import TaskReceipt
 from contracts.vocabulary import Role
 from services.governance import metrics
 from services.governance.funds.repository import Ledger

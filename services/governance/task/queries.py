@@ -3,8 +3,8 @@
 from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
-from contracts.commands.tasks import EntryList, EntryView, TaskPage, TaskView
-from contracts.queries.governance import GetEntryList, ListTasks
+from contracts.governance.queries import GetEntryList, ListTasks
+from contracts.governance.views.tasks import EntryList, EntryView, TaskPage, TaskView
 from services.governance import paging
 from services.governance.paging import CURSORS, Cursor, page_clause, parameters
 from services.governance.task.task import ENTRY_LIST

@@ -10,7 +10,7 @@ import msgspec
 
 from chassis.local_time import local_day
 from chassis.refusal import Invalid
-from contracts.commands.tasks import ProposeTask
+from contracts.governance.commands.tasks import ProposeTask
 from services.governance.task.errors import NotOnEntryList
 from services.wording import fit_text
 

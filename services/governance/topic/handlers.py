@@ -6,15 +6,15 @@ from uuid import UUID
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Forbidden
-from contracts.commands.topics import (
+from contracts.governance.commands.topics import (
     AdmitTopic,
     DeclineTopic,
     RaiseTopic,
     RetractSupport,
     SupportTopic,
-    TopicReceipt,
     WithdrawTopic,
 )
+from contracts.governance.views.topics import TopicReceipt
 from contracts.vocabulary import Role
 from services.governance import metrics
 from services.governance.decided_work.repository import ReportedCases

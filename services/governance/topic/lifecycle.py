@@ -5,7 +5,7 @@ from functools import partial
 
 from chassis import lifecycle
 from chassis.lifecycle import LifeCycle, Trigger
-from contracts.commands.topics import TopicState as State
+from contracts.governance.views.topics import TopicState as State
 from contracts.vocabulary import Role
 from services.governance.topic import guards
 from services.governance.topic.guards import Facts

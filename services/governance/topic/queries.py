@@ -4,20 +4,20 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden
-from contracts.commands.topics import (
+from contracts.governance.queries import (
+    GetTopic,
+    ListSubjects,
+    ListTopicActions,
+    ListTopics,
+    ListTopicsOfCommunity,
+)
+from contracts.governance.views.topics import (
     Subjects,
     SubjectView,
     TopicActions,
     TopicPage,
     TopicState,
     TopicView,
-)
-from contracts.queries.governance import (
-    GetTopic,
-    ListSubjects,
-    ListTopicActions,
-    ListTopics,
-    ListTopicsOfCommunity,
 )
 from services.governance import paging
 from services.governance.standing import sees

@@ -5,7 +5,7 @@ from uuid import UUID
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from contracts.commands.topics import TopicPage, TopicState, TopicView
+from contracts.governance.views.topics import TopicPage, TopicState, TopicView
 from services.governance.paging import CURSORS, Cursor, page_clause, parameters
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import Topic, may_be_decided

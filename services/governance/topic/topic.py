@@ -7,8 +7,8 @@ from uuid import UUID
 import msgspec
 
 from chassis.refusal import Refusal
-from contracts.commands.topics import AdmitTopic, DeclineTopic, RaiseTopic
-from contracts.commands.topics import TopicState as State
+from contracts.governance.commands.topics import AdmitTopic, DeclineTopic, RaiseTopic
+from contracts.governance.views.topics import TopicState as State
 from contracts.vocabulary import Role
 from services.governance.standing import Actor
 from services.governance.topic.errors import UnknownTopic

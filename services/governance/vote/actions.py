@@ -9,8 +9,8 @@ import msgspec
 from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Refusal
-from contracts.commands.decision_actions import DecisionAction, DecisionLack
-from contracts.commands.rules import DecisionRule
+from contracts.governance.views.actions import DecisionAction, DecisionLack
+from contracts.governance.views.rules import DecisionRule
 from services.governance.errors import AlreadyResolved, ObjectionsOpen, RuleUnfit, TooEarly
 from services.governance.roll.roll import Roll
 from services.governance.rule.rules import rules_in_force

@@ -16,7 +16,7 @@ import sqlalchemy as sa
 from chassis.data import bulk, direct
 from chassis.data.store import Change, Journal, Store
 from chassis.data.table_store import TableStore, columns
-from contracts.commands.votes import BallotMode
+from contracts.governance.views.votes import BallotMode
 from services.governance.vote.ballot import Ballot
 from services.governance.vote.casting import OpenBallot, Participation
 from services.governance.vote.models import ballot, ballot_box, open_ballot, participation

@@ -15,10 +15,9 @@ import msgspec
 import rfc8785
 
 from chassis.crypto import merkle
-from contracts.commands.elections import Elected
-from contracts.commands.rules import Counts, DecisionRule, Outcome
-from contracts.commands.vote_views import VoteCorrection
-from contracts.commands.votes import BallotMode
+from contracts.governance.views.elections import Elected
+from contracts.governance.views.rules import Counts, DecisionRule, Outcome
+from contracts.governance.views.votes import BallotMode, VoteCorrection
 from contracts.vocabulary import RollKind
 from services.governance.rule.rules import rule_hash
 from services.governance.vote.ballot import Ballot, leaf_of

@@ -7,8 +7,8 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer_in_context
 from chassis.refusal import Forbidden, NotFound
-from contracts.commands.bundles import Audience, BundlePart, BundleView
-from contracts.queries.governance import GetBundle, GetBundlePart
+from contracts.governance.queries import GetBundle, GetBundlePart
+from contracts.governance.views.votes import Audience, BundlePart, BundleView
 from contracts.vocabulary import Role
 from services.governance.standing import account_of
 from services.governance.vote import bundles, reads

@@ -9,7 +9,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data import bulk
-from contracts.commands.bundles import Audience, BundleView
+from contracts.governance.views.votes import Audience, BundleView
 from services.governance.vote.bundling import File
 from services.governance.vote.models import bundle, bundle_part
 

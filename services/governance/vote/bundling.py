@@ -7,10 +7,8 @@ from typing import NamedTuple
 from uuid import UUID
 
 from contracts import roll as rolls
-from contracts.commands.bundles import Audience
-from contracts.commands.vote_views import VoteCorrection
-from contracts.commands.votes import BallotMode
-from contracts.events.registry import RollEntry
+from contracts.governance.views.votes import Audience, BallotMode, VoteCorrection
+from contracts.registry.events import RollEntry
 from services.governance.roll.roll import Roll
 from services.governance.vote.ballot import Ballot
 from services.governance.vote.bundle import (

@@ -10,8 +10,9 @@ from uuid import UUID
 import msgspec
 
 from chassis.principal import Principal
-from contracts.commands.votes import BallotMode, CastBallot, Standing
-from contracts.events.registry import RollEntry
+from contracts.governance.commands.votes import CastBallot
+from contracts.governance.views.votes import BallotMode, Standing
+from contracts.registry.events import RollEntry
 from services.governance.standing import account_of
 from services.governance.vote.ballot import Ballot
 from services.governance.vote.errors import (

@@ -4,8 +4,9 @@ from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
-from contracts.commands.votes import BallotMode, BallotReceipt, CastBallot, Standing
-from contracts.events.registry import RollEntry
+from contracts.governance.commands.votes import CastBallot
+from contracts.governance.views.votes import BallotMode, BallotReceipt, Standing
+from contracts.registry.events import RollEntry
 from services.governance import metrics
 from services.governance.election.repository import MandateStore
 from services.governance.roll.repository import Electorate

@@ -6,7 +6,7 @@ import sqlalchemy as sa
 
 from chassis.data import direct
 from chassis.data.table_store import TableJournal
-from contracts.commands.vote_views import EarlierCount, EarlierNotice, VoteCorrection
+from contracts.governance.views.votes import EarlierCount, EarlierNotice, VoteCorrection
 from services.governance.vote.models import correction
 from services.governance.vote.vote import Vote
 

@@ -7,9 +7,9 @@ from typing import NamedTuple
 import msgspec
 
 from chassis.principal import Principal
-from contracts.commands.elections import Elected, RunOff
-from contracts.commands.rules import Counts, Outcome
-from contracts.commands.vote_views import Totals
+from contracts.governance.views.elections import Elected, RunOff
+from contracts.governance.views.rules import Counts, Outcome
+from contracts.governance.views.votes import Totals
 from contracts.vocabulary import RollKind
 from services.governance.roll.roll import Roll
 from services.governance.rule.deciding import decide, is_valid

@@ -8,9 +8,9 @@ import msgspec
 from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
-from contracts.commands import votes as asks
-from contracts.commands.elections import ELECTING, RunOff
-from contracts.commands.rules import Subject
+from contracts.governance.commands import votes as asks
+from contracts.governance.views.elections import ELECTING, RunOff
+from contracts.governance.views.rules import Subject
 from services.governance.topic import wording
 from services.governance.topic.subjects import subject_of
 from services.governance.topic.topic import Topic

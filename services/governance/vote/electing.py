@@ -6,8 +6,8 @@ from operator import itemgetter
 
 import msgspec
 
-from contracts.commands.elections import Elected, RunOff
-from contracts.commands.rules import Counts, DecisionRule, Outcome
+from contracts.governance.views.elections import Elected, RunOff
+from contracts.governance.views.rules import Counts, DecisionRule, Outcome
 from services.governance.rule.deciding import decide, is_valid
 from services.governance.vote.tally import Total
 

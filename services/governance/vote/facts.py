@@ -4,9 +4,9 @@ from datetime import date, datetime
 
 import msgspec
 
-from contracts.commands.elections import RunOff
-from contracts.commands.rules import DecisionRule, Outcome, Subject
-from contracts.commands.votes import BallotMode
+from contracts.governance.views.elections import RunOff
+from contracts.governance.views.rules import DecisionRule, Outcome, Subject
+from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import RollKind
 from services.governance.roll.roll import Roll
 from services.governance.topic.wording import Recognised

@@ -6,8 +6,8 @@ Days are those of the vote's rule, each of 24 hours.
 from datetime import datetime, timedelta
 from itertools import pairwise
 
-from contracts.commands.rules import DecisionRule, Subject
-from contracts.commands.votes import BallotMode
+from contracts.governance.views.rules import DecisionRule, Subject
+from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import RollKind
 from services.governance.errors import AlreadyResolved, ObjectionsOpen, RuleUnfit, TooEarly
 from services.governance.roll.roll import for_whom

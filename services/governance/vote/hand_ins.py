@@ -7,7 +7,7 @@ import sqlalchemy as sa
 
 from chassis.data import direct
 from chassis.data.table_store import TableJournal
-from contracts.commands import paper
+from contracts.governance.views import paper
 from services.governance.vote.models import hand_in_correction
 
 # What was entered of an open vote's slip was entered for somebody else, too.

@@ -11,10 +11,10 @@ from chassis.lifecycle import Trigger
 from chassis.local_time import local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.events import EventRoute, on
-from contracts.commands import votes as asks
-from contracts.commands.votes import About, ObjectionReceipt, VoteReceipt
-from contracts.events.governance import VoteNoticeVoided
-from contracts.events.registry import RollAnswered
+from contracts.governance.commands import votes as asks
+from contracts.governance.events import VoteNoticeVoided
+from contracts.governance.views.votes import About, ObjectionReceipt, VoteReceipt
+from contracts.registry.events import RollAnswered
 from contracts.rpc import Command
 from services.governance.reference.repository import Grids
 from services.governance.reorganisation.repository import has_ended, refuse_if_ended

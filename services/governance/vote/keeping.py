@@ -5,8 +5,9 @@ from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.refusal import StaleVersion
-from contracts.commands.votes import BallotMode, EditDraft, VoteReceipt, VoteRequest
-from contracts.events.governance import VoterEvent
+from contracts.governance.commands.votes import EditDraft, VoteRequest
+from contracts.governance.events import VoterEvent
+from contracts.governance.views.votes import BallotMode, VoteReceipt
 from services.governance import metrics
 from services.governance.roll.repository import Rolls
 from services.governance.roll.roll import Roll

@@ -8,7 +8,7 @@ from functools import partial
 
 from chassis import lifecycle
 from chassis.lifecycle import LifeCycle, Trigger
-from contracts.events.governance import (
+from contracts.governance.events import (
     ResolutionCertified,
     RollRequested,
     VoteAnnounced,

@@ -4,8 +4,8 @@ from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
-from contracts.commands.own_data import OwnVote, OwnVotes
-from contracts.queries.governance import ListOwnVotes
+from contracts.governance.queries import ListOwnVotes
+from contracts.governance.views.privacy import OwnVote, OwnVotes
 from services.governance.standing import account_of
 
 # An open ballot is told once its vote is counted, as to the other owners. Nothing leads to a secret one.

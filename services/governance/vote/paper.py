@@ -12,17 +12,17 @@ import msgspec
 
 from chassis.principal import Principal
 from chassis.refusal import IllegalTransition, Invalid
-from contracts.commands.paper import (
+from contracts.governance.commands.paper import (
     CorrectHandIn,
     EnterSlip,
     HandInPaper,
     RecordHandOut,
     ResolveSlip,
     SlipEntry,
-    SlipStage,
 )
-from contracts.commands.votes import BallotMode
-from contracts.events.registry import RollEntry
+from contracts.governance.views.paper import SlipStage
+from contracts.governance.views.votes import BallotMode
+from contracts.registry.events import RollEntry
 from contracts.vocabulary import Role
 from services.governance.standing import account_of, acting_in
 from services.governance.vote.casting import Channel, Participation, refuse_choice, refuse_unless_open

@@ -5,17 +5,14 @@ from uuid import UUID, uuid4
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
-from contracts.commands.paper import (
+from contracts.governance.commands.paper import (
     CorrectHandIn,
     EnterSlip,
     HandInPaper,
-    HandInReceipt,
-    HandOutReceipt,
-    PaperChannel,
     RecordHandOut,
     ResolveSlip,
-    SlipReceipt,
 )
+from contracts.governance.views.paper import HandInReceipt, HandOutReceipt, PaperChannel, SlipReceipt
 from services.governance import metrics
 from services.governance.roll.repository import Electorate
 from services.governance.standing import account_of

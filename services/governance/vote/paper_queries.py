@@ -6,8 +6,8 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
-from contracts.commands.paper import Entered, Slips, SlipStage, SlipView
-from contracts.queries.governance import ListSlips
+from contracts.governance.queries import ListSlips
+from contracts.governance.views.paper import Entered, Slips, SlipStage, SlipView
 from contracts.vocabulary import Role
 from services.governance.standing import account_of
 from services.governance.vote import hand_ins, hand_outs, reads, slips

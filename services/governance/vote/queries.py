@@ -10,8 +10,18 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Invalid
-from contracts.commands.elections import Candidate, CandidateView
-from contracts.commands.vote_views import (
+from contracts.governance.commands.elections import Candidate
+from contracts.governance.queries import (
+    GetVote,
+    ListEntitlements,
+    ListObjections,
+    ListVoteActions,
+    ListVotes,
+    ListVotesForCaller,
+)
+from contracts.governance.views.elections import CandidateView
+from contracts.governance.views.votes import (
+    About,
     Entitlements,
     Objections,
     RollView,
@@ -19,15 +29,6 @@ from contracts.commands.vote_views import (
     VoteItem,
     VotePage,
     VoteView,
-)
-from contracts.commands.votes import About
-from contracts.queries.governance import (
-    GetVote,
-    ListEntitlements,
-    ListObjections,
-    ListVoteActions,
-    ListVotes,
-    ListVotesForCaller,
 )
 from contracts.vocabulary import Role
 from services.governance.decided_work import reads as works

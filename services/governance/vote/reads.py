@@ -7,7 +7,8 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data import direct
-from contracts.commands.vote_views import (
+from contracts.governance.views.votes import (
+    About,
     AnsweredObjection,
     EntitlementView,
     ObjectionView,
@@ -16,7 +17,6 @@ from contracts.commands.vote_views import (
     VoteStep,
     VoteSummary,
 )
-from contracts.commands.votes import About
 from services.governance.paging import CURSORS, Cursor, page_clause, parameters
 from services.governance.vote.repository import Votes
 from services.governance.vote.results import AllObjected

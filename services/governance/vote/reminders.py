@@ -6,7 +6,7 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import the_system
 from contracts.envelope import uuid7
-from contracts.events.governance import VoteNotCounted
+from contracts.governance.events import VoteNotCounted
 
 # A vote that is locked is in somebody's hands just now; if nobody begins the count, the next run finds it.
 _REMIND = text("""

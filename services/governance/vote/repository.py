@@ -7,7 +7,7 @@ from uuid import UUID
 import sqlalchemy as sa
 
 from chassis.data.table_store import TableJournal, TableStore
-from contracts.commands.votes import About
+from contracts.governance.views.votes import About
 from services.governance.vote.models import objection, vote, vote_timeline
 from services.governance.vote.results import Objection
 from services.governance.vote.vote import Objected, Vote

@@ -5,9 +5,9 @@ from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
-from contracts.commands import votes as asks
-from contracts.commands.assemblies import Action
-from contracts.commands.votes import About, BallotMode, CertifiedVote, VoteReceipt
+from contracts.governance.commands import votes as asks
+from contracts.governance.commands.assemblies import Action
+from contracts.governance.views.votes import About, BallotMode, CertifiedVote, VoteReceipt
 from services.governance.decided_work.handlers import commission_all
 from services.governance.decided_work.work import Origin, Source
 from services.governance.reference.repository import Categories, Grids

@@ -7,9 +7,9 @@ from uuid import UUID
 import msgspec
 
 from chassis.principal import Principal
-from contracts.commands import votes as asks
-from contracts.commands.votes import About
-from contracts.events.governance import VoteObjectionAnswered
+from contracts.governance.commands import votes as asks
+from contracts.governance.events import VoteObjectionAnswered
+from contracts.governance.views.votes import About
 from services.governance.roll.roll import Roll
 from services.governance.standing import account_of
 from services.governance.vote.lifecycle import By, State, Step, transition

@@ -2,8 +2,8 @@
 
 from datetime import datetime, timedelta
 
-from contracts.commands.rules import DecisionRule
-from contracts.commands.votes import BallotMode
+from contracts.governance.views.rules import DecisionRule
+from contracts.governance.views.votes import BallotMode
 from services.governance.vote.errors import (
     DayTooFar,
     ObjectionUpheld,

@@ -11,8 +11,8 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import the_system
 from chassis.processing.faults import is_infrastructure_error
-from contracts.commands.vote_views import EarlierCount, VoteCorrection
 from contracts.envelope import uuid7
+from contracts.governance.views.votes import EarlierCount, VoteCorrection
 from services.governance.roll.repository import Entries
 from services.governance.vote import bundles, corrections, reads
 from services.governance.vote.ballot import Ballot

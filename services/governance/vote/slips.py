@@ -7,7 +7,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data.table_store import TableStore
-from contracts.commands.votes import BallotMode
+from contracts.governance.views.votes import BallotMode
 from services.governance.vote.models import paper_slip
 from services.governance.vote.paper import Slip
 from services.governance.vote.tally import Total

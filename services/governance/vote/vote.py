@@ -9,11 +9,11 @@ import msgspec
 from chassis.lifecycle import Trigger
 from chassis.local_time import local_day
 from chassis.principal import Principal
-from contracts.commands import votes as asks
-from contracts.commands.elections import ELECTING, Candidate, Elected, RunOff
-from contracts.commands.rules import Counts, DecisionRule, Outcome, Subject
-from contracts.commands.vote_views import Totals
-from contracts.commands.votes import BallotMode
+from contracts.governance.commands import votes as asks
+from contracts.governance.commands.elections import Candidate
+from contracts.governance.views.elections import ELECTING, Elected, RunOff
+from contracts.governance.views.rules import Counts, DecisionRule, Outcome, Subject
+from contracts.governance.views.votes import BallotMode, Totals
 from contracts.vocabulary import RollKind
 from services.governance.roll.roll import Roll
 from services.governance.rule.rules import rule_hash

@@ -6,8 +6,8 @@ from chassis.crypto.signing import SigningKey, signing_key
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
 from chassis.refusal import Invalid, NotFound
-from contracts.commands.figures import LogHead, LogLeaf, LogLeaves
-from contracts.queries.intake import GetLogHead, ListLogLeaves
+from contracts.intake.queries import GetLogHead, ListLogLeaves
+from contracts.intake.views.figures import LogHead, LogLeaf, LogLeaves
 from services.intake.archive import repository
 
 MOST_LEAVES = 1_000

@@ -4,8 +4,8 @@ from datetime import datetime
 
 from chassis.principal import Principal
 from chassis.refusal import Invalid, Refusal
-from contracts.commands.case_views import CaseAction
-from contracts.commands.danger import DangerStatus
+from contracts.intake.views.cases import CaseAction
+from contracts.intake.views.danger import DangerStatus
 from services.intake.case import confidentiality
 from services.intake.case.authority import acting
 from services.intake.case.case import Case

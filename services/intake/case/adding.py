@@ -3,7 +3,7 @@
 from datetime import datetime
 
 from chassis.principal import Principal
-from contracts.commands.intake import AddEvidence
+from contracts.intake.commands.cases import AddEvidence
 from services.intake.case import validation
 from services.intake.case.case import (
     Case,

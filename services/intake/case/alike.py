@@ -9,7 +9,7 @@ from uuid import UUID
 from sqlalchemy import Connection
 
 from chassis.data import direct
-from contracts.commands.case_views import SimilarCase
+from contracts.intake.views.cases import SimilarCase
 from contracts.vocabulary import Point
 from services.distance import square
 from services.intake.case.case import Case

@@ -12,11 +12,10 @@ from msgspec import UnsetType
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from chassis.refusal import StaleVersion
-from contracts.commands.case_views import Attempt, Redaction, TimelineEntry
-from contracts.commands.danger import DangerStatus
-from contracts.commands.intake import CaseReceipt, Channel
 from contracts.envelope import Payload
-from contracts.events.intake import CancelCause, CaseEvent, Closure
+from contracts.intake.events import CancelCause, CaseEvent, Closure
+from contracts.intake.views.cases import Attempt, CaseReceipt, Channel, Redaction, TimelineEntry
+from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import Evidence, Kind, LawfulChannel, Point, RefusalReason, Urgency
 from services.intake.case.authority import AccessScope, acting, roles_for
 from services.intake.case.lifecycle import By, Row, State, Step

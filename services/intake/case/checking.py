@@ -4,8 +4,8 @@ from datetime import datetime
 from typing import NamedTuple
 
 from chassis.principal import Principal
-from contracts.commands.intake import FailCheck, PassCheck
-from contracts.events.intake import Closure
+from contracts.intake.commands.cases import FailCheck, PassCheck
+from contracts.intake.events import Closure
 from contracts.vocabulary import Evidence
 from services.distance import distance_m
 from services.intake.case import validation

@@ -3,7 +3,7 @@
 from datetime import datetime
 
 from chassis.refusal import Invalid
-from contracts.events.intake import Classifier
+from contracts.intake.events import Classifier
 from contracts.vocabulary import Urgency
 from services.intake.case.case import Case, Decided, Mover, advance
 from services.intake.case.guards import Facts

@@ -12,9 +12,9 @@ import msgspec
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, Refusal, StaleVersion
-from contracts.commands.case_views import CaseAction, Redaction
-from contracts.commands.intake import LiftConfidentiality, MarkConfidential, RedactCase
-from contracts.events.intake import CaseConfidentialityChanged, CaseEvent, CaseRedacted
+from contracts.intake.commands.cases import LiftConfidentiality, MarkConfidential, RedactCase
+from contracts.intake.events import CaseConfidentialityChanged, CaseEvent, CaseRedacted
+from contracts.intake.views.cases import CaseAction, Redaction
 from services.intake.case import guards, validation
 from services.intake.case.authority import acting
 from services.intake.case.case import WRONGDOING, Case, Decided, Mover, Stage, tell

@@ -6,7 +6,8 @@ import msgspec
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import command
-from contracts.commands.intake import CaseReceipt, LiftConfidentiality, MarkConfidential, RedactCase
+from contracts.intake.commands.cases import LiftConfidentiality, MarkConfidential, RedactCase
+from contracts.intake.views.cases import CaseReceipt
 from services.intake.case import confidentiality
 from services.intake.case.case import Case, Decided, Mover
 from services.intake.case.lifecycle import By

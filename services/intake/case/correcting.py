@@ -3,7 +3,7 @@
 from datetime import datetime
 
 from chassis.principal import Principal
-from contracts.commands.intake import CorrectPlace
+from contracts.intake.commands.cases import CorrectPlace
 from services.distance import distance_m
 from services.intake.case import validation
 from services.intake.case.case import Case, Decided, advance, mover_of

@@ -5,8 +5,7 @@ from typing import NamedTuple
 from uuid import UUID
 
 from chassis.cursors import Cursors
-from contracts.commands.case_views import CaseSummary
-from contracts.commands.intake import PageOrder
+from contracts.intake.views.cases import CaseSummary, PageOrder
 
 
 class Cursor(NamedTuple):

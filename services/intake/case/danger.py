@@ -7,7 +7,8 @@ import msgspec
 
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
-from contracts.commands.danger import ConfirmDanger, DangerStatus, DismissDanger
+from contracts.intake.commands.danger import ConfirmDanger, DismissDanger
+from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import Urgency
 from services.intake.case.case import Case, Decided, Mover, advance, followed_by, mover_of
 from services.intake.case.classification import classify_by_rule, waits_for_dispatcher

@@ -12,10 +12,11 @@ from chassis.principal import Principal, the_system
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
-from contracts.commands.danger import ConfirmDanger, DismissDanger, OpenDanger, OpenDangers
-from contracts.commands.intake import CaseReceipt
 from contracts.envelope import uuid7
-from contracts.queries.intake import ListDangers
+from contracts.intake.commands.danger import ConfirmDanger, DismissDanger
+from contracts.intake.queries import ListDangers
+from contracts.intake.views.cases import CaseReceipt
+from contracts.intake.views.danger import OpenDanger, OpenDangers
 from contracts.vocabulary import Role
 from services.intake.case import danger
 from services.intake.case.case import Case

@@ -8,9 +8,9 @@ from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
-from contracts.commands.desks import Desk, DeskCount, DeskCounts
-from contracts.commands.intake import PageOrder
-from contracts.queries.intake import CountDesks
+from contracts.desks import Desk, DeskCount, DeskCounts
+from contracts.intake.queries import CountDesks
+from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import Role
 from services.intake.case import list_terms as terms
 from services.intake.case.authority import Visibility, visibility_of

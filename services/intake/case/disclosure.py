@@ -6,7 +6,7 @@ from typing import NamedTuple
 import msgspec
 
 from chassis.principal import Principal
-from contracts.commands.danger import DangerStatus
+from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import Urgency
 from services.intake.case.authority import department_of, knows_the_place, visibility_of
 from services.intake.case.case import Case, Stage

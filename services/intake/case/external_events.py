@@ -4,7 +4,7 @@ from datetime import datetime
 from typing import NamedTuple
 
 from chassis.lifecycle import Trigger
-from contracts.events.dispatch import (
+from contracts.dispatch.events import (
     WorkOrderCompleted,
     WorkOrderEvent,
     WorkOrderExtended,
@@ -15,8 +15,8 @@ from contracts.events.dispatch import (
     WorkOrderSigned,
     WorkOrderSuspended,
 )
-from contracts.events.governance import ResolutionAdopted, ResolutionCertified, ResolutionDeclined
-from contracts.events.intake import Closure, ReopenCause
+from contracts.governance.events import ResolutionAdopted, ResolutionCertified, ResolutionDeclined
+from contracts.intake.events import Closure, ReopenCause
 from services.intake.case.case import (
     Case,
     Decided,

@@ -8,8 +8,8 @@ import msgspec
 from chassis.local_time import first_moment
 from chassis.principal import Principal
 from chassis.refusal import Invalid
-from contracts.commands.exports import ExportFilters
-from contracts.queries.intake import ListCases
+from contracts.intake.commands.exports import ExportFilters
+from contracts.intake.queries import ListCases
 from services.intake.case import search
 from services.intake.case.authority import own_account
 from services.intake.case.lifecycle import State

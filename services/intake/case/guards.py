@@ -7,7 +7,7 @@ import msgspec
 
 from chassis.local_time import local_day
 from chassis.refusal import Invalid
-from contracts.events.intake import Closure
+from contracts.intake.events import Closure
 from contracts.limits import LONGEST_TEXT
 from contracts.vocabulary import Evidence, Kind, MediaKind, Point, Role, Urgency
 from services.intake.case.errors import (

@@ -9,9 +9,8 @@ from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
-from contracts.commands.case_views import HandledCases
-from contracts.commands.intake import PageOrder
-from contracts.queries.intake import FindHandledCases
+from contracts.intake.queries import FindHandledCases
+from contracts.intake.views.cases import HandledCases, PageOrder
 from services.intake.case import list_reads, search
 from services.intake.case import list_terms as terms
 from services.intake.case.authority import Visibility, department_of

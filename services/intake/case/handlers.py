@@ -14,11 +14,11 @@ from chassis.local_time import local_day
 from chassis.processing.commands import command
 from chassis.processing.events import on
 from chassis.refusal import Conflict
-from contracts.commands import intake as asks
-from contracts.commands.intake import CaseReceipt
-from contracts.events.governance import ResolutionAdopted, ResolutionCertified, ResolutionDeclined
-from contracts.events.registry import WatchEscalated
+from contracts.governance.events import ResolutionAdopted, ResolutionCertified, ResolutionDeclined
+from contracts.intake.commands import cases as asks
+from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import LONGEST_TEXT
+from contracts.registry.events import WatchEscalated
 from services.intake.case import (
     adding,
     archiving,

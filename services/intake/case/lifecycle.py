@@ -8,7 +8,7 @@ from functools import partial
 
 from chassis import lifecycle
 from chassis.lifecycle import LifeCycle, Trigger
-from contracts.events import intake as events
+from contracts.intake import events
 from services.intake.case import guards, place_guards
 from services.intake.case.guards import Facts
 

@@ -16,8 +16,7 @@ import msgspec
 from sqlalchemy import Connection
 
 from chassis.data import direct
-from contracts.commands.case_views import CaseSummary
-from contracts.commands.intake import PageOrder
+from contracts.intake.views.cases import CaseSummary, PageOrder
 from services.intake.case import list_terms as terms
 from services.intake.case.cursor import Cursor
 from services.intake.case.lifecycle import SIX_STEPS, State

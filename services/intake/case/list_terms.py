@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 import msgspec
 
-from contracts.commands.intake import PageOrder
+from contracts.intake.views.cases import PageOrder
 from services.intake.case import guards
 from services.intake.case.authority import Visibility, own_part
 from services.intake.case.case import WRONGDOING

@@ -8,7 +8,7 @@ from uuid import UUID
 import msgspec
 
 from chassis.principal import Principal
-from contracts.commands.intake import MergeCase
+from contracts.intake.commands.cases import MergeCase
 from services.intake.case.case import Case, Decided, advance, mover_of
 from services.intake.case.guards import Facts
 from services.intake.case.lifecycle import STILL_OPEN, UNRESOLVED, Step, transition

@@ -13,7 +13,7 @@ from chassis.data.engine import Database
 from chassis.local_time import local_day
 from chassis.principal import the_system
 from contracts.envelope import uuid7
-from contracts.events.intake import CaseMoved
+from contracts.intake.events import CaseMoved
 from services.intake.case.case import Case, Decided, Mover, tell
 from services.intake.case.lifecycle import By, Step
 from services.intake.case.persistence import save

@@ -7,8 +7,8 @@ from chassis.data.engine import Database
 from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
-from contracts.commands.case_views import NearbyCase, NearbyCases
-from contracts.queries.intake import ListNearbyCases
+from contracts.intake.queries import ListNearbyCases
+from contracts.intake.views.cases import NearbyCase, NearbyCases
 from contracts.vocabulary import Point
 from services.intake.case import reads, validation
 from services.intake.case.case import Case

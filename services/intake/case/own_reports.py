@@ -9,8 +9,8 @@ from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
-from contracts.commands.own_data import JoinedReport, OwnReport, OwnReports
-from contracts.queries.intake import ListOwnReports
+from contracts.intake.queries import ListOwnReports
+from contracts.intake.views.cases import JoinedReport, OwnReport, OwnReports
 from services.intake.case.authority import own_account
 from services.intake.case.case import Case, Stage
 from services.intake.case.list_terms import IS_CONFIDENTIAL

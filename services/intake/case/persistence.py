@@ -6,7 +6,7 @@ from uuid import UUID
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.data.working_years import WorkingYears
 from chassis.refusal import NotFound
-from contracts.commands.intake import CaseReceipt
+from contracts.intake.views.cases import CaseReceipt
 from services.intake import metrics
 from services.intake.case.case import Case, Decided
 from services.intake.case.errors import UnknownCaseError

@@ -12,19 +12,7 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import IllegalTransition, Invalid, NotFound
-from contracts.commands.case_views import (
-    CaseExcerpts,
-    CasePage,
-    CaseSummary,
-    CaseView,
-    EvidenceListing,
-    ReporterToCall,
-    SealView,
-    Supporters,
-)
-from contracts.commands.case_views import Timeline as TimelineView
-from contracts.commands.intake import PageOrder
-from contracts.queries.intake import (
+from contracts.intake.queries import (
     CountSupporters,
     FindHandledCases,
     GetCase,
@@ -38,6 +26,18 @@ from contracts.queries.intake import (
     ListExcerpts,
     ListNearbyCases,
 )
+from contracts.intake.views.cases import (
+    CaseExcerpts,
+    CasePage,
+    CaseSummary,
+    CaseView,
+    EvidenceListing,
+    PageOrder,
+    ReporterToCall,
+    SealView,
+    Supporters,
+)
+from contracts.intake.views.cases import Timeline as TimelineView
 from contracts.vocabulary import Evidence
 from services.intake.case import list_reads, reads
 from services.intake.case.actions import actions_of

@@ -8,7 +8,7 @@ from uuid import UUID
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from contracts.commands.case_views import SealView
+from contracts.intake.views.cases import SealView
 from services.distance import square
 from services.intake.case.case import Case, Entry
 from services.intake.case.guards import VISIBLE_KINDS

@@ -9,11 +9,12 @@ import msgspec
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from chassis.refusal import Invalid
-from contracts.commands.danger import DangerStatus
-from contracts.commands.intake import Channel, ReportCase, SettleOnSpot
-from contracts.events.governance import ResolutionCertified
-from contracts.events.intake import Closure
-from contracts.events.registry import WatchEscalated
+from contracts.governance.events import ResolutionCertified
+from contracts.intake.commands.cases import ReportCase, SettleOnSpot
+from contracts.intake.events import Closure
+from contracts.intake.views.cases import Channel
+from contracts.intake.views.danger import DangerStatus
+from contracts.registry.events import WatchEscalated
 from contracts.vocabulary import Evidence
 from services.intake.case import danger, validation
 from services.intake.case.authority import AccessScope, acting, own_account

@@ -5,15 +5,15 @@ from datetime import datetime
 import msgspec
 
 from chassis.principal import Principal
-from contracts.commands.case_views import Attempt
-from contracts.commands.intake import (
+from contracts.intake.commands.cases import (
     RecordAttempt,
     RecordDissatisfied,
     RecordSatisfied,
     RecordUnreachable,
     ReopenCase,
 )
-from contracts.events.intake import Closure, ReopenCause
+from contracts.intake.events import Closure, ReopenCause
+from contracts.intake.views.cases import Attempt
 from services.intake.case import validation
 from services.intake.case.case import Case, Decided, Mover, Values, advance, mover_of, next_cycle
 from services.intake.case.guards import Facts

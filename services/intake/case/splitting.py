@@ -4,7 +4,7 @@ from datetime import datetime
 from typing import NamedTuple
 
 from chassis.principal import Principal
-from contracts.commands.intake import SplitCase
+from contracts.intake.commands.cases import SplitCase
 from contracts.vocabulary import Evidence
 from services.intake.case import danger, validation
 from services.intake.case.case import Case, CaseId, Decided, Stage, advance, mover_of

@@ -3,7 +3,7 @@
 from datetime import datetime
 
 from chassis.principal import Principal
-from contracts.commands.intake import SupportCase
+from contracts.intake.commands.cases import SupportCase
 from services.intake.case.authority import own_account
 from services.intake.case.case import advance, mover_of
 from services.intake.case.guards import Facts

@@ -6,14 +6,14 @@ from functools import partial
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from chassis.working_calendar import Calendar
-from contracts.commands.intake import (
+from contracts.intake.commands.cases import (
     AnswerQuestion,
     AskReporter,
     ClassifyCase,
     RefuseCase,
     WithdrawCase,
 )
-from contracts.events.intake import CancelCause
+from contracts.intake.events import CancelCause
 from services.intake.case import danger, validation
 from services.intake.case.case import (
     Case,

@@ -15,9 +15,8 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
-from contracts.commands.case_views import CaseSummary, TriageItem, TriagePage
-from contracts.commands.intake import PageOrder
-from contracts.queries.intake import ListCases, ListTriage
+from contracts.intake.queries import ListCases, ListTriage
+from contracts.intake.views.cases import CaseSummary, PageOrder, TriageItem, TriagePage
 from services.intake.case import list_reads, reads
 from services.intake.case import list_terms as terms
 from services.intake.case.alike import alike

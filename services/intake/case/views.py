@@ -5,7 +5,7 @@ from typing import NamedTuple
 import msgspec
 
 from chassis.principal import Principal
-from contracts.commands.case_views import CaseExcerpt, CaseView, HeldEvidence, TimelineEntry
+from contracts.intake.views.cases import CaseExcerpt, CaseView, HeldEvidence, TimelineEntry
 from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case.case import Case, Document, Entry
 from services.intake.case.disclosure import Access, Depth, disclosed

@@ -8,7 +8,7 @@ import msgspec
 
 from chassis.working_calendar import Calendar
 from chassis.working_time import Due, Limit, due, yellow_at
-from contracts.events.intake import CaseReminded
+from contracts.intake.events import CaseReminded
 from contracts.vocabulary import Card, Urgency
 from services.intake.case.case import Case, Decided, Mover, tell
 from services.intake.case.lifecycle import TABLE, By, State, Step

@@ -9,7 +9,7 @@ from chassis.data.engine import Database
 from chassis.local_time import local_day
 from chassis.principal import the_system
 from contracts.envelope import uuid7
-from contracts.events.figures import WeekSummed
+from contracts.intake.events import WeekSummed
 from services.intake.case.workload import A_WEEK, workload_in
 
 _MORNING = timedelta(hours=8)

@@ -13,8 +13,8 @@ from chassis.local_time import first_moment, local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
-from contracts.commands.figures import GroupWork, Workload
-from contracts.queries.intake import GetWorkload
+from contracts.intake.queries import GetWorkload
+from contracts.intake.views.figures import GroupWork, Workload
 from services.intake.case.authority import visibility_of
 from services.intake.case.lifecycle import State
 

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import msgspec
 
-from contracts.commands.danger import DangerRules
+from contracts.intake.views.danger import DangerRules
 
 
 @cache

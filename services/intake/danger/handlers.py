@@ -6,14 +6,9 @@ from chassis.principal import Principal
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, NotFound, StaleVersion
-from contracts.commands.danger import (
-    DangerRules,
-    DangerRulesReceipt,
-    DangerRulesView,
-    DangerTrial,
-    SaveDangerRules,
-)
-from contracts.queries.intake import GetDangerRules, TryDangerRules
+from contracts.intake.commands.danger import SaveDangerRules
+from contracts.intake.queries import GetDangerRules, TryDangerRules
+from contracts.intake.views.danger import DangerRules, DangerRulesReceipt, DangerRulesView, DangerTrial
 from contracts.vocabulary import Role
 from services.intake.case.authority import own_account
 from services.intake.danger.defaults import default_rules

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from chassis.refusal import Refusal
-from contracts.commands.danger import ContextWords, DangerRule, DangerRules
+from contracts.intake.views.danger import ContextWords, DangerRule, DangerRules
 from services.intake.danger.patterns import (
     CLAUSE_ENDS,
     Line,

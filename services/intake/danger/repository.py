@@ -14,7 +14,7 @@ from chassis.data import direct
 from chassis.data.store import Store
 from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
-from contracts.commands.danger import DangerRules
+from contracts.intake.views.danger import DangerRules
 from services.intake.danger.defaults import default_rules
 from services.intake.danger.recogniser import Recogniser
 

@@ -8,16 +8,9 @@ import msgspec
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Refusal
-from contracts.commands.exports import (
-    Encoding,
-    ExportFilters,
-    ExportReceipt,
-    ExportState,
-    ExportView,
-    Language,
-    MakeExport,
-)
-from contracts.commands.intake import PageOrder
+from contracts.intake.commands.exports import ExportFilters, Language, MakeExport
+from contracts.intake.views.cases import PageOrder
+from contracts.intake.views.exports import Encoding, ExportReceipt, ExportState, ExportView
 from contracts.vocabulary import Role
 from services.intake.case.authority import COMMUNITY, Visibility, own_account, places_known_to, visibility_of
 from services.intake.case.cursor import Cursor

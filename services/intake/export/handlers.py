@@ -11,8 +11,9 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import command
 from chassis.processing.faults import is_contention
-from contracts.commands.exports import ExportReceipt, ExportState, MakeExport
-from contracts.commands.intake import PageOrder
+from contracts.intake.commands.exports import MakeExport
+from contracts.intake.views.cases import PageOrder
+from contracts.intake.views.exports import ExportReceipt, ExportState
 from services.intake.case import list_reads
 from services.intake.case.authority import own_account
 from services.intake.case.cursor import Cursor

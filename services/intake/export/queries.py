@@ -4,8 +4,8 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import NotFound
-from contracts.commands.exports import ExportChunk, ExportView
-from contracts.queries.intake import GetExport, GetExportChunk
+from contracts.intake.queries import GetExport, GetExportChunk
+from contracts.intake.views.exports import ExportChunk, ExportView
 from services.intake.case.authority import own_account
 from services.intake.export import repository
 

@@ -12,7 +12,7 @@ from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
 from chassis.data import bulk, direct
 from chassis.data.store import Change, Store
 from chassis.data.table_store import TableStore
-from contracts.commands.intake import PageOrder
+from contracts.intake.views.cases import PageOrder
 from services.intake.case.cursor import Cursor
 from services.intake.export.export import Export
 

@@ -6,8 +6,9 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from chassis.spreadsheet import cell
-from contracts.commands.case_views import CaseSummary
-from contracts.commands.exports import Encoding, Language
+from contracts.intake.commands.exports import Language
+from contracts.intake.views.cases import CaseSummary
+from contracts.intake.views.exports import Encoding
 
 # What stands beside a line of a list.
 FURTHER = ("closed_at", "closure", "score")

@@ -18,8 +18,8 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone, answer_in_context
 from chassis.refusal import Forbidden, Invalid
 from chassis.working_time import working_days_between
-from contracts.commands import figures as views
-from contracts.queries.intake import GetFigures, ListFigureCases, RankCommunities
+from contracts.intake.queries import GetFigures, ListFigureCases, RankCommunities
+from contracts.intake.views import figures as views
 from contracts.vocabulary import Role
 from services.intake.figures import reads
 from services.intake.figures.formulas import (

@@ -4,7 +4,8 @@ from operator import attrgetter
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import command
-from contracts.commands.notes import AddNote, NoteReceipt
+from contracts.intake.commands.notes import AddNote
+from contracts.intake.views.notes import NoteReceipt
 from services.intake.case.persistence import case_of_command
 from services.intake.case.repository import CaseStore
 from services.intake.note import note

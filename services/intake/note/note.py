@@ -7,8 +7,8 @@ import msgspec
 
 from chassis.principal import Principal
 from chassis.refusal import Invalid, NotFound
-from contracts.commands.notes import AddNote
-from contracts.events.intake import CaseEvent, CaseHandedOver
+from contracts.intake.commands.notes import AddNote
+from contracts.intake.events import CaseEvent, CaseHandedOver
 from contracts.limits import LONGEST_TEXT
 from services.intake.case.authority import own_account, works_at
 from services.intake.case.case import Case, event_of

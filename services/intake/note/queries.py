@@ -9,8 +9,8 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, NotFound
-from contracts.commands import notes as views
-from contracts.queries.intake import ListEarlierCases, ListNotes
+from contracts.intake.queries import ListEarlierCases, ListNotes
+from contracts.intake.views import notes as views
 from services.distance import square
 from services.intake.case import reads
 from services.intake.case.authority import acting, works_at

@@ -15,7 +15,8 @@ from chassis.local_time import first_moment, local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
-from contracts.commands.overview import (
+from contracts.intake.queries import GetOverview, ListCurrentCases
+from contracts.intake.views.figures import (
     CurrentCases,
     GroupCount,
     Overview,
@@ -23,7 +24,6 @@ from contracts.commands.overview import (
     RankedGroup,
     StepCount,
 )
-from contracts.queries.intake import GetOverview, ListCurrentCases
 from services.intake.case.authority import visibility_of
 from services.intake.case.lifecycle import SIX_STEPS, State
 from services.intake.figures import reads as figure_reads

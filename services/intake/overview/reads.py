@@ -7,8 +7,8 @@ from uuid import UUID
 from sqlalchemy import Connection
 
 from chassis.data import direct
-from contracts.commands.overview import CurrentCase, Movement
-from contracts.queries.intake import ListCurrentCases
+from contracts.intake.queries import ListCurrentCases
+from contracts.intake.views.figures import CurrentCase, Movement
 from services.intake.case.lifecycle import SIX_STEPS, STILL_OPEN, State, Step
 from services.intake.case.list_terms import IS_CONFIDENTIAL
 from services.intake.case.views import EXCERPT_CHARACTERS

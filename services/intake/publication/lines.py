@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping
 from datetime import UTC, datetime
 
-from contracts.commands import figures as views
+from contracts.intake.views import figures as views
 from services.intake.archive.log import stamp
 from services.intake.case.case import Entry
 from services.intake.case.lifecycle import Step

@@ -3,8 +3,8 @@
 from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
-from contracts.commands.published import PublishedCase, PublishedCases
-from contracts.queries.published import ListPublishedCases
+from contracts.intake.queries import ListPublishedCases
+from contracts.intake.views.cases import PublishedCase, PublishedCases
 
 MOST = 1_000
 _ENDED = "coalesce(closed_at, aside_at)"

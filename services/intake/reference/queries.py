@@ -4,7 +4,7 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden
-from contracts.queries.intake import CountOpenCases, CountReferences, OpenCases, ReferenceCounts
+from contracts.intake.queries import CountOpenCases, CountReferences, OpenCases, ReferenceCounts
 from contracts.vocabulary import Role
 from services.intake.reference.repository import counts, open_cases_by_code
 

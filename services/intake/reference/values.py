@@ -5,7 +5,7 @@ from re import compile as pattern
 
 import msgspec
 
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
 from contracts.vocabulary import Kind, Urgency
 
 _CODE = pattern(r"[A-Za-z0-9-]{1,32}")

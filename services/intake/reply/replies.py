@@ -7,8 +7,9 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import Principal
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
-from contracts.commands.notes import DropReply, ReadyReplies, ReadyReply, ReplyReceipt, WriteReply
-from contracts.queries.intake import ListReplies
+from contracts.intake.commands.notes import DropReply, WriteReply
+from contracts.intake.queries import ListReplies
+from contracts.intake.views.notes import ReadyReplies, ReadyReply, ReplyReceipt
 from services.intake.case.authority import own_account
 from services.intake.reply import reply
 from services.intake.reply.repository import Replies, known_to

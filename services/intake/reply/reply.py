@@ -7,7 +7,7 @@ import msgspec
 
 from chassis.principal import Principal
 from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
-from contracts.commands.notes import WriteReply
+from contracts.intake.commands.notes import WriteReply
 from contracts.limits import LONGEST_TEXT
 from contracts.vocabulary import Role
 from services.intake.case.authority import own_account

@@ -12,7 +12,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data.engine import Database
-from contracts.commands.case_views import Suggestion
+from contracts.intake.views.cases import Suggestion
 from services.intake.reference.repository import CategoryStore
 from services.intake.reference.values import Category
 from services.intake.suggestion.bayes import Knowledge, Learned, parts_of

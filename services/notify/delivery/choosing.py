@@ -6,9 +6,10 @@ from chassis.principal import Principal
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid
-from contracts.commands.notify import ChangeNotifications, NotificationSettings
-from contracts.events.notify import NoticesChosen
-from contracts.queries.notify import GetNotifications
+from contracts.notify.commands import ChangeNotifications
+from contracts.notify.events import NoticesChosen
+from contracts.notify.queries import GetNotifications
+from contracts.notify.views import NotificationSettings
 from contracts.vocabulary import DeliveryChannel
 from services.notify.delivery import repository
 from services.notify.delivery.repository import PreferenceStore

@@ -12,8 +12,8 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import the_system
 from chassis.processing.events import on
 from contracts.envelope import uuid7
-from contracts.events.notify import Notice, NoticesDue
-from contracts.events.registry import ReachChanged
+from contracts.notify.events import Notice, NoticesDue
+from contracts.registry.events import ReachChanged
 from contracts.vocabulary import DeliveryChannel
 from services.notify.delivery import repository
 from services.notify.delivery.kinds import KINDS, Kind

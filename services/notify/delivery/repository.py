@@ -13,7 +13,7 @@ from sqlalchemy.dialects.postgresql import JSONB, TIMESTAMP
 from chassis.data import direct
 from chassis.data.store import Journal
 from chassis.data.table_store import TableStore
-from contracts.events.registry import Reach
+from contracts.registry.events import Reach
 from contracts.vocabulary import DeliveryChannel
 from services.notify.delivery.timing import Preference
 

@@ -4,8 +4,8 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.events import intake
-from contracts.events.intake import CaseEvent
+from contracts.intake import events as intake
+from contracts.intake.events import CaseEvent
 
 
 class Circle(msgspec.Struct, frozen=True):

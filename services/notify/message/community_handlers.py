@@ -5,8 +5,8 @@ from uuid import NAMESPACE_URL, UUID, uuid5
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import EventRoute, on
-from contracts.events.figures import WeekSummed
-from contracts.events.registry import (
+from contracts.intake.events import WeekSummed
+from contracts.registry.events import (
     AnnouncementTold,
     WatchChange,
     WatchChanged,

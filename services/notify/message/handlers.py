@@ -6,9 +6,10 @@ from uuid import UUID
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import command
 from chassis.processing.events import on
-from contracts.commands.notify import MarkRead, ReadReceipt
-from contracts.events.intake import CaseEvent, CaseMerged, CaseSupported
-from contracts.events.registry import PersonDeleted
+from contracts.intake.events import CaseEvent, CaseMerged, CaseSupported
+from contracts.notify.commands import MarkRead
+from contracts.notify.views import ReadReceipt
+from contracts.registry.events import PersonDeleted
 from services.notify import metrics
 from services.notify.message.circle import BEGINNINGS, NOBODY, Circle, begins
 from services.notify.message.message import UnfitNumber, notes, read, reader_of

@@ -9,8 +9,8 @@ import msgspec
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, NotFound
-from contracts.events.dispatch import WorkOrderEvent
-from contracts.events.intake import CaseEvent, CaseHandedOver
+from contracts.dispatch.events import WorkOrderEvent
+from contracts.intake.events import CaseEvent, CaseHandedOver
 from services.notify.message.circle import NOBODY, Circle
 from services.notify.message.keys import AnyTemplate
 from services.notify.message.rules import Rule, To, Told, meant, relations, rules_of

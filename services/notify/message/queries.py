@@ -6,8 +6,8 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
-from contracts.commands.notify import MessagePage, MessageView, TextPreview, TextPreviews
-from contracts.queries.notify import ListMessages, PreviewTexts
+from contracts.notify.queries import ListMessages, PreviewTexts
+from contracts.notify.views import MessagePage, MessageView, TextPreview, TextPreviews
 from contracts.vocabulary import Role
 from services.notify.delivery.kinds import KINDS, Kind
 from services.notify.message import repository

@@ -4,9 +4,10 @@ from collections.abc import Callable, Iterator
 from enum import StrEnum
 from typing import NamedTuple
 
-from contracts.events import dispatch, intake
-from contracts.events.dispatch import WorkOrderEvent
-from contracts.events.intake import CaseEvent
+from contracts.dispatch import events as dispatch
+from contracts.dispatch.events import WorkOrderEvent
+from contracts.intake import events as intake
+from contracts.intake.events import CaseEvent
 from contracts.vocabulary import Card, Role
 from services.notify.message.templates import Template
 from services.notify.reference.relations import Relation

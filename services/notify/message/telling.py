@@ -5,7 +5,7 @@ from functools import partial
 
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.envelope import uuid7
-from contracts.events.notify import MessagesStored
+from contracts.notify.events import MessagesStored
 from services.notify import metrics
 from services.notify.message.message import Note
 from services.notify.message.repository import NewMessage, Outgoing

@@ -5,8 +5,7 @@ from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import EventRoute, on
-from contracts.commands.votes import About
-from contracts.events.governance import (
+from contracts.governance.events import (
     VoteAnnounced,
     VoteNotCounted,
     VoteNoticeCorrected,
@@ -16,6 +15,7 @@ from contracts.events.governance import (
     VoterEvent,
     VoteVoided,
 )
+from contracts.governance.views.votes import About
 from services.notify.message.message import Note
 from services.notify.message.telling import tell_each
 from services.notify.message.vote_texts import VoteTemplate

@@ -2,7 +2,7 @@
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import on
-from contracts.events.registry import AccountOpened, CategoryDefined, RollAnswered
+from contracts.registry.events import AccountOpened, CategoryDefined, RollAnswered
 from services.notify.reference.relations import Account
 from services.notify.reference.repository import (
     AccountStore,

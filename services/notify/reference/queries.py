@@ -2,7 +2,7 @@
 
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
-from contracts.queries.notify import CountReferences, ReferenceCounts
+from contracts.notify.queries import CountReferences, ReferenceCounts
 from services.notify.reference.repository import counts
 
 

@@ -11,8 +11,9 @@ import msgspec
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid
 from contracts.appointments import Appointment, standing_on
-from contracts.commands.registry import AccountView, OpenAccount
-from contracts.events.registry import AccountOpened, Tier
+from contracts.registry.commands.accounts import OpenAccount
+from contracts.registry.events import AccountOpened, Tier
+from contracts.registry.views.accounts import AccountView
 from contracts.vocabulary import Role
 from services.refusals import UnknownDepartment, UnknownGrid
 from services.registry.accounts.errors import UnfitPlace, UnfitRoles

@@ -8,8 +8,8 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
-from contracts.commands.notes import Colleague, Colleagues
-from contracts.queries.accounts import ListColleagues, NameColleagues
+from contracts.intake.views.notes import Colleague, Colleagues
+from contracts.registry.queries.accounts import ListColleagues, NameColleagues
 from contracts.vocabulary import Role
 from services.registry.accounts import staff_reads
 from services.registry.accounts.account import Account

@@ -8,8 +8,9 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import SYSTEM, Principal
 from chassis.refusal import Conflict, Invalid
-from contracts.commands.registry import AccountView, OpenAccount
 from contracts.envelope import uuid7
+from contracts.registry.commands.accounts import OpenAccount
+from contracts.registry.views.accounts import AccountView
 from contracts.vocabulary import Role
 from services.registry import demo
 from services.registry.accounts.account import Posting, open_account

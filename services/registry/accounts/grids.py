@@ -11,9 +11,9 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
 from contracts.appointments import Appointment
-from contracts.commands.grids import Grids, GridView, InCharge
-from contracts.events.registry import Tier
-from contracts.queries.accounts import ListGrids
+from contracts.registry.events import Tier
+from contracts.registry.queries.accounts import ListGrids
+from contracts.registry.views.accounts import Grids, GridView, InCharge
 from contracts.vocabulary import Role
 from services.registry.accounts import staff_reads
 from services.registry.accounts.account import Account

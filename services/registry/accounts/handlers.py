@@ -7,8 +7,8 @@ from chassis.local_time import local_day
 from chassis.processing.commands import command
 from chassis.refusal import Conflict
 from contracts.appointments import Appointment
-from contracts.commands.accounts import AccountAction
-from contracts.commands.registry import AccountView, OpenAccount
+from contracts.registry.commands.accounts import OpenAccount
+from contracts.registry.views.accounts import AccountAction, AccountView
 from services.registry.accounts.account import Account, Posting, is_login, open_account
 from services.registry.accounts.errors import LoginTaken
 from services.registry.accounts.history import record

@@ -11,7 +11,7 @@ from sqlalchemy.dialects.postgresql import JSONB, TIMESTAMP
 from chassis.data.table_store import TableJournal
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.appointments import Appointment
-from contracts.commands.accounts import AccountAction, AccountEntry
+from contracts.registry.views.accounts import AccountAction, AccountEntry
 
 metadata = sa.MetaData()
 

@@ -10,9 +10,8 @@ from chassis.data.engine import Database
 from chassis.mail import is_address
 from chassis.processing.queries import answer_in_context
 from chassis.refusal import Invalid, NotFound
-from contracts.commands.accounts import AccountAction, InvitationAccepted, InvitationIssued
-from contracts.commands.registry import AccountView
-from contracts.queries.accounts import AcceptInvitation, ChangePassword, IssueInvitation
+from contracts.registry.queries.accounts import AcceptInvitation, ChangePassword, IssueInvitation
+from contracts.registry.views.accounts import AccountAction, AccountView, InvitationAccepted, InvitationIssued
 from services.registry.accounts import (
     attempts,
     identity_store,

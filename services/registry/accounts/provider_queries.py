@@ -13,9 +13,8 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.processing.queries import answer_in_context
 from chassis.refusal import Refusal
-from contracts.commands.accounts import AccountAction
-from contracts.commands.registry import AccountView
-from contracts.queries.accounts import SignInByProvider
+from contracts.registry.queries.accounts import SignInByProvider
+from contracts.registry.views.accounts import AccountAction, AccountView
 from services.registry import metrics
 from services.registry.accounts import attempts, identity_store, repository, second_factor_store
 from services.registry.accounts.errors import (

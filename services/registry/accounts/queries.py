@@ -6,9 +6,9 @@ from chassis.local_time import local_day
 from chassis.principal import Principal, the_system
 from chassis.processing.queries import answer, answer_anyone, answer_in_context
 from chassis.refusal import NotFound
-from contracts.commands.registry import AccountView, DemoLogin, DemoLogins
 from contracts.envelope import uuid7
-from contracts.queries.registry import CheckPassword, GetAccount, ListDemoLogins
+from contracts.registry.queries.accounts import CheckPassword, GetAccount, ListDemoLogins
+from contracts.registry.views.accounts import AccountView, DemoLogin, DemoLogins
 from contracts.vocabulary import Role
 from services.registry import metrics
 from services.registry.accounts import attempts, repository

@@ -8,8 +8,8 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.queries import answer_in_context
-from contracts.commands.accounts import AccountAction, RecoveryCodes, SecondFactorOffered
-from contracts.queries.accounts import AcceptSecondFactor, OfferSecondFactor
+from contracts.registry.queries.accounts import AcceptSecondFactor, OfferSecondFactor
+from contracts.registry.views.accounts import AccountAction, RecoveryCodes, SecondFactorOffered
 from services.registry.accounts import attempts, second_factor, second_factor_store
 from services.registry.accounts.errors import WrongCredentials, WrongSecondFactor
 from services.registry.accounts.history import record

@@ -11,7 +11,7 @@ import msgspec
 from chassis.principal import Principal
 from chassis.refusal import Conflict, Forbidden, Invalid
 from contracts.appointments import Appointment, standing_on
-from contracts.commands.accounts import ChangeAccount, InviteAccount
+from contracts.registry.commands.accounts import ChangeAccount, InviteAccount
 from contracts.vocabulary import Role
 from services.registry.accounts.account import (
     COMMUNITY,

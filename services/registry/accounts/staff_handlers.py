@@ -14,14 +14,9 @@ from chassis.principal import the_system
 from chassis.processing.commands import command
 from chassis.refusal import Conflict, NotFound
 from contracts.appointments import Appointment
-from contracts.commands.accounts import (
-    AccountAction,
-    ChangeAccount,
-    CloseAccount,
-    InviteAccount,
-    StaffAccount,
-)
 from contracts.envelope import uuid7
+from contracts.registry.commands.accounts import ChangeAccount, CloseAccount, InviteAccount
+from contracts.registry.views.accounts import AccountAction, StaffAccount
 from services.registry.accounts import identity_store, invitation_store, staff, staff_reads
 from services.registry.accounts.account import Account, Posting
 from services.registry.accounts.errors import LoginTaken

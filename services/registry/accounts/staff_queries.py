@@ -7,8 +7,8 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid, NotFound
-from contracts.commands.accounts import AccountHistory, MailState, StaffAccount, StaffPage
-from contracts.queries.accounts import GetAccountHistory, GetStaffAccount, ListAccounts
+from contracts.registry.queries.accounts import GetAccountHistory, GetStaffAccount, ListAccounts
+from contracts.registry.views.accounts import AccountHistory, MailState, StaffAccount, StaffPage
 from services.registry.accounts import history, staff_reads
 from services.registry.accounts.staff import required_operator, terms_of
 from services.registry.accounts.staff_reads import Member

@@ -7,7 +7,7 @@ import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from contracts.commands.accounts import AccountState
+from contracts.registry.views.accounts import AccountState
 from services.registry.accounts.account import Account
 from services.registry.delivery.message import State
 

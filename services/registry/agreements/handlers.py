@@ -8,9 +8,9 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Invalid, NotFound
-from contracts.commands import agreements as asks
-from contracts.commands.agreements import AgreementReceipt, AgreementState
-from contracts.commands.rounds import CommitmentKind
+from contracts.registry.commands import agreements as asks
+from contracts.registry.views.agreements import AgreementReceipt, AgreementState
+from contracts.registry.views.rounds import CommitmentKind
 from contracts.vocabulary import Role
 from services.registry.agreements import repository
 from services.registry.agreements.lifecycle import Facts, Step, transition

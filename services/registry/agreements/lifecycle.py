@@ -7,7 +7,7 @@ import msgspec
 
 from chassis import lifecycle
 from chassis.lifecycle import LifeCycle, Trigger
-from contracts.commands.agreements import AgreementState as State
+from contracts.registry.views.agreements import AgreementState as State
 from contracts.vocabulary import Role
 
 

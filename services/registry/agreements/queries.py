@@ -9,9 +9,9 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden, NotFound
-from contracts.commands.agreements import Agreements, AgreementState, AgreementView, PledgeView
-from contracts.commands.rounds import CommitmentState
-from contracts.queries.organisation import ListAgreements, ListOwnAgreements
+from contracts.registry.queries.organisation import ListAgreements, ListOwnAgreements
+from contracts.registry.views.agreements import Agreements, AgreementState, AgreementView, PledgeView
+from contracts.registry.views.rounds import CommitmentState
 from contracts.vocabulary import Role
 from services.registry.agreements import repository
 from services.registry.agreements.repository import Agreement

@@ -10,7 +10,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA
 
-from contracts.commands.agreements import AgreementState
+from contracts.registry.views.agreements import AgreementState
 from services.registry.rounds.commitment import Commitment
 from services.registry.rounds.repository import Commitments
 from services.registry.sealed_store import SealedStore

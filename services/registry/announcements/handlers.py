@@ -10,8 +10,9 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Forbidden, IllegalTransition, NotFound
-from contracts.commands.announcements import LONGEST, SHORTEST, Announce, AnnouncementReceipt, EndAnnouncement
-from contracts.events.registry import AnnouncementTold
+from contracts.registry.commands.announcements import Announce, EndAnnouncement
+from contracts.registry.events import AnnouncementTold
+from contracts.registry.views.announcements import LONGEST, SHORTEST, AnnouncementReceipt
 from contracts.vocabulary import Role
 from services.registry.announcements import repository
 from services.registry.announcements.repository import Announcement, AnnouncementStore, Recipient, Recipients

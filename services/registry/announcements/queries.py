@@ -8,8 +8,8 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
-from contracts.commands.announcements import AnnouncementPreview, Announcements, AnnouncementView
-from contracts.queries.announcements import ListAnnouncements, PreviewAnnouncement
+from contracts.registry.queries.announcements import ListAnnouncements, PreviewAnnouncement
+from contracts.registry.views.announcements import AnnouncementPreview, Announcements, AnnouncementView
 from contracts.vocabulary import Role
 from services.quiet_hours import by_day, is_day
 from services.registry.announcements import repository

@@ -8,7 +8,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import the_system
 from chassis.working_calendar import Year
 from contracts.envelope import uuid7
-from contracts.events.registry import CalendarPublished
+from contracts.registry.events import CalendarPublished
 from services.registry.calendar.repository import YearStore
 from services.registry.organisation.repository import define_alone
 

@@ -3,7 +3,7 @@
 import msgspec
 
 from chassis.working_calendar import Hours
-from contracts.events.registry import WorkingHoursDefined
+from contracts.registry.events import WorkingHoursDefined
 
 DISTRICT = "district"
 

@@ -9,8 +9,8 @@ from chassis.processing.queries import answer_anyone
 from chassis.refusal import NotFound
 from chassis.working_calendar import Calendar, Year
 from chassis.working_time import working_days_between
-from contracts.commands.registry import CalendarView
-from contracts.queries.registry import GetCalendarYear, GetTime
+from contracts.registry.queries.reference import GetCalendarYear, GetTime
+from contracts.registry.views.reference import CalendarView
 from services.registry.calendar.published import provisional_year
 from services.registry.calendar.repository import district_hours, find_year
 

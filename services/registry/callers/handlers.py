@@ -6,9 +6,9 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Forbidden
-from contracts.commands.callers import CallerNoted, NoteCaller
-from contracts.commands.people import PersonRevealed, Revealable
-from contracts.queries.registry import RevealPerson
+from contracts.registry.commands.people import NoteCaller
+from contracts.registry.queries.people import RevealPerson
+from contracts.registry.views.people import CallerNoted, PersonRevealed, Revealable
 from contracts.vocabulary import Role
 from services.registry import metrics
 from services.registry.callers import repository

@@ -15,10 +15,10 @@ from chassis.local_time import local_day
 from chassis.principal import the_system
 from chassis.processing.queries import answer_in_context
 from chassis.refusal import Invalid, Refusal, Unavailable
-from contracts.commands.people import CodeRequested, PhoneHolder, PhoneHolders
-from contracts.commands.registry import AccountView
 from contracts.envelope import uuid7
-from contracts.queries.registry import ListPhoneHolders, RequestCode, SignInByCode
+from contracts.registry.queries.sessions import ListPhoneHolders, RequestCode, SignInByCode
+from contracts.registry.views.accounts import AccountView
+from contracts.registry.views.people import CodeRequested, PhoneHolder, PhoneHolders
 from contracts.retention import period_of
 from services.registry import metrics
 from services.registry.accounts.account import check

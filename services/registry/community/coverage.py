@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from contracts.commands.community import Coverage, Facility, FacilityKind
+from contracts.registry.views.community import Coverage, Facility, FacilityKind
 from contracts.vocabulary import Point
 from services.distance import distance_m
 

@@ -8,13 +8,8 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Invalid, NotFound
-from contracts.commands.community import (
-    ContactCounted,
-    CountContact,
-    ListingReceipt,
-    RemoveListing,
-    SaveListing,
-)
+from contracts.registry.commands.community import CountContact, RemoveListing, SaveListing
+from contracts.registry.views.community import ContactCounted, ListingReceipt
 from services.registry.community.authority import own_community
 from services.registry.community.counts import Count, Counts
 from services.registry.community.listing import Listed

@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from contracts.commands.community import Listing
+from contracts.registry.views.community import Listing
 
 
 class Listed(Listing, frozen=True, kw_only=True):

@@ -10,9 +10,9 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden, NotFound
-from contracts.commands.community import CommunityFigure, CommunityLife, Directory, PremisesUse
-from contracts.events.registry import Tier
-from contracts.queries.rounds import GetCommunityLife, GetDirectory
+from contracts.registry.events import Tier
+from contracts.registry.queries.rounds import GetCommunityLife, GetDirectory
+from contracts.registry.views.community import CommunityFigure, CommunityLife, Directory, PremisesUse
 from contracts.vocabulary import Role
 from services.registry.accounts import staff_reads
 from services.registry.accounts.grids import in_charge

@@ -10,7 +10,7 @@ from sqlalchemy.dialects.postgresql import JSONB
 
 from chassis.data import direct
 from chassis.data.table_store import TableStore
-from contracts.commands.community import CommunityFigure, Listing
+from contracts.registry.views.community import CommunityFigure, Listing
 from contracts.vocabulary import Point
 from services.registry.community.coverage import Building
 from services.registry.community.listing import Listed

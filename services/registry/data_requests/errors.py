@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from chassis.refusal import Refusal
-from contracts.commands.data_requests import StillNeeded
+from contracts.registry.views.privacy import StillNeeded
 
 
 class AskedBefore(Refusal):

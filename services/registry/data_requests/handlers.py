@@ -7,15 +7,9 @@ import msgspec
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Forbidden, NotFound
-from contracts.commands.data_requests import (
-    AnswerDataRequest,
-    AskAboutOwnData,
-    DataRequestReceipt,
-    DataWish,
-    NoteDataRequest,
-    StillNeeded,
-)
-from contracts.commands.data_requests import DataRequestState as State
+from contracts.registry.commands.privacy import AnswerDataRequest, AskAboutOwnData, NoteDataRequest
+from contracts.registry.views.privacy import DataRequestReceipt, DataWish, StillNeeded
+from contracts.registry.views.privacy import DataRequestState as State
 from services.registry.codes.errors import ProofNeeded
 from services.registry.data_requests import repository
 from services.registry.data_requests.errors import AskedBefore, DataStillNeeded

@@ -7,8 +7,8 @@ from sqlalchemy import Connection
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
-from contracts.commands.data_requests import DataRequestItem, DataRequestList, DataRequestView, DataWish
-from contracts.queries.own_data import ListDataRequests
+from contracts.registry.queries.privacy import ListDataRequests
+from contracts.registry.views.privacy import DataRequestItem, DataRequestList, DataRequestView, DataWish
 from services.registry.data_requests import repository
 from services.registry.data_requests.request import DataRequest
 from services.registry.people import masking, reads

@@ -6,7 +6,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, TIMESTAMP
 
-from contracts.commands.data_requests import DataWish, StillNeeded
+from contracts.registry.views.privacy import DataWish, StillNeeded
 from services.registry.codes.repository import VOTE_LASTS
 from services.registry.data_requests.request import DataRequest
 from services.registry.sealed_store import SealedStore

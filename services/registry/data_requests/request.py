@@ -6,8 +6,8 @@ from uuid import UUID
 import msgspec
 
 from chassis.refusal import IllegalTransition, Invalid
-from contracts.commands.data_requests import DataRequestState as State
-from contracts.commands.data_requests import DataWish
+from contracts.registry.views.privacy import DataRequestState as State
+from contracts.registry.views.privacy import DataWish
 from services.registry.data_requests.errors import AnotherClerk
 
 WAITING = (State.OPEN, State.CHECKED)

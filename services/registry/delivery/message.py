@@ -7,7 +7,7 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.events.notify import Notice
+from contracts.notify.events import Notice
 from contracts.vocabulary import DeliveryChannel
 
 Channel = DeliveryChannel

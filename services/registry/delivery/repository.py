@@ -13,8 +13,8 @@ from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
 from chassis.crypto.sealing import Spot
 from chassis.data import direct
 from chassis.data.store import Journal
-from contracts.commands.contacts import Undelivered
-from contracts.events.notify import Notice, NoticesChosen
+from contracts.notify.events import Notice, NoticesChosen
+from contracts.registry.views.accounts import Undelivered
 from services.registry.delivery.message import FALLBACK_AFTER, Channel, Content, Delivery, Outcome, State
 from services.registry.people.settings import person_settings
 

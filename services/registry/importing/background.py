@@ -19,16 +19,10 @@ from chassis.processing.commands import CommandRoute, command
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid, NotFound
 from chassis.yielding import considerately
-from contracts.commands.imports import (
-    ImportFile,
-    ImportKey,
-    ImportReceipt,
-    ImportState,
-    ImportView,
-    StartImport,
-)
-from contracts.commands.people import ImportKind
-from contracts.queries.imports import GetImport, GetImportFile, GetImportKey
+from contracts.registry.commands.imports import StartImport
+from contracts.registry.queries.imports import GetImport, GetImportFile, GetImportKey
+from contracts.registry.views.imports import ImportFile, ImportKey, ImportReceipt, ImportState, ImportView
+from contracts.registry.views.people import ImportKind
 from services.registry.importing import job as imports
 from services.registry.importing import jobs, repository
 from services.registry.importing.errors import NotFinished

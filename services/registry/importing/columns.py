@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable
 from typing import TypeVar
 
-from contracts.commands.people import RowFault, UnitUse
+from contracts.registry.views.people import RowFault, UnitUse
 from services.registry.tables.cells import compact
 from services.registry.tables.errors import Unreadable
 from services.registry.tables.reader import Line

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from chassis.refusal import Refusal
-from contracts.commands.people import RowFault
+from contracts.registry.views.people import RowFault
 
 _MOST_NAMED = 50
 

@@ -14,8 +14,9 @@ from chassis.local_time import local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.queries import answer_in_context
 from chassis.refusal import Unavailable
-from contracts.commands.people import ImportReport, ImportRows, Relation
-from contracts.queries.registry import CheckRows
+from contracts.registry.commands.people import ImportRows
+from contracts.registry.queries.people import CheckRows
+from contracts.registry.views.people import ImportReport, Relation
 from services.registry import metrics
 from services.registry.importing import repository
 from services.registry.importing.changes import Change

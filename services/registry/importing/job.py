@@ -8,9 +8,10 @@ import msgspec
 
 from chassis.principal import Principal
 from chassis.refusal import Refusal
-from contracts.commands.exports import Language
-from contracts.commands.imports import ImportReceipt, ImportState, ImportView, StartImport
-from contracts.commands.people import ImportKind, ImportReport
+from contracts.intake.commands.exports import Language
+from contracts.registry.commands.imports import StartImport
+from contracts.registry.views.imports import ImportReceipt, ImportState, ImportView
+from contracts.registry.views.people import ImportKind, ImportReport
 from contracts.retention import period_of
 
 AT_A_TIME = 3

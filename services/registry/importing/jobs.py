@@ -12,7 +12,7 @@ from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
 from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.data.table_store import TableStore
-from contracts.commands.imports import ImportState
+from contracts.registry.views.imports import ImportState
 from services.registry.importing.job import Job, Progress
 
 metadata = sa.MetaData()

@@ -1,6 +1,6 @@
 """The columns of files of persons and units, with their usual headings. Pure."""
 
-from contracts.commands.people import ImportKind
+from contracts.registry.views.people import ImportKind
 from services.registry.tables.heading import Layout
 
 LAYOUTS: dict[ImportKind, Layout] = {

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from contracts.commands.people import Relation
+from contracts.registry.views.people import Relation
 from services.registry.importing.relations import relation_of
 from services.registry.tables.cells import Cell
 from services.registry.tables.errors import Unreadable

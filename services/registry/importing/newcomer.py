@@ -4,7 +4,7 @@ from datetime import date
 from typing import NamedTuple
 from uuid import UUID
 
-from contracts.commands.people import Relation
+from contracts.registry.views.people import Relation
 from services.registry.importing.columns import Faults
 from services.registry.importing.relations import relation_of
 from services.registry.people import id_number as numbers

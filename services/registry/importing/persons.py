@@ -7,7 +7,7 @@ from uuid import UUID, uuid4
 
 import msgspec
 
-from contracts.commands.people import Relation
+from contracts.registry.views.people import Relation
 from services.registry.importing.changes import Change, change_of
 from services.registry.importing.columns import Faults
 from services.registry.importing.doubts import Doubts

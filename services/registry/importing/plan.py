@@ -8,8 +8,9 @@ import msgspec
 from sqlalchemy import Connection
 
 from chassis.yielding import Considerate
-from contracts.commands.people import ColumnRead, ImportKind, ImportReport, ImportRows, RowFault
-from contracts.queries.registry import CheckRows
+from contracts.registry.commands.people import ImportRows
+from contracts.registry.queries.people import CheckRows
+from contracts.registry.views.people import ColumnRead, ImportKind, ImportReport, RowFault
 from services.registry.importing import persons, repository, units
 from services.registry.importing.changes import Change
 from services.registry.importing.columns import Faults

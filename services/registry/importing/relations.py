@@ -5,7 +5,7 @@ import re
 from functools import lru_cache
 from importlib import resources
 
-from contracts.commands.people import Relation
+from contracts.registry.views.people import Relation
 from services.registry.tables.cells import compact
 from services.registry.tables.errors import Unreadable
 

@@ -10,8 +10,8 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 
 from chassis.spreadsheet import cell
-from contracts.commands.exports import Language
-from contracts.commands.people import ImportReport, RowFault
+from contracts.intake.commands.exports import Language
+from contracts.registry.views.people import ImportReport, RowFault
 from contracts.row_faults import COLUMNS, row_fault
 from contracts.text import Text
 from services.registry.importing.job import Job

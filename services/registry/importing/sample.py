@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
-from contracts.commands.imports import ImportSample
-from contracts.commands.people import ImportKind
-from contracts.queries.imports import GetImportSample
+from contracts.registry.queries.imports import GetImportSample
+from contracts.registry.views.imports import ImportSample
+from contracts.registry.views.people import ImportKind
 from services.registry.importing.layouts import LAYOUTS
 
 # openpyxl takes 8 MB, and few processes ever write a workbook.

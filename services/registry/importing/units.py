@@ -5,7 +5,7 @@ from datetime import date
 from typing import NamedTuple
 from uuid import UUID
 
-from contracts.commands.people import UnitUse
+from contracts.registry.views.people import UnitUse
 from services.registry.importing.columns import Faults, use_of
 from services.registry.organisation.place import is_code
 from services.registry.people import id_number as numbers

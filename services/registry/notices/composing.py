@@ -6,7 +6,7 @@ from uuid import uuid5
 
 from msgspec.structs import replace
 
-from contracts.events.notify import Notice
+from contracts.notify.events import Notice
 from services.registry.delivery.message import (
     Channel,
     Content,

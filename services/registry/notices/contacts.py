@@ -9,7 +9,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data import direct
-from contracts.events.registry import Reach
+from contracts.registry.events import Reach
 from services.registry.delivery.message import Channel
 from services.registry.notices.contact_store import contacts_in
 from services.registry.people.repository import PersonStore

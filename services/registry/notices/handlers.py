@@ -13,8 +13,8 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import the_system
 from chassis.processing.events import EventRoute, on
 from contracts.envelope import uuid7
-from contracts.events.notify import Notice, NoticesChosen, NoticesDue
-from contracts.events.registry import ReachChanged
+from contracts.notify.events import Notice, NoticesChosen, NoticesDue
+from contracts.registry.events import ReachChanged
 from services.registry import metrics
 from services.registry.announcements.repository import AnnouncementStore
 from services.registry.delivery.message import Channel, Delivery

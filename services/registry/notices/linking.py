@@ -10,8 +10,14 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_in_context
 from chassis.refusal import Forbidden, Invalid, NotFound, Unavailable
-from contracts.commands.contacts import ContactView, LinkBegun, OwnContacts, UndeliveredList
-from contracts.queries.contacts import AcceptLink, BeginLink, ListOwnContacts, ListUndelivered, RemoveLink
+from contracts.registry.queries.accounts import (
+    AcceptLink,
+    BeginLink,
+    ListOwnContacts,
+    ListUndelivered,
+    RemoveLink,
+)
+from contracts.registry.views.accounts import ContactView, LinkBegun, OwnContacts, UndeliveredList
 from contracts.vocabulary import Role
 from services.registry.codes.errors import ProofNeeded
 from services.registry.delivery import repository

@@ -6,7 +6,7 @@ from datetime import date
 
 import msgspec
 
-from contracts.events.registry import CategoryDefined
+from contracts.registry.events import CategoryDefined
 from contracts.vocabulary import Kind, Urgency
 from services.registry.organisation.errors import UnclassifiableError
 

@@ -13,11 +13,17 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden
-from contracts.commands.community import CommunityFigure, PremisesUse
-from contracts.commands.organisation_views import Chart, ChartUnit, MemberOfStaff, StaffList
-from contracts.commands.reorganisations import ElectedBody, ReorganisationState
-from contracts.events.registry import Tier
-from contracts.queries.organisation import GetChart, ListStaffOfUnits
+from contracts.registry.events import Tier
+from contracts.registry.queries.organisation import GetChart, ListStaffOfUnits
+from contracts.registry.views.community import CommunityFigure, PremisesUse
+from contracts.registry.views.organisation import (
+    Chart,
+    ChartUnit,
+    ElectedBody,
+    MemberOfStaff,
+    ReorganisationState,
+    StaffList,
+)
 from contracts.vocabulary import Name, Role
 from services.registry.accounts import staff_reads
 from services.registry.accounts.account import Account

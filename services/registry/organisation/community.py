@@ -6,8 +6,8 @@ from datetime import date
 
 import msgspec
 
-from contracts.commands.people import BodyKind
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
+from contracts.registry.views.people import BodyKind
 from services.registry.organisation.place import Place
 
 NAMES: dict[BodyKind, tuple[str, str]] = {

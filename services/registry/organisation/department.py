@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable
 
 import msgspec
 
-from contracts.events.registry import DepartmentDefined
+from contracts.registry.events import DepartmentDefined
 from services.registry.organisation.errors import UnfitDepartmentError
 
 # The code is part of a queue, a broker user, a routing key and a login, so it must be valid in all of them.

@@ -6,8 +6,8 @@ from datetime import date
 
 from msgspec.structs import replace
 
-from contracts.commands.organisation_views import Period
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
+from contracts.registry.views.organisation import Period
 from services.registry.organisation.place import Place
 from services.registry.reference.version import Version
 

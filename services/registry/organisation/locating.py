@@ -7,9 +7,9 @@ from sqlalchemy import Connection
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
-from contracts.commands.registry import GridFound
-from contracts.events.registry import Tier
-from contracts.queries.registry import FindGrid
+from contracts.registry.events import Tier
+from contracts.registry.queries.reference import FindGrid
+from contracts.registry.views.reference import GridFound
 from contracts.vocabulary import Point, Role
 from services.distance import distance_m
 from services.registry.organisation import repository

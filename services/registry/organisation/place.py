@@ -6,7 +6,7 @@ from datetime import date
 
 import msgspec
 
-from contracts.events.registry import PlaceDefined, Tier
+from contracts.registry.events import PlaceDefined, Tier
 from contracts.vocabulary import Name
 from services.registry.organisation.errors import MisplacedError
 

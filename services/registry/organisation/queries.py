@@ -10,12 +10,18 @@ import msgspec
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
 from chassis.refusal import Invalid, NotFound
-from contracts.commands.organisation_views import PlaceHistory
-from contracts.commands.people import CommunityView
-from contracts.commands.reference import ReferenceKind
-from contracts.commands.registry import CategoryView, DepartmentView, EarlierName, PlaceView
-from contracts.queries.organisation import GetPlaceHistory
-from contracts.queries.registry import GetCommunity, ListCategories, ListDepartments, ListPlaces
+from contracts.registry.queries.organisation import GetPlaceHistory
+from contracts.registry.queries.people import GetCommunity
+from contracts.registry.queries.reference import ListCategories, ListDepartments, ListPlaces
+from contracts.registry.views.organisation import PlaceHistory
+from contracts.registry.views.people import CommunityView
+from contracts.registry.views.reference import (
+    CategoryView,
+    DepartmentView,
+    EarlierName,
+    PlaceView,
+    ReferenceKind,
+)
 from services.registry.organisation import repository
 from services.registry.organisation.category import Category
 from services.registry.organisation.department import Department

@@ -10,8 +10,8 @@ from sqlalchemy import Connection
 
 from chassis.data import bulk
 from chassis.data.store import Journal
-from contracts.commands.people import BodyView, CommunityView, GroupView
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
+from contracts.registry.views.people import BodyView, CommunityView, GroupView
 from contracts.vocabulary import Point
 from services.distance import square
 from services.registry.definitions import DefinitionStore

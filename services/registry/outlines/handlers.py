@@ -6,9 +6,9 @@ import msgspec
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
-from contracts.commands.reference import ChangedField, ReferenceChange, ReferenceKind
-from contracts.events.registry import Tier
-from contracts.outlines import Coordinates
+from contracts.registry.events import Tier
+from contracts.registry.views.outlines import Coordinates
+from contracts.registry.views.reference import ChangedField, ReferenceChange, ReferenceKind
 from services.registry.organisation.errors import MisplacedError
 from services.registry.organisation.place import Place
 from services.registry.organisation.repository import PlaceStore

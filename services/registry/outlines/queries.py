@@ -2,8 +2,8 @@
 
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
-from contracts.outlines import Outline, OutlineGeometry, OutlineProperties, Outlines
-from contracts.queries.registry import ListOutlines
+from contracts.registry.queries.reference import ListOutlines
+from contracts.registry.views.outlines import Outline, OutlineGeometry, OutlineProperties, Outlines
 from services.registry.organisation.repository import PlaceStore
 from services.registry.outlines.repository import outlines_of_today
 

@@ -6,7 +6,7 @@ from typing import Annotated, Literal
 import msgspec
 from msgspec import Meta
 
-from contracts.outlines import Coordinates, Polygons, Position, Ring
+from contracts.registry.views.outlines import Coordinates, Polygons, Position, Ring
 from services.registry.organisation.errors import ReferenceDataError
 from services.registry.outlines.gcj02 import to_wgs84
 from services.registry.outlines.thinning import area_m2, thinned

@@ -3,7 +3,7 @@
 from itertools import pairwise
 from math import cos, hypot, radians
 
-from contracts.outlines import Ring
+from contracts.registry.views.outlines import Ring
 
 _M_PER_DEG = 111_195
 # 0.00001 degrees are about a metre.

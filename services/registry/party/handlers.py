@@ -9,9 +9,9 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Conflict, Forbidden, IllegalTransition, Invalid, NotFound
-from contracts.commands import party as asks
-from contracts.commands.party import OfferState, PartyReceipt, PartyService
-from contracts.events.registry import Tier
+from contracts.registry.commands import party as asks
+from contracts.registry.events import Tier
+from contracts.registry.views.party import OfferState, PartyReceipt, PartyService
 from contracts.vocabulary import Role
 from services.refusals import UnknownDepartment
 from services.registry.accounts.repository import AccountStore

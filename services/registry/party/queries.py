@@ -9,9 +9,9 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
-from contracts.commands.party import Offers, OfferView, PartyWork
-from contracts.events.registry import Tier
-from contracts.queries.organisation import GetPartyWork, ListOwnOffers
+from contracts.registry.events import Tier
+from contracts.registry.queries.organisation import GetPartyWork, ListOwnOffers
+from contracts.registry.views.party import Offers, OfferView, PartyWork
 from services.registry.organisation.repository import all_departments
 from services.registry.party import repository
 from services.registry.party.authority import led_by, member

@@ -13,9 +13,9 @@ from sqlalchemy.dialects.postgresql import BYTEA, TIMESTAMP
 from chassis.data import direct
 from chassis.data.store import Change, Journal
 from chassis.data.table_store import TableStore
-from contracts.commands.organisation_views import BranchView
-from contracts.commands.party import OfferState, PartyService
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
+from contracts.registry.views.organisation import BranchView
+from contracts.registry.views.party import OfferState, PartyService
 from services.registry.sealed_store import SealedStore
 
 metadata = sa.MetaData()

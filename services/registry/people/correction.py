@@ -6,7 +6,7 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.commands.people import CorrectPerson
+from contracts.registry.commands.people import CorrectPerson
 from services.registry.people import masking
 from services.registry.people.person import Person, Residence
 

@@ -5,15 +5,15 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import Principal
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.queries import answer
-from contracts.commands.people import (
+from contracts.registry.commands.people import CorrectPerson
+from contracts.registry.queries.people import ListCorrections
+from contracts.registry.views.people import (
     CorrectionPage,
     CorrectionView,
-    CorrectPerson,
     EarlierValue,
     PersonReceipt,
     Relation,
 )
-from contracts.queries.registry import ListCorrections
 from services.registry.people import reads, repository
 from services.registry.people.authority import kept_community, sees
 from services.registry.people.correction import (

@@ -15,7 +15,7 @@ from chassis.data.store import Journal
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import the_system
 from contracts.envelope import uuid7
-from contracts.events.registry import PersonDeleted
+from contracts.registry.events import PersonDeleted
 from services.registry.accounts.handlers import define_account
 from services.registry.accounts.repository import AccountStore
 from services.registry.callers.repository import callers_with

@@ -9,8 +9,8 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid
-from contracts.commands.people import PersonPage
-from contracts.queries.registry import FindPersons
+from contracts.registry.queries.people import FindPersons
+from contracts.registry.views.people import PersonPage
 from services.registry.people import reads
 from services.registry.people.authority import kept_community
 from services.registry.people.queries import view_of

@@ -5,8 +5,9 @@ from datetime import date
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.processing.commands import CommandRoute, command
-from contracts.commands.people import MovePerson, PersonReceipt, RegisterPerson, Relation
-from contracts.commands.sessions import SignOutCause
+from contracts.registry.commands.people import MovePerson, RegisterPerson
+from contracts.registry.views.people import PersonReceipt, Relation
+from contracts.registry.views.sessions import SignOutCause
 from services.registry.people import reads, repository
 from services.registry.people.authority import kept_community
 from services.registry.people.errors import (

@@ -9,8 +9,8 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid, NotFound
-from contracts.commands.homes import Homes, HomeView
-from contracts.queries.homes import FindHomes, ListHomes
+from contracts.registry.queries.people import FindHomes, ListHomes
+from contracts.registry.views.people import Homes, HomeView
 from services.registry.people.authority import kept_community, sees
 from services.registry.people.reads import community_of_place
 

@@ -12,9 +12,9 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_in_context
 from chassis.refusal import Forbidden
-from contracts.commands.own_data import HomeOfPerson, PersonDetails, PersonRecord, PropertyOfPerson
-from contracts.commands.people import CorrectionView, EarlierValue
-from contracts.queries.own_data import GetOwnRecord, HandOutRecord
+from contracts.registry.queries.privacy import GetOwnRecord, HandOutRecord
+from contracts.registry.views.people import CorrectionView, EarlierValue
+from contracts.registry.views.privacy import HomeOfPerson, PersonDetails, PersonRecord, PropertyOfPerson
 from contracts.vocabulary import Name
 from services.registry import metrics
 from services.registry.codes.errors import ProofNeeded

@@ -7,7 +7,7 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.commands.people import Relation
+from contracts.registry.views.people import Relation
 from services.registry.people import id_number as numbers
 from services.registry.people.errors import MovedBefore, ReasonMissing, UnfitPerson
 

@@ -11,7 +11,9 @@ from chassis.data.engine import Database
 from chassis.principal import Principal, the_system
 from chassis.processing.queries import answer, answer_in_context
 from chassis.refusal import Forbidden, Invalid, MalformedCursor, NotFound
-from contracts.commands.people import (
+from contracts.envelope import uuid7
+from contracts.registry.queries.people import FindCaller, GetPerson, ListPersons, ListReveals, RevealPerson
+from contracts.registry.views.people import (
     CallerFound,
     PersonPage,
     PersonRevealed,
@@ -19,8 +21,6 @@ from contracts.commands.people import (
     Revealable,
     RevealPage,
 )
-from contracts.envelope import uuid7
-from contracts.queries.registry import FindCaller, GetPerson, ListPersons, ListReveals, RevealPerson
 from contracts.vocabulary import Role
 from services.registry import metrics
 from services.registry.callers import handlers as callers

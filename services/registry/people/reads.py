@@ -8,7 +8,7 @@ import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from contracts.commands.people import RevealView
+from contracts.registry.views.people import RevealView
 
 _PERSON = """
 SELECT p.person_id, p.name, p.birthday, p.id_number, p.phone, p.address, p.died_on,

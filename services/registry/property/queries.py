@@ -8,8 +8,8 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid, MalformedCursor, NotFound
-from contracts.commands.people import OwnerView, UnitPage, UnitView
-from contracts.queries.registry import ListUnits
+from contracts.registry.queries.people import ListUnits
+from contracts.registry.views.people import OwnerView, UnitPage, UnitView
 from services.registry.organisation.place import is_code
 from services.registry.people import masking
 from services.registry.people.authority import sees

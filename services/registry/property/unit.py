@@ -6,7 +6,7 @@ from uuid import NAMESPACE_URL, UUID, uuid5
 
 import msgspec
 
-from contracts.commands.people import UnitUse
+from contracts.registry.views.people import UnitUse
 
 LARGEST_AREA = 100_000_000  # a square kilometre, in 0.01 m2
 _AREA = re.compile(r"([0-9]{1,6})(?:\.([0-9]{1,2}))?")

@@ -7,8 +7,8 @@ from typing import Any, TypeVar
 import msgspec
 
 from chassis.refusal import Invalid
-from contracts.commands.reference import DefineCategory, DefineDepartment, DefinePlace
-from contracts.events.registry import Tier
+from contracts.registry.commands.reference import DefineCategory, DefineDepartment, DefinePlace
+from contracts.registry.events import Tier
 from services.registry.organisation.category import Category
 from services.registry.organisation.department import Department
 from services.registry.organisation.place import Place

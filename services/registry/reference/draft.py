@@ -10,7 +10,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.principal import SYSTEM
 from chassis.refusal import Invalid
-from contracts.commands.reference import ReferenceChange, ReferenceKind
+from contracts.registry.views.reference import ReferenceChange, ReferenceKind
 from services.registry.calendar.repository import WorkingHoursStore
 from services.registry.organisation.errors import ReferenceDataError
 from services.registry.organisation.place import Place

@@ -10,10 +10,9 @@ from chassis.principal import SYSTEM, the_system
 from chassis.processing.commands import command
 from chassis.refusal import Forbidden, Invalid
 from chassis.working_calendar import Year
-from contracts.commands import reference as asks
-from contracts.commands.reference import ReferenceChange, ReferenceChanges, ReferenceKind
-from contracts.commands.registry import CalendarView
 from contracts.envelope import uuid7
+from contracts.registry.commands import reference as asks
+from contracts.registry.views.reference import CalendarView, ReferenceChange, ReferenceChanges, ReferenceKind
 from contracts.vocabulary import Role
 from services.refusals import UnknownDepartment
 from services.registry.calendar.handlers import publish_year

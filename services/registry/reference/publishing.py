@@ -6,8 +6,8 @@ from typing import Any
 import msgspec
 
 from chassis.data.unit_of_work import UnitOfWork
-from contracts.commands.reference import ReferenceKind
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
+from contracts.registry.views.reference import ReferenceKind
 from services.registry.calendar.repository import WorkingHoursStore
 from services.registry.definitions import DefinitionStore
 from services.registry.organisation.community import bodies_of

@@ -9,17 +9,16 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_in_context
 from chassis.refusal import Forbidden, NotFound
-from contracts.commands.reference import (
-    LoadReference,
-    LoadYear,
-    ReferenceChanges,
-    ReferenceKind,
-    ReferenceTable,
-)
-from contracts.commands.registry import CalendarView
 from contracts.envelope import uuid7
-from contracts.events.registry import Tier
-from contracts.queries.registry import CheckReference, CheckYear, ExportReference, ListReferenceChanges
+from contracts.registry.commands.reference import LoadReference, LoadYear
+from contracts.registry.events import Tier
+from contracts.registry.queries.reference import (
+    CheckReference,
+    CheckYear,
+    ExportReference,
+    ListReferenceChanges,
+)
+from contracts.registry.views.reference import CalendarView, ReferenceChanges, ReferenceKind, ReferenceTable
 from contracts.vocabulary import Role
 from services.registry.organisation.repository import all_categories, all_departments, places_on
 from services.registry.reference import handlers

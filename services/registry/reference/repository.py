@@ -10,7 +10,7 @@ from sqlalchemy.dialects.postgresql import JSONB
 
 from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
-from contracts.commands.reference import ReferenceKind
+from contracts.registry.views.reference import ReferenceKind
 from services.registry.organisation.repository import CategoryStore, DepartmentStore, PlaceStore
 from services.registry.reference.version import TYPES, Present, Version
 

@@ -10,8 +10,8 @@ from collections.abc import Callable, Iterable, Mapping
 from datetime import date
 from typing import Any
 
-from contracts.commands.reference import ReferenceKind
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
+from contracts.registry.views.reference import ReferenceKind
 from contracts.vocabulary import Kind, Urgency
 from services.registry import reference_data
 from services.registry.organisation.errors import ReferenceDataError, UnreadableCellError

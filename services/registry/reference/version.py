@@ -7,8 +7,7 @@ from typing import Any, NamedTuple, TypeVar
 
 import msgspec
 
-from contracts.commands.reference import ChangedField, ReferenceChange, ReferenceKind
-from contracts.commands.registry import EarlierName
+from contracts.registry.views.reference import ChangedField, EarlierName, ReferenceChange, ReferenceKind
 from services.registry.calendar.hours import WorkingHours
 from services.registry.organisation.category import Category, check_categories
 from services.registry.organisation.department import Department, check_departments

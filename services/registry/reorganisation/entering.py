@@ -11,9 +11,9 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
 from chassis.local_time import local_day
 from chassis.principal import the_system
-from contracts.commands.accounts import AccountAction
-from contracts.commands.reorganisations import ElectedBody
 from contracts.envelope import uuid7
+from contracts.registry.views.accounts import AccountAction
+from contracts.registry.views.organisation import ElectedBody
 from services.registry.accounts.handlers import define_account
 from services.registry.accounts.history import record
 from services.registry.accounts.repository import AccountStore

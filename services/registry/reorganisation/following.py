@@ -6,7 +6,7 @@ from uuid import UUID
 from sqlalchemy import Connection
 
 from chassis.data import direct
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
 from services.registry.organisation.community import bodies_of
 from services.registry.reorganisation.tree import Reshaped
 

@@ -9,10 +9,10 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Invalid, NotFound, StaleVersion
-from contracts.commands import reorganisations as asks
-from contracts.commands.reorganisations import ReorganisationPlan, ReorganisationReceipt
 from contracts.envelope import Payload
-from contracts.events.registry import RepresentativesElected
+from contracts.registry.commands import organisation as asks
+from contracts.registry.events import RepresentativesElected
+from contracts.registry.views.organisation import ReorganisationPlan, ReorganisationReceipt
 from services.registry.organisation.repository import define_alone
 from services.registry.reorganisation import reorganisation as decisions
 from services.registry.reorganisation import repository

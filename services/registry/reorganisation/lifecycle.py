@@ -9,8 +9,8 @@ import msgspec
 from chassis import lifecycle
 from chassis.lifecycle import LifeCycle, Trigger
 from chassis.local_time import first_moment
-from contracts.commands.reorganisations import ReorganisationState as State
-from contracts.events.registry import ReorganisationInForce, RepresentativesElected
+from contracts.registry.events import ReorganisationInForce, RepresentativesElected
+from contracts.registry.views.organisation import ReorganisationState as State
 from services.registry.reorganisation.errors import AnotherReorganisation, HandoverOpen, TooEarly
 
 

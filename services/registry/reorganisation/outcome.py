@@ -8,17 +8,17 @@ from uuid import UUID
 
 from msgspec.structs import replace
 
-from contracts.commands.community import PremisesUse
-from contracts.commands.organisation_views import (
+from contracts.registry.events import FundShare, GridChange, ReorganisationInForce, Succession, Tier
+from contracts.registry.views.community import PremisesUse
+from contracts.registry.views.organisation import (
     Effects,
     PlaceMove,
     PremisesChange,
+    ReorganisationPlan,
     StaffChange,
     UnitChange,
     UnitSize,
 )
-from contracts.commands.reorganisations import ReorganisationPlan
-from contracts.events.registry import FundShare, GridChange, ReorganisationInForce, Succession, Tier
 from services.registry.accounts.account import Account
 from services.registry.community.listing import Listed, is_in_use
 from services.registry.organisation.place import Place

@@ -13,11 +13,11 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden, NotFound
-from contracts.commands import organisation_views as views
-from contracts.commands.reorganisations import ElectedBody
-from contracts.commands.reorganisations import ReorganisationState as State
 from contracts.plan_faults import PLAN_FAULTS
-from contracts.queries import organisation as asks
+from contracts.registry.queries import organisation as asks
+from contracts.registry.views import organisation as views
+from contracts.registry.views.organisation import ElectedBody
+from contracts.registry.views.organisation import ReorganisationState as State
 from contracts.vocabulary import Name, Role
 from services.registry.organisation.repository import PlaceStore
 from services.registry.reorganisation import repository

@@ -9,11 +9,18 @@ from msgspec.structs import replace
 
 from chassis.principal import Principal
 from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
-from contracts.commands import reorganisations as asks
-from contracts.commands.organisation_views import Effects, ElectionRecord, HandoverItem, StaffChange
-from contracts.commands.reorganisations import ElectedBody, HandoverKind, ReorganisationPlan
-from contracts.commands.reorganisations import ReorganisationState as State
-from contracts.events.registry import ReorganisationInForce
+from contracts.registry.commands import organisation as asks
+from contracts.registry.events import ReorganisationInForce
+from contracts.registry.views.organisation import (
+    Effects,
+    ElectedBody,
+    ElectionRecord,
+    HandoverItem,
+    HandoverKind,
+    ReorganisationPlan,
+    StaffChange,
+)
+from contracts.registry.views.organisation import ReorganisationState as State
 from services.registry.reorganisation.lifecycle import By, Facts, Step, roles_of, transition
 from services.wording import fit_text
 
@@ -112,7 +119,7 @@ def edit(found: Reorganisation, asked: asks.EditReorganisation, facts: Facts) ->
     )
 
 
-def _places_of(plan: asks.ReorganisationPlan) -> set[object]:
+def _places_of(plan: ReorganisationPlan) -> set[object]:
     return {*(each.code for each in plan.founded), *plan.moved, *plan.ended}
 
 

@@ -7,7 +7,7 @@ from uuid import UUID
 from msgspec.structs import replace
 
 from contracts.appointments import Appointment
-from contracts.commands.reorganisations import StaffMove
+from contracts.registry.views.organisation import StaffMove
 from contracts.vocabulary import Role
 from services.registry.accounts.account import Account
 from services.registry.accounts.staff import terms_of

@@ -7,8 +7,8 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from contracts.commands.reorganisations import Ending, Founding, Moving, Renaming, ReorganisationPlan
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
+from contracts.registry.views.organisation import Ending, Founding, Moving, Renaming, ReorganisationPlan
 from services.registry.organisation.errors import MisplacedError
 from services.registry.organisation.place import ABOVE, Place, check_tree, is_code
 from services.registry.people.person import is_words

@@ -1,6 +1,7 @@
 """The plan that leads back from a reorganisation. Pure."""
 
-from contracts.commands.reorganisations import (
+from contracts.registry.events import Tier
+from contracts.registry.views.organisation import (
     Ending,
     Founding,
     Moving,
@@ -9,7 +10,6 @@ from contracts.commands.reorganisations import (
     ReorganisationPlan,
     StaffMove,
 )
-from contracts.events.registry import Tier
 from services.registry.organisation.place import Place
 from services.registry.reorganisation.outcome import Outcome
 from services.registry.reorganisation.tree import Reshaped

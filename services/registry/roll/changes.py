@@ -4,7 +4,7 @@ from datetime import date
 from typing import NamedTuple
 from uuid import UUID
 
-from contracts.commands.people import RollReason
+from contracts.registry.views.people import RollReason
 
 _OF_AGE = 18
 

@@ -4,7 +4,7 @@ from uuid import uuid4
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import EventRoute, on
-from contracts.events.governance import RollRequested
+from contracts.governance.events import RollRequested
 from contracts.vocabulary import RollKind
 from services.registry import metrics
 from services.registry.roll import repository

@@ -6,8 +6,8 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid, MalformedCursor, NotFound
-from contracts.commands.people import RollChange, RollChanges, RollEntryPage, RollEntryView
-from contracts.queries.registry import ListRollChanges, ListRollEntries
+from contracts.registry.queries.people import ListRollChanges, ListRollEntries
+from contracts.registry.views.people import RollChange, RollChanges, RollEntryPage, RollEntryView
 from contracts.vocabulary import Role, RollKind
 from services.registry.organisation.place import is_code
 from services.registry.people import masking, reads

@@ -10,8 +10,8 @@ import msgspec
 
 from chassis.crypto.merkle import Frontier, leaf_hash
 from contracts import roll as contract
-from contracts.events.governance import RollRequested
-from contracts.events.registry import RollAnswered, RollEntry
+from contracts.governance.events import RollRequested
+from contracts.registry.events import RollAnswered, RollEntry
 from contracts.vocabulary import RollKind
 
 NewId = Callable[[], UUID]

@@ -9,8 +9,8 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import NotFound
-from contracts.commands.rounds import ServiceCard, ServiceCards
-from contracts.queries.rounds import GetServiceCard, ListServiceCards
+from contracts.registry.queries.rounds import GetServiceCard, ListServiceCards
+from contracts.registry.views.rounds import ServiceCard, ServiceCards
 from contracts.vocabulary import Name
 from services.registry.accounts import staff_reads
 from services.registry.accounts.grids import in_charge

@@ -8,10 +8,11 @@ import msgspec
 
 from chassis.local_time import local_day
 from chassis.refusal import Invalid
-from contracts.commands.rounds import CommitmentKind as Kind
-from contracts.commands.rounds import CommitmentState as State
-from contracts.commands.rounds import Errand, Met, TakeErrand
-from contracts.commands.watches import WatchEnding, WatchRole
+from contracts.registry.commands.rounds import TakeErrand
+from contracts.registry.views.rounds import CommitmentKind as Kind
+from contracts.registry.views.rounds import CommitmentState as State
+from contracts.registry.views.rounds import Errand, Met
+from contracts.registry.views.watches import WatchEnding, WatchRole
 from contracts.vocabulary import Role
 from services.registry.rounds.authority import Carer
 from services.registry.rounds.lifecycle import Facts, Row, Step, transition

@@ -7,7 +7,8 @@ import msgspec
 from msgspec import UNSET
 
 from chassis.refusal import Invalid
-from contracts.commands.rounds import CorrectEntry, Met
+from contracts.registry.commands.rounds import CorrectEntry
+from contracts.registry.views.rounds import Met
 from services.registry.rounds.errors import NothingWritten
 from services.wording import fit_text
 

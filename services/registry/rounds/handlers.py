@@ -10,12 +10,8 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import IllegalTransition, Invalid
-from contracts.commands.rounds import CommitmentKind as Kind
-from contracts.commands.rounds import (
-    CommitmentReceipt,
-    CommitmentState,
+from contracts.registry.commands.rounds import (
     CorrectEntry,
-    DiaryReceipt,
     EndCommitment,
     FinishErrand,
     HandInErrand,
@@ -24,7 +20,9 @@ from contracts.commands.rounds import (
     WriteEntry,
     WriteEntryOfCase,
 )
-from contracts.commands.watches import WatchEnding
+from contracts.registry.views.rounds import CommitmentKind as Kind
+from contracts.registry.views.rounds import CommitmentReceipt, CommitmentState, DiaryReceipt
+from contracts.registry.views.watches import WatchEnding
 from services.offline import LONGEST_AGO, counted_at
 from services.registry.people.errors import UnknownHousehold, UnknownPerson
 from services.registry.rounds import commitment as decisions

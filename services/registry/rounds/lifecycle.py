@@ -7,9 +7,9 @@ import msgspec
 
 from chassis import lifecycle
 from chassis.lifecycle import LifeCycle, Trigger
-from contracts.commands.rounds import CommitmentKind as Kind
-from contracts.commands.rounds import CommitmentState as State
-from contracts.events.registry import WatchChanged, WatchEscalated, WatchMissed, WatchWorkerCalled
+from contracts.registry.events import WatchChanged, WatchEscalated, WatchMissed, WatchWorkerCalled
+from contracts.registry.views.rounds import CommitmentKind as Kind
+from contracts.registry.views.rounds import CommitmentState as State
 from contracts.vocabulary import Role
 from services.refusals import EvidenceMissing
 

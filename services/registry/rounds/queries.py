@@ -14,7 +14,14 @@ from chassis.local_time import first_moment, local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid, NotFound
-from contracts.commands.rounds import (
+from contracts.registry.queries.rounds import (
+    GetGridLedger,
+    GetHomeLedger,
+    GetRound,
+    ListDoorsteps,
+    ListEntries,
+)
+from contracts.registry.views.rounds import (
     CommitmentView,
     DayWritten,
     DiaryEntryView,
@@ -25,7 +32,6 @@ from contracts.commands.rounds import (
     HomeLedger,
     Round,
 )
-from contracts.queries.rounds import GetGridLedger, GetHomeLedger, GetRound, ListDoorsteps, ListEntries
 from contracts.vocabulary import Role
 from services.registry.rounds import repository, residents
 from services.registry.rounds.authority import carer, is_confidant, may_correct, some_carer, worked_grids

@@ -9,8 +9,8 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
 
-from contracts.commands.own_data import HomeNote
-from contracts.commands.rounds import Doorstep
+from contracts.registry.views.privacy import HomeNote
+from contracts.registry.views.rounds import Doorstep
 from contracts.vocabulary import Name
 from services.registry.rounds.commitment import Commitment, Home
 from services.registry.rounds.entry import Entry, Version

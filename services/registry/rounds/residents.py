@@ -10,8 +10,8 @@ from sqlalchemy import Connection
 
 from chassis.data.engine import Database
 from chassis.principal import Principal
-from contracts.commands.people import Relation
-from contracts.commands.rounds import Dweller
+from contracts.registry.views.people import Relation
+from contracts.registry.views.rounds import Dweller
 from services.registry.people import masking
 from services.registry.people.person import Person
 from services.registry.people.repository import PersonStore

@@ -4,7 +4,7 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.commands.sessions import SignOutCause
+from contracts.registry.views.sessions import SignOutCause
 from services.registry.people.person import Person
 
 

@@ -8,9 +8,10 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.principal import the_system
 from chassis.processing.commands import CommandRoute, command
-from contracts.commands.sessions import SignedOut, SignOutCause, SignOutPerson
 from contracts.envelope import uuid7
-from contracts.events.registry import AccountSignedOut
+from contracts.registry.commands.sessions import SignOutPerson
+from contracts.registry.events import AccountSignedOut
+from contracts.registry.views.sessions import SignedOut, SignOutCause
 from contracts.vocabulary import Role
 from services.registry.accounts.account import Account
 from services.registry.accounts.handlers import define_account

@@ -4,8 +4,8 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden
-from contracts.commands.sessions import SessionEnd, SessionStatus, SignOuts
-from contracts.queries.sessions import GetAccountRevision, GetSessionStatus, ListSignOuts
+from contracts.registry.queries.sessions import GetAccountRevision, GetSessionStatus, ListSignOuts
+from contracts.registry.views.sessions import SessionEnd, SessionStatus, SignOuts
 from services.registry.accounts.repository import holder
 from services.registry.people import reads
 from services.registry.people.authority import sees

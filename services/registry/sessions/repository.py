@@ -9,7 +9,7 @@ from sqlalchemy import Connection
 
 from chassis.data import direct
 from chassis.data.store import Journal
-from contracts.commands.sessions import SignOutView
+from contracts.registry.views.sessions import SignOutView
 from services.registry.codes.repository import VOTE_LASTS
 from services.registry.sessions.change import RegisterChange
 

@@ -8,9 +8,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Forbidden, Invalid, NotFound
-from contracts.commands.rounds import CommitmentKind as Kind
-from contracts.commands.rounds import CommitmentReceipt
-from contracts.commands.volunteers import (
+from contracts.registry.commands.volunteers import (
     AcceptMember,
     AskForHelp,
     FoundTeam,
@@ -19,8 +17,10 @@ from contracts.commands.volunteers import (
     NameLeader,
     OfferTask,
     RecordHours,
-    TeamReceipt,
 )
+from contracts.registry.views.rounds import CommitmentKind as Kind
+from contracts.registry.views.rounds import CommitmentReceipt
+from contracts.registry.views.volunteers import TeamReceipt
 from contracts.vocabulary import Role
 from services.registry.codes.errors import ProofNeeded
 from services.registry.community.authority import own_community

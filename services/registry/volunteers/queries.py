@@ -11,9 +11,9 @@ from chassis.data.engine import Database
 from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
-from contracts.commands.rounds import Dweller
-from contracts.commands.volunteers import Certificate, HelpView, MemberView, TeamView, Volunteering
-from contracts.queries.rounds import GetCertificate, GetVolunteering
+from contracts.registry.queries.rounds import GetCertificate, GetVolunteering
+from contracts.registry.views.rounds import Dweller
+from contracts.registry.views.volunteers import Certificate, HelpView, MemberView, TeamView, Volunteering
 from contracts.vocabulary import Name, Role
 from services.registry.codes.errors import ProofNeeded
 from services.registry.community.authority import own_community

@@ -11,7 +11,7 @@ from sqlalchemy import Connection
 from chassis.data import direct
 from chassis.data.store import Journal
 from chassis.data.table_store import TableStore
-from contracts.commands.volunteers import ServiceLine
+from contracts.registry.views.volunteers import ServiceLine
 
 metadata = sa.MetaData()
 

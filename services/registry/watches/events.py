@@ -6,10 +6,8 @@ from uuid import UUID
 import msgspec
 
 from chassis.data.unit_of_work import UnitOfWork
-from contracts.commands.rounds import CommitmentState as State
-from contracts.commands.watches import WatchEnding
 from contracts.envelope import uuid7
-from contracts.events.registry import (
+from contracts.registry.events import (
     WatchChange,
     WatchChanged,
     WatchEscalated,
@@ -17,6 +15,8 @@ from contracts.events.registry import (
     WatchMissed,
     WatchWorkerCalled,
 )
+from contracts.registry.views.rounds import CommitmentState as State
+from contracts.registry.views.watches import WatchEnding
 from contracts.vocabulary import Role
 from services.registry.rounds.commitment import Commitment
 from services.registry.rounds.repository import Commitments

@@ -14,11 +14,12 @@ from chassis.local_time import local_day
 from chassis.principal import the_system
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Invalid
-from contracts.commands.rounds import CommitmentKind as Kind
-from contracts.commands.rounds import CommitmentReceipt
-from contracts.commands.watches import AgreeWatch, LeaveWatch, ReportAway, SeeWell, WatchEnding, WatchRole
 from contracts.envelope import uuid7
-from contracts.events.registry import WatchChange
+from contracts.registry.commands.watches import AgreeWatch, LeaveWatch, ReportAway, SeeWell
+from contracts.registry.events import WatchChange
+from contracts.registry.views.rounds import CommitmentKind as Kind
+from contracts.registry.views.rounds import CommitmentReceipt
+from contracts.registry.views.watches import WatchEnding, WatchRole
 from contracts.vocabulary import Role
 from services.registry.callers.caller import typed_phone
 from services.registry.codes.errors import ProofNeeded

@@ -11,9 +11,9 @@ from chassis.data.engine import Database
 from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
-from contracts.commands.rounds import CommitmentState as State
-from contracts.commands.watches import EndedWatch, WatchEnding, Watches, WatchView
-from contracts.queries.rounds import ListWatches
+from contracts.registry.queries.rounds import ListWatches
+from contracts.registry.views.rounds import CommitmentState as State
+from contracts.registry.views.watches import EndedWatch, WatchEnding, Watches, WatchView
 from contracts.vocabulary import Name, Role
 from services.registry.rounds import repository, residents
 from services.registry.rounds.commitment import (

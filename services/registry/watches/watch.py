@@ -9,9 +9,10 @@ from msgspec.structs import replace
 from chassis.lifecycle import Trigger
 from chassis.local_time import first_moment, local_day
 from chassis.refusal import Invalid
-from contracts.commands.rounds import CommitmentKind as Kind
-from contracts.commands.rounds import CommitmentState as State
-from contracts.commands.watches import AgreeWatch, WatchEnding, WatchRole
+from contracts.registry.commands.watches import AgreeWatch
+from contracts.registry.views.rounds import CommitmentKind as Kind
+from contracts.registry.views.rounds import CommitmentState as State
+from contracts.registry.views.watches import WatchEnding, WatchRole
 from contracts.vocabulary import Role
 from services.registry.rounds.authority import Carer
 from services.registry.rounds.commitment import (

@@ -13,10 +13,8 @@ from flask.testing import FlaskClient
 from werkzeug.test import TestResponse
 
 from contracts.appointments import Appointment
-from contracts.commands.case_views import CaseExcerpts, CaseView
-from contracts.commands.dispatch import OrderReceipt
-from contracts.commands.intake import CaseReceipt
-from contracts.commands.orders import OrderView
+from contracts.dispatch.views import OrderReceipt, OrderView
+from contracts.intake.views.cases import CaseExcerpts, CaseReceipt, CaseView
 from contracts.vocabulary import Name, Role
 from gateway.answers import Account
 from gateway.app import create_app, install_services

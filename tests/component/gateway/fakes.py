@@ -14,7 +14,7 @@ from chassis.context import Context
 from chassis.refusal import NotFound
 from chassis.rpc_client import ServiceUnavailable
 from contracts.appointments import Appointment
-from contracts.commands.sessions import SessionEnd
+from contracts.registry.views.sessions import SessionEnd
 from contracts.rpc import Command, Query
 from gateway.auth.sessions import EndedSession, Session
 from gateway.filters import MOST, SavedFilter

@@ -7,8 +7,13 @@ import pytest
 
 from chassis.rpc_client import NoAnswer, RemoteRefusal
 from contracts.appointments import Appointment
-from contracts.commands.accounts import AccountState, InvitationAccepted, InvitationIssued, StaffAccount
-from contracts.commands.registry import AccountView
+from contracts.registry.views.accounts import (
+    AccountState,
+    AccountView,
+    InvitationAccepted,
+    InvitationIssued,
+    StaffAccount,
+)
 from contracts.vocabulary import Role
 from gateway.auth.sessions import Sessions
 from tests.component.gateway.cell import THEN, Cell, code_of

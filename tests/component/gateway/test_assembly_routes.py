@@ -6,8 +6,8 @@ from uuid import UUID, uuid4
 import msgspec
 import pytest
 
-from contracts.commands.assemblies import AssemblyPage, AssemblyReceipt, AssemblyState
-from contracts.commands.tasks import TaskPage, TaskReceipt
+from contracts.governance.views.assemblies import AssemblyPage, AssemblyReceipt, AssemblyState
+from contracts.governance.views.tasks import TaskPage, TaskReceipt
 from tests.component.gateway.cell import Cell
 from tests.contract.samples.assembled import ANSWERS
 

@@ -8,8 +8,8 @@ from uuid import UUID, uuid4
 import pytest
 
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
-from contracts.commands import intake
-from contracts.commands.intake import CaseReceipt
+from contracts.intake.commands import cases as intake
+from contracts.intake.views.cases import CaseReceipt
 from tests.component.gateway.cell import Cell, a_receipt, code_of
 from tests.component.gateway.fakes import Asked
 

@@ -4,7 +4,7 @@ import msgspec
 import pytest
 
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands.bundles import Audience, BundlePart
+from contracts.governance.views.votes import Audience, BundlePart
 from tests.component.gateway.cell import Cell, code_of
 from tests.contract.samples.bundles import VIEW
 from tests.contract.samples.votes import VOTE

@@ -12,8 +12,8 @@ from PIL.ExifTags import GPS, IFD, Base
 from PIL.TiffImagePlugin import IFDRational
 
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands.case_views import EvidenceListing, HeldEvidence
-from contracts.commands.orders import OrderPage
+from contracts.dispatch.views import OrderPage
+from contracts.intake.views.cases import EvidenceListing, HeldEvidence
 from contracts.vocabulary import MediaKind
 from gateway.media.capture import Capture, of_photo, of_video
 from tests.component.gateway.cell import CASE_ID, Cell, code_of

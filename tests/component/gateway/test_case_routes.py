@@ -3,10 +3,10 @@ from uuid import UUID, uuid4
 import pytest
 
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
-from contracts.commands.case_views import CasePage
-from contracts.commands.orders import OrderPage
-from contracts.commands.registry import PlaceView
+from contracts.dispatch.views import OrderPage
 from contracts.errors import CODES
+from contracts.intake.views.cases import CasePage
+from contracts.registry.views.reference import PlaceView
 from tests.component.gateway.cell import CASE_ID, THEN, Cell, a_receipt, a_report, a_view, code_of
 
 CASE = f"/cases/{CASE_ID}"

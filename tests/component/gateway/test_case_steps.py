@@ -6,7 +6,7 @@ from uuid import UUID, uuid4
 import pytest
 from msgspec import UNSET
 
-from contracts.commands import intake
+from contracts.intake.commands import cases as intake
 from contracts.vocabulary import Role
 from gateway.policy import POLICY
 from tests.component.gateway.cell import CASE_ID, THEN, Cell, a_receipt, code_of

@@ -7,7 +7,10 @@ import msgspec
 import pytest
 
 from chassis.rpc_client import RemoteRefusal, ServiceUnavailable
-from contracts.commands.case_views import (
+from contracts.desks import Desk, DeskCount, DeskCounts
+from contracts.dispatch.views import DeadlineView, Ledger, OrderPage, Responsibilities, ResponsibilityView
+from contracts.governance.views.conference import AttendanceReceipt, CertifiedReceipt
+from contracts.intake.views.cases import (
     CasePage,
     CaseSummary,
     SimilarCase,
@@ -16,9 +19,6 @@ from contracts.commands.case_views import (
     TriageItem,
     TriagePage,
 )
-from contracts.commands.desks import Desk, DeskCount, DeskCounts
-from contracts.commands.governance import AttendanceReceipt, CertifiedReceipt
-from contracts.commands.orders import DeadlineView, Ledger, OrderPage, Responsibilities, ResponsibilityView
 from tests.component.gateway.cell import CASE_ID, ORDER_ID, THEN, Cell, a_view, an_order, code_of
 
 CASE = f"/cases/{CASE_ID}"

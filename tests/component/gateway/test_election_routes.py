@@ -5,9 +5,10 @@ from typing import Any
 import pytest
 
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands import elections, votes
-from contracts.commands.elections import NominatedBy
-from contracts.commands.rules import Subject
+from contracts.governance.commands import elections
+from contracts.governance.views import votes
+from contracts.governance.views.elections import NominatedBy
+from contracts.governance.views.rules import Subject
 from tests.component.gateway.cell import Cell, code_of
 from tests.component.gateway.steps import Bad, named
 from tests.contract.samples.common import HASH, WORKER, an_id

@@ -5,15 +5,8 @@ import msgspec
 import pytest
 
 from chassis.rpc_client import NoAnswer, RemoteRefusal
-from contracts.commands.exports import (
-    Encoding,
-    ExportChunk,
-    ExportReceipt,
-    ExportState,
-    ExportView,
-    Language,
-    MakeExport,
-)
+from contracts.intake.commands.exports import Language, MakeExport
+from contracts.intake.views.exports import Encoding, ExportChunk, ExportReceipt, ExportState, ExportView
 from contracts.vocabulary import Role
 from tests.component.gateway.cell import THEN, Cell, code_of
 from tests.component.gateway.fakes import Asked

@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 
 from chassis.rpc_client import ServiceUnavailable
-from contracts.commands.case_views import CasePage
-from contracts.commands.registry import CategoryView, DepartmentView, PlaceView
+from contracts.intake.views.cases import CasePage
+from contracts.registry.views.reference import CategoryView, DepartmentView, PlaceView
 from tests.component.gateway.cell import Cell, code_of
 
 EMPTY = CasePage(items=(), next_cursor=None)

@@ -6,8 +6,13 @@ from uuid import UUID, uuid4
 import msgspec
 import pytest
 
-from contracts.commands.hearing_views import HearingPage, HearingView
-from contracts.commands.hearings import HearingReceipt, HearingState, RegistrationReceipt
+from contracts.governance.views.hearings import (
+    HearingPage,
+    HearingReceipt,
+    HearingState,
+    HearingView,
+    RegistrationReceipt,
+)
 from tests.component.gateway.cell import Cell, code_of
 from tests.component.gateway.pictures import a_photo
 from tests.contract.samples.civic import ANSWERS

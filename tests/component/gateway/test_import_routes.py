@@ -5,7 +5,7 @@ import msgspec
 import pytest
 
 from chassis.crypto.transit import Recipient, sealed_for
-from contracts.commands.imports import (
+from contracts.registry.views.imports import (
     ImportFile,
     ImportKey,
     ImportReceipt,
@@ -13,7 +13,7 @@ from contracts.commands.imports import (
     ImportState,
     ImportView,
 )
-from contracts.commands.people import ImportKind, RowFault
+from contracts.registry.views.people import ImportKind, RowFault
 from gateway.routing.hooks import LONG_IMPORT_MAX_BYTES
 from gateway.settings import MIB
 from tests.component.gateway.cell import THEN, Cell, code_of

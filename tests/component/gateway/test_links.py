@@ -9,8 +9,8 @@ from hypothesis import strategies as st
 
 from chassis.refusal import NotFound
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands.case_views import EvidenceListing, HeldEvidence
-from contracts.commands.orders import OrderPage
+from contracts.dispatch.views import OrderPage
+from contracts.intake.views.cases import EvidenceListing, HeldEvidence
 from contracts.vocabulary import MediaKind
 from gateway import wsgi
 from gateway.http.refusals import LinkExpired

@@ -13,7 +13,9 @@ import pytest
 from PIL import Image
 
 from chassis.rpc_client import NoAnswer
-from contracts.commands.case_views import (
+from contracts.dispatch.views import OrderPage
+from contracts.governance.views.conference import Agenda, AgendaItem, MeetingView
+from contracts.intake.views.cases import (
     CaseExcerpt,
     CaseExcerpts,
     CasePage,
@@ -21,8 +23,6 @@ from contracts.commands.case_views import (
     NearbyCase,
     NearbyCases,
 )
-from contracts.commands.governance import Agenda, AgendaItem, MeetingView
-from contracts.commands.orders import OrderPage
 from gateway.caches.cached import REFRESH_S, RETRY_S, Cached
 from gateway.media.preview import MOST_BYTES, preview_of
 from tests.component.gateway.cell import CASE_ID, THEN, Cell, a_view, an_order, code_of

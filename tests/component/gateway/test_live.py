@@ -14,8 +14,8 @@ import pytest
 from chassis.principal import Principal
 from chassis.refusal import Unavailable
 from contracts.envelope import join
-from contracts.events.governance import DecisionMoved
-from contracts.events.registry import AccountOpened, AccountSignedOut
+from contracts.governance.events import DecisionMoved
+from contracts.registry.events import AccountOpened, AccountSignedOut
 from contracts.vocabulary import Role
 from gateway.live.changes import Change, concerns, message, read
 from gateway.live.passing import passed_on

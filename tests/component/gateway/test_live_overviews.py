@@ -10,7 +10,7 @@ import pytest
 
 from chassis.principal import Principal
 from chassis.rpc_client import NoAnswer
-from contracts.queries.intake import GetOverview
+from contracts.intake.queries import GetOverview
 from gateway.live import overviews as module
 from gateway.live.overviews import Overviews
 

@@ -7,7 +7,7 @@ import msgspec
 import pytest
 
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands.orders import OrderPage, OrderView
+from contracts.dispatch.views import OrderPage, OrderView
 from contracts.vocabulary import Evidence, MediaKind
 from gateway.app_services import app_services_of
 from gateway.media.storage import Storage

@@ -3,7 +3,7 @@
 from datetime import UTC, datetime
 from uuid import UUID, uuid4
 
-from contracts.commands.notes import Colleague, Colleagues, Note, NoteReceipt, Notes
+from contracts.intake.views.notes import Colleague, Colleagues, Note, NoteReceipt, Notes
 from contracts.vocabulary import Role
 from tests.component.gateway.cell import Cell, a_view
 

@@ -11,9 +11,9 @@ from hypothesis import strategies as st
 from werkzeug.test import TestResponse
 
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands.callers import CallerNoted
-from contracts.commands.published import PublishedCase, PublishedCases
-from contracts.commands.registry import CategoryView, GridFound, PlaceView
+from contracts.intake.views.cases import PublishedCase, PublishedCases
+from contracts.registry.views.people import CallerNoted
+from contracts.registry.views.reference import CategoryView, GridFound, PlaceView
 from contracts.vocabulary import Name
 from gateway.app_services import app_services_of, install
 from gateway.auth.limits import limiter

@@ -4,7 +4,7 @@ import msgspec
 import pytest
 
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands.case_views import CasePage, CaseSummary
+from contracts.intake.views.cases import CasePage, CaseSummary
 from contracts.parked import ParkedMessage, ParkedMessages, ReplayReceipt
 from contracts.streams import STREAMS
 from contracts.traces import ReceivedMessage, ReceivedMessages, Reception, SentMessage, SentMessages

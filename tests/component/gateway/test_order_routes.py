@@ -8,10 +8,9 @@ import msgspec
 import pytest
 
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands import dispatch
-from contracts.commands.case_views import HandledCases
-from contracts.commands.dispatch import ResultReceipt, StatementReceipt
-from contracts.commands.orders import OrderPage
+from contracts.dispatch import commands as dispatch
+from contracts.dispatch.views import OrderPage, ResultReceipt, StatementReceipt
+from contracts.intake.views.cases import HandledCases
 from tests.component.gateway.cell import ORDER_ID, Cell, an_order, an_order_receipt, code_of
 from tests.component.gateway.fakes import Asked
 from tests.component.gateway.pictures import a_photo

@@ -5,7 +5,7 @@ from uuid import UUID
 
 import pytest
 
-from contracts.commands import dispatch
+from contracts.dispatch import commands as dispatch
 from contracts.vocabulary import SuspensionReason
 from tests.component.gateway.cell import ORDER_ID, THEN, Cell, an_order_receipt, code_of
 from tests.component.gateway.steps import Bad, Taken, named

@@ -6,12 +6,11 @@ import msgspec
 import pytest
 
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands import governance
-from contracts.commands.dispatch import ResultReceipt
-from contracts.commands.notify import MessagePage, ReadReceipt
-from contracts.commands.orders import OrderPage
-from contracts.commands.people import CommunityView
-from contracts.commands.registry import CalendarView, CategoryView, DepartmentView, PlaceView
+from contracts.dispatch.views import OrderPage, ResultReceipt
+from contracts.governance.views import conference as governance
+from contracts.notify.views import MessagePage, ReadReceipt
+from contracts.registry.views.people import CommunityView
+from contracts.registry.views.reference import CalendarView, CategoryView, DepartmentView, PlaceView
 from gateway.health import Health
 from tests.component.gateway.cell import CASE_ID, ORDER_ID, THEN, Cell, a_view, an_order, code_of
 

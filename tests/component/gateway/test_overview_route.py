@@ -3,7 +3,7 @@ from datetime import date
 
 import msgspec
 
-from contracts.commands.overview import Overview, StepCount
+from contracts.intake.views.figures import Overview, StepCount
 from tests.component.gateway.cell import THEN, Cell
 
 NOW = Overview(

@@ -7,8 +7,8 @@ import msgspec
 import pytest
 
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands.notify import MessagePage, MessageView
-from contracts.commands.own_data import OwnReports
+from contracts.intake.views.cases import OwnReports
+from contracts.notify.views import MessagePage, MessageView
 from tests.component.gateway.cell import Cell, code_of
 from tests.component.gateway.fakes import Asked
 from tests.contract.samples import own_data

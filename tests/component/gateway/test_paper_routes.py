@@ -5,7 +5,8 @@ from typing import Any
 import pytest
 
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands.paper import EnterSlip, HandInPaper, PaperChannel, ResolveSlip
+from contracts.governance.commands.paper import EnterSlip, HandInPaper, ResolveSlip
+from contracts.governance.views.paper import PaperChannel
 from contracts.vocabulary import Role
 from tests.component.gateway.cell import Cell, code_of
 from tests.contract.samples.paper import ANSWERS

@@ -5,7 +5,7 @@ import pytest
 from werkzeug.test import TestResponse
 
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands.people import (
+from contracts.registry.views.people import (
     CallerFound,
     ImportReport,
     PersonPage,

@@ -9,8 +9,8 @@ from flask import Flask
 from werkzeug.test import Client
 
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands.people import CodeRequested, PhoneHolder, PhoneHolders
-from contracts.commands.registry import AccountView
+from contracts.registry.views.accounts import AccountView
+from contracts.registry.views.people import CodeRequested, PhoneHolder, PhoneHolders
 from contracts.vocabulary import Role
 from gateway import open311
 from gateway.auth.sessions import STAFF, Sessions

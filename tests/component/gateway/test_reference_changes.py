@@ -5,8 +5,7 @@ from datetime import date
 import pytest
 from werkzeug.test import TestResponse
 
-from contracts.commands.reference import ReferenceChanges, ReferenceTable
-from contracts.commands.registry import CalendarView
+from contracts.registry.views.reference import CalendarView, ReferenceChanges, ReferenceTable
 from tests.component.gateway.cell import Cell, code_of
 
 YEAR = CalendarView(

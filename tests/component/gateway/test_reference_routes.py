@@ -3,7 +3,7 @@ import json
 
 import pytest
 
-from contracts.commands.registry import DepartmentView
+from contracts.registry.views.reference import DepartmentView
 from tests.component.gateway.cell import Cell
 
 DEPARTMENTS = tuple(

@@ -3,7 +3,7 @@ from typing import Any
 import pytest
 
 from chassis.rpc_client import ServiceUnavailable
-from contracts.commands.registry import GridFound
+from contracts.registry.views.reference import GridFound
 from tests.component.gateway.cell import Cell, a_receipt, a_report, code_of
 from tests.component.gateway.pictures import a_photo, a_photo_that_knows_where
 

@@ -6,7 +6,7 @@ import pytest
 from chassis.data.engine import Database
 from chassis.refusal import Refusal
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands.rules import DecisionRules, RuleView
+from contracts.governance.views.rules import DecisionRules, RuleView
 from services.governance.rule.queries import rule_outcome
 from services.governance.rule.rules import RULES, rule_hash
 from tests.component.gateway.cell import Cell, code_of

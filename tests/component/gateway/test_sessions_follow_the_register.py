@@ -9,8 +9,8 @@ import msgspec
 import pytest
 
 from chassis.principal import Principal
-from contracts.commands.registry import AccountView
-from contracts.commands.sessions import SessionEnd, SessionStatus
+from contracts.registry.views.accounts import AccountView
+from contracts.registry.views.sessions import SessionEnd, SessionStatus
 from gateway.auth.limits import limiter
 from gateway.auth.register import Register
 from gateway.auth.sessions import STAFF, Sessions

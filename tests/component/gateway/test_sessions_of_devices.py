@@ -5,7 +5,7 @@ from uuid import uuid4
 import msgspec
 import pytest
 
-from contracts.commands.registry import AccountView
+from contracts.registry.views.accounts import AccountView
 from gateway.auth.sessions import STAFF, Sessions
 from tests.component.gateway.cell import Cell, an_account, code_of
 from tests.component.gateway.fakes import MemorySessions

@@ -11,12 +11,17 @@ import pytest
 from werkzeug.test import TestResponse
 
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands.assemblies import AssemblyPage, AssemblyState, AssemblySummary, WorkPage, WorkView
-from contracts.commands.figures import Figures, FigureView, GroupFigures
-from contracts.commands.hearing_views import HearingPage, HearingSummary
-from contracts.commands.hearings import HearingState
-from contracts.commands.topics import TopicPage, TopicState, TopicView
-from contracts.commands.vote_views import VotePage
+from contracts.governance.views.assemblies import (
+    AssemblyPage,
+    AssemblyState,
+    AssemblySummary,
+    WorkPage,
+    WorkView,
+)
+from contracts.governance.views.hearings import HearingPage, HearingState, HearingSummary
+from contracts.governance.views.topics import TopicPage, TopicState, TopicView
+from contracts.governance.views.votes import VotePage
+from contracts.intake.views.figures import Figures, FigureView, GroupFigures
 from gateway.site.rates import FIGURES, written
 from gateway.site.words import TEXTS
 from tests.component.gateway.cell import CASE_ID, THEN, Cell

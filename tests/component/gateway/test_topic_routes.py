@@ -9,8 +9,8 @@ from uuid import UUID, uuid4
 import msgspec
 import pytest
 
-from contracts.commands.assemblies import WorkPage
-from contracts.commands.topics import TopicPage, TopicReceipt, TopicState
+from contracts.governance.views.assemblies import WorkPage
+from contracts.governance.views.topics import TopicPage, TopicReceipt, TopicState
 from tests.component.gateway.cell import Cell, code_of
 from tests.contract.samples.answers import ANSWERS
 

@@ -9,8 +9,17 @@ import msgspec
 import pytest
 
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands import vote_views, votes
-from contracts.commands.rules import Subject
+from contracts.governance.commands import votes
+from contracts.governance.views import votes as vote_views
+from contracts.governance.views.rules import Subject
+from contracts.governance.views.votes import (
+    About,
+    BallotReceipt,
+    CertifiedVote,
+    ObjectionReceipt,
+    Standing,
+    VoteReceipt,
+)
 from contracts.vocabulary import RollKind
 from tests.component.gateway.cell import Cell, code_of
 from tests.component.gateway.steps import Bad, Taken, named
@@ -31,7 +40,7 @@ _OF = f"/votes/{VOTE}"
 _ANSWER = f"{_OF}/objections/{OBJECTION}/answer"
 VIEW = next(each for each in ANSWERS if isinstance(each, vote_views.VoteView))
 PAGE = next(each for each in ANSWERS if isinstance(each, vote_views.VotePage))
-RECEIPT = votes.VoteReceipt(vote_id=VOTE, state="noticed", version=6)
+RECEIPT = VoteReceipt(vote_id=VOTE, state="noticed", version=6)
 STEPS = [
     Taken(
         f"{_OF}/study",
@@ -110,7 +119,7 @@ def test_a_field_that_is_not_right_is_named(cell: Cell, bad: Bad) -> None:
 
 
 def test_a_ballot_needs_no_key_and_carries_none(cell: Cell) -> None:
-    taken = votes.BallotReceipt(vote_id=VOTE, entitlement_id=ENTITLEMENT, standing=votes.Standing.COUNTED)
+    taken = BallotReceipt(vote_id=VOTE, entitlement_id=ENTITLEMENT, standing=Standing.COUNTED)
     cell.rpc.tell("governance", "cast_ballot", taken)
     response = cell.post(f"{_OF}/ballots", BODY, token=token(cell, "resident"), key=None)
     assert (response.status_code, response.get_json()["standing"]) == (201, "counted")
@@ -134,7 +143,7 @@ def test_nothing_of_a_ballot_is_in_the_gateways_log(cell: Cell, capsys: pytest.C
 
 
 def test_certifying_names_what_becomes_work(cell: Cell) -> None:
-    certified = votes.CertifiedVote(vote_id=VOTE, state="certified", version=9, cases=(OBJECTION,))
+    certified = CertifiedVote(vote_id=VOTE, state="certified", version=9, cases=(OBJECTION,))
     cell.rpc.tell("governance", "certify_vote", certified)
     body = {"items": [{"grid": "c01-g01", "category": "0204", "text": "请立项。"}]}
     response = cell.post(f"{_OF}/certification", body, token=token(cell, "committee"))
@@ -147,9 +156,7 @@ def test_certifying_names_what_becomes_work(cell: Cell) -> None:
 
 
 def test_an_objection_is_made_once_a_key_and_answered(cell: Cell) -> None:
-    receipt = votes.ObjectionReceipt(
-        objection_id=OBJECTION, vote_id=VOTE, about=votes.About.ROLL, upheld=None
-    )
+    receipt = ObjectionReceipt(objection_id=OBJECTION, vote_id=VOTE, about=About.ROLL, upheld=None)
     for method in ("object_to_vote", "answer_objection"):
         cell.rpc.tell("governance", method, receipt)
     words = {"text": "名册中缺少两户居民。"}

@@ -1,8 +1,8 @@
 from uuid import uuid4
 
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands.case_views import ReporterToCall
-from contracts.commands.people import PersonRevealed
+from contracts.intake.views.cases import ReporterToCall
+from contracts.registry.views.people import PersonRevealed
 from tests.component.gateway.cell import CASE_ID, Cell, code_of
 
 CONTACT = f"/cases/{CASE_ID}/contact"

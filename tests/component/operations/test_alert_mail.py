@@ -10,7 +10,7 @@ import msgspec
 import pytest
 
 from chassis.mail import WrongMailSettingsError
-from contracts.commands.registry import DepartmentView
+from contracts.registry.views.reference import DepartmentView
 from contracts.vocabulary import Name
 from gateway.answers import Departments
 from gateway.operations.answers import Affected, Operations, Problem, Urgency

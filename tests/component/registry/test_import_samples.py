@@ -10,7 +10,7 @@ from click.testing import CliRunner
 from openpyxl import load_workbook
 from openpyxl.worksheet.worksheet import Worksheet
 
-from contracts.commands.people import ImportKind
+from contracts.registry.views.people import ImportKind
 from ops.commands.people import sample_
 from services.registry.importing import units
 from services.registry.importing.columns import Faults

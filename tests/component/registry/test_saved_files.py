@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 from openpyxl import Workbook
 
-from contracts.commands.people import ImportKind
 from contracts.details import detail_of
+from contracts.registry.views.people import ImportKind
 from services.registry.calendar.published import year_of_file
 from services.registry.importing import units
 from services.registry.importing.columns import Faults

@@ -1,8 +1,8 @@
 """One fixed instance of every command and every query about the accounts of staff."""
 
 from contracts.appointments import Appointment
-from contracts.commands import accounts
-from contracts.queries import accounts as queries
+from contracts.registry.commands import accounts
+from contracts.registry.queries import accounts as queries
 from contracts.vocabulary import Role
 from tests.contract.samples.common import COMMAND, DAY, PERSON, WORKER
 

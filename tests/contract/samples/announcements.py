@@ -1,15 +1,16 @@
 """One fixed instance of each message about announcements."""
 
-from contracts.commands import announcements as said
-from contracts.queries.announcements import ListAnnouncements, PreviewAnnouncement
+from contracts.registry.commands.announcements import Announce, EndAnnouncement
+from contracts.registry.queries.announcements import ListAnnouncements, PreviewAnnouncement
+from contracts.registry.views import announcements as said
 from contracts.vocabulary import Name
 from tests.contract.samples.common import AT, COMMAND, LATER, an_id
 
 _ID, _TEXT, _ENDING = an_id(70), "停水到今晚8点。", "已恢复供水。"
 
 COMMANDS = (
-    said.Announce(command_id=COMMAND, announcement_id=_ID, places=("c02-g01",), text=_TEXT, danger=True),
-    said.EndAnnouncement(command_id=COMMAND, announcement_id=_ID, text=_ENDING),
+    Announce(command_id=COMMAND, announcement_id=_ID, places=("c02-g01",), text=_TEXT, danger=True),
+    EndAnnouncement(command_id=COMMAND, announcement_id=_ID, text=_ENDING),
 )
 QUERIES = (ListAnnouncements(), PreviewAnnouncement(places=("c02-g01",), text=_TEXT, danger=True))
 _VIEW = said.AnnouncementView(

@@ -2,23 +2,19 @@
 
 from datetime import date
 
-from contracts.commands import (
-    assemblies,
-    case_views,
-    contacts,
-    dispatch,
-    exports,
-    governance,
-    intake,
-    notes,
-    notify,
-    orders,
-    registry,
-    rules,
-    topics,
-)
-from contracts.commands.published import PublishedCase, PublishedCases
+from contracts.dispatch import views as dispatch
+from contracts.dispatch import views as orders
+from contracts.governance.views import assemblies, rules, topics
+from contracts.governance.views import conference as governance
+from contracts.intake.views import cases as case_views
+from contracts.intake.views import cases as intake
+from contracts.intake.views import exports, notes
+from contracts.intake.views.cases import PublishedCase, PublishedCases
+from contracts.notify import views as notify
 from contracts.parked import ParkedMessage, ParkedMessages, ReplayReceipt
+from contracts.registry.views import accounts as contacts
+from contracts.registry.views import reference as registry
+from contracts.registry.views.accounts import AccountView
 from contracts.traces import ReceivedMessage, ReceivedMessages, Reception, SentMessage, SentMessages
 from contracts.vocabulary import DeliveryChannel, Name, Role
 from tests.contract.samples import (
@@ -312,7 +308,7 @@ ANSWERS = {
         *organisation.REGISTRY_ANSWERS,
         *announcements.ANSWERS,
         *reference.ANSWERS,
-        registry.AccountView(
+        AccountView(
             account_id=WORKER,
             login="worker-c01-g03",
             display_name="网格员",

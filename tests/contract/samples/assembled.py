@@ -1,8 +1,19 @@
 """One fixed instance of everything that is asked of assemblies and committees, and answered."""
 
-from contracts.commands import assemblies, tasks
-from contracts.commands.assemblies import AssemblyState, PlainAssemblyStep, Point
-from contracts.commands.rules import Counts, Judged
+from contracts.governance.commands import assemblies
+from contracts.governance.commands.assemblies import PlainAssemblyStep, Point
+from contracts.governance.commands.tasks import ProposeTask
+from contracts.governance.views import tasks
+from contracts.governance.views.assemblies import (
+    AssemblyObjectionView,
+    AssemblyPage,
+    AssemblyReceipt,
+    AssemblyState,
+    AssemblySummary,
+    AssemblyView,
+    PointView,
+)
+from contracts.governance.views.rules import Counts, Judged
 from tests.contract.samples.civic import ACTION
 from tests.contract.samples.common import AT, COMMAND, DAY, HASH, LATER, TOPIC, an_id
 
@@ -47,7 +58,7 @@ COMMANDS = (
     ),
     assemblies.AnswerAssemblyObjection(**_IT, objection_id=OBJECTION, answer="已与签到册核对"),
     assemblies.DispatchPoint(**_IT, point_id=POINT, actions=(ACTION,)),
-    tasks.ProposeTask(
+    ProposeTask(
         command_id=COMMAND,
         task_id=TASK,
         community="c01",
@@ -77,8 +88,8 @@ def _summary() -> dict[str, object]:
     }
 
 
-_SUMMARY = assemblies.AssemblySummary(**_summary())
-_POINT = assemblies.PointView(
+_SUMMARY = AssemblySummary(**_summary())
+_POINT = PointView(
     point_id=POINT,
     question=_QUESTION,
     topic_id=TOPIC,
@@ -92,7 +103,7 @@ _POINT = assemblies.PointView(
     owner="居委会",
     due_on=DAY,
 )
-_OBJECTION = assemblies.AssemblyObjectionView(
+_OBJECTION = AssemblyObjectionView(
     objection_id=OBJECTION, at=LATER, text="到会人数有误", answer="已与签到册核对"
 )
 _TASK = tasks.TaskView(
@@ -114,11 +125,11 @@ _ENTRY = tasks.EntryView(
 )
 
 ANSWERS = (
-    assemblies.AssemblyReceipt(assembly_id=ASSEMBLY, state=AssemblyState.OPEN, version=3),
+    AssemblyReceipt(assembly_id=ASSEMBLY, state=AssemblyState.OPEN, version=3),
     _POINT,
     _OBJECTION,
     _SUMMARY,
-    assemblies.AssemblyView(
+    AssemblyView(
         **_summary(),
         counts=Counts(n=280),
         agenda=(_POINT,),
@@ -126,7 +137,7 @@ ANSWERS = (
         reason=None,
         work=(),
     ),
-    assemblies.AssemblyPage(items=(_SUMMARY,), next_cursor="MQ"),
+    AssemblyPage(items=(_SUMMARY,), next_cursor="MQ"),
     tasks.TaskReceipt(task_id=TASK),
     _ENTRY,
     tasks.EntryList(items=(_ENTRY,)),

@@ -1,6 +1,6 @@
 """One fixed instance of everything that is answered about bundles."""
 
-from contracts.commands import bundles
+from contracts.governance.views import votes as bundles
 from tests.contract.samples.common import HASH
 from tests.contract.samples.votes import VOTE
 

@@ -1,8 +1,17 @@
 """One fixed instance of everything that is asked of hearings, and answered."""
 
-from contracts.commands import hearing_views, hearings
-from contracts.commands.assemblies import Action
-from contracts.commands.hearings import Answered, Capacity, HearingState, PlainStep, Side
+from contracts.governance.commands import hearings
+from contracts.governance.commands.assemblies import Action
+from contracts.governance.commands.hearings import PlainStep
+from contracts.governance.views import hearings as hearing_views
+from contracts.governance.views.hearings import (
+    Answered,
+    Capacity,
+    HearingReceipt,
+    HearingState,
+    RegistrationReceipt,
+    Side,
+)
 from tests.contract.samples.common import AT, COMMAND, DAY, EVIDENCE, HASH, LATER, TOPIC, an_id
 
 HEARING, REGISTRATION, OPINION = an_id(32), an_id(33), an_id(34)
@@ -88,8 +97,8 @@ _REGISTRATION = hearing_views.RegistrationView(
 )
 
 ANSWERS = (
-    hearings.HearingReceipt(hearing_id=HEARING, state=HearingState.OPEN, version=60),
-    hearings.RegistrationReceipt(hearing_id=HEARING, registration_id=REGISTRATION, code="K7QX2MRA"),
+    HearingReceipt(hearing_id=HEARING, state=HearingState.OPEN, version=60),
+    RegistrationReceipt(hearing_id=HEARING, registration_id=REGISTRATION, code="K7QX2MRA"),
     _SPEECH,
     _OPINION,
     _NOTE,

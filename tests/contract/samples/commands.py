@@ -1,8 +1,16 @@
 """One fixed instance of every command, by the service that owns it."""
 
-from contracts.commands import dispatch, exports, governance, intake, notes, notify, registry, topics
+from contracts.dispatch import commands as dispatch
+from contracts.governance.commands import conference as governance
+from contracts.governance.commands import topics
+from contracts.intake.commands import cases as intake
+from contracts.intake.commands import exports, notes
+from contracts.intake.views.cases import Channel
+from contracts.intake.views.exports import Encoding
+from contracts.notify import commands as notify
 from contracts.parked import ReplayParked, to
-from contracts.queries.registry import CheckPassword
+from contracts.registry.commands import accounts as registry
+from contracts.registry.queries.accounts import CheckPassword
 from contracts.vocabulary import DeliveryChannel, LawfulChannel, RefusalReason, Role, SuspensionReason
 from tests.contract.samples import (
     accounts,
@@ -84,7 +92,7 @@ COMMANDS = {
             filters=exports.ExportFilters(
                 state="archived", community="c01", grid="c01-g03", category="0202", lead="CGJ", q="路灯"
             ),
-            encoding=exports.Encoding.GB18030,
+            encoding=Encoding.GB18030,
             language=exports.Language.EN,
         ),
         intake.ReportCase(
@@ -93,7 +101,7 @@ COMMANDS = {
             grid="c01-g03",
             text="桥头公交站旁的路灯三天不亮了",
             occurred_at=AT,
-            channel=intake.Channel.APP,
+            channel=Channel.APP,
             category="0202",
             point=POINT,
             address="公交站东侧",
@@ -135,7 +143,7 @@ COMMANDS = {
             command_id=COMMAND, case_id=CASE, evidence=EVIDENCE, point=POINT, expected_version=4
         ),
         intake.FailCheck(**_CASE, reason="灯亮但闪烁, 未修好", evidence=EVIDENCE, point=POINT),
-        intake.RecordAttempt(**_CASE, channel=intake.Channel.PHONE, at=AT),
+        intake.RecordAttempt(**_CASE, channel=Channel.PHONE, at=AT),
         intake.RecordUnreachable(**_CASE),
         notes.AddNote(**_CASE, text="上报人上午不在家, 请下午联系", to=WORKER),
         notes.WriteReply(command_id=COMMAND, reply_id=MASTER, text="已转交责任部门, 请您等待", shared=True),
@@ -146,14 +154,14 @@ COMMANDS = {
             case_id=CASE,
             resolved=True,
             score=5,
-            channel=intake.Channel.PHONE,
+            channel=Channel.PHONE,
             expected_version=5,
         ),
         intake.RecordDissatisfied(
             command_id=COMMAND,
             case_id=CASE,
             reason="灯亮了一晚又灭了, 请再看看",
-            channel=intake.Channel.PHONE,
+            channel=Channel.PHONE,
             expected_version=5,
         ),
         intake.ArchiveCase(command_id=COMMAND, case_id=CASE, expected_version=6),

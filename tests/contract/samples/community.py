@@ -1,8 +1,19 @@
 """One fixed instance of each message about watches, volunteers and the directory."""
 
-from contracts.commands import community, rounds, volunteers, watches
-from contracts.events import registry
-from contracts.queries import rounds as asked
+from contracts.registry import events as registry
+from contracts.registry.commands import volunteers
+from contracts.registry.commands.community import CountContact, RemoveListing, SaveListing
+from contracts.registry.commands.watches import AgreeWatch, LeaveWatch, ReportAway, SeeWell
+from contracts.registry.queries import rounds as asked
+from contracts.registry.views import community, rounds, watches
+from contracts.registry.views.volunteers import (
+    Certificate,
+    HelpView,
+    ServiceLine,
+    TeamReceipt,
+    TeamView,
+    Volunteering,
+)
 from contracts.vocabulary import Name
 from tests.contract.samples.common import (
     AT,
@@ -44,7 +55,7 @@ EVENTS = (
     registry.WatchEscalated(case_id=CASE, **_WATCH),
 )
 COMMANDS = (
-    watches.AgreeWatch(
+    AgreeWatch(
         person_id=PERSON,
         neighbours=(RESIDENT, WORKER),
         weekdays=(1, 4),
@@ -54,9 +65,9 @@ COMMANDS = (
         kin_phone="12000000000",
         **_STEP,
     ),
-    watches.SeeWell(done_at=AT, **_STEP),
-    watches.ReportAway(until=DAY, **_STEP),
-    watches.LeaveWatch(**_STEP),
+    SeeWell(done_at=AT, **_STEP),
+    ReportAway(until=DAY, **_STEP),
+    LeaveWatch(**_STEP),
     volunteers.FoundTeam(command_id=COMMAND, team_id=MASTER, name="助老服务队"),
     volunteers.JoinTeam(command_id=COMMAND, team_id=MASTER, joins=False, person_id=PERSON),
     volunteers.AcceptMember(command_id=COMMAND, team_id=MASTER, person_id=PERSON),
@@ -65,9 +76,9 @@ COMMANDS = (
     volunteers.OfferTask(team_id=MASTER, task="上门理发", **_STEP),
     volunteers.JoinTask(joins=False, person_id=PERSON, **_STEP),
     volunteers.RecordHours(given=(volunteers.TimeGiven(person_id=PERSON, minutes=90),), **_STEP),
-    community.SaveListing(command_id=COMMAND, replaces=ORDER, **_ENTRY),
-    community.RemoveListing(command_id=COMMAND, listing_id=MASTER, reason="已停业"),
-    community.CountContact(command_id=COMMAND, settled=True),
+    SaveListing(command_id=COMMAND, replaces=ORDER, **_ENTRY),
+    RemoveListing(command_id=COMMAND, listing_id=MASTER, reason="已停业"),
+    CountContact(command_id=COMMAND, settled=True),
 )
 QUERIES = (
     asked.GetHomeLedger(household=_HOME),
@@ -93,7 +104,7 @@ _WATCHED = watches.WatchView(
 _ENDED = watches.EndedWatch(
     commitment_id=MASTER, address=_NAME, ended_at=AT, ending=watches.WatchEnding.BY_STAFF, reason="住进养老院"
 )
-_TASK = volunteers.HelpView(
+_TASK = HelpView(
     commitment_id=ORDER,
     state=_STATE.OFFERED,
     about="上门理发",
@@ -110,16 +121,16 @@ ANSWERS = (
     _CARD,
     rounds.ServiceCards(items=(_CARD,)),
     watches.Watches(items=(_WATCHED,), ended=(_ENDED,)),
-    volunteers.TeamReceipt(team_id=MASTER),
-    volunteers.Volunteering(
-        teams=(volunteers.TeamView(team_id=MASTER, name="助老服务队", members=9, joined=True),),
+    TeamReceipt(team_id=MASTER),
+    Volunteering(
+        teams=(TeamView(team_id=MASTER, name="助老服务队", members=9, joined=True),),
         tasks=(_TASK,),
     ),
-    volunteers.Certificate(
+    Certificate(
         number="9F86D081884C",
         name="王小花",
         issued_on=DAY,
-        lines=(volunteers.ServiceLine(on=DAY, task="上门理发", minutes=90, issuer=_NAME),),
+        lines=(ServiceLine(on=DAY, task="上门理发", minutes=90, issuer=_NAME),),
     ),
     community.ListingReceipt(listing_id=MASTER),
     community.ContactCounted(day=DAY),

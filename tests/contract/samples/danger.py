@@ -1,7 +1,8 @@
 """One fixed instance of each message about dangers to life."""
 
-from contracts.commands import danger
-from contracts.queries.intake import GetDangerRules, ListDangers, TryDangerRules
+from contracts.intake.commands.danger import ConfirmDanger, DismissDanger, SaveDangerRules
+from contracts.intake.queries import GetDangerRules, ListDangers, TryDangerRules
+from contracts.intake.views import danger
 from tests.contract.samples.common import AT, CASE, COMMAND, LATER
 
 RULES = danger.DangerRules(
@@ -23,9 +24,9 @@ RULES = danger.DangerRules(
     category="0490",
 )
 COMMANDS = (
-    danger.ConfirmDanger(command_id=COMMAND, case_id=CASE),
-    danger.DismissDanger(command_id=COMMAND, case_id=CASE, expected_version=2),
-    danger.SaveDangerRules(command_id=COMMAND, rules=RULES, expected_version=1),
+    ConfirmDanger(command_id=COMMAND, case_id=CASE),
+    DismissDanger(command_id=COMMAND, case_id=CASE, expected_version=2),
+    SaveDangerRules(command_id=COMMAND, rules=RULES, expected_version=1),
 )
 QUERIES = (ListDangers(), GetDangerRules(number=2), TryDangerRules(text="煤气泄露", rules=RULES))
 _OPEN = danger.OpenDanger(

@@ -1,13 +1,20 @@
 """One fixed instance of everything that is asked and answered about elections."""
 
-from contracts.commands import elections
-from contracts.commands.rules import Judged, Outcome
+from contracts.governance.commands.elections import (
+    Candidate,
+    GiveMandate,
+    NameCandidates,
+    RevokeMandate,
+    WithdrawCandidate,
+)
+from contracts.governance.views import elections
+from contracts.governance.views.rules import Judged, Outcome
 from tests.contract.samples.common import COMMAND, HASH, WORKER, an_id
 
 ELECTION = an_id(53)
 
 _OF = {"command_id": COMMAND, "vote_id": ELECTION}
-_CANDIDATE = elections.Candidate(
+_CANDIDATE = Candidate(
     code="c1",
     name="王秀兰",
     account=WORKER,
@@ -38,12 +45,12 @@ MANDATES = elections.Mandates(
 )
 
 COMMANDS = (
-    elections.NameCandidates(**_OF, candidates=(_CANDIDATE,), running=(an_id(56),)),
-    elections.GiveMandate(
+    NameCandidates(**_OF, candidates=(_CANDIDATE,), running=(an_id(56),)),
+    GiveMandate(
         **_OF, giver=an_id(57), holder=an_id(58), giver_name="赵德明", holder_name="赵小军", sha256=HASH
     ),
-    elections.RevokeMandate(**_OF, giver=an_id(57)),
-    elections.WithdrawCandidate(**_OF, candidate="c1"),
+    RevokeMandate(**_OF, giver=an_id(57)),
+    WithdrawCandidate(**_OF, candidate="c1"),
 )
 
 ANSWERS = (CANDIDATE, ELECTED, RUN_OFF, MANDATES)

@@ -2,9 +2,14 @@
 
 from datetime import date
 
-from contracts.commands.votes import About
+from contracts.dispatch import events as dispatch
 from contracts.envelope import Payload
-from contracts.events import dispatch, figures, governance, intake, notify, registry
+from contracts.governance import events as governance
+from contracts.governance.views.votes import About
+from contracts.intake import events as figures
+from contracts.intake import events as intake
+from contracts.notify import events as notify
+from contracts.registry import events as registry
 from contracts.vocabulary import (
     Card,
     DeliveryChannel,

@@ -1,14 +1,48 @@
 """One fixed instance of each message about reorganisations, money, agreements and Party work."""
 
-from contracts.commands import agreements, funds, party
-from contracts.commands import organisation_views as views
-from contracts.commands import reorganisations as asks
-from contracts.commands.community import CommunityFigure, PremisesUse
-from contracts.commands.rounds import CommitmentState
-from contracts.events import registry
-from contracts.queries import dispatch
-from contracts.queries import funds as money
-from contracts.queries import organisation as asked
+from contracts.dispatch import queries as dispatch
+from contracts.governance import queries as money
+from contracts.governance.commands.funds import (
+    GrantBudget,
+    PauseTask,
+    RecordArrival,
+    RecordSpending,
+    ReturnMoney,
+    ReverseEntry,
+)
+from contracts.governance.views import funds
+from contracts.registry import events as registry
+from contracts.registry.commands.agreements import (
+    DraftAgreement,
+    EndAgreement,
+    Pledge,
+    SettlePledge,
+    SignAgreement,
+)
+from contracts.registry.commands.organisation import (
+    ApproveReorganisation,
+    ConsultOnReorganisation,
+    DraftReorganisation,
+    EditReorganisation,
+    RecordElection,
+    SettleReorganisation,
+    SignHandover,
+    WithdrawReorganisation,
+)
+from contracts.registry.commands.party import (
+    AcceptOffer,
+    EndOffer,
+    MakeOffer,
+    NameSecretary,
+    RecordPartyService,
+    SavePartyUnit,
+)
+from contracts.registry.queries import organisation as asked
+from contracts.registry.views import agreements, party
+from contracts.registry.views import organisation as asks
+from contracts.registry.views import organisation as views
+from contracts.registry.views.community import CommunityFigure, PremisesUse
+from contracts.registry.views.rounds import CommitmentState
 from contracts.vocabulary import Name
 from tests.contract.samples.common import COMMAND, DAY, MASTER, ORDER, WORKER
 
@@ -51,34 +85,32 @@ _SERVED = {"day": DAY, "what": "修电扇", "minutes": 90}
 
 EVENTS = (_IN_FORCE, registry.RepresentativesElected(reorganisation_id=MASTER, community="c01"))
 REGISTRY_COMMANDS = (
-    asks.DraftReorganisation(plan=_PLAN, **_TITLED, **_ONE),
-    asks.EditReorganisation(expected_version=1, plan=_PLAN, **_TITLED, **_ONE),
-    asks.ConsultOnReorganisation(expected_version=2, until=DAY, **_ONE),
-    asks.ApproveReorganisation(expected_version=3, document="批复", opinions="赞成", **_ONE),
-    asks.RecordElection(members=(WORKER,), **_ELECTION, **_ONE),
-    asks.SignHandover(**_HANDED, **_ONE),
-    asks.SettleReorganisation(**_ONE),
-    asks.WithdrawReorganisation(reason="多数居民不赞成", **_ONE),
-    agreements.DraftAgreement(pledges=(agreements.Pledge(**_PLEDGE),), renews=ORDER, **_TERM, **_AGREEMENT),
-    agreements.SignAgreement(**_AGREEMENT),
-    agreements.EndAgreement(reason="学校迁走", **_AGREEMENT),
-    agreements.SettlePledge(commitment_id=ORDER, reason="操场翻修", **_AGREEMENT),
-    party.NameSecretary(command_id=COMMAND, account_id=WORKER),
-    party.SavePartyUnit(
-        command_id=COMMAND, unit_id=MASTER, name="第一支部", places=("c01-g01",), replaces=ORDER
-    ),
-    party.MakeOffer(**_OFFERED, **_OFFER),
-    party.AcceptOffer(**_OFFER),
-    party.EndOffer(**_OFFER),
-    party.RecordPartyService(**_SERVED, **_OFFER),
+    DraftReorganisation(plan=_PLAN, **_TITLED, **_ONE),
+    EditReorganisation(expected_version=1, plan=_PLAN, **_TITLED, **_ONE),
+    ConsultOnReorganisation(expected_version=2, until=DAY, **_ONE),
+    ApproveReorganisation(expected_version=3, document="批复", opinions="赞成", **_ONE),
+    RecordElection(members=(WORKER,), **_ELECTION, **_ONE),
+    SignHandover(**_HANDED, **_ONE),
+    SettleReorganisation(**_ONE),
+    WithdrawReorganisation(reason="多数居民不赞成", **_ONE),
+    DraftAgreement(pledges=(Pledge(**_PLEDGE),), renews=ORDER, **_TERM, **_AGREEMENT),
+    SignAgreement(**_AGREEMENT),
+    EndAgreement(reason="学校迁走", **_AGREEMENT),
+    SettlePledge(commitment_id=ORDER, reason="操场翻修", **_AGREEMENT),
+    NameSecretary(command_id=COMMAND, account_id=WORKER),
+    SavePartyUnit(command_id=COMMAND, unit_id=MASTER, name="第一支部", places=("c01-g01",), replaces=ORDER),
+    MakeOffer(**_OFFERED, **_OFFER),
+    AcceptOffer(**_OFFER),
+    EndOffer(**_OFFER),
+    RecordPartyService(**_SERVED, **_OFFER),
 )
 GOVERNANCE_COMMANDS = (
-    funds.GrantBudget(community="c01", party_percent=32, **_MONEY, **_ENTRY),
-    funds.RecordArrival(task_id=ORDER, day=DAY, **_MONEY, **_ENTRY),
-    funds.RecordSpending(task_id=ORDER, **_PAID, **_ENTRY),
-    funds.ReturnMoney(task_id=ORDER, **_MONEY, **_ENTRY),
-    funds.ReverseEntry(reverses=ORDER, reason="录错了", **_ENTRY),
-    funds.PauseTask(command_id=COMMAND, task_id=ORDER),
+    GrantBudget(community="c01", party_percent=32, **_MONEY, **_ENTRY),
+    RecordArrival(task_id=ORDER, day=DAY, **_MONEY, **_ENTRY),
+    RecordSpending(task_id=ORDER, **_PAID, **_ENTRY),
+    ReturnMoney(task_id=ORDER, **_MONEY, **_ENTRY),
+    ReverseEntry(reverses=ORDER, reason="录错了", **_ENTRY),
+    PauseTask(command_id=COMMAND, task_id=ORDER),
 )
 QUERIES = (
     *(each() for each in (asked.ListReorganisations, asked.ListReorganisationFiles, asked.GetReorganised)),

@@ -2,33 +2,24 @@
 
 from datetime import date
 
-from contracts.commands.data_requests import (
-    AnswerDataRequest,
-    AskAboutOwnData,
+from contracts.governance.views.privacy import OwnStatement, OwnStatements, OwnVote, OwnVotes
+from contracts.intake.views.cases import JoinedReport, OwnReport, OwnReports
+from contracts.registry.commands.privacy import AnswerDataRequest, AskAboutOwnData, NoteDataRequest
+from contracts.registry.views.people import CorrectionView, EarlierValue, Relation, RevealView, UnitUse
+from contracts.registry.views.privacy import (
     DataRequestItem,
     DataRequestList,
     DataRequestReceipt,
     DataRequestState,
     DataRequestView,
     DataWish,
-    NoteDataRequest,
-    StillNeeded,
-)
-from contracts.commands.own_data import (
     HomeNote,
     HomeOfPerson,
-    JoinedReport,
-    OwnReport,
-    OwnReports,
-    OwnStatement,
-    OwnStatements,
-    OwnVote,
-    OwnVotes,
     PersonDetails,
     PersonRecord,
     PropertyOfPerson,
+    StillNeeded,
 )
-from contracts.commands.people import CorrectionView, EarlierValue, Relation, RevealView, UnitUse
 from contracts.vocabulary import Name
 from tests.contract.samples.common import (
     AT,

@@ -1,6 +1,13 @@
 """One fixed instance of everything that is asked and answered about papers."""
 
-from contracts.commands import paper
+from contracts.governance.commands.paper import (
+    CorrectHandIn,
+    EnterSlip,
+    HandInPaper,
+    RecordHandOut,
+    ResolveSlip,
+)
+from contracts.governance.views import paper
 from tests.contract.samples.common import AT, COMMAND, HASH
 from tests.contract.samples.votes import ENTITLEMENT, VOTE
 
@@ -9,11 +16,11 @@ _SLIP = {"vote_id": VOTE, "number": 17, "entitlement_id": None}
 _ENTERED = paper.Entered(choice=("yes",), scan_sha256=HASH)
 
 COMMANDS = (
-    paper.RecordHandOut(**_OF, handed_out=42),
-    paper.HandInPaper(**_OF, entitlement_id=ENTITLEMENT, channel=paper.PaperChannel.COUNTER),
-    paper.CorrectHandIn(**_OF, entitlement_id=ENTITLEMENT, instead=VOTE, reason="信封属于302室。"),
-    paper.EnterSlip(**_OF, choice=("yes",), scan_sha256=HASH, number=17),
-    paper.ResolveSlip(**_OF, choice=(), scan_sha256=HASH, entitlement_id=ENTITLEMENT),
+    RecordHandOut(**_OF, handed_out=42),
+    HandInPaper(**_OF, entitlement_id=ENTITLEMENT, channel=paper.PaperChannel.COUNTER),
+    CorrectHandIn(**_OF, entitlement_id=ENTITLEMENT, instead=VOTE, reason="信封属于302室。"),
+    EnterSlip(**_OF, choice=("yes",), scan_sha256=HASH, number=17),
+    ResolveSlip(**_OF, choice=(), scan_sha256=HASH, entitlement_id=ENTITLEMENT),
 )
 
 _VIEW = paper.SlipView(**_SLIP, stage=paper.SlipStage.DISPUTED, mine=True, entries=(_ENTERED, _ENTERED))

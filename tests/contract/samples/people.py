@@ -2,12 +2,23 @@
 
 from datetime import date
 
-from contracts.commands import callers, imports, people, sessions
-from contracts.commands.imports import ImportState
+from contracts.registry.commands import people as callers
+from contracts.registry.commands import sessions
+from contracts.registry.commands.imports import StartImport
+from contracts.registry.commands.people import (
+    CorrectPerson,
+    ImportRows,
+    MovePerson,
+    RegisterPerson,
+    Removable,
+)
+from contracts.registry.views import imports, people
+from contracts.registry.views.imports import ImportState
+from contracts.registry.views.people import CallerNoted
 from tests.contract.samples.common import AT, COMMAND, DAY, LATER, PERSON, UNIT, WORKER
 
 COMMANDS = (
-    people.RegisterPerson(
+    RegisterPerson(
         command_id=COMMAND,
         person_id=PERSON,
         household="c02-g01-s01-d1-h101",
@@ -20,14 +31,14 @@ COMMANDS = (
         address="四矿小区1号楼1单元101",
     ),
     sessions.SignOutPerson(command_id=COMMAND, person_id=PERSON),
-    people.MovePerson(
+    MovePerson(
         command_id=COMMAND,
         person_id=PERSON,
         household="c02-g01-s01-d1-h102",
         relation=people.Relation.CHILD,
         on=DAY,
     ),
-    people.CorrectPerson(
+    CorrectPerson(
         command_id=COMMAND,
         person_id=PERSON,
         reason="与身份证核对，姓名写错",
@@ -40,13 +51,11 @@ COMMANDS = (
         household="c02-g01-s01-d1-h102",
         relation=people.Relation.SPOUSE,
         since=DAY,
-        remove=(people.Removable.PHONE,),
+        remove=(Removable.PHONE,),
     ),
-    people.ImportRows(command_id=COMMAND, kind=people.ImportKind.PERSONS, content=b"a,b\n1,2\n"),
+    ImportRows(command_id=COMMAND, kind=people.ImportKind.PERSONS, content=b"a,b\n1,2\n"),
     callers.NoteCaller(command_id=COMMAND, caller_id=PERSON, phone="19900000001", name="王女士"),
-    imports.StartImport(
-        command_id=COMMAND, import_id=UNIT, kind=people.ImportKind.PERSONS, content=b"encrypted"
-    ),
+    StartImport(command_id=COMMAND, import_id=UNIT, kind=people.ImportKind.PERSONS, content=b"encrypted"),
 )
 
 _VIEW = people.PersonView(
@@ -116,7 +125,7 @@ ANSWERS = (
     _BODY,
     _GROUP,
     people.CommunityView(code="c02", bodies=(_BODY,), groups=(_GROUP,)),
-    callers.CallerNoted(caller=PERSON, kept_until=LATER),
+    CallerNoted(caller=PERSON, kept_until=LATER),
     imports.ImportReceipt(import_id=UNIT, state=ImportState.QUEUED, rows=22_000),
     imports.ImportView(
         import_id=UNIT,

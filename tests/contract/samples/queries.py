@@ -1,24 +1,32 @@
 """One fixed instance of every query, each with all of its arguments."""
 
-from contracts.commands.bundles import Audience
-from contracts.commands.intake import PageOrder
-from contracts.commands.people import ImportKind, Revealable
-from contracts.commands.rules import Counts
-from contracts.events.registry import Tier
+from contracts.dispatch import queries as dispatch
+from contracts.governance import queries as governance
+from contracts.governance.views.rules import Counts
+from contracts.governance.views.votes import Audience
+from contracts.intake import queries as intake
+from contracts.intake.queries import ListPublishedCases
+from contracts.intake.views.cases import PageOrder
+from contracts.notify import queries as notify
 from contracts.parked import ListParked, to
-from contracts.queries import (
-    contacts,
-    dispatch,
-    governance,
-    homes,
-    imports,
-    intake,
-    notify,
-    own_data,
-    registry,
-    sessions,
+from contracts.registry.events import Tier
+from contracts.registry.queries import accounts as contacts
+from contracts.registry.queries import imports, sessions
+from contracts.registry.queries import people as homes
+from contracts.registry.queries import people as registry
+from contracts.registry.queries import privacy as own_data
+from contracts.registry.queries.accounts import GetAccount, ListDemoLogins
+from contracts.registry.queries.reference import (
+    FindGrid,
+    GetCalendarYear,
+    GetTime,
+    ListCategories,
+    ListDepartments,
+    ListOutlines,
+    ListPlaces,
 )
-from contracts.queries.published import ListPublishedCases
+from contracts.registry.queries.sessions import ListPhoneHolders, RequestCode, SignInByCode
+from contracts.registry.views.people import ImportKind, Revealable
 from contracts.traces import ListReceived, ListSent
 from contracts.vocabulary import DeliveryChannel
 from tests.contract.samples import accounts, announcements, community, danger, organisation, reference, rounds
@@ -142,22 +150,22 @@ QUERIES = (
     governance.GetBundle(vote_id=VOTE, audience=Audience.PUBLIC),
     governance.GetBundlePart(vote_id=VOTE, audience=Audience.ELECTORS, number=1),
     governance.CountReferences(),
-    registry.RequestCode(phone="12000000000"),
-    registry.SignInByCode(request_id=ORDER, code="042137", person_id=ORDER, id_number_end="901X"),
-    registry.ListPhoneHolders(request_id=ORDER, code="042137"),
-    registry.ListDemoLogins(),
-    registry.GetAccount(account_id=WORKER),
+    RequestCode(phone="12000000000"),
+    SignInByCode(request_id=ORDER, code="042137", person_id=ORDER, id_number_end="901X"),
+    ListPhoneHolders(request_id=ORDER, code="042137"),
+    ListDemoLogins(),
+    GetAccount(account_id=WORKER),
     *accounts.QUERIES,
     *reference.QUERIES,
-    registry.ListPlaces(on=DAY, parent="c01", tier=Tier.GRID, ended=True),
+    ListPlaces(on=DAY, parent="c01", tier=Tier.GRID, ended=True),
     registry.FindCaller(phone="12000000000", name="王小花"),
-    registry.ListOutlines(),
-    registry.FindGrid(points=(POINT,), building="c01-g03-b01"),
-    registry.GetTime(),
-    registry.ListCategories(),
-    registry.ListDepartments(),
+    ListOutlines(),
+    FindGrid(points=(POINT,), building="c01-g03-b01"),
+    GetTime(),
+    ListCategories(),
+    ListDepartments(),
     registry.GetCommunity(code="c01"),
-    registry.GetCalendarYear(year=2012),
+    GetCalendarYear(year=2012),
     registry.GetPerson(person_id=WORKER),
     registry.ListPersons(place="c01-g03", **_PAGE),
     registry.RevealPerson(

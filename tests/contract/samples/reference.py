@@ -1,11 +1,17 @@
 """One fixed instance of everything that is asked about changes of reference data, and answered."""
 
-from contracts import outlines
-from contracts.commands import reference
-from contracts.commands.reference import ReferenceKind
-from contracts.events.registry import Tier
-from contracts.outlines import Coordinates
-from contracts.queries import registry
+from contracts.registry.commands import reference
+from contracts.registry.events import Tier
+from contracts.registry.queries import reference as registry
+from contracts.registry.views import outlines
+from contracts.registry.views.outlines import Coordinates
+from contracts.registry.views.reference import (
+    ChangedField,
+    ReferenceChange,
+    ReferenceChanges,
+    ReferenceKind,
+    ReferenceTable,
+)
 from contracts.vocabulary import Kind, Urgency
 from tests.contract.samples.common import COMMAND, DAY, POINT, WORKER
 
@@ -46,13 +52,13 @@ QUERIES = (
     registry.CheckYear(content=b"date,works\n2027-01-01,no\n"),
     registry.CheckReference(content=b"code,dept\n0101,CGJ\n", on=DAY, coordinates=Coordinates.GCJ_02),
 )
-_CHANGE = reference.ReferenceChange(
+_CHANGE = ReferenceChange(
     kind=ReferenceKind.CATEGORY,
     code="0101",
     on=DAY,
     name_zh="暴露垃圾渣土",
     name_en="exposed rubbish",
-    fields=(reference.ChangedField(field="department", before="COM", after="CGJ"),),
+    fields=(ChangedField(field="department", before="COM", after="CGJ"),),
     version=7,
     by=str(WORKER),
 )
@@ -69,6 +75,6 @@ ANSWERS = (
         ),
     ),
     _CHANGE,
-    reference.ReferenceChanges(version=7, items=(_CHANGE,)),
-    reference.ReferenceTable(content="code,dept\r\n0101,CGJ\r\n"),
+    ReferenceChanges(version=7, items=(_CHANGE,)),
+    ReferenceTable(content="code,dept\r\n0101,CGJ\r\n"),
 )

@@ -1,29 +1,31 @@
 """One fixed instance of each message about the grid worker's round."""
 
-from contracts.commands.rounds import (
+from contracts.registry.commands.rounds import (
+    CorrectEntry,
+    EndCommitment,
+    FinishErrand,
+    HandInErrand,
+    PlanVisits,
+    TakeErrand,
+    WriteEntry,
+    WriteEntryOfCase,
+)
+from contracts.registry.queries.rounds import GetRound, ListDoorsteps, ListEntries
+from contracts.registry.views.rounds import (
     CommitmentKind,
     CommitmentReceipt,
     CommitmentState,
     CommitmentView,
-    CorrectEntry,
     DayWritten,
     DiaryEntryView,
     DiaryPage,
     DiaryReceipt,
     Doorstep,
     Doorsteps,
-    EndCommitment,
     Errand,
-    FinishErrand,
-    HandInErrand,
     Met,
-    PlanVisits,
     Round,
-    TakeErrand,
-    WriteEntry,
-    WriteEntryOfCase,
 )
-from contracts.queries.rounds import GetRound, ListDoorsteps, ListEntries
 from contracts.vocabulary import Name
 from tests.contract.samples.common import AT, CASE, COMMAND, DAY, LATER, MASTER, ORDER
 

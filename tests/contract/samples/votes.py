@@ -2,9 +2,13 @@
 
 from uuid import UUID
 
-from contracts.commands import decision_actions, hearing_views, topics, vote_views, votes
-from contracts.commands.hearings import HearingState
-from contracts.commands.rules import (
+from contracts.governance.commands import votes
+from contracts.governance.views import actions as decision_actions
+from contracts.governance.views import hearings as hearing_views
+from contracts.governance.views import topics
+from contracts.governance.views import votes as vote_views
+from contracts.governance.views.hearings import HearingState
+from contracts.governance.views.rules import (
     Comparison,
     DecisionRule,
     Electorate,
@@ -13,6 +17,15 @@ from contracts.commands.rules import (
     Outcome,
     Subject,
     Term,
+)
+from contracts.governance.views.votes import (
+    About,
+    BallotMode,
+    BallotReceipt,
+    CertifiedVote,
+    ObjectionReceipt,
+    Standing,
+    VoteReceipt,
 )
 from contracts.vocabulary import RollKind
 from tests.contract.samples.common import AT, CASE, COMMAND, DAY, HASH, LATER, TOPIC, an_id
@@ -75,7 +88,7 @@ _STEP = vote_views.VoteStep(at=AT, step="draft", state="draft")
 _ITEM = vote_views.VoteItem(case_id=CASE, grid="c01-g03", category="0204", text="兴办幼儿园, 请立项")
 _ANSWERED = {
     "objection_id": OBJECTION,
-    "about": votes.About.ROLL,
+    "about": About.ROLL,
     "raised_at": AT,
     "due_at": LATER,
     "upheld": True,
@@ -89,7 +102,7 @@ _SUMMARY = {
     "community": "c01",
     "subject": Subject.QUESTION,
     "roll_kind": RollKind.HOUSEHOLDS,
-    "mode": votes.BallotMode.SECRET,
+    "mode": BallotMode.SECRET,
     "title": "小区内兴办幼儿园",
     "state": "certified",
     "rule": "CN-2026.residents",
@@ -137,7 +150,7 @@ _CONTENT = {
     "place": "c01",
     "subject": Subject.QUESTION,
     "roll_kind": RollKind.HOUSEHOLDS,
-    "mode": votes.BallotMode.SECRET,
+    "mode": BallotMode.SECRET,
     "title": "小区内兴办幼儿园",
     "text": _TEXT,
     "important": True,
@@ -169,10 +182,10 @@ COMMANDS = (
 )
 
 ANSWERS = (
-    votes.VoteReceipt(vote_id=VOTE, state="noticed", version=6),
-    votes.CertifiedVote(vote_id=VOTE, state="certified", version=12, cases=(CASE,)),
-    votes.ObjectionReceipt(objection_id=OBJECTION, vote_id=VOTE, about=votes.About.ROLL, upheld=None),
-    votes.BallotReceipt(vote_id=VOTE, entitlement_id=ENTITLEMENT, standing=votes.Standing.COUNTED),
+    VoteReceipt(vote_id=VOTE, state="noticed", version=6),
+    CertifiedVote(vote_id=VOTE, state="certified", version=12, cases=(CASE,)),
+    ObjectionReceipt(objection_id=OBJECTION, vote_id=VOTE, about=About.ROLL, upheld=None),
+    BallotReceipt(vote_id=VOTE, entitlement_id=ENTITLEMENT, standing=Standing.COUNTED),
     _VIEW,
     vote_views.VotePage(items=(vote_views.VoteSummary(**_SUMMARY),), next_cursor="MQ"),
     vote_views.Entitlements(vote_id=VOTE, items=(_ENTITLEMENT,)),

@@ -10,10 +10,10 @@ from chassis.bus.inbound import Inbound
 from chassis.data.clock import cell_now, offset, set_offset
 from chassis.data.engine import Database
 from chassis.principal import Principal
-from contracts.commands.dispatch import HandInStatement
 from contracts.department import CompleteOrder, CompletePart, SignOrder
-from contracts.events.intake import CaseEvent
-from contracts.events.registry import CategoryDefined, DepartmentDefined
+from contracts.dispatch.commands import HandInStatement
+from contracts.intake.events import CaseEvent
+from contracts.registry.events import CategoryDefined, DepartmentDefined
 from contracts.vocabulary import Kind, Urgency
 from services.dispatch.service import COMMANDS, EVENTS, REPLIES
 from services.dispatch.work_order.work_order import order_id_of

@@ -9,8 +9,8 @@ from chassis.data.engine import Database
 from chassis.data.working_years import WorkingYears, calendar_of, office_hours
 from chassis.working_calendar import Calendar, Hours, Year
 from chassis.working_time import Limit, due
-from contracts.events.registry import CalendarPublished, WorkingHoursDefined
-from contracts.queries.dispatch import CountReferences
+from contracts.dispatch.queries import CountReferences
+from contracts.registry.events import CalendarPublished, WorkingHoursDefined
 from services.dispatch.responsibility.queries import reference_counts
 from services.dispatch.service import EVENTS
 from tests.support.messages import an_event, rows

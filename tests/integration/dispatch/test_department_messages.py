@@ -7,9 +7,6 @@ from uuid import UUID
 import pytest
 
 from chassis.data.engine import Database
-from contracts.commands import dispatch as commands
-from contracts.commands.dispatch import StatementKind
-from contracts.commands.orders import AnswerView
 from contracts.department import (
     AskExtension,
     AskSuspension,
@@ -18,9 +15,12 @@ from contracts.department import (
     ReturnOrder,
     SignOrder,
 )
+from contracts.dispatch import commands
+from contracts.dispatch.commands import StatementKind
+from contracts.dispatch.queries import GetAnswer
+from contracts.dispatch.views import AnswerView
 from contracts.envelope import Payload
-from contracts.events.registry import DepartmentDefined
-from contracts.queries.dispatch import GetAnswer
+from contracts.registry.events import DepartmentDefined
 from contracts.vocabulary import SuspensionReason, Urgency
 from services.dispatch.work_order.answered import answer_to
 from services.dispatch.work_order.replies import ReplyProcessor

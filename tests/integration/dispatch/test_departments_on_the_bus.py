@@ -14,11 +14,11 @@ import pytest
 
 from chassis.data.engine import Database
 from contracts import naming
-from contracts.commands import dispatch as commands
 from contracts.department import Reconcile, ReturnOrder, SignOrder
+from contracts.dispatch import commands
 from contracts.envelope import ORDERING_KEY_HEADER
-from contracts.events.registry import DepartmentDefined
 from contracts.naming import EVENTS_EXCHANGE, department_queue, reply_queue
+from contracts.registry.events import DepartmentDefined
 from contracts.topology import REPLIES, department_user
 from ops.cell import REPOSITORY, Cell
 from ops.program import Program, RunningProgram

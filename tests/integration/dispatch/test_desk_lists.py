@@ -10,12 +10,10 @@ import pytest
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Invalid, NotFound
-from contracts.commands import dispatch as asked
-from contracts.commands.dispatch import StatementKind
 from contracts.department import AskExtension, AskSuspension, ReturnOrder
-from contracts.events.intake import CaseDangerConfirmed, CaseDangerDismissed
-from contracts.events.registry import DepartmentDefined
-from contracts.queries.dispatch import (
+from contracts.dispatch import commands as asked
+from contracts.dispatch.commands import StatementKind
+from contracts.dispatch.queries import (
     CountDesks,
     GetLedger,
     GetOrder,
@@ -24,6 +22,8 @@ from contracts.queries.dispatch import (
     ListOrders,
     ListOrdersOfCase,
 )
+from contracts.intake.events import CaseDangerConfirmed, CaseDangerDismissed
+from contracts.registry.events import DepartmentDefined
 from contracts.vocabulary import SuspensionReason, Urgency
 from services.dispatch.deadline.polling import do_all_that_is_due
 from services.dispatch.deadline.queries import deadlines_of_case

@@ -16,8 +16,8 @@ from chassis.data.working_years import metadata as calendar_tables
 from chassis.processing import parking
 from chassis.refusal import Unavailable
 from contracts.department import SignOrder
-from contracts.events.registry import DepartmentDefined
-from contracts.queries.dispatch import CountReferences
+from contracts.dispatch.queries import CountReferences
+from contracts.registry.events import DepartmentDefined
 from services.dispatch.deadline import repository as deadline_tables
 from services.dispatch.metrics import REPLIES as REPLIES_METRIC
 from services.dispatch.metrics import STEPS

@@ -9,12 +9,12 @@ import pytest
 
 from chassis.data.engine import Database
 from chassis.principal import Principal
-from contracts.commands import dispatch as asked
-from contracts.commands.dispatch import StatementKind
 from contracts.department import AskExtension, AskSuspension, ReturnOrder
-from contracts.events.intake import CancelCause, CaseCancelled
-from contracts.events.registry import DepartmentDefined
-from contracts.queries.dispatch import GetOrder
+from contracts.dispatch import commands as asked
+from contracts.dispatch.commands import StatementKind
+from contracts.dispatch.queries import GetOrder
+from contracts.intake.events import CancelCause, CaseCancelled
+from contracts.registry.events import DepartmentDefined
 from contracts.vocabulary import SuspensionReason
 from services.dispatch.metrics import ANSWERS
 from services.dispatch.work_order import queries

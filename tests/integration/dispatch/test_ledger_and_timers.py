@@ -12,9 +12,9 @@ from sqlalchemy.exc import DBAPIError
 
 from chassis.context import Context
 from chassis.data.engine import Database
-from contracts.commands import dispatch as asked
 from contracts.department import AskSuspension
-from contracts.queries.dispatch import GetOrder, ListOrders
+from contracts.dispatch import commands as asked
+from contracts.dispatch.queries import GetOrder, ListOrders
 from contracts.vocabulary import SuspensionReason, Urgency
 from services.dispatch.deadline import polling
 from services.dispatch.deadline.polling import do_all_that_is_due, do_what_is_due

@@ -6,8 +6,8 @@ import pytest
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid
-from contracts.events.registry import DepartmentDefined
-from contracts.queries.dispatch import GetOrder, ListOrders, ListOrdersOfCase
+from contracts.dispatch.queries import GetOrder, ListOrders, ListOrdersOfCase
+from contracts.registry.events import DepartmentDefined
 from services.dispatch.work_order import queries
 from services.dispatch.work_order.errors import UnknownOrder
 from services.dispatch.work_order.work_order import order_id_of

@@ -8,12 +8,12 @@ import pytest
 
 from chassis.data.engine import Database
 from chassis.principal import Principal
-from contracts.commands import dispatch as asked
-from contracts.commands.dispatch import StatementKind
 from contracts.department import AskExtension, AskSuspension, ReturnOrder, SignOrder
+from contracts.dispatch import commands as asked
+from contracts.dispatch.commands import StatementKind
+from contracts.dispatch.queries import GetOrder, ListOrders
 from contracts.envelope import Payload
-from contracts.events.registry import DepartmentDefined
-from contracts.queries.dispatch import GetOrder, ListOrders
+from contracts.registry.events import DepartmentDefined
 from contracts.vocabulary import SuspensionReason
 from services.dispatch.deadline.polling import do_all_that_is_due
 from services.dispatch.metrics import STEPS

@@ -12,7 +12,7 @@ from click.testing import CliRunner
 from chassis.data.engine import Database
 from chassis.refusal import NotFound
 from contracts.appointments import Appointment
-from contracts.commands.sessions import SessionEnd
+from contracts.registry.views.sessions import SessionEnd
 from contracts.vocabulary import Role
 from gateway import tokens
 from gateway.answers import Account

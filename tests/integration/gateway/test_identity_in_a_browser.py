@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Page
 from werkzeug.serving import WSGIRequestHandler, make_server
 
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands.registry import AccountView, DemoLogins
+from contracts.registry.views.accounts import AccountView, DemoLogins
 from tests.component.gateway.cell import Cell, an_account
 from tests.e2e.phone import SIZE, TABLET, handset
 from tests.support.identity_provider import identity_provider

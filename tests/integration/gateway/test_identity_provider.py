@@ -13,7 +13,7 @@ from joserfc.jwk import ECKey, OctKey
 from werkzeug.test import TestResponse
 
 from chassis.rpc_client import RemoteRefusal
-from contracts.commands.registry import AccountView
+from contracts.registry.views.accounts import AccountView
 from gateway.auth.limits import limiter
 from gateway.http.refusals import IdentityNotVerified
 from gateway.identity.provider import IdentityProvider

@@ -5,8 +5,8 @@ from typing import Any
 
 from chassis.data.engine import Database
 from chassis.principal import Principal
-from contracts.events.intake import CaseEvent
-from contracts.events.registry import CategoryDefined, PlaceDefined, Tier
+from contracts.intake.events import CaseEvent
+from contracts.registry.events import CategoryDefined, PlaceDefined, Tier
 from contracts.vocabulary import Kind, Urgency
 from services.governance.service import COMMANDS, EVENTS
 from tests.support.messages import a_command, an_event, answer_of

@@ -11,11 +11,10 @@ import sqlalchemy as sa
 from chassis.data.clock import cell_now, set_offset
 from chassis.data.engine import Database
 from chassis.principal import Principal
-from contracts.commands import assemblies as asks
-from contracts.commands.assemblies import Action, PlainAssemblyStep, Point
-from contracts.commands.rules import Counts
-from contracts.commands.tasks import ProposeTask
-from contracts.queries.governance import (
+from contracts.governance.commands import assemblies as asks
+from contracts.governance.commands.assemblies import Action, PlainAssemblyStep, Point
+from contracts.governance.commands.tasks import ProposeTask
+from contracts.governance.queries import (
     GetAssembly,
     GetEntryList,
     GetTopic,
@@ -23,6 +22,7 @@ from contracts.queries.governance import (
     ListOwnStatements,
     ListTasks,
 )
+from contracts.governance.views.rules import Counts
 from services.governance.assembly import queries
 from services.governance.assembly.errors import UnknownAssembly
 from services.governance.own_statements import own_statements

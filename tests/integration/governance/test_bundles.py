@@ -16,10 +16,9 @@ from chassis.data.clock import set_offset
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, NotFound
-from contracts.commands import votes as asks
-from contracts.commands.bundles import Audience, BundleView
-from contracts.commands.votes import BallotMode
-from contracts.queries.governance import GetBundle, GetBundlePart
+from contracts.governance.commands import votes as asks
+from contracts.governance.queries import GetBundle, GetBundlePart
+from contracts.governance.views.votes import Audience, BallotMode, BundleView
 from contracts.vocabulary import RollKind
 from services.governance.vote import bundle_queries, bundles, bundling, signing
 from services.governance.vote.ballot import Ballot, receipt_of

@@ -6,9 +6,14 @@ import pytest
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
 from chassis.principal import Principal
-from contracts.commands.governance import CertifyResolution, ConveneMeeting, DeclineItem, TakeAttendance
-from contracts.events.registry import CategoryDefined, DepartmentDefined, PlaceDefined, Tier
-from contracts.queries.governance import CountReferences, GetAgenda, ListDecidedWork
+from contracts.governance.commands.conference import (
+    CertifyResolution,
+    ConveneMeeting,
+    DeclineItem,
+    TakeAttendance,
+)
+from contracts.governance.queries import CountReferences, GetAgenda, ListDecidedWork
+from contracts.registry.events import CategoryDefined, DepartmentDefined, PlaceDefined, Tier
 from contracts.vocabulary import Kind, Urgency
 from services.governance.decided_work import queries as works
 from services.governance.meeting import queries

@@ -13,10 +13,10 @@ from chassis.data.schema import settled_tables
 from chassis.data.tables import metadata as chassis_tables
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
-from contracts.commands.governance import AdoptResolution, ConveneMeeting, DeclineItem
-from contracts.events.intake import CaseEscalated
-from contracts.events.registry import DepartmentDefined
-from contracts.queries.governance import CountReferences, GetAgenda
+from contracts.governance.commands.conference import AdoptResolution, ConveneMeeting, DeclineItem
+from contracts.governance.queries import CountReferences, GetAgenda
+from contracts.intake.events import CaseEscalated
+from contracts.registry.events import DepartmentDefined
 from services.governance import record as record_tables
 from services.governance.assembly import repository as assembly_tables
 from services.governance.decided_work import repository as work_tables

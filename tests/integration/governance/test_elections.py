@@ -16,12 +16,12 @@ from chassis.context import Context
 from chassis.crypto.signing import SigningKey
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
-from contracts.commands import votes as asks
-from contracts.commands.bundles import Audience
-from contracts.commands.elections import NameCandidates, NominatedBy
-from contracts.commands.rules import Subject
-from contracts.commands.votes import BallotMode
-from contracts.queries.governance import GetBundlePart
+from contracts.governance.commands import votes as asks
+from contracts.governance.commands.elections import NameCandidates
+from contracts.governance.queries import GetBundlePart
+from contracts.governance.views.elections import NominatedBy
+from contracts.governance.views.rules import Subject
+from contracts.governance.views.votes import Audience, BallotMode
 from contracts.vocabulary import RollKind
 from services.governance.vote import bundle_queries, signing
 from tests.support.electing import (

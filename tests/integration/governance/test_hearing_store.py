@@ -12,11 +12,10 @@ from chassis.data.clock import cell_now, set_offset
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
-from contracts.commands import hearings as asks
-from contracts.commands.assemblies import Action
-from contracts.commands.hearings import Answered, Capacity, HearingState, PlainStep, Side
-from contracts.events import intake as told
-from contracts.queries.governance import (
+from contracts.governance.commands import hearings as asks
+from contracts.governance.commands.assemblies import Action
+from contracts.governance.commands.hearings import PlainStep
+from contracts.governance.queries import (
     GetDraw,
     GetHearing,
     GetTopic,
@@ -26,6 +25,8 @@ from contracts.queries.governance import (
     ListOwnStatements,
     ListRegistrations,
 )
+from contracts.governance.views.hearings import Answered, Capacity, HearingState, Side
+from contracts.intake import events as told
 from contracts.vocabulary import Kind, Urgency
 from services.governance.decided_work import queries as works
 from services.governance.hearing import queries

@@ -8,10 +8,11 @@ import pytest
 
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
-from contracts.commands import votes as asks
-from contracts.commands.elections import MandateView, RevokeMandate, WithdrawCandidate
-from contracts.commands.rules import Subject
-from contracts.queries.governance import ListEntitlements, ListMandates
+from contracts.governance.commands import votes as asks
+from contracts.governance.commands.elections import RevokeMandate, WithdrawCandidate
+from contracts.governance.queries import ListEntitlements, ListMandates
+from contracts.governance.views.elections import MandateView
+from contracts.governance.views.rules import Subject
 from services.governance.election.queries import mandates
 from services.governance.vote import queries
 from services.governance.vote.errors import UnknownVote

@@ -17,19 +17,17 @@ from chassis.data.clock import set_offset
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
-from contracts.commands import votes as asks
-from contracts.commands.bundles import Audience
-from contracts.commands.paper import (
+from contracts.governance.commands import votes as asks
+from contracts.governance.commands.paper import (
     CorrectHandIn,
     EnterSlip,
     HandInPaper,
-    PaperChannel,
     RecordHandOut,
     ResolveSlip,
-    SlipStage,
 )
-from contracts.commands.votes import BallotMode
-from contracts.queries.governance import GetBundlePart, ListSlips
+from contracts.governance.queries import GetBundlePart, ListSlips
+from contracts.governance.views.paper import PaperChannel, SlipStage
+from contracts.governance.views.votes import Audience, BallotMode
 from contracts.vocabulary import RollKind
 from services.governance.vote import bundle_queries, paper_queries, signing, timers
 from tests.support.messages import rows

@@ -16,11 +16,11 @@ from chassis.crypto.signing import SigningKey
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
 from chassis.refusal import NotFound
-from contracts.commands import votes as asks
-from contracts.commands.bundles import Audience
-from contracts.commands.paper import EnterSlip, HandInPaper, PaperChannel, ResolveSlip
-from contracts.commands.votes import BallotMode
-from contracts.queries.governance import GetBundle, GetBundlePart, ListSlips
+from contracts.governance.commands import votes as asks
+from contracts.governance.commands.paper import EnterSlip, HandInPaper, ResolveSlip
+from contracts.governance.queries import GetBundle, GetBundlePart, ListSlips
+from contracts.governance.views.paper import PaperChannel
+from contracts.governance.views.votes import Audience, BallotMode
 from contracts.vocabulary import RollKind
 from services.governance.vote import bundle_queries, paper_queries, signing
 from tests.support.messages import rows

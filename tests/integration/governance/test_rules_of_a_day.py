@@ -5,7 +5,7 @@ import pytest
 
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
-from contracts.queries.governance import ListDecisionRules
+from contracts.governance.queries import ListDecisionRules
 from services.governance.rule.queries import decision_rules
 
 

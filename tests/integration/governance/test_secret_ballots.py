@@ -14,7 +14,7 @@ import sqlalchemy as sa
 from chassis.context import Context
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
-from contracts.commands import votes as asks
+from contracts.governance.commands import votes as asks
 from ops.servers.databases import Databases
 from ops.servers.postgres import PostgresServer
 from ops.waiting import wait_until

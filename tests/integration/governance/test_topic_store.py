@@ -8,15 +8,15 @@ import sqlalchemy as sa
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, MalformedCursor
-from contracts.commands.topics import (
+from contracts.governance.commands.topics import (
     DeclineTopic,
     RaiseTopic,
     RetractSupport,
     SupportTopic,
     WithdrawTopic,
 )
-from contracts.events.intake import CaseReported
-from contracts.queries.governance import GetTopic, ListTopics, ListTopicsOfCommunity
+from contracts.governance.queries import GetTopic, ListTopics, ListTopicsOfCommunity
+from contracts.intake.events import CaseReported
 from services.governance.topic import queries
 from services.governance.topic.errors import UnknownTopic
 from tests.integration.governance.asking import ask, tell

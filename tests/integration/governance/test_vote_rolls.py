@@ -7,9 +7,9 @@ import pytest
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
 from chassis.principal import Principal
-from contracts.commands import votes as asks
-from contracts.commands.votes import About, BallotMode
-from contracts.queries.governance import ListObjections, ListOwnStatements
+from contracts.governance.commands import votes as asks
+from contracts.governance.queries import ListObjections, ListOwnStatements
+from contracts.governance.views.votes import About, BallotMode
 from services.governance.own_statements import own_statements
 from services.governance.service import COMMANDS
 from services.governance.vote import queries

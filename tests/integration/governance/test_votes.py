@@ -10,10 +10,10 @@ from chassis.data.clock import set_offset
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Invalid
-from contracts.commands import votes as asks
-from contracts.commands.topics import TopicState
-from contracts.commands.votes import BallotMode
-from contracts.queries.governance import ListEntitlements, ListOwnVotes, ListVotes, ListVotesForCaller
+from contracts.governance.commands import votes as asks
+from contracts.governance.queries import ListEntitlements, ListOwnVotes, ListVotes, ListVotesForCaller
+from contracts.governance.views.topics import TopicState
+from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import RollKind
 from services.governance.service import COMMANDS
 from services.governance.topic.repository import Topics

@@ -9,8 +9,8 @@ import pytest
 
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
-from contracts.commands import votes as asks
-from contracts.commands.votes import BallotMode
+from contracts.governance.commands import votes as asks
+from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import RollKind
 from services.governance.vote import timers
 from tests.support.voting import (

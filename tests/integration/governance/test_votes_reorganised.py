@@ -7,9 +7,9 @@ import pytest
 
 from chassis.data.clock import set_offset
 from chassis.principal import INHERITED
-from contracts.commands import votes as asks
-from contracts.commands.topics import TopicState
-from contracts.events.registry import GridChange, ReorganisationInForce, Succession
+from contracts.governance.commands import votes as asks
+from contracts.governance.views.topics import TopicState
+from contracts.registry.events import GridChange, ReorganisationInForce, Succession
 from services.governance.service import EVENTS
 from tests.integration.governance.test_votes import know_topic
 from tests.support.messages import an_event, rows

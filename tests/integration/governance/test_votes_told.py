@@ -7,7 +7,7 @@ import pytest
 
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
-from contracts.commands import votes as asks
+from contracts.governance.commands import votes as asks
 from services.governance.vote import reminders, timers
 from tests.support.messages import data_of, sent
 from tests.support.voting import bind, cast, count, freeze, hear_roll, notice, now, open_vote, pass_time, step

@@ -12,8 +12,8 @@ import pytest
 from chassis.context import Context
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
-from contracts.commands import votes as asks
-from contracts.commands.votes import BallotMode
+from contracts.governance.commands import votes as asks
+from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import RollKind
 from services.governance.service import COMMANDS
 from services.governance.vote import timers

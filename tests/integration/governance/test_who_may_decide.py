@@ -12,9 +12,9 @@ import pytest
 
 from chassis.data.engine import Database
 from chassis.principal import Principal
-from contracts.commands import assemblies, elections, hearings, paper, tasks, topics, votes
-from contracts.commands.rules import Counts
-from contracts.commands.votes import BallotMode
+from contracts.governance.commands import assemblies, elections, hearings, paper, tasks, topics, votes
+from contracts.governance.views.rules import Counts
+from contracts.governance.views.votes import BallotMode
 from contracts.parked import ReplayParked
 from contracts.vocabulary import Role
 from gateway.policy import POLICY

@@ -10,23 +10,17 @@ import msgspec
 from chassis.data.clock import set_offset
 from chassis.principal import Principal
 from chassis.refusal import Refusal
-from contracts.commands import intake as asks
-from contracts.commands.intake import (
-    CaseReceipt,
-    Channel,
+from contracts.dispatch.events import WorkOrderCompleted, WorkOrderEvent, WorkOrderOffered, WorkOrderSigned
+from contracts.intake.commands import cases as asks
+from contracts.intake.commands.cases import (
     CorrectPlace,
     PassCheck,
     RecordDissatisfied,
     RecordSatisfied,
     ReportCase,
 )
-from contracts.events.dispatch import (
-    WorkOrderCompleted,
-    WorkOrderEvent,
-    WorkOrderOffered,
-    WorkOrderSigned,
-)
-from contracts.events.registry import (
+from contracts.intake.views.cases import CaseReceipt, Channel
+from contracts.registry.events import (
     CalendarPublished,
     CategoryDefined,
     DepartmentDefined,

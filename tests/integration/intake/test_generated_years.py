@@ -7,10 +7,10 @@ from datetime import UTC, datetime
 from bench.desks import fill
 from chassis.data.engine import Database
 from chassis.principal import Principal
-from contracts.queries.dispatch import ListOrders
-from contracts.queries.governance import GetAgenda
-from contracts.queries.intake import GetCase, GetTimeline
-from contracts.queries.notify import ListMessages
+from contracts.dispatch.queries import ListOrders
+from contracts.governance.queries import GetAgenda
+from contracts.intake.queries import GetCase, GetTimeline
+from contracts.notify.queries import ListMessages
 from services.dispatch.work_order.queries import list_orders
 from services.governance.meeting.queries import agenda
 from services.intake.case.lifecycle import STILL_OPEN, State

@@ -7,8 +7,9 @@ import pytest
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid
-from contracts.commands.intake import CaseReceipt, ClassifyCase
-from contracts.queries.intake import FindHandledCases
+from contracts.intake.commands.cases import ClassifyCase
+from contracts.intake.queries import FindHandledCases
+from contracts.intake.views.cases import CaseReceipt
 from services.intake.case import handled
 from tests.integration.intake.district import (
     CLERK,

@@ -9,10 +9,10 @@ from msgspec import UNSET
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
-from contracts.commands.case_views import NearbyCase
-from contracts.commands.intake import AddEvidence, SplitCase, SupportCase
-from contracts.events.intake import CasePlaceCorrected
-from contracts.queries.intake import GetCase, GetTimeline, ListCases, ListEvidence, ListNearbyCases
+from contracts.intake.commands.cases import AddEvidence, SplitCase, SupportCase
+from contracts.intake.events import CasePlaceCorrected
+from contracts.intake.queries import GetCase, GetTimeline, ListCases, ListEvidence, ListNearbyCases
+from contracts.intake.views.cases import NearbyCase
 from contracts.vocabulary import Evidence, MediaKind, Point
 from services.intake.case import queries
 from services.intake.case.nearby import nearby_cases

@@ -7,8 +7,9 @@ import msgspec
 import pytest
 
 from chassis.refusal import Forbidden, NotFound
-from contracts.commands.danger import ConfirmDanger, DangerRule, DismissDanger, SaveDangerRules
-from contracts.queries.intake import GetDangerRules, ListDangers, TryDangerRules
+from contracts.intake.commands.danger import ConfirmDanger, DismissDanger, SaveDangerRules
+from contracts.intake.queries import GetDangerRules, ListDangers, TryDangerRules
+from contracts.intake.views.danger import DangerRule
 from services.intake.case.danger_handlers import confirm_all_overdue, list_dangers
 from services.intake.danger.defaults import default_rules
 from services.intake.danger.handlers import get_rules, try_rules

@@ -3,8 +3,8 @@
 from datetime import timedelta
 
 from chassis.principal import Principal
-from contracts.commands.desks import DeskCount
-from contracts.queries.intake import CountDesks
+from contracts.desks import DeskCount
+from contracts.intake.queries import CountDesks
 from services.intake.case.desk_counts import desk_counts
 from tests.integration.intake.district import (
     ARCHIVIST,

@@ -15,15 +15,9 @@ from structlog.testing import capture_logs
 
 from chassis.principal import Principal
 from chassis.refusal import NotFound
-from contracts.commands.exports import (
-    Encoding,
-    ExportFilters,
-    ExportReceipt,
-    ExportView,
-    Language,
-    MakeExport,
-)
-from contracts.queries.intake import GetExport, GetExportChunk
+from contracts.intake.commands.exports import ExportFilters, Language, MakeExport
+from contracts.intake.queries import GetExport, GetExportChunk
+from contracts.intake.views.exports import Encoding, ExportReceipt, ExportView
 from services.intake.export import export as exports
 from services.intake.export import handlers, queries, repository
 from tests.integration.intake.district import (

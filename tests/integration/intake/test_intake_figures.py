@@ -15,10 +15,10 @@ from chassis.crypto.signing import SigningKey
 from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, MalformedCursor, NotFound
-from contracts.commands.figures import Figures
-from contracts.commands.intake import ArchiveCase
-from contracts.events.dispatch import WorkOrderOffered
-from contracts.queries.intake import GetFigures, ListFigureCases, ListLogLeaves, RankCommunities
+from contracts.dispatch.events import WorkOrderOffered
+from contracts.intake.commands.cases import ArchiveCase
+from contracts.intake.queries import GetFigures, ListFigureCases, ListLogLeaves, RankCommunities
+from contracts.intake.views.figures import Figures
 from ops.servers.postgres import PostgresServer
 from services.intake.archive import queries as archive
 from services.intake.archive.keeping import append_all_seals, append_seals

@@ -6,10 +6,10 @@ import msgspec
 import pytest
 import sqlalchemy as sa
 
-from contracts.commands.intake import CaseReceipt
-from contracts.events.dispatch import WorkOrderSigned
-from contracts.events.intake import CaseReminded, CaseReporterAsked
-from contracts.queries.intake import GetCase, GetTimeline, ListCases
+from contracts.dispatch.events import WorkOrderSigned
+from contracts.intake.events import CaseReminded, CaseReporterAsked
+from contracts.intake.queries import GetCase, GetTimeline, ListCases
+from contracts.intake.views.cases import CaseReceipt
 from services.intake.case import queries, repository, timers
 from services.intake.case.waiting import Wait
 from tests.integration.intake.district import (

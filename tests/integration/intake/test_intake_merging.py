@@ -8,9 +8,8 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.refusal import NotFound
-from contracts.commands.intake import CaseReceipt
-from contracts.events.dispatch import WorkOrderRecalled
-from contracts.queries.intake import (
+from contracts.dispatch.events import WorkOrderRecalled
+from contracts.intake.queries import (
     CountSupporters,
     GetCase,
     GetEvidence,
@@ -19,6 +18,7 @@ from contracts.queries.intake import (
     ListEvidence,
     ListExcerpts,
 )
+from contracts.intake.views.cases import CaseReceipt
 from services.intake.case import merging, queries
 from tests.integration.intake.district import (
     CLERK,

@@ -8,11 +8,10 @@ import pytest
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, NotFound
-from contracts.commands.desks import Desk
-from contracts.commands.intake import PageOrder
-from contracts.commands.notes import AddNote, DropReply, NoteReceipt, WriteReply
-from contracts.events.intake import CaseHandedOver
-from contracts.queries.intake import (
+from contracts.desks import Desk
+from contracts.intake.commands.notes import AddNote, DropReply, WriteReply
+from contracts.intake.events import CaseHandedOver
+from contracts.intake.queries import (
     CountDesks,
     GetCase,
     GetTimeline,
@@ -21,6 +20,8 @@ from contracts.queries.intake import (
     ListNotes,
     ListReplies,
 )
+from contracts.intake.views.cases import PageOrder
+from contracts.intake.views.notes import NoteReceipt
 from services.intake.case import queries
 from services.intake.case.desk_counts import desk_counts
 from services.intake.note.queries import earlier_cases, notes_on_case

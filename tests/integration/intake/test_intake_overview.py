@@ -9,10 +9,10 @@ import pytest
 
 from chassis.context import Context
 from chassis.refusal import Forbidden, Invalid
-from contracts.commands.intake import ArchiveCase
-from contracts.commands.overview import CurrentCase, GroupCount, Overview
-from contracts.events.dispatch import WorkOrderOffered
-from contracts.queries.intake import GetFigures, GetOverview, GetWorkload, ListCurrentCases
+from contracts.dispatch.events import WorkOrderOffered
+from contracts.intake.commands.cases import ArchiveCase
+from contracts.intake.queries import GetFigures, GetOverview, GetWorkload, ListCurrentCases
+from contracts.intake.views.figures import CurrentCase, GroupCount, Overview
 from services.intake.case.workload import workload
 from services.intake.figures.queries import figures
 from services.intake.overview.queries import cases_behind, overview

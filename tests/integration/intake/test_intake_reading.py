@@ -8,9 +8,8 @@ import pytest
 from chassis.local_time import SHANGHAI
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, IllegalTransition, Invalid, MalformedCursor, NotFound
-from contracts.commands.case_views import ReporterToCall
-from contracts.commands.intake import CaseReceipt, PageOrder, SupportCase
-from contracts.queries.intake import (
+from contracts.intake.commands.cases import SupportCase
+from contracts.intake.queries import (
     GetCase,
     GetCaseForDepartment,
     GetEvidence,
@@ -22,6 +21,7 @@ from contracts.queries.intake import (
     ListExcerpts,
     ListOwnReports,
 )
+from contracts.intake.views.cases import CaseReceipt, PageOrder, ReporterToCall
 from services.intake.case import own_reports, queries
 from tests.integration.intake.district import (
     ARCHIVIST,

@@ -5,13 +5,10 @@ from uuid import uuid4
 import pytest
 
 from chassis.principal import Principal
-from contracts.commands.intake import CaseReceipt
-from contracts.events.dispatch import (
-    WorkOrderOffered,
-    WorkOrderSigned,
-)
-from contracts.events.governance import ResolutionCertified
-from contracts.queries.intake import GetCase, GetTimeline
+from contracts.dispatch.events import WorkOrderOffered, WorkOrderSigned
+from contracts.governance.events import ResolutionCertified
+from contracts.intake.queries import GetCase, GetTimeline
+from contracts.intake.views.cases import CaseReceipt
 from services.intake.case import queries
 from tests.integration.intake.district import (
     DISPATCHER,

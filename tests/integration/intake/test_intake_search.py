@@ -11,8 +11,9 @@ import sqlalchemy as sa
 from chassis.context import Context
 from chassis.principal import Principal, the_system
 from chassis.refusal import Invalid
-from contracts.commands.intake import CaseReceipt, Channel, ClassifyCase, PageOrder
-from contracts.queries.intake import ListCases
+from contracts.intake.commands.cases import ClassifyCase
+from contracts.intake.queries import ListCases
+from contracts.intake.views.cases import CaseReceipt, Channel, PageOrder
 from contracts.vocabulary import Kind, Urgency
 from services.intake.case import queries, search
 from services.intake.case.authority import knows_the_place, visibility_of

@@ -4,17 +4,11 @@ from uuid import uuid4
 import sqlalchemy as sa
 
 from chassis.data.clock import set_offset
-from contracts.commands.intake import (
-    ArchiveCase,
-    CaseReceipt,
-    ClassifyCase,
-)
-from contracts.events.dispatch import (
-    WorkOrderOffered,
-    WorkOrderSigned,
-)
-from contracts.events.governance import ResolutionAdopted
-from contracts.queries.intake import GetCase, GetSeal, GetTimeline
+from contracts.dispatch.events import WorkOrderOffered, WorkOrderSigned
+from contracts.governance.events import ResolutionAdopted
+from contracts.intake.commands.cases import ArchiveCase, ClassifyCase
+from contracts.intake.queries import GetCase, GetSeal, GetTimeline
+from contracts.intake.views.cases import CaseReceipt
 from services.intake.case import queries, timers
 from services.intake.case.seal import (
     commitments_to,

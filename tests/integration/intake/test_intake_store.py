@@ -12,11 +12,9 @@ from chassis.local_time import local_day
 from chassis.processing.commands import Request
 from chassis.refusal import Forbidden
 from chassis.working_calendar import Calendar, Year
-from contracts.events.dispatch import (
-    WorkOrderOffered,
-)
-from contracts.events.registry import PlaceDefined, Tier
-from contracts.queries.intake import CountOpenCases, CountReferences
+from contracts.dispatch.events import WorkOrderOffered
+from contracts.intake.queries import CountOpenCases, CountReferences
+from contracts.registry.events import PlaceDefined, Tier
 from services.intake.case import queries
 from services.intake.case.models import XID8
 from services.intake.case.models import metadata as case_tables

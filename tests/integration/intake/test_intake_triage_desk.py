@@ -7,9 +7,9 @@ import pytest
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid
-from contracts.commands.case_views import TriageItem
-from contracts.commands.intake import AnswerQuestion, AskReporter, ClassifyCase
-from contracts.queries.intake import ListTriage
+from contracts.intake.commands.cases import AnswerQuestion, AskReporter, ClassifyCase
+from contracts.intake.queries import ListTriage
+from contracts.intake.views.cases import TriageItem
 from contracts.vocabulary import Point
 from services.intake.case.triage_desk import list_triage
 from services.intake.suggestion import suggesting

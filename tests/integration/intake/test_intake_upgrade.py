@@ -7,7 +7,7 @@ import sqlalchemy as sa
 from alembic.migration import MigrationContext
 from alembic.operations import Operations
 
-from contracts.commands.intake import SplitCase
+from contracts.intake.commands.cases import SplitCase
 from services.intake.case.search import CONFIDENTIAL
 from tests.integration.intake.district import DISPATCHER, receipt, reported
 from tests.integration.intake.running import Intake

@@ -2,16 +2,16 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 from uuid import UUID, uuid4
 
-from contracts.commands.case_views import CaseView
-from contracts.commands.intake import ArchiveCase, CaseReceipt, ClassifyCase
-from contracts.events.dispatch import (
+from contracts.dispatch.events import (
     WorkOrderExtended,
     WorkOrderOffered,
     WorkOrderReturned,
     WorkOrderSigned,
     WorkOrderSuspended,
 )
-from contracts.queries.intake import GetCase, GetTimeline, ListCases
+from contracts.intake.commands.cases import ArchiveCase, ClassifyCase
+from contracts.intake.queries import GetCase, GetTimeline, ListCases
+from contracts.intake.views.cases import CaseReceipt, CaseView
 from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case import queries, timers
 from tests.integration.intake.district import (

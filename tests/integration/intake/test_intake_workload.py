@@ -5,9 +5,9 @@ import pytest
 
 from chassis.local_time import local_day
 from chassis.refusal import Forbidden, Invalid
-from contracts.commands.figures import GroupWork
-from contracts.events.dispatch import WorkOrderOffered
-from contracts.queries.intake import GetWorkload
+from contracts.dispatch.events import WorkOrderOffered
+from contracts.intake.queries import GetWorkload
+from contracts.intake.views.figures import GroupWork
 from services.intake.case.week import sum_up
 from services.intake.case.workload import workload
 from tests.integration.intake.district import (

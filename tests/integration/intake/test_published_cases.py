@@ -3,8 +3,8 @@ from typing import Any
 
 import msgspec
 
-from contracts.commands.published import PublishedCase
-from contracts.queries.published import ListPublishedCases
+from contracts.intake.queries import ListPublishedCases
+from contracts.intake.views.cases import PublishedCase
 from services.intake.publication.queries import published_cases
 from tests.integration.intake.district import TEXT, closed, reported
 from tests.integration.intake.running import Intake

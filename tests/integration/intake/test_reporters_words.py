@@ -9,13 +9,12 @@ import pytest
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, NotFound, Refusal
-from contracts.commands import intake as asks
-from contracts.commands.case_views import CaseView
-from contracts.commands.intake import CaseReceipt
-from contracts.commands.notes import AddNote
-from contracts.events.dispatch import WorkOrderOffered, WorkOrderSigned
-from contracts.events.registry import CategoryDefined
-from contracts.queries import intake as q
+from contracts.dispatch.events import WorkOrderOffered, WorkOrderSigned
+from contracts.intake import queries as q
+from contracts.intake.commands import cases as asks
+from contracts.intake.commands.notes import AddNote
+from contracts.intake.views.cases import CaseReceipt, CaseView
+from contracts.registry.events import CategoryDefined
 from contracts.vocabulary import Kind, Point, Urgency
 from services.intake.case.case import WRONGDOING
 from services.intake.case.disclosure import NOT_REDACTED_YET

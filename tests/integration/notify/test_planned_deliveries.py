@@ -10,12 +10,14 @@ import sqlalchemy as sa
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
-from contracts.commands.notify import ChangeNotifications, NotificationSettings
-from contracts.events import dispatch, intake
-from contracts.events.figures import WeekSummed
-from contracts.events.notify import Notice, NoticesDue
-from contracts.events.registry import AccountOpened, PersonDeleted, Reach, ReachChanged
-from contracts.queries.notify import GetNotifications, PreviewTexts
+from contracts.dispatch import events as dispatch
+from contracts.intake import events as intake
+from contracts.intake.events import WeekSummed
+from contracts.notify.commands import ChangeNotifications
+from contracts.notify.events import Notice, NoticesDue
+from contracts.notify.queries import GetNotifications, PreviewTexts
+from contracts.notify.views import NotificationSettings
+from contracts.registry.events import AccountOpened, PersonDeleted, Reach, ReachChanged
 from contracts.vocabulary import DeliveryChannel, Role
 from services.notify.delivery import choosing, handlers
 from services.notify.message.queries import preview_texts

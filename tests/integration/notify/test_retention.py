@@ -4,7 +4,7 @@ import pytest
 import sqlalchemy as sa
 
 from chassis.data.engine import Database
-from contracts.events.registry import PersonDeleted
+from contracts.registry.events import PersonDeleted
 from services import retention
 from services.notify.service import EVENTS
 from tests.support.messages import an_event, rows

@@ -11,10 +11,12 @@ from chassis.bus.inbound import Inbound
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Invalid, MalformedCursor
-from contracts.commands.notify import MarkRead, MessagePage
-from contracts.events import dispatch, intake
-from contracts.events.registry import AccountOpened, CategoryDefined
-from contracts.queries.notify import CountReferences, ListMessages
+from contracts.dispatch import events as dispatch
+from contracts.intake import events as intake
+from contracts.notify.commands import MarkRead
+from contracts.notify.queries import CountReferences, ListMessages
+from contracts.notify.views import MessagePage
+from contracts.registry.events import AccountOpened, CategoryDefined
 from contracts.vocabulary import Kind, Role, Urgency
 from services.notify.message import queries
 from services.notify.message.repository import metadata as message_tables

@@ -6,9 +6,10 @@ from uuid import UUID, uuid4
 import pytest
 
 from chassis.data.engine import Database
-from contracts.commands.votes import About
-from contracts.events import governance, intake
-from contracts.events.registry import AccountOpened, RollAnswered, RollEntry
+from contracts.governance import events as governance
+from contracts.governance.views.votes import About
+from contracts.intake import events as intake
+from contracts.registry.events import AccountOpened, RollAnswered, RollEntry
 from contracts.vocabulary import Role
 from services.notify.service import EVENTS
 from tests.integration.notify.test_telling import mark, messages

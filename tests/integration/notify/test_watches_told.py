@@ -4,7 +4,7 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from contracts.events.registry import AccountOpened, WatchChange, WatchChanged
+from contracts.registry.events import AccountOpened, WatchChange, WatchChanged
 from contracts.vocabulary import Role
 from tests.integration.notify.test_telling import messages
 from tests.integration.notify.test_votes_told import hear

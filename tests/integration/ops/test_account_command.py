@@ -8,7 +8,7 @@ import pytest
 from click.testing import CliRunner, Result
 
 from chassis.data.engine import Database
-from contracts.commands.registry import AccountView
+from contracts.registry.views.accounts import AccountView
 from gateway.answers import Account
 from gateway.auth.repository import SqlSessions
 from gateway.auth.sessions import STAFF, Session, Sessions

@@ -14,7 +14,7 @@ from chassis.data.clock import set_offset
 from chassis.data.engine import Database
 from chassis.processing.events import EventProcessor
 from chassis.working_calendar import Year
-from contracts.events.registry import CalendarPublished
+from contracts.registry.events import CalendarPublished
 from ops.admin import doctor
 from ops.admin.calendar import CellCalendar
 from ops.commands.calendar import load, show

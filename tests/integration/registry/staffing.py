@@ -10,10 +10,14 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.refusal import Refusal
 from contracts.appointments import Appointment
-from contracts.commands.accounts import ChangeAccount, CloseAccount, InviteAccount
-from contracts.commands.registry import AccountView
-from contracts.queries.accounts import AcceptInvitation, GetAccountHistory, IssueInvitation
-from contracts.queries.registry import CheckPassword
+from contracts.registry.commands.accounts import ChangeAccount, CloseAccount, InviteAccount
+from contracts.registry.queries.accounts import (
+    AcceptInvitation,
+    CheckPassword,
+    GetAccountHistory,
+    IssueInvitation,
+)
+from contracts.registry.views.accounts import AccountView
 from contracts.vocabulary import Role
 from services.registry import demo
 from services.registry.accounts import invitations, queries, staff_queries

@@ -6,8 +6,8 @@ import pytest
 import sqlalchemy as sa
 
 from chassis.principal import Principal
-from contracts.commands.announcements import Announce, EndAnnouncement
-from contracts.queries.announcements import ListAnnouncements, PreviewAnnouncement
+from contracts.registry.commands.announcements import Announce, EndAnnouncement
+from contracts.registry.queries.announcements import ListAnnouncements, PreviewAnnouncement
 from services.registry.announcements import handlers, queries
 from services.registry.delivery import handlers as delivery
 from tests.integration.registry.test_deliveries import let_time_pass, set_the_clock

@@ -8,8 +8,8 @@ from chassis.data.engine import Database
 from chassis.refusal import NotFound
 from chassis.working_calendar import Year
 from contracts.envelope import decode_data
-from contracts.events.registry import CalendarPublished
-from contracts.queries.registry import GetCalendarYear
+from contracts.registry.events import CalendarPublished
+from contracts.registry.queries.reference import GetCalendarYear
 from services.registry import seed
 from services.registry.calendar.handlers import load_years
 from services.registry.calendar.published import known_years, published_year

@@ -13,10 +13,11 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Refusal
-from contracts.commands.people import Relation
-from contracts.commands.registry import AccountView
-from contracts.events.governance import RollRequested
-from contracts.queries.registry import GetAccount, ListPhoneHolders, RequestCode, SignInByCode
+from contracts.governance.events import RollRequested
+from contracts.registry.queries.accounts import GetAccount
+from contracts.registry.queries.sessions import ListPhoneHolders, RequestCode, SignInByCode
+from contracts.registry.views.accounts import AccountView
+from contracts.registry.views.people import Relation
 from contracts.vocabulary import Role, RollKind
 from services.registry.accounts import queries as accounts
 from services.registry.codes import queries

@@ -9,7 +9,7 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.appointments import Appointment
-from contracts.queries.accounts import ListColleagues, ListGrids, NameColleagues
+from contracts.registry.queries.accounts import ListColleagues, ListGrids, NameColleagues
 from contracts.vocabulary import Role
 from services.registry.accounts import colleagues, grids
 from tests.integration.registry.staffing import OPERATOR, WORKER, close, employ, today

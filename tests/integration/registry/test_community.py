@@ -3,21 +3,9 @@ from uuid import uuid4
 
 import pytest
 
-from contracts.commands.community import (
-    CountContact,
-    Facility,
-    FacilityKind,
-    Premises,
-    Provider,
-    RemoveListing,
-    SaveListing,
-)
-from contracts.queries.rounds import (
-    GetCommunityLife,
-    GetDirectory,
-    GetServiceCard,
-    ListServiceCards,
-)
+from contracts.registry.commands.community import CountContact, RemoveListing, SaveListing
+from contracts.registry.queries.rounds import GetCommunityLife, GetDirectory, GetServiceCard, ListServiceCards
+from contracts.registry.views.community import Facility, FacilityKind, Premises, Provider
 from contracts.vocabulary import Point
 from services.registry.community import queries
 from services.registry.community.coverage import Building, coverage

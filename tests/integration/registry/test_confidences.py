@@ -9,9 +9,10 @@ import pytest
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import FURTHER_GRIDS, Principal
-from contracts.commands.rounds import CorrectEntry, DiaryEntryView, EndCommitment, Met, TakeErrand
-from contracts.queries.own_data import GetOwnRecord, HandOutRecord
-from contracts.queries.rounds import GetGridLedger, ListEntries
+from contracts.registry.commands.rounds import CorrectEntry, EndCommitment, TakeErrand
+from contracts.registry.queries.privacy import GetOwnRecord, HandOutRecord
+from contracts.registry.queries.rounds import GetGridLedger, ListEntries
+from contracts.registry.views.rounds import DiaryEntryView, Met
 from services.registry.people.deletion import delete_person
 from services.registry.people.own_data import hand_out_record, own_record
 from services.registry.rounds import queries

@@ -7,8 +7,9 @@ import pytest
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
-from contracts.commands.people import ImportKind, ImportRows, Relation, Revealable
-from contracts.queries.registry import ListCorrections, RevealPerson
+from contracts.registry.commands.people import ImportRows
+from contracts.registry.queries.people import ListCorrections, RevealPerson
+from contracts.registry.views.people import ImportKind, Relation, Revealable
 from contracts.vocabulary import Role
 from services.registry.people import queries
 from services.registry.people.corrections import list_corrections

@@ -5,7 +5,8 @@ from uuid import uuid4
 import pytest
 
 from chassis.data.engine import Database
-from contracts.commands.people import ImportKind, ImportRows
+from contracts.registry.commands.people import ImportRows
+from contracts.registry.views.people import ImportKind
 from services.registry.people import repository
 from services.registry.service import COMMANDS
 from tests.integration.registry.test_imports import CLERK, HOME, NEXT_DOOR, a_csv

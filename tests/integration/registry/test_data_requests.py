@@ -14,10 +14,10 @@ from chassis.context import Context
 from chassis.crypto.period_keys import new_file, period_of, read, replace
 from chassis.data.engine import Database
 from chassis.principal import SHARED_PHONE, Principal
-from contracts.commands.callers import NoteCaller
-from contracts.commands.data_requests import AnswerDataRequest, AskAboutOwnData, DataWish
-from contracts.commands.own_data import PersonRecord
-from contracts.queries.own_data import GetOwnRecord, HandOutRecord, ListDataRequests
+from contracts.registry.commands.people import NoteCaller
+from contracts.registry.commands.privacy import AnswerDataRequest, AskAboutOwnData
+from contracts.registry.queries.privacy import GetOwnRecord, HandOutRecord, ListDataRequests
+from contracts.registry.views.privacy import DataWish, PersonRecord
 from contracts.vocabulary import Role
 from services.registry.data_requests.queries import list_data_requests
 from services.registry.people import own_data

@@ -8,9 +8,9 @@ import sqlalchemy as sa
 
 from chassis.context import Context
 from chassis.data.engine import Database
-from contracts.commands.people import Relation
-from contracts.commands.registry import AccountView
-from contracts.queries.registry import RequestCode, SignInByCode
+from contracts.registry.queries.sessions import RequestCode, SignInByCode
+from contracts.registry.views.accounts import AccountView
+from contracts.registry.views.people import Relation
 from services.registry.codes import queries
 from services.registry.delivery import handlers, repository
 from services.registry.delivery.message import Channel, Delivery, Email, State

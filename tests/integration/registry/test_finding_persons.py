@@ -6,7 +6,7 @@ import pytest
 
 from chassis.data.engine import Database
 from chassis.principal import Principal
-from contracts.queries.registry import FindPersons
+from contracts.registry.queries.people import FindPersons
 from services.registry.people.finding import find_persons
 from tests.integration.registry.test_people import (
     CLERK,

@@ -5,8 +5,8 @@ import pytest
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.refusal import Invalid
-from contracts.events.registry import AccountOpened
-from contracts.queries.registry import CheckPassword
+from contracts.registry.events import AccountOpened
+from contracts.registry.queries.accounts import CheckPassword
 from services.registry import demo
 from services.registry.accounts.first_administrator import (
     AdministratorExists,

@@ -9,7 +9,7 @@ import pytest
 from chassis.data.engine import Database
 from chassis.refusal import Refusal
 from contracts.appointments import Appointment
-from contracts.queries.accounts import (
+from contracts.registry.queries.accounts import (
     AcceptSecondFactor,
     GetStaffAccount,
     IssueInvitation,

@@ -10,9 +10,10 @@ from chassis.crypto.transit import Recipient, sealed_for
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import NotFound
-from contracts.commands.imports import ImportState, ImportView, StartImport
-from contracts.commands.people import ImportKind
-from contracts.queries.imports import GetImport, GetImportFile
+from contracts.registry.commands.imports import StartImport
+from contracts.registry.queries.imports import GetImport, GetImportFile
+from contracts.registry.views.imports import ImportState, ImportView
+from contracts.registry.views.people import ImportKind
 from services.registry.importing import background, repository
 from services.registry.importing.errors import NotFinished
 from services.registry.importing.job import AT_A_TIME, MOST_ROWS, MOST_TRIES

@@ -11,8 +11,9 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import MalformedCursor, NotFound, Refusal
-from contracts.commands.people import ImportKind, ImportReport, ImportRows, RowFault
-from contracts.queries.registry import CheckRows, ListPersons, ListUnits
+from contracts.registry.commands.people import ImportRows
+from contracts.registry.queries.people import CheckRows, ListPersons, ListUnits
+from contracts.registry.views.people import ImportKind, ImportReport, RowFault
 from contracts.vocabulary import Role
 from services.registry.importing import handlers
 from services.registry.people import queries

@@ -5,8 +5,8 @@ import pytest
 
 from chassis.data.engine import Database
 from chassis.refusal import Invalid
-from contracts.commands.accounts import InvitationIssued, MailState, StaffAccount
-from contracts.queries.accounts import GetStaffAccount, IssueInvitation
+from contracts.registry.queries.accounts import GetStaffAccount, IssueInvitation
+from contracts.registry.views.accounts import InvitationIssued, MailState, StaffAccount
 from services.registry.accounts import invitations
 from services.registry.accounts.staff_queries import staff_account
 from services.registry.delivery import handlers

@@ -7,8 +7,8 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import SHARED_PHONE, Principal
 from chassis.refusal import Invalid, NotFound, Refusal
-from contracts.commands.contacts import ContactView
-from contracts.queries.contacts import AcceptLink, BeginLink, ListOwnContacts, RemoveLink
+from contracts.registry.queries.accounts import AcceptLink, BeginLink, ListOwnContacts, RemoveLink
+from contracts.registry.views.accounts import ContactView
 from contracts.vocabulary import DeliveryChannel, Role
 from services.registry.notices import linking
 from tests.integration.registry.test_wechat_and_wecom import tencent  # noqa: F401 - a fixture

@@ -7,9 +7,9 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
-from contracts.commands.callers import NoteCaller
-from contracts.commands.people import PersonRevealed, Revealable
-from contracts.queries.registry import ListReveals, RevealPerson
+from contracts.registry.commands.people import NoteCaller
+from contracts.registry.queries.people import ListReveals, RevealPerson
+from contracts.registry.views.people import PersonRevealed, Revealable
 from contracts.vocabulary import Role
 from services.registry.callers.handlers import forget_old_callers
 from services.registry.people import queries

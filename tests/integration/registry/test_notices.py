@@ -7,9 +7,9 @@ import pytest
 import sqlalchemy as sa
 
 from chassis.data.engine import Database
-from contracts.commands.people import Relation
-from contracts.events.notify import Notice, NoticesChosen, NoticesDue
-from contracts.events.registry import Reach, ReachChanged
+from contracts.notify.events import Notice, NoticesChosen, NoticesDue
+from contracts.registry.events import Reach, ReachChanged
+from contracts.registry.views.people import Relation
 from contracts.vocabulary import DeliveryChannel
 from services.registry.delivery import handlers as delivery
 from services.registry.demo_people import person_id_of

@@ -13,9 +13,10 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.commands import Request
 from chassis.refusal import Refusal
-from contracts.commands.reference import LoadReference, ReferenceChange, ReferenceChanges
-from contracts.outlines import Coordinates
-from contracts.queries.registry import CheckReference, ListOutlines
+from contracts.registry.commands.reference import LoadReference
+from contracts.registry.queries.reference import CheckReference, ListOutlines
+from contracts.registry.views.outlines import Coordinates
+from contracts.registry.views.reference import ReferenceChange, ReferenceChanges
 from contracts.vocabulary import Role
 from services.registry import seed
 from services.registry.outlines.queries import outlines

@@ -10,10 +10,10 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import SHARED_PHONE, Principal
 from chassis.refusal import Forbidden, Refusal
-from contracts.commands.own_data import PersonRecord
-from contracts.commands.people import Revealable
-from contracts.queries.own_data import GetOwnRecord, HandOutRecord
-from contracts.queries.registry import ListReveals, RevealPerson
+from contracts.registry.queries.people import ListReveals, RevealPerson
+from contracts.registry.queries.privacy import GetOwnRecord, HandOutRecord
+from contracts.registry.views.people import Revealable
+from contracts.registry.views.privacy import PersonRecord
 from contracts.vocabulary import Role
 from services.registry.people import own_data, queries
 from services.registry.service import COMMANDS

@@ -11,8 +11,9 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Refusal
-from contracts.commands.people import CallerFound, PersonRevealed, Relation, Revealable
-from contracts.queries.registry import FindCaller, FindGrid, GetPerson, ListPersons, ListReveals, RevealPerson
+from contracts.registry.queries.people import FindCaller, GetPerson, ListPersons, ListReveals, RevealPerson
+from contracts.registry.queries.reference import FindGrid
+from contracts.registry.views.people import CallerFound, PersonRevealed, Relation, Revealable
 from contracts.vocabulary import Point, Role
 from services.registry.organisation import locating
 from services.registry.people import queries, resealing

@@ -14,29 +14,27 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.commands import Request
 from chassis.refusal import Refusal
-from contracts.commands.reference import (
+from contracts.registry.commands.reference import (
     DefineCategory,
     DefineDepartment,
     DefinePlace,
     LoadReference,
     LoadYear,
     PublishYear,
-    ReferenceChanges,
-    ReferenceKind,
     SetWorkingHours,
 )
-from contracts.commands.registry import CalendarView, EarlierName
-from contracts.events.registry import Tier
-from contracts.queries.registry import (
+from contracts.registry.events import Tier
+from contracts.registry.queries.people import GetCommunity
+from contracts.registry.queries.reference import (
     CheckReference,
     CheckYear,
     ExportReference,
     GetCalendarYear,
-    GetCommunity,
     ListCategories,
     ListPlaces,
     ListReferenceChanges,
 )
+from contracts.registry.views.reference import CalendarView, EarlierName, ReferenceChanges, ReferenceKind
 from contracts.vocabulary import Kind, Role, Urgency
 from services.registry import seed
 from services.registry.calendar.queries import calendar_year

@@ -12,11 +12,11 @@ from chassis.data.engine import Database
 from chassis.principal import INHERITED, Principal
 from chassis.refusal import MalformedCursor, NotFound
 from contracts import roll
-from contracts.commands.people import RollChanges
 from contracts.envelope import decode_data
-from contracts.events.governance import RollRequested
-from contracts.events.registry import RollAnswered, RollEntry
-from contracts.queries.registry import ListRollChanges, ListRollEntries
+from contracts.governance.events import RollRequested
+from contracts.registry.events import RollAnswered, RollEntry
+from contracts.registry.queries.people import ListRollChanges, ListRollEntries
+from contracts.registry.views.people import RollChanges
 from contracts.vocabulary import Role, RollKind
 from services.registry.roll.queries import roll_changes, roll_entries
 from services.registry.service import COMMANDS, EVENTS

@@ -12,19 +12,17 @@ from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.local_time import local_day
 from chassis.principal import FURTHER_GRIDS, Principal
-from contracts.commands.rounds import (
+from contracts.registry.commands.rounds import (
     CorrectEntry,
     EndCommitment,
-    Errand,
     FinishErrand,
     HandInErrand,
-    Met,
     PlanVisits,
-    Round,
     TakeErrand,
     WriteEntry,
 )
-from contracts.queries.rounds import GetRound, ListDoorsteps, ListEntries
+from contracts.registry.queries.rounds import GetRound, ListDoorsteps, ListEntries
+from contracts.registry.views.rounds import Errand, Met, Round
 from contracts.vocabulary import Role
 from services.registry.people.deletion import delete_person
 from services.registry.rounds import handlers, queries

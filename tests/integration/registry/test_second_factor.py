@@ -8,8 +8,12 @@ import sqlalchemy as sa
 
 from chassis.data.engine import Database
 from chassis.refusal import Refusal
-from contracts.queries.accounts import AcceptSecondFactor, IssueInvitation, OfferSecondFactor
-from contracts.queries.registry import CheckPassword
+from contracts.registry.queries.accounts import (
+    AcceptSecondFactor,
+    CheckPassword,
+    IssueInvitation,
+    OfferSecondFactor,
+)
 from services.registry import demo
 from services.registry.accounts import invitations, queries, second_factor_queries
 from services.registry.accounts.attempts import LIMIT

@@ -17,8 +17,9 @@ from chassis.data.engine import Database
 from chassis.principal import the_system
 from chassis.refusal import NotFound
 from contracts.envelope import decode_data
-from contracts.events.registry import CategoryDefined, DepartmentDefined, PlaceDefined, Tier
-from contracts.queries.registry import GetCommunity, ListCategories, ListDepartments, ListPlaces
+from contracts.registry.events import CategoryDefined, DepartmentDefined, PlaceDefined, Tier
+from contracts.registry.queries.people import GetCommunity
+from contracts.registry.queries.reference import ListCategories, ListDepartments, ListPlaces
 from ops.errors import OperatorError
 from ops.program import run_module
 from services.registry import demo, reference_data, seed

@@ -13,11 +13,13 @@ import sqlalchemy as sa
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
-from contracts.commands.people import ImportKind, ImportRows
-from contracts.commands.registry import AccountView
-from contracts.commands.sessions import SessionEnd, SessionStatus, SignOutPerson
-from contracts.events.governance import RollRequested
-from contracts.queries.sessions import GetAccountRevision, GetSessionStatus, ListSignOuts
+from contracts.governance.events import RollRequested
+from contracts.registry.commands.people import ImportRows
+from contracts.registry.commands.sessions import SignOutPerson
+from contracts.registry.queries.sessions import GetAccountRevision, GetSessionStatus, ListSignOuts
+from contracts.registry.views.accounts import AccountView
+from contracts.registry.views.people import ImportKind
+from contracts.registry.views.sessions import SessionEnd, SessionStatus
 from contracts.vocabulary import RollKind
 from services.registry.delivery.message import Channel
 from services.registry.notices import contact_store

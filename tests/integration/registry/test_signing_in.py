@@ -11,9 +11,9 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import NotFound, Refusal
-from contracts.commands.accounts import CloseAccount
-from contracts.commands.registry import AccountView
-from contracts.queries.registry import CheckPassword, GetAccount, ListDemoLogins
+from contracts.registry.commands.accounts import CloseAccount
+from contracts.registry.queries.accounts import CheckPassword, GetAccount, ListDemoLogins
+from contracts.registry.views.accounts import AccountView
 from contracts.vocabulary import Role
 from services.registry import demo
 from services.registry.accounts import queries

@@ -12,9 +12,14 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Refusal
 from contracts.appointments import Appointment
-from contracts.commands.accounts import ChangeAccount, CloseAccount, InviteAccount
-from contracts.commands.registry import AccountView
-from contracts.queries.accounts import ChangePassword, GetAccountHistory, IssueInvitation, ListAccounts
+from contracts.registry.commands.accounts import ChangeAccount, CloseAccount, InviteAccount
+from contracts.registry.queries.accounts import (
+    ChangePassword,
+    GetAccountHistory,
+    IssueInvitation,
+    ListAccounts,
+)
+from contracts.registry.views.accounts import AccountView
 from contracts.vocabulary import Role
 from services.registry import demo, seed
 from services.registry.accounts import invitations, staff_handlers, staff_queries

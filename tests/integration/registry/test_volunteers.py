@@ -4,7 +4,7 @@ from uuid import uuid4
 import pytest
 
 from chassis.principal import SHARED_PHONE, Principal
-from contracts.commands.volunteers import (
+from contracts.registry.commands.volunteers import (
     AcceptMember,
     AskForHelp,
     FoundTeam,
@@ -15,11 +15,8 @@ from contracts.commands.volunteers import (
     RecordHours,
     TimeGiven,
 )
-from contracts.queries.own_data import GetOwnRecord
-from contracts.queries.rounds import (
-    GetCertificate,
-    GetVolunteering,
-)
+from contracts.registry.queries.privacy import GetOwnRecord
+from contracts.registry.queries.rounds import GetCertificate, GetVolunteering
 from services.registry.people.own_data import own_record
 from services.registry.volunteers import queries
 from tests.integration.registry.test_people import (

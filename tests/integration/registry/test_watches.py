@@ -5,14 +5,10 @@ import pytest
 import sqlalchemy as sa
 
 from chassis.principal import SHARED_PHONE, Principal
-from contracts.commands.rounds import EndCommitment, FinishErrand, HandInErrand, TakeErrand
-from contracts.commands.watches import AgreeWatch, LeaveWatch, ReportAway, SeeWell
-from contracts.queries.own_data import GetOwnRecord
-from contracts.queries.rounds import (
-    GetHomeLedger,
-    ListEntries,
-    ListWatches,
-)
+from contracts.registry.commands.rounds import EndCommitment, FinishErrand, HandInErrand, TakeErrand
+from contracts.registry.commands.watches import AgreeWatch, LeaveWatch, ReportAway, SeeWell
+from contracts.registry.queries.privacy import GetOwnRecord
+from contracts.registry.queries.rounds import GetHomeLedger, ListEntries, ListWatches
 from ops.runtime.delivery import problems
 from services.registry.people.deletion import delete_person
 from services.registry.people.own_data import own_record

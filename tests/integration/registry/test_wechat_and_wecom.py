@@ -7,7 +7,7 @@ import pytest
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
-from contracts.queries.contacts import ListUndelivered
+from contracts.registry.queries.accounts import ListUndelivered
 from contracts.vocabulary import DeliveryChannel, Role
 from services.registry.delivery import handlers as delivery
 from services.registry.delivery.message import TemplateMessage

@@ -12,10 +12,9 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Refusal
-from contracts.commands.people import ImportKind, ImportRows, Revealable
-from contracts.commands.sessions import SignOutPerson
-from contracts.queries.own_data import HandOutRecord
-from contracts.queries.registry import (
+from contracts.registry.commands.people import ImportRows
+from contracts.registry.commands.sessions import SignOutPerson
+from contracts.registry.queries.people import (
     CheckRows,
     GetPerson,
     ListCorrections,
@@ -24,7 +23,9 @@ from contracts.queries.registry import (
     ListUnits,
     RevealPerson,
 )
-from contracts.queries.sessions import ListSignOuts
+from contracts.registry.queries.privacy import HandOutRecord
+from contracts.registry.queries.sessions import ListSignOuts
+from contracts.registry.views.people import ImportKind, Revealable
 from contracts.vocabulary import Role
 from gateway.policy import POLICY
 from services.registry.importing import handlers as importing

@@ -9,10 +9,10 @@ from qiaotou_verifier.check import verify
 
 from chassis.crypto.signing import SigningKey
 from chassis.principal import INHERITED
-from contracts.commands.funds import ReverseEntry
-from contracts.commands.intake import ArchiveCase
-from contracts.commands.reorganisations import EditReorganisation
-from contracts.queries.intake import GetFigures
+from contracts.governance.commands.funds import ReverseEntry
+from contracts.intake.commands.cases import ArchiveCase
+from contracts.intake.queries import GetFigures
+from contracts.registry.commands.organisation import EditReorganisation
 from services.intake.archive.keeping import append_all_seals
 from services.intake.figures.projection import project_all
 from services.intake.figures.reads import Period

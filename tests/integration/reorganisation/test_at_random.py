@@ -8,11 +8,11 @@ import pytest
 from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 
-from contracts.commands.reorganisations import Renaming
-from contracts.events.registry import Tier
-from contracts.queries.intake import GetFigures, ListCases
-from contracts.queries.organisation import GetPlaceHistory, ListStaffOfUnits
-from contracts.queries.registry import ListPlaces
+from contracts.intake.queries import GetFigures, ListCases
+from contracts.registry.events import Tier
+from contracts.registry.queries.organisation import GetPlaceHistory, ListStaffOfUnits
+from contracts.registry.queries.reference import ListPlaces
+from contracts.registry.views.organisation import Renaming
 from services.intake.figures.projection import project_all
 from tests.integration.reorganisation.town import COMMUNITIES, FIRST_DAY, FOUNDED, Town, community, grid, plan
 

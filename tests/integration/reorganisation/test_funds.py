@@ -7,11 +7,10 @@ import pytest
 import sqlalchemy as sa
 
 from chassis.refusal import Forbidden
-from contracts.commands import funds as asks
-from contracts.commands.funds import Fund
-from contracts.commands.tasks import ProposeTask
-from contracts.queries.funds import GetAccounts, GetBooks, ListBalances
-from contracts.queries.governance import ListTasks
+from contracts.governance.commands import funds as asks
+from contracts.governance.commands.tasks import ProposeTask
+from contracts.governance.queries import GetAccounts, GetBooks, ListBalances, ListTasks
+from contracts.governance.views.funds import Fund
 from tests.integration.reorganisation.town import plan
 
 COMMITTEE = "committee-east"

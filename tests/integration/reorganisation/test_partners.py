@@ -9,17 +9,17 @@ from msgspec.structs import replace
 from chassis.context import Context
 from chassis.principal import SHARED_PHONE, the_system
 from chassis.refusal import Refusal
-from contracts.commands import agreements, party
-from contracts.commands.rounds import EndCommitment
-from contracts.queries.organisation import (
+from contracts.registry.commands import agreements, party
+from contracts.registry.commands.rounds import EndCommitment
+from contracts.registry.queries.organisation import (
     GetChart,
     GetPartyWork,
     ListAgreements,
     ListOwnAgreements,
     ListOwnOffers,
 )
-from contracts.queries.own_data import GetOwnRecord, HandOutRecord
-from contracts.queries.rounds import GetCertificate
+from contracts.registry.queries.privacy import GetOwnRecord, HandOutRecord
+from contracts.registry.queries.rounds import GetCertificate
 from services import retention
 from services.registry.demo import account_id_of
 from services.registry.people.deletion import delete_person

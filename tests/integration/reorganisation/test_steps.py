@@ -9,16 +9,15 @@ from msgspec.structs import replace
 from chassis.local_time import first_moment
 from chassis.principal import INHERITED
 from chassis.refusal import Forbidden, NotFound
-from contracts.commands import reorganisations as asks
-from contracts.commands.assemblies import ConveneAssembly, Point
-from contracts.commands.community import PremisesUse
-from contracts.commands.intake import WithdrawCase
-from contracts.commands.reference import DefinePlace
-from contracts.commands.rounds import PlanVisits
-from contracts.commands.rules import Counts
-from contracts.queries.funds import GetCivicEffects
-from contracts.queries.intake import GetCase, GetFigures, GetTimeline, ListCases
-from contracts.queries.organisation import (
+from contracts.governance.commands.assemblies import ConveneAssembly, Point
+from contracts.governance.queries import GetCivicEffects
+from contracts.governance.views.rules import Counts
+from contracts.intake.commands.cases import WithdrawCase
+from contracts.intake.queries import GetCase, GetFigures, GetTimeline, ListCases
+from contracts.registry.commands import organisation as asks
+from contracts.registry.commands.reference import DefinePlace
+from contracts.registry.commands.rounds import PlanVisits
+from contracts.registry.queries.organisation import (
     GetChart,
     GetPlaceHistory,
     GetPlannedEvent,
@@ -26,8 +25,11 @@ from contracts.queries.organisation import (
     GetReorganised,
     ListReorganisations,
 )
-from contracts.queries.registry import GetCommunity, ListPlaces
-from contracts.queries.rounds import GetRound
+from contracts.registry.queries.people import GetCommunity
+from contracts.registry.queries.reference import ListPlaces
+from contracts.registry.queries.rounds import GetRound
+from contracts.registry.views.community import PremisesUse
+from contracts.registry.views.organisation import HandoverKind, PremisesMove, StaffMove
 from services.governance.service import EVENTS
 from services.intake.figures.projection import project_all
 from services.registry.demo import account_id_of
@@ -43,7 +45,7 @@ def chart(town):
 
 
 def sent_to(login, **to):
-    return (asks.StaffMove(account_id=account_id_of(login), **to),)
+    return (StaffMove(account_id=account_id_of(login), **to),)
 
 
 @pytest.mark.parametrize(
@@ -182,7 +184,7 @@ def test_only_another_reorganisation_brings_back_what_one_has_ended(town):
 def test_what_is_not_handed_over_after_thirty_days_is_shown_and_keeps_it_unsettled(town):
     key = town.reorganise(plan(ended={"east": "west"}))
     signed = {"reorganisation_id": key, "place": "east", "giver": "老主任", "taker": "新主任"}
-    seal, *others = asks.HandoverKind
+    seal, *others = HandoverKind
     assert (
         town.tries("clerk-north", asks.SignHandover, kind=seal, day=town.today, **signed)["code"]
         == "forbidden"
@@ -257,7 +259,7 @@ def test_a_visit_goes_with_its_household_into_a_divided_grid(town):
 
 
 def test_staff_and_rooms_go_where_the_plan_says_and_come_back(town):
-    rooms = (asks.PremisesMove(listing_id=town.rooms("east"), community="north", use=PremisesUse.ACTIVITY),)
+    rooms = (PremisesMove(listing_id=town.rooms("east"), community="north", use=PremisesUse.ACTIVITY),)
     staff = (
         *sent_to("clerk-east", department="SFJ"),
         *sent_to("clerk2-east", community="west", secretary=True),

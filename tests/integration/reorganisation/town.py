@@ -12,15 +12,24 @@ from chassis.context import Context
 from chassis.data.clock import set_offset
 from chassis.local_time import first_moment
 from chassis.principal import Principal, the_system
-from contracts.commands import reorganisations as asks
-from contracts.commands.community import Premises, PremisesUse, SaveListing, Tenure
-from contracts.commands.funds import GrantBudget
-from contracts.commands.intake import Channel, ReportCase, SettleOnSpot
-from contracts.commands.people import RegisterPerson, Relation
-from contracts.events.registry import Tier
-from contracts.queries.funds import ListBalances
-from contracts.queries.organisation import GetReorganisationFile
-from contracts.queries.registry import GetAccount
+from contracts.governance.commands.funds import GrantBudget
+from contracts.governance.queries import ListBalances
+from contracts.intake.commands.cases import ReportCase, SettleOnSpot
+from contracts.intake.views.cases import Channel
+from contracts.registry.commands.community import SaveListing
+from contracts.registry.commands.organisation import (
+    ApproveReorganisation,
+    ConsultOnReorganisation,
+    DraftReorganisation,
+    RecordElection,
+)
+from contracts.registry.commands.people import RegisterPerson
+from contracts.registry.events import Tier
+from contracts.registry.queries.accounts import GetAccount
+from contracts.registry.queries.organisation import GetReorganisationFile
+from contracts.registry.views import organisation as asks
+from contracts.registry.views.community import Premises, PremisesUse, Tenure
+from contracts.registry.views.people import Relation
 from contracts.streams import follows
 from contracts.vocabulary import Role
 from services.intake.case.moving import move_all
@@ -176,7 +185,7 @@ class Town:
         key, day = uuid4(), self.today + timedelta(days=days)
         self.does(
             "dispatcher",
-            asks.DraftReorganisation,
+            DraftReorganisation,
             reorganisation_id=key,
             title="调整",
             effective_on=day,
@@ -186,9 +195,9 @@ class Town:
         return key
 
     def approve(self, key):
-        self.does("dispatcher", asks.ConsultOnReorganisation, reorganisation_id=key, until=self.today)
+        self.does("dispatcher", ConsultOnReorganisation, reorganisation_id=key, until=self.today)
         self.does(
-            "dispatcher", asks.ApproveReorganisation, reorganisation_id=key, document="批复", opinions="赞成"
+            "dispatcher", ApproveReorganisation, reorganisation_id=key, document="批复", opinions="赞成"
         )
 
     def election(self, key, code, body="committee", *members):
@@ -198,7 +207,7 @@ class Town:
             "document": "报告单",
             "members": members,
         }
-        return self.tries("dispatcher", asks.RecordElection, reorganisation_id=key, community=code, **held)
+        return self.tries("dispatcher", RecordElection, reorganisation_id=key, community=code, **held)
 
     def reorganise(self, planned=None, *, days=1, **more):
         """Take a plan through to its day; each new community elects somebody who goes there."""

@@ -1,6 +1,7 @@
 """Every query has a service that answers it, and is among the golden messages."""
 
 from importlib import import_module
+from pkgutil import walk_packages
 from typing import Any
 
 import msgspec
@@ -13,29 +14,19 @@ from contracts.traces import ListReceived, ListSent
 from tests.contract import goldens
 
 SERVICES = ("registry", "intake", "dispatch", "governance", "notify")
-FURTHER = {
-    "registry": (
-        "accounts",
-        "announcements",
-        "contacts",
-        "homes",
-        "imports",
-        "organisation",
-        "own_data",
-        "rounds",
-        "sessions",
-    ),
-    "intake": ("published",),
-    "governance": ("funds",),
-}
 OF_EVERY_SERVICE = {ListParked, ListReceived, ListSent}
 
 
 def declared(service: str) -> set[type[Query[Any]]]:
     """The queries that the contracts know of a service."""
-    modules = [import_module(f"contracts.queries.{each}") for each in (service, *FURTHER.get(service, ()))]
+    package = import_module(f"contracts.{service}")
+    modules = [import_module(each.name) for each in walk_packages(package.__path__, f"{package.__name__}.")]
     found = [each for module in modules for each in vars(module).values()]
-    return {each for each in found if isinstance(each, type) and "method" in vars(each)}
+    return {
+        each
+        for each in found
+        if isinstance(each, type) and issubclass(each, Query) and "method" in vars(each)
+    }
 
 
 @pytest.mark.parametrize("service", SERVICES)

@@ -10,9 +10,9 @@ from chassis.bus.inbound import Inbound
 from chassis.principal import Principal
 from chassis.working_calendar import Calendar
 from contracts import envelope
-from contracts.commands.dispatch import ContactRecord, HandInResult, HandInStatement, StatementKind
+from contracts.dispatch.commands import ContactRecord, HandInResult, HandInStatement, StatementKind
 from contracts.envelope import Payload
-from contracts.events.intake import (
+from contracts.intake.events import (
     CaseClassified,
     CaseMerged,
     CasePlaceCorrected,

@@ -5,7 +5,7 @@ import pytest
 
 from chassis.working_time import Limit
 from contracts.department import OrderOffered
-from contracts.events.dispatch import WorkOrderCardShown, WorkOrderOffered, WorkOrderOfferedAgain
+from contracts.dispatch.events import WorkOrderCardShown, WorkOrderOffered, WorkOrderOfferedAgain
 from contracts.vocabulary import Card, DeadlineReason, Urgency
 from services.dispatch.deadline.cards import show_card
 from services.dispatch.deadline.deadline import Clock, afresh, granted, next_card, review_at, sign_by

@@ -5,8 +5,8 @@ import pytest
 
 from chassis.refusal import MalformedRequest
 from contracts import envelope
-from contracts.commands import dispatch as commands
 from contracts.department import FROM_DEPARTMENT, CompleteOrder, Reconcile, SignOrder
+from contracts.dispatch import commands
 from contracts.envelope import Payload
 from services.dispatch.work_order.senders import (
     Sender,

@@ -4,9 +4,9 @@ from typing import Any
 import pytest
 
 from chassis.refusal import IllegalTransition
-from contracts.commands.dispatch import StatementKind
 from contracts.department import Change, OrderChanged
-from contracts.events.dispatch import (
+from contracts.dispatch.commands import StatementKind
+from contracts.dispatch.events import (
     WorkOrderExtended,
     WorkOrderExtensionAsked,
     WorkOrderExtensionDenied,

@@ -9,7 +9,7 @@ import pytest
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from chassis.refusal import Refusal
-from contracts.commands.dispatch import StatementKind
+from contracts.dispatch.commands import StatementKind
 from contracts.vocabulary import SuspensionReason, Urgency
 from services.dispatch.work_order import asking, handling, offering
 from services.dispatch.work_order.actions import actions_of

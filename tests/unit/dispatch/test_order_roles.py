@@ -9,7 +9,7 @@ import pytest
 from chassis.data.working_years import WorkingYears
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
-from contracts.commands import dispatch as asks
+from contracts.dispatch import commands as asks
 from contracts.vocabulary import SuspensionReason
 from services.dispatch.work_order import asking, handlers, offering, routes
 from services.dispatch.work_order.lifecycle import ORDER, TABLE, State, Step

@@ -8,8 +8,8 @@ import pytest
 
 from chassis.principal import Principal
 from chassis.refusal import Invalid, Refusal
-from contracts.commands.intake import PageOrder
-from contracts.commands.orders import EndingView, RequestView
+from contracts.dispatch.views import EndingView, RequestView
+from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import Card
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.work_order import queries

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, precondition, rule
 
 from chassis.refusal import Refusal
-from contracts.commands.dispatch import StatementKind
+from contracts.dispatch.commands import StatementKind
 from contracts.vocabulary import Card, SuspensionReason
 from services.dispatch.deadline.cards import show_card
 from services.dispatch.deadline.deadline import Clock, Deadline

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 import msgspec
 import pytest
 
-from contracts.events.dispatch import WorkOrderCompleted, WorkOrderSigned
+from contracts.dispatch.events import WorkOrderCompleted, WorkOrderSigned
 from services.dispatch.work_order.handling import complete, complete_part, sign
 from tests.unit.dispatch.builders import (
     CO_HANDLER,

@@ -4,7 +4,7 @@ import pytest
 
 from chassis.refusal import IllegalTransition
 from contracts.department import Change
-from contracts.events.dispatch import WorkOrderPartCompleted, WorkOrderPartExcused
+from contracts.dispatch.events import WorkOrderPartCompleted, WorkOrderPartExcused
 from contracts.vocabulary import Kind, MediaKind
 from services.dispatch.work_order import errors
 from services.dispatch.work_order.callers import CENTRE, Caller

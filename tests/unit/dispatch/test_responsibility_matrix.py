@@ -1,6 +1,6 @@
 from datetime import date
 
-from contracts.events.registry import CategoryDefined
+from contracts.registry.events import CategoryDefined
 from contracts.vocabulary import Kind, Urgency
 from services.dispatch.responsibility.matrix import Matrix, assign, assigned_on, assignment, responsible_on
 

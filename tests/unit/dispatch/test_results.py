@@ -6,8 +6,8 @@ from typing import Any
 import pytest
 
 from chassis.refusal import Invalid
-from contracts.commands.dispatch import ContactRecord
-from contracts.events.dispatch import WorkOrderCompleted
+from contracts.dispatch.commands import ContactRecord
+from contracts.dispatch.events import WorkOrderCompleted
 from contracts.vocabulary import Evidence, MediaKind
 from services.dispatch.work_order.errors import ContactInvalid, EvidenceInvalid
 from services.dispatch.work_order.handling import complete

@@ -4,9 +4,9 @@ import msgspec
 import pytest
 
 from chassis.refusal import IllegalTransition, Invalid, Refusal
-from contracts.commands.dispatch import StatementKind
 from contracts.department import Change, OrderChanged, OrderOffered
-from contracts.events.dispatch import WorkOrderOffered, WorkOrderRecalled, WorkOrderReturned
+from contracts.dispatch.commands import StatementKind
+from contracts.dispatch.events import WorkOrderOffered, WorkOrderRecalled, WorkOrderReturned
 from contracts.vocabulary import DeadlineReason
 from services.dispatch.work_order import errors
 from services.dispatch.work_order.callers import CENTRE

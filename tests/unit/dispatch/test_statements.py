@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from chassis.refusal import Invalid
-from contracts.commands.dispatch import StatementKind
+from contracts.dispatch.commands import StatementKind
 from services.dispatch.work_order.errors import LegalBasisUnfit
 from services.dispatch.work_order.statement import Statement
 from services.refusals import TextTooLong, TextTooShort

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from chassis.lifecycle import Trigger
 from chassis.refusal import Forbidden, IllegalTransition, Refusal
-from contracts.commands.dispatch import StatementKind
+from contracts.dispatch.commands import StatementKind
 from services.dispatch.work_order.callers import SYSTEM, Caller
 from services.dispatch.work_order.decided import facts
 from services.dispatch.work_order.guards import Facts

@@ -9,7 +9,7 @@ import pytest
 from click.testing import CliRunner
 from qiaotou_verifier.cli import main
 
-from contracts.commands.rules import Counts, DecisionRule, Inequality
+from contracts.governance.views.rules import Counts, DecisionRule, Inequality
 from services.governance.rule.deciding import what_if
 from services.governance.rule.rules import RULES, rule_of
 

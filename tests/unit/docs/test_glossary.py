@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from contracts.commands.rules import Electorate, Subject
-from contracts.events.registry import Tier
+from contracts.governance.views.rules import Electorate, Subject
+from contracts.registry.events import Tier
 from contracts.vocabulary import Kind, MediaKind, Role, Urgency
 from services.dispatch.work_order.lifecycle import State as OrderState
 from services.governance.vote.lifecycle import State as VoteState

@@ -9,14 +9,10 @@ import msgspec
 from hypothesis.stateful import RuleBasedStateMachine
 
 from chassis.refusal import Refusal
-from contracts.commands import votes as asks
-from contracts.commands.paper import (
-    CorrectHandIn,
-    EnterSlip,
-    ResolveSlip,
-    SlipStage,
-)
-from contracts.commands.votes import About, BallotMode
+from contracts.governance.commands import votes as asks
+from contracts.governance.commands.paper import CorrectHandIn, EnterSlip, ResolveSlip
+from contracts.governance.views.paper import SlipStage
+from contracts.governance.views.votes import About, BallotMode
 from services.governance.vote import counting, paper, results
 from services.governance.vote.ballot import Ballot
 from services.governance.vote.casting import Channel, Participation

@@ -5,10 +5,11 @@ from typing import Any
 from uuid import UUID, uuid4, uuid5
 
 from chassis.principal import Principal
-from contracts.commands import votes as asks
-from contracts.commands.rules import Subject
-from contracts.commands.votes import BallotMode, CastBallot
-from contracts.events.registry import RollAnswered, RollEntry
+from contracts.governance.commands import votes as asks
+from contracts.governance.commands.votes import CastBallot
+from contracts.governance.views.rules import Subject
+from contracts.governance.views.votes import BallotMode
+from contracts.registry.events import RollAnswered, RollEntry
 from contracts.roll import area_of, in_order
 from contracts.vocabulary import RollKind
 from services.governance.roll.roll import Roll, root_of

@@ -5,14 +5,14 @@ from typing import Any
 from uuid import UUID, uuid5
 
 from chassis.principal import Principal
-from contracts.commands.governance import (
+from contracts.governance.commands.conference import (
     AdoptResolution,
     CertifyResolution,
     ConveneMeeting,
     DeclineItem,
     TakeAttendance,
 )
-from contracts.events.intake import CaseEscalated
+from contracts.intake.events import CaseEscalated
 from contracts.vocabulary import Kind, Urgency
 from services.governance.meeting.lifecycle import By, State
 from services.governance.meeting.meeting import (

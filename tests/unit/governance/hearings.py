@@ -6,8 +6,9 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.commands import hearings as asks
-from contracts.commands.hearings import Capacity, HearingState, PlainStep, Side
+from contracts.governance.commands import hearings as asks
+from contracts.governance.commands.hearings import PlainStep
+from contracts.governance.views.hearings import Capacity, HearingState, Side
 from contracts.vocabulary import Role
 from services.governance.hearing.guards import Facts
 from services.governance.hearing.hearing import Hearing, Registration

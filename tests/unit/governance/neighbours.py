@@ -6,7 +6,8 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.commands.topics import AdmitTopic, RaiseTopic, TopicState
+from contracts.governance.commands.topics import AdmitTopic, RaiseTopic
+from contracts.governance.views.topics import TopicState
 from contracts.vocabulary import Role
 from services.governance.standing import Actor
 from services.governance.topic.topic import Topic, raise_topic

@@ -6,10 +6,11 @@ from uuid import uuid4
 import pytest
 
 from chassis.refusal import IllegalTransition, Invalid
-from contracts.commands import assemblies as asks
-from contracts.commands.assemblies import AssemblyState, PlainAssemblyStep, Point
-from contracts.commands.rules import Counts
-from contracts.events.governance import ResolutionCertified
+from contracts.governance.commands import assemblies as asks
+from contracts.governance.commands.assemblies import PlainAssemblyStep, Point
+from contracts.governance.events import ResolutionCertified
+from contracts.governance.views.assemblies import AssemblyState
+from contracts.governance.views.rules import Counts
 from contracts.vocabulary import Role
 from services.governance.assembly import deciding, errors
 from services.governance.assembly.assembly import Assembly

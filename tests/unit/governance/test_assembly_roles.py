@@ -7,8 +7,8 @@ import msgspec
 import pytest
 
 from chassis.principal import Principal
-from contracts.commands import assemblies as asks
-from contracts.commands.assemblies import PlainAssemblyStep
+from contracts.governance.commands import assemblies as asks
+from contracts.governance.commands.assemblies import PlainAssemblyStep
 from services.governance.assembly import deciding
 from services.governance.assembly.lifecycle import ASSEMBLY, TABLE, Step
 from services.governance.assembly.repository import Assemblies

@@ -7,7 +7,8 @@ import pytest
 
 from chassis.principal import SHARED_PHONE, the_system
 from chassis.refusal import Forbidden
-from contracts.commands.votes import BallotMode, CastBallot, Standing
+from contracts.governance.commands.votes import CastBallot
+from contracts.governance.views.votes import BallotMode, Standing
 from services.governance.vote.casting import Cast, Channel, OpenBallot, Participation, cast
 from services.governance.vote.errors import (
     BallotUnfit,

@@ -4,7 +4,7 @@ from typing import NamedTuple
 import msgspec
 import pytest
 
-from contracts.commands.rules import Counts, Electorate, Subject
+from contracts.governance.views.rules import Counts, Electorate, Subject
 from services.governance.rule.deciding import decide, demanded, is_valid
 from services.governance.rule.errors import ImpossibleCounts, MissingCount, UnknownRule
 from services.governance.rule.rules import RULES, rule_hash, rule_of, rules_in_force

@@ -3,8 +3,9 @@ from uuid import UUID, uuid5
 import msgspec
 import pytest
 
-from contracts.commands.elections import Candidate, NominatedBy, RunOff
-from contracts.commands.rules import Counts, Subject
+from contracts.governance.commands.elections import Candidate
+from contracts.governance.views.elections import NominatedBy, RunOff
+from contracts.governance.views.rules import Counts, Subject
 from services.governance.election import errors
 from services.governance.election.candidates import slate
 from services.governance.election.guards import seats_are_an_elections

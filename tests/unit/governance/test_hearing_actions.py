@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from contracts.commands.decision_actions import DecisionAction, DecisionLack
-from contracts.commands.hearings import HearingState as State
+from contracts.governance.views.actions import DecisionAction, DecisionLack
+from contracts.governance.views.hearings import HearingState as State
 from services.governance.hearing.actions import Known, actions_of, next_of
 from services.governance.hearing.hearing import Hearing
 from services.governance.hearing.lifecycle import HEARING, Step

@@ -4,7 +4,8 @@ from typing import Any
 import pytest
 
 from chassis.refusal import Invalid
-from contracts.commands.hearings import HearingState, PlainStep, RecordOpinion, Side, SignMinutes
+from contracts.governance.commands.hearings import PlainStep, RecordOpinion, SignMinutes
+from contracts.governance.views.hearings import HearingState, Side
 from contracts.vocabulary import Evidence, MediaKind, Role
 from services.governance.hearing import errors, stages, taking_part
 from services.governance.hearing.guards import Facts

@@ -5,9 +5,10 @@ from typing import Any
 import pytest
 
 from chassis.principal import Principal
-from contracts.commands import hearings as asks
-from contracts.commands.hearings import Answered, PlainStep, Side
-from contracts.commands.topics import TopicState
+from contracts.governance.commands import hearings as asks
+from contracts.governance.commands.hearings import PlainStep
+from contracts.governance.views.hearings import Answered, Side
+from contracts.governance.views.topics import TopicState
 from services.governance.hearing.hearing import Opinion
 from services.governance.hearing.lifecycle import HEARING, TABLE, Step
 from services.governance.hearing.repository import Hearings, Registrations

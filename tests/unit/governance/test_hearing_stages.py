@@ -7,9 +7,10 @@ from typing import Any
 import pytest
 
 from chassis.refusal import IllegalTransition, Invalid
-from contracts.commands.hearings import Answered, Capacity, EditHearing, HearingState, PlainStep, Side
-from contracts.commands.topics import TopicState
-from contracts.events.governance import ResolutionCertified
+from contracts.governance.commands.hearings import EditHearing, PlainStep
+from contracts.governance.events import ResolutionCertified
+from contracts.governance.views.hearings import Answered, Capacity, HearingState, Side
+from contracts.governance.views.topics import TopicState
 from contracts.vocabulary import Role
 from services.governance.errors import NoticeTooShort, QuorumMissed, TooEarly
 from services.governance.hearing import errors, stages

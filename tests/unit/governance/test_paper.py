@@ -7,15 +7,9 @@ from uuid import uuid4
 import pytest
 
 from chassis.refusal import Forbidden, IllegalTransition, Refusal
-from contracts.commands.paper import (
-    CorrectHandIn,
-    EnterSlip,
-    HandInPaper,
-    PaperChannel,
-    ResolveSlip,
-    SlipStage,
-)
-from contracts.commands.votes import BallotMode
+from contracts.governance.commands.paper import CorrectHandIn, EnterSlip, HandInPaper, ResolveSlip
+from contracts.governance.views.paper import PaperChannel, SlipStage
+from contracts.governance.views.votes import BallotMode
 from services.governance.vote import paper
 from services.governance.vote.casting import Channel, Participation
 from services.governance.vote.errors import (

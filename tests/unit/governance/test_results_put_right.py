@@ -8,12 +8,10 @@ from hypothesis import strategies as st
 from hypothesis.stateful import initialize, invariant, precondition, rule
 
 from chassis.refusal import IllegalTransition, Refusal
-from contracts.commands import votes as asks
-from contracts.commands.paper import (
-    HandInPaper,
-    PaperChannel,
-)
-from contracts.commands.votes import About, BallotMode
+from contracts.governance.commands import votes as asks
+from contracts.governance.commands.paper import HandInPaper
+from contracts.governance.views.paper import PaperChannel
+from contracts.governance.views.votes import About, BallotMode
 from services.governance.errors import ObjectionsOpen, TooEarly
 from services.governance.vote import paper, results
 from services.governance.vote.ballot import Ballot

@@ -5,7 +5,7 @@ from uuid import uuid4
 import msgspec
 import pytest
 
-from contracts.events.registry import RollEntry
+from contracts.registry.events import RollEntry
 from services.governance.roll.roll import Roll, difference, is_expected, receive
 from tests.unit.governance.a_vote import a_roll, answers, entries
 from tests.unit.governance.builders import NOW

@@ -4,7 +4,7 @@ from typing import Any
 import pytest
 
 from chassis.refusal import Invalid
-from contracts.commands.tasks import ProposeTask
+from contracts.governance.commands.tasks import ProposeTask
 from services.governance.task import errors
 from services.governance.task.task import ENTRY_LIST, Task, propose
 from services.refusals import TextTooLong, TextTooShort

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from contracts.commands.topics import TopicState as State
+from contracts.governance.views.topics import TopicState as State
 from services.governance.topic.actions import actions_of
 from tests.unit.governance.builders import an_id, somebody
 from tests.unit.governance.neighbours import a_topic

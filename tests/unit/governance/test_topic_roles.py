@@ -7,9 +7,11 @@ import msgspec
 import pytest
 
 from chassis.principal import Principal
-from contracts.commands.assemblies import AssemblyState, MoveAssembly, PlainAssemblyStep
-from contracts.commands.hearings import HearingState, PublishReport
-from contracts.commands.topics import DeclineTopic, RetractSupport, SupportTopic, WithdrawTopic
+from contracts.governance.commands.assemblies import MoveAssembly, PlainAssemblyStep
+from contracts.governance.commands.hearings import PublishReport
+from contracts.governance.commands.topics import DeclineTopic, RetractSupport, SupportTopic, WithdrawTopic
+from contracts.governance.views.assemblies import AssemblyState
+from contracts.governance.views.hearings import HearingState
 from services.governance.assembly.repository import Assemblies
 from services.governance.hearing.repository import Hearings
 from services.governance.topic.lifecycle import TABLE, TOPIC, Step

@@ -4,7 +4,8 @@ from typing import Any
 import pytest
 
 from chassis.refusal import IllegalTransition
-from contracts.commands.topics import DeclineTopic, TopicState
+from contracts.governance.commands.topics import DeclineTopic
+from contracts.governance.views.topics import TopicState
 from contracts.vocabulary import Role
 from services.governance.topic import topic as decisions
 from services.governance.topic.errors import (

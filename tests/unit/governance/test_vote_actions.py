@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from contracts.commands.decision_actions import DecisionAction, DecisionLack
+from contracts.governance.views.actions import DecisionAction, DecisionLack
 from services.governance.topic import wording
 from services.governance.vote.actions import Known, actions_of, next_of
 from services.governance.vote.lifecycle import State, Step

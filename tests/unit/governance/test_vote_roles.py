@@ -8,10 +8,15 @@ import msgspec
 import pytest
 
 from chassis.principal import Principal
-from contracts.commands import votes as asks
-from contracts.commands.elections import GiveMandate, NameCandidates, RevokeMandate, WithdrawCandidate
-from contracts.commands.rules import Outcome, Subject
-from contracts.commands.votes import About
+from contracts.governance.commands import votes as asks
+from contracts.governance.commands.elections import (
+    GiveMandate,
+    NameCandidates,
+    RevokeMandate,
+    WithdrawCandidate,
+)
+from contracts.governance.views.rules import Outcome, Subject
+from contracts.governance.views.votes import About
 from services.governance.election.mandates import Mandate, give_mandate, revoke_mandate
 from services.governance.election.naming import name_candidates, withdraw_candidate
 from services.governance.roll.repository import Entries, Rolls

@@ -10,8 +10,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from chassis.refusal import IllegalTransition, Refusal, StaleVersion
-from contracts.commands import votes as asks
-from contracts.commands.votes import BallotMode
+from contracts.governance.commands import votes as asks
+from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import RollKind
 from services.governance.errors import ObjectionsOpen, RuleUnfit, TooEarly
 from services.governance.roll.repository import Entries

@@ -3,10 +3,10 @@
 from datetime import timedelta
 from typing import Any, TypeVar
 
-from contracts.commands import intake
-from contracts.commands.danger import ConfirmDanger, DismissDanger
-from contracts.commands.intake import Channel
-from contracts.events.governance import ResolutionCertified
+from contracts.governance.events import ResolutionCertified
+from contracts.intake.commands import cases as intake
+from contracts.intake.commands.danger import ConfirmDanger, DismissDanger
+from contracts.intake.views.cases import Channel
 from contracts.vocabulary import LawfulChannel, RefusalReason
 from tests.unit.intake.builders import GRID, LAMP_POST, NOW, RUBBISH, a_photo, an_id
 

@@ -6,14 +6,7 @@ from typing import Any
 from uuid import UUID, uuid5
 
 from chassis.principal import Principal
-from contracts.commands.intake import (
-    Channel,
-    PassCheck,
-    RecordDissatisfied,
-    RecordSatisfied,
-    ReportCase,
-)
-from contracts.events.dispatch import (
+from contracts.dispatch.events import (
     WorkOrderCompleted,
     WorkOrderEvent,
     WorkOrderExtended,
@@ -21,7 +14,9 @@ from contracts.events.dispatch import (
     WorkOrderResumed,
     WorkOrderSuspended,
 )
-from contracts.events.governance import ResolutionAdopted, ResolutionDeclined
+from contracts.governance.events import ResolutionAdopted, ResolutionDeclined
+from contracts.intake.commands.cases import PassCheck, RecordDissatisfied, RecordSatisfied, ReportCase
+from contracts.intake.views.cases import Channel
 from contracts.vocabulary import Evidence, Kind, MediaKind, Point, Urgency
 from services.intake.case import external_events, reporting
 from services.intake.case.case import Case, CaseId, Decided

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from datetime import datetime
 from typing import Protocol
 
-from contracts.events.dispatch import WorkOrderEvent, WorkOrderOffered
+from contracts.dispatch.events import WorkOrderEvent, WorkOrderOffered
 from services.intake.case import (
     adding,
     archiving,

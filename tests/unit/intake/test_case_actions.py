@@ -9,9 +9,8 @@ import pytest
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from chassis.refusal import Refusal
-from contracts.commands.case_views import Attempt
-from contracts.commands.intake import Channel
-from contracts.events.intake import Closure
+from contracts.intake.events import Closure
+from contracts.intake.views.cases import Attempt, Channel
 from contracts.vocabulary import Kind
 from services.intake.case.actions import actions_of
 from services.intake.case.case import Case

@@ -10,9 +10,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from chassis.refusal import Forbidden, IllegalTransition, StaleVersion
-from contracts.commands.case_views import TimelineEntry
-from contracts.events.dispatch import WorkOrderCompleted, WorkOrderOffered, WorkOrderSigned
-from contracts.events.intake import CaseArchived, Closure
+from contracts.dispatch.events import WorkOrderCompleted, WorkOrderOffered, WorkOrderSigned
+from contracts.intake.events import CaseArchived, Closure
+from contracts.intake.views.cases import TimelineEntry
 from services.intake.case import archiving, checking, external_events, return_visit
 from services.intake.case.case import Case, Decided, Entry
 from services.intake.case.guards import REOPENING_PERIOD

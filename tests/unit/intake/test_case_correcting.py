@@ -4,7 +4,7 @@ import pytest
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, IllegalTransition, Refusal
-from contracts.events.intake import CasePlaceCorrected
+from contracts.intake.events import CasePlaceCorrected
 from contracts.vocabulary import Point
 from services.intake.case.case import Case, Decided
 from services.intake.case.correcting import correct_place

@@ -3,7 +3,7 @@ from typing import Any
 
 import pytest
 
-from contracts.events.dispatch import (
+from contracts.dispatch.events import (
     WorkOrderCompleted,
     WorkOrderEvent,
     WorkOrderExtended,
@@ -14,7 +14,7 @@ from contracts.events.dispatch import (
     WorkOrderSigned,
     WorkOrderSuspended,
 )
-from contracts.events.intake import (
+from contracts.intake.events import (
     CaseAnswered,
     CaseClosed,
     CaseReopened,

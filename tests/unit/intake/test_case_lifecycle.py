@@ -8,7 +8,7 @@ import pytest
 
 from chassis.lifecycle import Trigger
 from chassis.refusal import Forbidden, IllegalTransition, Refusal
-from contracts.events.intake import Closure
+from contracts.intake.events import Closure
 from services.intake.case import external_events
 from services.intake.case.case import Case
 from services.intake.case.guards import REOPENING_PERIOD, Facts

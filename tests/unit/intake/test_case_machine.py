@@ -11,7 +11,7 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, ru
 
 from chassis.lifecycle import Trigger
 from chassis.refusal import IllegalTransition, Refusal
-from contracts.events.intake import CaseEvent
+from contracts.intake.events import CaseEvent
 from contracts.vocabulary import Card
 from services.intake.case import reporting
 from services.intake.case.case import Case, Decided, Entry

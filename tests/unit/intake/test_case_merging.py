@@ -5,7 +5,7 @@ import pytest
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, IllegalTransition, StaleVersion
-from contracts.events.intake import CaseMerged
+from contracts.intake.events import CaseMerged
 from services.intake.case import merging
 from services.intake.case.case import Case
 from services.intake.case.errors import MasterNotOpen, SameCase

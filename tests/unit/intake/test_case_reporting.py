@@ -7,12 +7,8 @@ from msgspec import UNSET
 from chassis.local_time import SHANGHAI
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, IllegalTransition, Invalid, Refusal
-from contracts.commands.intake import ClassifyCase
-from contracts.events.intake import (
-    CaseClassified,
-    CaseReported,
-    Classifier,
-)
+from contracts.intake.commands.cases import ClassifyCase
+from contracts.intake.events import CaseClassified, CaseReported, Classifier
 from contracts.vocabulary import Evidence, Kind, MediaKind, Point, Urgency
 from services.intake.case import reporting, triage
 from services.intake.case.case import Case, Decided

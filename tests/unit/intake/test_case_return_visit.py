@@ -6,15 +6,8 @@ import pytest
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, IllegalTransition, Invalid, Refusal, StaleVersion
-from contracts.commands.case_views import Attempt
-from contracts.commands.intake import Channel
-from contracts.events.intake import (
-    CaseClosed,
-    CaseEscalated,
-    CaseReopened,
-    Closure,
-    ReopenCause,
-)
+from contracts.intake.events import CaseClosed, CaseEscalated, CaseReopened, Closure, ReopenCause
+from contracts.intake.views.cases import Attempt, Channel
 from services.intake.case import return_visit
 from services.intake.case.case import Case, Decided
 from services.intake.case.errors import ForeignGrid, TooFewAttempts, TooLateToReopen

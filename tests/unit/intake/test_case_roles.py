@@ -8,8 +8,8 @@ import pytest
 
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
-from contracts.commands.danger import DangerStatus
-from contracts.events.intake import Closure
+from contracts.intake.events import Closure
+from contracts.intake.views.danger import DangerStatus
 from services.intake.case import (
     adding,
     archiving,

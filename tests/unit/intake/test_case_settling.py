@@ -8,8 +8,8 @@ import pytest
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, Refusal
-from contracts.commands.intake import Channel
-from contracts.events.intake import CaseClassified, CaseReported, CaseSettled, Classifier, Closure
+from contracts.intake.events import CaseClassified, CaseReported, CaseSettled, Classifier, Closure
+from contracts.intake.views.cases import Channel
 from contracts.vocabulary import MediaKind, Urgency
 from services.intake.case import archiving, reporting
 from services.intake.case.case import Decided

@@ -5,7 +5,7 @@ import pytest
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, IllegalTransition, StaleVersion
-from contracts.events.intake import CaseReported, CaseSplit
+from contracts.intake.events import CaseReported, CaseSplit
 from services.intake.case import splitting
 from services.intake.case.case import Case, Stage
 from services.intake.case.lifecycle import State

@@ -2,7 +2,7 @@ import pytest
 
 from chassis.principal import Principal
 from chassis.refusal import IllegalTransition, NotFound
-from contracts.events.intake import CaseSupported
+from contracts.intake.events import CaseSupported
 from contracts.vocabulary import Kind
 from services.intake.case.lifecycle import State
 from services.intake.case.merging import SupportedCase

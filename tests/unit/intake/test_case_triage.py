@@ -5,7 +5,7 @@ import pytest
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, Refusal, StaleVersion
-from contracts.events.intake import (
+from contracts.intake.events import (
     CancelCause,
     CaseCancelled,
     CaseRefused,

@@ -4,8 +4,7 @@ import msgspec
 import pytest
 
 from chassis.principal import Principal
-from contracts.commands.case_views import Attempt
-from contracts.commands.intake import Channel
+from contracts.intake.views.cases import Attempt, Channel
 from contracts.vocabulary import Card, MediaKind, Urgency
 from services.intake.case import return_visit, triage
 from services.intake.case.authority import department_of, knows_the_place, visibility_of

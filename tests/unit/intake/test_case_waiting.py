@@ -4,7 +4,7 @@ import msgspec
 import pytest
 
 from chassis.working_time import Limit
-from contracts.events.intake import CaseReminded
+from contracts.intake.events import CaseReminded
 from contracts.vocabulary import Card, Urgency
 from services.intake.case.lifecycle import TABLE, State
 from services.intake.case.waiting import LIMITS, Wait, card_due, due_of, limit_of, remind, wait_of

@@ -6,8 +6,8 @@ import msgspec
 import pytest
 
 from chassis.refusal import Forbidden, IllegalTransition
-from contracts.commands.danger import DangerStatus
-from contracts.events.intake import CaseClassified, CaseDangerConfirmed, CaseDangerDismissed
+from contracts.intake.events import CaseClassified, CaseDangerConfirmed, CaseDangerDismissed
+from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import Kind, Urgency
 from services.intake.case import danger, merging, reporting, splitting, triage
 from services.intake.case.danger import Destinations

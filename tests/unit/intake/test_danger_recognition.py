@@ -6,7 +6,7 @@ from pathlib import Path
 import msgspec
 import pytest
 
-from contracts.commands.danger import DangerRule, WordList
+from contracts.intake.views.danger import DangerRule, WordList
 from contracts.limits import LONGEST_TEXT
 from services.intake.danger import resemblance, training
 from services.intake.danger.defaults import default_rules

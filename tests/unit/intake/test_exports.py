@@ -10,9 +10,9 @@ from hypothesis import strategies as st
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid
-from contracts.commands.case_views import CaseSummary
-from contracts.commands.exports import Encoding, ExportFilters, ExportState, Language, MakeExport
-from contracts.commands.intake import PageOrder
+from contracts.intake.commands.exports import ExportFilters, Language, MakeExport
+from contracts.intake.views.cases import CaseSummary, PageOrder
+from contracts.intake.views.exports import Encoding, ExportState
 from services.intake.case.cursor import Cursor
 from services.intake.export import export as exports
 from services.intake.export import table

@@ -3,7 +3,7 @@ from datetime import UTC, date, datetime
 import pytest
 
 from chassis.local_time import local_day
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
 from services.intake.reference.values import Grid, Place
 
 DAY = date(2026, 3, 2)

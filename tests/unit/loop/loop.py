@@ -11,9 +11,12 @@ from chassis.data.working_years import WorkingYears
 from chassis.principal import Principal
 from chassis.refusal import NotFound, Refusal
 from chassis.working_calendar import Calendar
-from contracts.commands import dispatch, governance, intake
+from contracts.dispatch import commands as dispatch
 from contracts.envelope import CloudEvent
-from contracts.events.registry import Tier
+from contracts.governance.commands import conference as governance
+from contracts.intake.commands import cases as intake
+from contracts.intake.views.cases import Channel
+from contracts.registry.events import Tier
 from contracts.vocabulary import (
     Evidence,
     Kind,
@@ -311,7 +314,7 @@ def _report(loop: Loop) -> Command:
         grid=GRID,
         text=SAID,
         occurred_at=loop.now,
-        channel=intake.Channel.APP,
+        channel=Channel.APP,
     )
 
 
@@ -343,9 +346,7 @@ def _merge(loop: Loop) -> Command:
 
 
 def _attempt_at(loop: Loop) -> Command:
-    return intake.RecordAttempt(
-        command_id=uuid4(), case_id=loop.case_id, channel=intake.Channel.PHONE, at=loop.now
-    )
+    return intake.RecordAttempt(command_id=uuid4(), case_id=loop.case_id, channel=Channel.PHONE, at=loop.now)
 
 
 REPORT = Deed("report", REPORTER, "intake", _report)
@@ -375,13 +376,13 @@ OF_CASE = (
         "be satisfied",
         CLERK,
         "intake",
-        _of_case(intake.RecordSatisfied, resolved=True, score=5, channel=intake.Channel.PHONE),
+        _of_case(intake.RecordSatisfied, resolved=True, score=5, channel=Channel.PHONE),
     ),
     Deed(
         "be dissatisfied",
         CLERK,
         "intake",
-        _of_case(intake.RecordDissatisfied, reason=SAID, channel=intake.Channel.PHONE),
+        _of_case(intake.RecordDissatisfied, reason=SAID, channel=Channel.PHONE),
     ),
     Deed("reopen", REPORTER, "intake", _of_case(intake.ReopenCase, reason=SAID)),
     Deed("archive", ARCHIVIST, "intake", _of_case(intake.ArchiveCase)),

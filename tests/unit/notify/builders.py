@@ -4,9 +4,10 @@ from datetime import UTC, date, datetime
 from typing import Any
 from uuid import UUID
 
-from contracts.events import dispatch, intake
-from contracts.events.dispatch import WorkOrderEvent
-from contracts.events.intake import CaseEvent
+from contracts.dispatch import events as dispatch
+from contracts.dispatch.events import WorkOrderEvent
+from contracts.intake import events as intake
+from contracts.intake.events import CaseEvent
 from contracts.vocabulary import Card, Kind, LawfulChannel, RefusalReason, Role, SuspensionReason, Urgency
 from services.notify.message.circle import Circle
 from services.notify.message.message import Note, notes

@@ -2,7 +2,8 @@ from uuid import UUID
 
 import pytest
 
-from contracts.events import dispatch, intake
+from contracts.dispatch import events as dispatch
+from contracts.intake import events as intake
 from services.notify.message.circle import Circle, begins
 from services.notify.message.rules import asks_for_circle
 from tests.unit.notify.builders import REPORTER, an_event

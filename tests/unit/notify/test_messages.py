@@ -3,10 +3,10 @@ from string import Formatter
 import pytest
 
 from chassis.principal import Principal, the_system
-from contracts.commands.notify import MarkRead
 from contracts.errors import CODES
-from contracts.events import intake
-from contracts.events.registry import AccountOpened
+from contracts.intake import events as intake
+from contracts.notify.commands import MarkRead
+from contracts.registry.events import AccountOpened
 from contracts.vocabulary import Role
 from services.notify.message.keys import template_of
 from services.notify.message.message import NoSuchMessage, NotAPerson, Received, UnfitNumber, read, reader_of

@@ -2,8 +2,9 @@ from uuid import UUID
 
 import pytest
 
-from contracts.events import dispatch, intake
-from contracts.events.intake import CaseEvent
+from contracts.dispatch import events as dispatch
+from contracts.intake import events as intake
+from contracts.intake.events import CaseEvent
 from contracts.vocabulary import Card
 from services.notify.message.message import notes
 from services.notify.message.rules import RULES, To, Told, needed, relations

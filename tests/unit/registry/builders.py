@@ -7,8 +7,8 @@ from uuid import UUID
 import msgspec
 
 from chassis.principal import Principal
-from contracts.commands.registry import OpenAccount
-from contracts.events.registry import Tier
+from contracts.registry.commands.accounts import OpenAccount
+from contracts.registry.events import Tier
 from contracts.vocabulary import Kind, Role, Urgency
 from services.registry.accounts.account import Account, Posting
 from services.registry.organisation.category import Category

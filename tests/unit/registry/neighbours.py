@@ -5,8 +5,10 @@ from itertools import count
 from typing import Any
 from uuid import UUID, uuid4
 
-from contracts.commands.data_requests import DataWish, NoteDataRequest
-from contracts.commands.people import CorrectPerson, MovePerson, RegisterPerson, Relation
+from contracts.registry.commands.people import CorrectPerson, MovePerson, RegisterPerson
+from contracts.registry.commands.privacy import NoteDataRequest
+from contracts.registry.views.people import Relation
+from contracts.registry.views.privacy import DataWish
 from services.registry.people.id_number import check_digit
 
 _numbers = count(1)

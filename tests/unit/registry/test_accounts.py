@@ -8,7 +8,7 @@ import pytest
 from chassis.principal import Principal, the_system
 from chassis.refusal import Forbidden, Invalid, Refusal
 from contracts.errors import CODES
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
 from contracts.vocabulary import Role
 from services import refusals
 from services.refusals import UnknownDepartment, UnknownGrid

@@ -4,7 +4,8 @@ from uuid import UUID
 import pytest
 
 from chassis.refusal import Forbidden, IllegalTransition, Invalid
-from contracts.commands.rounds import CommitmentState, Met, TakeErrand
+from contracts.registry.commands.rounds import TakeErrand
+from contracts.registry.views.rounds import CommitmentState, Met
 from contracts.vocabulary import Role
 from services.refusals import EvidenceMissing, TextTooShort
 from services.registry.rounds import commitment

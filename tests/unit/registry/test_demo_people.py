@@ -2,8 +2,8 @@ from datetime import date
 
 import pytest
 
-from contracts.commands.people import Relation
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
+from contracts.registry.views.people import Relation
 from services.registry import demo_people, reference_data
 from services.registry.demo_people import Home
 from services.registry.people.person import faults_of

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from contracts.commands.people import ImportKind, Relation
+from contracts.registry.views.people import ImportKind, Relation
 from contracts.row_faults import COLUMNS, REASONS, row_fault, row_faults
 from services.registry.importing.columns import Faults
 from services.registry.importing.layouts import LAYOUTS

@@ -2,7 +2,7 @@ from random import Random
 
 import pytest
 
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
 from contracts.vocabulary import Point
 from demo.plans.locations import grids_of, location_in
 from services.registry import reference_data

@@ -2,7 +2,7 @@ import json
 
 import pytest
 
-from contracts.outlines import Coordinates
+from contracts.registry.views.outlines import Coordinates
 from contracts.vocabulary import Point
 from services.distance import distance_m
 from services.registry.organisation.errors import ReferenceDataError

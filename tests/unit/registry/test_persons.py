@@ -5,7 +5,7 @@ from uuid import UUID
 import msgspec
 import pytest
 
-from contracts.commands.people import Relation
+from contracts.registry.views.people import Relation
 from services.registry.people import id_number, masking
 from services.registry.people.errors import MovedBefore, ReasonMissing
 from services.registry.people.person import Person, Residence, Resident, faults_of, fit_reason, move

@@ -3,7 +3,7 @@ from typing import Any
 
 import pytest
 
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
 from services.registry.organisation.errors import MisplacedError
 from services.registry.organisation.place import ABOVE, Place, check_tree, is_code
 from tests.unit.registry.builders import SINCE, a_place, a_tree

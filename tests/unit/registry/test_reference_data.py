@@ -3,7 +3,7 @@ from datetime import date
 
 import pytest
 
-from contracts.events.registry import Tier
+from contracts.registry.events import Tier
 from contracts.vocabulary import Urgency
 from services.intake.case.reporting import WATCH_CATEGORY
 from services.registry import reference_data

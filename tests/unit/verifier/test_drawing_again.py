@@ -12,7 +12,7 @@ from click.testing import CliRunner
 from qiaotou_verifier.cli import main
 from qiaotou_verifier.draw import redraw
 
-from contracts.commands.hearings import Capacity
+from contracts.governance.views.hearings import Capacity
 from services.governance.hearing.drawing import draw
 from tests.unit.governance.hearings import HEARING, VALUE, somebody_registered
 

@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from qiaotou_verifier import rules as second
 from qiaotou_verifier.cli import main
 
-from contracts.commands.rules import LARGEST, Counts
+from contracts.governance.views.rules import LARGEST, Counts
 from services.governance.rule.deciding import WHOLES, decide, what_if
 from services.governance.rule.errors import RuleRefusal
 from services.governance.rule.rules import RULES, rule_hash, rule_of

@@ -7,7 +7,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from qiaotou_verifier.run_offs import run_off as second
 
-from contracts.commands.rules import Counts, Subject
+from contracts.governance.views.rules import Counts, Subject
 from services.governance.rule.rules import RULES
 from services.governance.vote.electing import elect, run_off
 from services.governance.vote.tally import Total

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from chassis.lifecycle import Trigger
-from contracts.commands import governance
+from contracts.governance.views import conference as governance
 from devtools import forms
 from services.dispatch.work_order import lifecycle as work_order
 from services.governance.hearing import lifecycle as hearing

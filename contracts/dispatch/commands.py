@@ -1,0 +1,216 @@
+"""Commands on work orders, their deadlines and the responsibility matrix."""
+
+from datetime import date, datetime
+from enum import StrEnum
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+import msgspec
+from msgspec import UNSET, UnsetType
+
+from contracts.dispatch.views import OrderReceipt, ResultReceipt, StatementReceipt
+from contracts.limits import Code, DoneAt, Version, described, limited, words
+from contracts.rpc import A, Command
+from contracts.vocabulary import Evidence, SuspensionReason
+
+_Reason = Annotated[str, words(1, 5_000)]
+
+
+class StatementKind(StrEnum):
+    """What a department's statement is for."""
+
+    RETURN = "return"  # 退回理由
+    EXTENSION = "extension"  # 延期理由
+    SUSPENSION = "suspension"  # 挂起理由
+
+
+class DispatchCommand(Command[A]):
+    """A command that dispatch carries out."""
+
+    service: ClassVar[str] = "dispatch"
+
+
+class OrderCommand(DispatchCommand[OrderReceipt]):
+    """A command on one order."""
+
+    command_id: UUID
+    order_id: UUID
+
+
+class ContactRecord(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """When and how the department spoke to the reporter's side about the result."""
+
+    at: datetime
+    channel: Code
+    note: str = ""
+
+
+class HandInResult(DispatchCommand[ResultReceipt]):
+    """Hand in a result. The order keeps its state: a completion names the result by its id and hash."""
+
+    method: ClassVar[str] = "hand_in_result"
+    command_id: UUID
+    result_id: UUID
+    order_id: UUID
+    text: Annotated[str, words(1, 5_000)]
+    contact: ContactRecord
+    evidence: tuple[Evidence, ...] = ()
+
+
+class HandInStatement(DispatchCommand[StatementReceipt]):
+    """Hand in a reason. The order keeps its state: a return or a request names the reason by its id and hash.
+
+    A return needs its legal basis 职责依据.
+    """
+
+    method: ClassVar[str] = "hand_in_statement"
+    command_id: UUID
+    statement_id: UUID
+    order_id: UUID
+    kind: StatementKind
+    text: _Reason
+    legal_basis: Annotated[str, described("Up to 500 characters.")] = ""
+
+
+# The steps of a department. Its officer 经办人 takes them over HTTP, its software on the bus.
+
+
+class SignOrder(OrderCommand):
+    """签收: accept an order."""
+
+    method: ClassVar[str] = "sign_order"
+    expected_version: Version | None = None
+    done_at: DoneAt | UnsetType | None = UNSET
+
+
+class ReturnOrder(OrderCommand):
+    """退回: return an order before signing it. `suggested` is the department that should have it."""
+
+    method: ClassVar[str] = "return_order"
+    statement_id: UUID
+    statement_sha256: str
+    suggested: Code | None = None
+    expected_version: Version | None = None
+
+
+class AskExtension(OrderCommand):
+    """申请延期: ask for more time, in days of the limit's own kind."""
+
+    method: ClassVar[str] = "ask_extension"
+    days: Annotated[int, limited(minimum=1, maximum=365)]
+    statement_id: UUID
+    statement_sha256: str
+    expected_version: Version | None = None
+
+
+class AskSuspension(OrderCommand):
+    """申请挂起: ask that the clock stops, for a reason of the closed list, until `review_on` at the latest.
+
+    A statement is optional.
+    """
+
+    method: ClassVar[str] = "ask_suspension"
+    reason: SuspensionReason
+    review_on: date
+    statement_id: UUID | None = None
+    statement_sha256: str = ""
+    expected_version: Version | None = None
+
+
+class CompletePart(OrderCommand):
+    """协办办结: complete the part of a co-handler, with the result that it handed in."""
+
+    method: ClassVar[str] = "complete_part"
+    result_id: UUID
+    result_sha256: str
+    expected_version: Version | None = None
+    done_at: DoneAt | UnsetType | None = UNSET
+
+
+class CompleteOrder(OrderCommand):
+    """办结: complete an order as its lead, with the result that was handed in."""
+
+    method: ClassVar[str] = "complete_order"
+    result_id: UUID
+    result_sha256: str
+    expected_version: Version | None = None
+    done_at: DoneAt | UnsetType | None = UNSET
+
+
+# The decisions of the guidance centre.
+
+
+class RedirectOrder(OrderCommand):
+    """改派: make a new order for another department; after the second return the order is designated.
+
+    The returned or recalled order stays as it is.
+    """
+
+    method: ClassVar[str] = "redirect_order"
+    department: Code
+    expected_version: Version | None = None
+
+
+class RecallOrder(OrderCommand):
+    """收回: take an order back from its department."""
+
+    method: ClassVar[str] = "recall_order"
+    reason: _Reason
+    expected_version: Version | None = None
+
+
+class GrantExtension(OrderCommand):
+    """准予延期: grant an extension; the reporter is informed of the later due time."""
+
+    method: ClassVar[str] = "grant_extension"
+    expected_version: Version | None = None
+
+
+class DenyExtension(OrderCommand):
+    """不予延期: deny an extension; the due time stays."""
+
+    method: ClassVar[str] = "deny_extension"
+    reason: _Reason
+    expected_version: Version | None = None
+
+
+class GrantSuspension(OrderCommand):
+    """准予挂起: stop the clock until the review date at the latest, thirty days ahead at most."""
+
+    method: ClassVar[str] = "grant_suspension"
+    review_on: date
+    expected_version: Version | None = None
+
+
+class DenySuspension(OrderCommand):
+    """不予挂起: deny a suspension; the clock goes on."""
+
+    method: ClassVar[str] = "deny_suspension"
+    reason: _Reason
+    expected_version: Version | None = None
+
+
+class ResumeOrder(OrderCommand):
+    """恢复: restart the clock before the review date, with the time that was left."""
+
+    method: ClassVar[str] = "resume_order"
+    expected_version: Version | None = None
+
+
+class ExcusePart(OrderCommand):
+    """协办免办: excuse a co-handler from its part."""
+
+    method: ClassVar[str] = "excuse_part"
+    department: Code
+    reason: _Reason
+    expected_version: Version | None = None
+
+
+class MakeSandboxOrder(OrderCommand):
+    """演练工单: make an order for the sandbox department `SBX`, to test a department's software.
+
+    It belongs to no case, and nobody else sees it.
+    """
+
+    method: ClassVar[str] = "make_sandbox_order"
+    category: Code

@@ -1,0 +1,125 @@
+"""Queries about work orders, their deadlines and the responsibility matrix."""
+
+from datetime import date, datetime
+from enum import StrEnum
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+import msgspec
+
+from contracts.desks import DeskCounts
+from contracts.dispatch.views import AnswerView, Ledger, OrderPage, OrderView, Responsibilities
+from contracts.intake.views.cases import PageOrder
+from contracts.limits import Code, Cursor, PageSize, described
+from contracts.rpc import A, Query
+
+
+class Waiting(StrEnum):
+    """The step that an order waits for."""
+
+    APPROVAL = "approval"  # 待审批
+    REDIRECT = "redirect"  # 待改派
+    SIGNATURE = "signature"  # 待签收
+
+
+class DispatchQuery(Query[A]):
+    """A query that dispatch answers."""
+
+    service: ClassVar[str] = "dispatch"
+
+
+class GetOrder(DispatchQuery[OrderView]):
+    """An order that the caller may see."""
+
+    method: ClassVar[str] = "get_order"
+    order_id: UUID
+
+
+class ListOrders(DispatchQuery[OrderPage]):
+    """A page of a department's orders, led or co-handled; the guidance centre lists any or all.
+
+    `case_ids` are the cases in which the gateway has found words.
+    """
+
+    method: ClassVar[str] = "list_orders"
+    state: Code | None = None
+    department: Code | None = None
+    waiting: Waiting | None = None
+    overdue: Annotated[bool, described("Past the due time and still open.")] = False
+    due_before: datetime | None = None
+    case_id: UUID | None = None
+    number: Annotated[Code, described("The number of the case.")] | None = None
+    category: Code | None = None
+    community: Code | None = None
+    case_ids: tuple[UUID, ...] | None = None
+    order: PageOrder | None = None
+    cursor: Cursor | None = None
+    limit: PageSize = 20
+
+
+class ListOrdersOfCase(DispatchQuery[OrderPage]):
+    """The orders of a case that the caller may see, newest first."""
+
+    method: ClassVar[str] = "orders_of_case"
+    case_id: UUID
+
+
+class GetAnswer(DispatchQuery[AnswerView]):
+    """What came of a message that the caller's department has sent over the bus."""
+
+    method: ClassVar[str] = "answer_to_department"
+    message_id: UUID
+
+
+class CountDesks(DispatchQuery[DeskCounts]):
+    """How much waits at the caller's desks."""
+
+    method: ClassVar[str] = "desk_counts"
+
+
+class GetLedger(DispatchQuery[Ledger]):
+    """The deadlines of a case that the caller may see, oldest first."""
+
+    method: ClassVar[str] = "deadlines_of_case"
+    case_id: UUID
+
+
+class GetResponsibilities(DispatchQuery[Responsibilities]):
+    """The responsibility matrix as it was on a day, today by default; of one category or of all."""
+
+    method: ClassVar[str] = "responsibility"
+    category: Code | None = None
+    on: date | None = None
+
+
+class GetResponsibilityHistory(DispatchQuery[Responsibilities]):
+    """The departments that have been responsible for a category, oldest first."""
+
+    method: ClassVar[str] = "responsibility_history"
+    category: str
+
+
+class ReferenceCounts(msgspec.Struct, frozen=True, kw_only=True):
+    """The numbers of mirrored records. A new cell is ready when none is zero."""
+
+    categories: int
+    departments: int
+    years: int
+
+
+class CountReferences(DispatchQuery[ReferenceCounts]):
+    """How many categories, departments and years of the calendar are mirrored."""
+
+    method: ClassVar[str] = "reference_counts"
+
+
+class OpenOrders(msgspec.Struct, frozen=True, kw_only=True):
+    """The number of open orders of each grid that has some."""
+
+    grids: dict[str, int]
+
+
+class CountOpenOrders(DispatchQuery[OpenOrders]):
+    """How many open orders a reorganisation would touch."""
+
+    method: ClassVar[str] = "open_orders"

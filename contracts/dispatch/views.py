@@ -1,0 +1,201 @@
+"""Views of work orders, their deadlines and the responsibility matrix."""
+
+from datetime import date, datetime
+from uuid import UUID
+
+import msgspec
+
+from contracts.vocabulary import Evidence, Name
+
+
+class ResultReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The stored result's id and the SHA-256 (hex) over its RFC 8785 JSON."""
+
+    result_id: UUID
+    order_id: UUID
+    sha256: str
+
+
+class StatementReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The stored statement's id and the SHA-256 (hex) over its RFC 8785 JSON."""
+
+    statement_id: UUID
+    order_id: UUID
+    sha256: str
+
+
+class OrderReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The state of an order after a command. `version` is the ETag."""
+
+    order_id: UUID
+    case_id: UUID
+    number: str
+    state: str
+    version: int
+
+
+class PartView(msgspec.Struct, frozen=True, kw_only=True):
+    """The part of one department in an order, also of the lead. `state` is `open`, `done` or `excused`.
+
+    `due_at` is None while the clock is stopped; `card` is the last warning 黄牌/红牌. `result_text` and
+    `evidence` are there if the part has a result of its own.
+    """
+
+    department: str
+    part: str
+    state: str
+    due_at: datetime | None = None
+    provisional: bool = False
+    card: str | None = None
+    result_id: UUID | None = None
+    result_text: str | None = None
+    evidence: tuple[Evidence, ...] = ()
+
+
+class AnswerView(msgspec.Struct, frozen=True, kw_only=True):
+    """What came of a department's message: the order's new `state`, or the `code` of the refusal.
+
+    Both are null until the message has been handled.
+    """
+
+    in_reply_to: UUID
+    order_id: UUID | None = None
+    state: str | None = None
+    code: str | None = None
+
+
+class RequestView(msgspec.Struct, frozen=True, kw_only=True):
+    """An open request of the lead to the dispatcher. `kind` is `extension` or `suspension`.
+
+    An extension has `days`, a suspension `reason` and `review_on`. `text` is the text of its statement.
+    """
+
+    kind: str
+    asked_at: datetime
+    days: int | None = None
+    text: str | None = None
+    reason: str | None = None
+    review_on: date | None = None
+
+
+class EndingView(msgspec.Struct, frozen=True, kw_only=True):
+    """Why an order was returned or recalled. `suggested` is the department that should have it instead."""
+
+    at: datetime
+    text: str | None = None
+    legal_basis: str | None = None
+    suggested: str | None = None
+
+
+class DeadlineView(msgspec.Struct, frozen=True, kw_only=True):
+    """An entry of the ledger, which is never changed. `party` is a department, lead or co-handler.
+
+    It is `provisional` if a year had no published calendar; `calendar_version` is that of the calendar used.
+    """
+
+    order_id: UUID
+    cycle: int
+    party: str
+    due_at: datetime
+    reason: str
+    recorded_at: datetime
+    calendar_version: str
+    provisional: bool = False
+
+
+class Ledger(msgspec.Struct, frozen=True, kw_only=True):
+    """Every deadline that a case has had, oldest first. The latest of a party is in force."""
+
+    case_id: UUID
+    items: tuple[DeadlineView, ...]
+
+
+class ResponsibilityView(msgspec.Struct, frozen=True, kw_only=True):
+    """The department that is responsible for a category from a day up to, not including, `valid_to`."""
+
+    category: str
+    department: str
+    kind: str
+    urgency: str
+    limit: str
+    valid_from: date
+    valid_to: date | None
+
+
+class Responsibilities(msgspec.Struct, frozen=True, kw_only=True):
+    """The responsibility matrix 责任清单 of a day, or the history of one category."""
+
+    items: tuple[ResponsibilityView, ...]
+
+
+class OrderAction(msgspec.Struct, frozen=True, kw_only=True):
+    """A step that the caller may take now, as `/reference/terms` names it, and what it needs.
+
+    `needs` can have `text` (1 to 5,000 characters), `contact`, `photo`, `document`,
+    `legal_basis`, `department`, `days`, `reason` and `review_on`.
+    """
+
+    step: str
+    needs: tuple[str, ...] = ()
+
+
+class OrderView(msgspec.Struct, frozen=True, kw_only=True):
+    """A work order, as its department or the dispatcher sees it.
+
+    `due_at` is the due time of the caller's own department, otherwise that of the lead; it is None while the
+    clock is stopped. `asked` is an open request to the dispatcher, `denied_text` why the last one was denied,
+    `ending` why the order was returned or recalled. A `sandbox` order has no case. `actions` are the steps
+    that the caller may take now. With `danger`, somebody's life may be in danger.
+
+    `excerpt`, `address`, `picture` and `preview` are those of the case, as in a list of cases. The gateway
+    adds them; they are None if the caller may not see the case now.
+    """
+
+    order_id: UUID
+    case_id: UUID
+    number: str
+    cycle: int
+    state: str
+    department: str
+    co_handlers: tuple[str, ...]
+    category: str
+    kind: str
+    urgency: str
+    community: str
+    grid: str
+    offered_at: datetime
+    signed_at: datetime | None
+    completed_at: datetime | None
+    result_id: UUID | None
+    result_text: str | None
+    evidence: tuple[Evidence, ...]
+    version: int
+    due_at: datetime | None = None
+    provisional: bool = False
+    card: str | None = None
+    review_on: date | None = None
+    designated: bool = False
+    again: int = 0
+    parts: tuple[PartView, ...] = ()
+    asked: RequestView | None = None
+    denied_text: str | None = None
+    ending: EndingView | None = None
+    sandbox: bool = False
+    danger: bool = False
+    actions: tuple[OrderAction, ...] = ()
+    excerpt: str | None = None
+    address: str | None = None
+    picture: UUID | None = None
+    preview: str | None = None
+
+
+class OrderPage(msgspec.Struct, frozen=True, kw_only=True):
+    """A page of orders. `next_cursor` is None on the last page.
+
+    `names` has the name of every community, grid, category and department of the page by its code; the
+    gateway adds them.
+    """
+
+    items: tuple[OrderView, ...]
+    next_cursor: str | None
+    names: dict[str, Name] = {}

@@ -1,0 +1,159 @@
+"""Commands on assemblies 居民会议 and the work that follows from decisions."""
+
+from datetime import date, datetime
+from enum import StrEnum
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+import msgspec
+
+from contracts.governance.commands.base import GovernanceCommand
+from contracts.governance.views.assemblies import AssemblyReceipt
+from contracts.governance.views.rules import Count, Counts
+from contracts.limits import Code, described, limited, words
+
+
+class PlainAssemblyStep(StrEnum):
+    """A step without data of its own but, for some, a reason."""
+
+    OPEN = "open"  # 开会
+    ADJOURN = "adjourn"  # 改期
+    CLOSE = "close"  # 闭会
+    PUBLISH = "publish"  # 公示结果
+    CERTIFY = "certify"  # 确认
+    CANCEL = "cancel"  # 取消
+
+
+class Action(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """Work that a decision asks for in a grid, of the department that is responsible for the category.
+
+    `due_on` is the date that was decided; the department's own limit depends on the category.
+    """
+
+    grid: Code
+    category: Code
+    text: Annotated[str, words(2, 5_000)]
+    due_on: date | None = None
+
+
+Actions = Annotated[tuple[Action, ...], limited(minItems=1, maxItems=20)]
+
+
+class Point(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """A point of the agenda: a question, its topic if any, or else its subject of `GET /topics/subjects`."""
+
+    point_id: UUID
+    question: str
+    topic_id: UUID | None = None
+    topic_subject: Code | None = None
+
+
+class AssemblyCommand(GovernanceCommand[AssemblyReceipt]):
+    """A command on one assembly."""
+
+    command_id: UUID
+    assembly_id: UUID
+
+
+class ConveneAssembly(AssemblyCommand):
+    """召集: convene residents or their representatives, by a rule that is in force.
+
+    `counts` are the numbers that the rule needs before anybody attends: n eligible, or m members and reps.
+    """
+
+    method: ClassVar[str] = "convene_assembly"
+    rule: Code
+    title: str
+    venue: str
+    held_at: datetime
+    counts: Counts
+    agenda: Annotated[tuple[Point, ...], limited(minItems=1, maxItems=20)]
+
+
+class ReconveneAssembly(AssemblyCommand):
+    """再次召集: convene an assembly again after it was adjourned; the notice period begins again."""
+
+    method: ClassVar[str] = "reconvene_assembly"
+    held_at: datetime
+    venue: str
+
+
+class RecordAttendance(AssemblyCommand):
+    """登记到会人数: record how many attend, before the assembly opens."""
+
+    method: ClassVar[str] = "record_attendance"
+    present: Count
+
+
+class MoveAssembly(AssemblyCommand):
+    """Take the next stage of an assembly; none can be skipped. `adjourn` and `cancel` need a reason."""
+
+    method: ClassVar[str] = "move_assembly"
+    step: PlainAssemblyStep
+    reason: str = ""
+
+
+class CountHands(AssemblyCommand):
+    """举手表决: record the result of one point, once. If it passes, it has an owner and a date."""
+
+    method: ClassVar[str] = "count_hands"
+    point_id: UUID
+    yes: Count
+    no: Count
+    abstain: Count
+    text: Annotated[str, words(2, 5_000)]
+    owner: Annotated[str, described("The office that is responsible for it, not a person.")]
+    due_on: date
+
+
+class CorrectHands(AssemblyCommand):
+    """更正票数: correct numbers of a point that were written down wrongly; the earlier ones are kept.
+
+    Until the result is published the committee can do so itself. Afterwards it names the objection that
+    was upheld, and the result is published anew. `present` corrects the attendance, and with it every
+    other point.
+    """
+
+    method: ClassVar[str] = "correct_hands"
+    point_id: UUID
+    yes: Count
+    no: Count
+    abstain: Count
+    reason: Annotated[str, words(2, 5_000)]
+    present: Count | None = None
+    objection_id: UUID | None = None
+
+
+class ObjectToAssembly(AssemblyCommand):
+    """提出异议: object to a result of your community while it is published.
+
+    Your text is published as it stands, without your name: do not name anybody in it.
+    """
+
+    method: ClassVar[str] = "object_to_assembly"
+    objection_id: UUID
+    text: Annotated[str, words(2, 20_000)]
+
+
+class AnswerAssemblyObjection(AssemblyCommand):
+    """答复异议: answer an objection; no result is certified before every objection has its answer.
+
+    If it is upheld, the numbers have to be corrected first, or the assembly is cancelled.
+    """
+
+    method: ClassVar[str] = "answer_assembly_objection"
+    objection_id: UUID
+    answer: Annotated[str, words(2, 5_000)]
+    upheld: bool = False
+
+
+class DispatchPoint(AssemblyCommand):
+    """交办: have departments carry out a certified resolution; each action becomes a case.
+
+    `further` adds work to what has been assigned already.
+    """
+
+    method: ClassVar[str] = "dispatch_point"
+    point_id: UUID
+    actions: Actions
+    further: bool = False

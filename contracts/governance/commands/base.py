@@ -1,0 +1,11 @@
+"""The base class of governance's commands."""
+
+from typing import ClassVar
+
+from contracts.rpc import A, Command
+
+
+class GovernanceCommand(Command[A]):
+    """A command that governance carries out."""
+
+    service: ClassVar[str] = "governance"

@@ -1,0 +1,82 @@
+"""Commands on the joint conference 联席会议."""
+
+from datetime import date
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+from contracts.governance.commands.base import GovernanceCommand
+from contracts.governance.views.conference import (
+    AttendanceReceipt,
+    CertifiedReceipt,
+    MeetingReceipt,
+    ResolutionReceipt,
+)
+from contracts.limits import Code, limited, words
+
+_Title = Annotated[str, words(2, 200)]
+_Text = Annotated[str, words(2, 5_000)]
+
+
+class ConveneMeeting(GovernanceCommand[MeetingReceipt]):
+    """Convene a joint conference; the items that wait for one come on its agenda."""
+
+    method: ClassVar[str] = "convene_meeting"
+    command_id: UUID
+    meeting_id: UUID
+    held_on: date
+    title: _Title
+
+
+class TakeAttendance(GovernanceCommand[AttendanceReceipt]):
+    """登记到会: record who attends, once.
+
+    Nothing can be decided unless more than half of the members are present.
+    """
+
+    method: ClassVar[str] = "take_attendance"
+    command_id: UUID
+    meeting_id: UUID
+    members: Annotated[int, limited(minimum=1, maximum=1_000)]
+    present: Annotated[int, limited(minimum=0, maximum=1_000)]
+    departments: Annotated[tuple[Code, ...], limited(maxItems=100)] = ()
+
+
+class AdoptResolution(GovernanceCommand[ResolutionReceipt]):
+    """Decide on an item: name a lead department and a date."""
+
+    method: ClassVar[str] = "adopt_resolution"
+    command_id: UUID
+    resolution_id: UUID
+    meeting_id: UUID
+    item_id: UUID
+    lead: Code
+    due_on: date
+    text: _Text
+
+
+class DeclineItem(GovernanceCommand[ResolutionReceipt]):
+    """Close an item without a resolution; the reason is published."""
+
+    method: ClassVar[str] = "decline_item"
+    command_id: UUID
+    resolution_id: UUID
+    meeting_id: UUID
+    item_id: UUID
+    reason: _Text
+
+
+class CertifyResolution(GovernanceCommand[CertifiedReceipt]):
+    """Certify a resolution that a department has to carry out in a grid: it becomes a case.
+
+    The account that records it is responsible for it. The text is published; `due_on` is the date that was
+    agreed.
+    """
+
+    method: ClassVar[str] = "certify_resolution"
+    command_id: UUID
+    resolution_id: UUID
+    meeting_id: UUID
+    grid: Code
+    category: Code
+    text: _Text
+    due_on: date | None = None

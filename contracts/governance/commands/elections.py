@@ -1,0 +1,77 @@
+"""Commands on elections 选举.
+
+An election is a vote: here is only what a vote on a question does not have, candidates and seats.
+"""
+
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+import msgspec
+
+from contracts.governance.commands.votes import VoteCommand
+from contracts.governance.views.elections import NominatedBy
+from contracts.limits import Code, described, limited, words
+
+_PublishedName = Annotated[str, words(2, 60, more=", as it is published")]
+
+
+class Candidate(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """A candidate 候选人. The name is published, accounts are not."""
+
+    code: Annotated[Code, described("What a ballot chooses: lower-case letters, digits.")]
+    name: _PublishedName
+    account: UUID
+    nominated_by: NominatedBy
+    nominators: Annotated[
+        tuple[UUID, ...],
+        limited(maxItems=100),
+        described("Accounts of the electors who nominate together: at least ten."),
+    ] = ()
+
+
+class NameCandidates(VoteCommand):
+    """公布候选人: publish the candidates once the roll is frozen, more of them than there are seats.
+
+    Their codes are the options of a ballot. For a run-off the list is empty: the candidates are those whom
+    the election has left, as far as they are on the roll.
+    """
+
+    method: ClassVar[str] = "name_candidates"
+    candidates: Annotated[tuple[Candidate, ...], limited(maxItems=50)] = ()
+    running: Annotated[
+        tuple[UUID, ...],
+        limited(maxItems=30),
+        described("Accounts of the election committee 居民选举委员会: none of them is a candidate."),
+    ] = ()
+
+
+class GiveMandate(VoteCommand):
+    """登记委托: record, before the vote opens, that an elector who is away has another elector vote 委托投票.
+
+    Nobody holds more than three mandates, and no candidate holds any. The names are published.
+    """
+
+    method: ClassVar[str] = "give_mandate"
+    giver: Annotated[UUID, described("The account of the elector who is away.")]
+    holder: Annotated[UUID, described("The account of the elector who votes instead.")]
+    giver_name: _PublishedName
+    holder_name: _PublishedName
+    sha256: Annotated[str, described("SHA-256 of the scan of the written mandate, in hex.")]
+
+
+class RevokeMandate(VoteCommand):
+    """撤回委托: take a mandate back until it has been used, by the committee or whoever gave it."""
+
+    method: ClassVar[str] = "revoke_mandate"
+    giver: Annotated[UUID, described("The account of the elector who gave the mandate.")]
+
+
+class WithdrawCandidate(VoteCommand):
+    """候选人退出: record that a candidate withdraws after the notice.
+
+    Until the vote opens, the candidate is taken off the ballot if enough others stand, and afterwards
+    marked as withdrawn.
+    """
+
+    method: ClassVar[str] = "withdraw_candidate"
+    candidate: Annotated[Code, described("The code of the candidate.")]

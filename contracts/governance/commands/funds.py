@@ -1,0 +1,83 @@
+"""Commands on community funds 费随事转, in whole fen."""
+
+from datetime import date
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+from contracts.governance.commands.base import GovernanceCommand
+from contracts.governance.views.funds import Fund, LedgerReceipt
+from contracts.governance.views.tasks import TaskReceipt
+from contracts.limits import Code, described, limited, words
+
+MOST_FEN = 10**12
+PARTY_PERCENT = 30
+_Amount = Annotated[int, limited(minimum=1, maximum=MOST_FEN)]
+_Document = Annotated[str, words(2, 200, more=": the title or number of the voucher")]
+
+
+class GrantBudget(GovernanceCommand[LedgerReceipt]):
+    """Give a community its work budget, of which a share is for Party-building alone."""
+
+    method: ClassVar[str] = "grant_budget"
+    command_id: UUID
+    entry_id: UUID
+    community: Code
+    amount_fen: _Amount
+    document: _Document
+    party_percent: Annotated[int, limited(minimum=PARTY_PERCENT, maximum=100)] = PARTY_PERCENT
+
+
+class RecordArrival(GovernanceCommand[LedgerReceipt]):
+    """Record that money for a task has arrived. A paused task goes on once all of it has."""
+
+    method: ClassVar[str] = "record_arrival"
+    command_id: UUID
+    entry_id: UUID
+    task_id: UUID
+    amount_fen: _Amount
+    document: _Document
+    day: Annotated[date, described("When it arrived; today by default.")] | None = None
+
+
+class RecordSpending(GovernanceCommand[LedgerReceipt]):
+    """Record what your community has paid. Of a payment to a person only the amount is public."""
+
+    method: ClassVar[str] = "record_spending"
+    command_id: UUID
+    entry_id: UUID
+    fund: Fund
+    task_id: Annotated[UUID, described("With the fund `task`, and only then.")] | None = None
+    amount_fen: _Amount
+    purpose: Annotated[str, words(2, 200)]
+    payee: Annotated[str, words(2, 100)]
+    to_person: bool
+    document: _Document
+
+
+class ReturnMoney(GovernanceCommand[LedgerReceipt]):
+    """Give back to the department what a task did not need."""
+
+    method: ClassVar[str] = "return_money"
+    command_id: UUID
+    entry_id: UUID
+    task_id: UUID
+    amount_fen: _Amount
+    document: _Document
+
+
+class ReverseEntry(GovernanceCommand[LedgerReceipt]):
+    """Cancel a wrong entry by an opposite one; both stay in the ledger."""
+
+    method: ClassVar[str] = "reverse_entry"
+    command_id: UUID
+    entry_id: UUID
+    reverses: UUID
+    reason: Annotated[str, words(2, 200)]
+
+
+class PauseTask(GovernanceCommand[TaskReceipt]):
+    """Stop working on a task whose money is late, until it has arrived."""
+
+    method: ClassVar[str] = "pause_task"
+    command_id: UUID
+    task_id: UUID

@@ -1,0 +1,215 @@
+"""Commands on residents' hearings 居民听证会."""
+
+from datetime import datetime
+from enum import StrEnum
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+from contracts.governance.commands.assemblies import Actions
+from contracts.governance.commands.base import GovernanceCommand
+from contracts.governance.views.hearings import Answered, Capacity, HearingReceipt, RegistrationReceipt, Side
+from contracts.limits import described, limited, words
+from contracts.rpc import A
+from contracts.vocabulary import Evidence
+
+
+class PlainStep(StrEnum):
+    """A step without data of its own but, for some, a reason."""
+
+    OPEN_REGISTRATION = "open_registration"  # 开始报名
+    BEGIN_CHECK_IN = "begin_check_in"  # 开始签到
+    OPEN = "open"  # 开会
+    ADJOURN = "adjourn"  # 改期
+    PAUSE_SPEECH = "pause_speech"  # 暂停发言
+    RESUME_SPEECH = "resume_speech"  # 继续发言
+    END_SPEECH = "end_speech"  # 发言结束
+    CLOSE = "close"  # 闭会
+    COMPLETE_MINUTES = "complete_minutes"  # 笔录签署完毕
+    TO_ASSEMBLY = "to_assembly"  # 提交居民会议
+    TAKE_NO_ACTION = "take_no_action"  # 不作处理
+    BEGIN_FOLLOW_UP = "begin_follow_up"  # 开始跟踪
+    ARCHIVE = "archive"  # 归档
+    CANCEL = "cancel"  # 取消
+
+
+_Words = Annotated[str, words(2, 20_000)]
+
+
+class HearingRequest(GovernanceCommand[A]):
+    """A command on one hearing, whatever its receipt."""
+
+    command_id: UUID
+    hearing_id: UUID
+
+
+class HearingCommand(HearingRequest[HearingReceipt]):
+    """A command that is answered with the state of the hearing."""
+
+
+_Title = Annotated[str, words(2, 200)]
+_Seats = Annotated[int, limited(minimum=3, maximum=500)]
+_SpeechMinutes = Annotated[int, limited(minimum=1, maximum=60)]
+_NoticeDays = Annotated[int, limited(minimum=10, maximum=60)]
+
+
+class DraftHearing(HearingCommand):
+    """拟定: prepare a hearing on an admitted topic of your community."""
+
+    method: ClassVar[str] = "draft_hearing"
+    topic_id: UUID
+    title: _Title
+    seats: _Seats
+    speech_minutes: _SpeechMinutes = 5
+    notice_days: _NoticeDays = 10
+
+
+class EditHearing(HearingCommand):
+    """修改草案: replace the content of a draft."""
+
+    method: ClassVar[str] = "edit_hearing"
+    title: _Title
+    seats: _Seats
+    speech_minutes: _SpeechMinutes = 5
+    notice_days: _NoticeDays = 10
+
+
+class NoticeHearing(HearingCommand):
+    """公告: announce a hearing at least ten days ahead; after an adjournment, announce it again."""
+
+    method: ClassVar[str] = "notice_hearing"
+    held_at: datetime
+    venue: Annotated[str, words(2, 200)]
+    registration_until: datetime
+    draw_source: Annotated[
+        str, described("The public value that decides the draw; it becomes known only after registration.")
+    ]
+
+
+class MoveHearing(HearingCommand):
+    """Take the next stage of a hearing; none can be skipped.
+
+    `adjourn`, `cancel` and the outcomes need a reason.
+    """
+
+    method: ClassVar[str] = "move_hearing"
+    step: PlainStep
+    reason: Annotated[str, words(2, 5_000, more=", where one is needed")] = ""
+
+
+class RegisterForHearing(HearingRequest[RegistrationReceipt]):
+    """报名: register for a hearing, once; the code in the answer is needed to check in.
+
+    A clerk registers others by `name`.
+    """
+
+    method: ClassVar[str] = "register_for_hearing"
+    registration_id: UUID
+    capacity: Capacity
+    side: Side
+    name: Annotated[str, limited(maxLength=64)] = ""
+
+
+class WithdrawRegistration(HearingCommand):
+    """取消报名: withdraw a registration while people can still register."""
+
+    method: ClassVar[str] = "withdraw_registration"
+    registration_id: UUID
+
+
+class LockSeats(HearingCommand):
+    """确定代表: draw the panel by the public value that the notice has named."""
+
+    method: ClassVar[str] = "lock_seats"
+    public_value: Annotated[str, words(1, 200, more=" in one line, as it was published")]
+
+
+class CheckIn(HearingCommand):
+    """签到: check somebody in by the code of the registration, on the day of the hearing."""
+
+    method: ClassVar[str] = "check_in"
+    code: Annotated[str, limited(minLength=1, maxLength=16)]
+
+
+class AskFloor(HearingCommand):
+    """申请发言: ask for the floor, for yourself or as a clerk for somebody else."""
+
+    method: ClassVar[str] = "ask_floor"
+    registration_id: UUID
+
+
+class GiveFloor(HearingCommand):
+    """请发言: give the floor to somebody who has asked for it.
+
+    While both sides wait, they take turns.
+    """
+
+    method: ClassVar[str] = "give_floor"
+    registration_id: UUID
+
+
+class SubmitEvidence(HearingCommand):
+    """提交材料: submit files of your own to the hearing."""
+
+    method: ClassVar[str] = "submit_evidence"
+    evidence: tuple[Evidence, ...]
+
+
+class RecordOpinion(HearingCommand):
+    """记录意见: record the opinion of a member of the panel, until the report; it will be answered."""
+
+    method: ClassVar[str] = "record_opinion"
+    opinion_id: UUID
+    registration_id: UUID
+    text: Annotated[str, words(2, 5_000)]
+
+
+class WriteMinutes(HearingCommand):
+    """制作笔录: write the minutes. They can be replaced until somebody has signed.
+
+    Once somebody has refused to sign, they can be corrected, and everybody signs again.
+    """
+
+    method: ClassVar[str] = "write_minutes"
+    text: _Words
+
+
+class SignMinutes(HearingCommand):
+    """签署笔录: sign the minutes, or refuse to with a reason; the refusal is recorded.
+
+    A clerk signs for those who registered at the window, and can record for everybody that they do not sign.
+    """
+
+    method: ClassVar[str] = "sign_minutes"
+    registration_id: UUID
+    signs: bool
+    reason: Annotated[str, words(2, 5_000, more=", where one is needed")] = ""
+
+
+class AnswerOpinion(HearingCommand):
+    """答复意见: answer an opinion, with the reason."""
+
+    method: ClassVar[str] = "answer_opinion"
+    opinion_id: UUID
+    answer: Answered
+    reason: Annotated[str, words(2, 5_000)]
+
+
+class PublishReport(HearingCommand):
+    """公布报告: publish the report once every opinion is answered; the topic may be decided from then on."""
+
+    method: ClassVar[str] = "publish_report"
+    text: _Words
+
+
+class DispatchHearing(HearingCommand):
+    """交办: have departments act on the outcome of a hearing; each action becomes a case."""
+
+    method: ClassVar[str] = "dispatch_hearing"
+    actions: Actions
+
+
+class RecordFollowUp(HearingCommand):
+    """记录落实情况: record the progress of the work, for everybody to read."""
+
+    method: ClassVar[str] = "record_follow_up"
+    text: _Words

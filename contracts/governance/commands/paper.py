@@ -1,0 +1,81 @@
+"""Commands on paper ballots.
+
+An entitlement has taken part as soon as its envelope is handed in. Afterwards two clerks enter every slip,
+the second without seeing the first entry; a third resolves a difference. docs/reference/decisions.md says
+what that protects.
+"""
+
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+from contracts.governance.commands.base import GovernanceCommand
+from contracts.governance.views.paper import HandInReceipt, HandOutReceipt, PaperChannel, SlipReceipt
+from contracts.limits import described, limited, words
+
+
+class RecordHandOut(GovernanceCommand[HandOutReceipt]):
+    """发出选票: record how many paper ballots were handed out in all, until the count ends.
+
+    The number replaces an earlier one. Fewer than have come back are refused.
+    """
+
+    method: ClassVar[str] = "record_hand_out"
+    command_id: UUID
+    vote_id: UUID
+    handed_out: Annotated[int, limited(minimum=0, maximum=1_000_000)]
+
+
+class HandInPaper(GovernanceCommand[HandInReceipt]):
+    """交票登记: register that an entitlement's envelope was handed in; it has taken part from then on."""
+
+    method: ClassVar[str] = "hand_in_paper"
+    command_id: UUID
+    vote_id: UUID
+    entitlement_id: UUID
+    channel: PaperChannel
+
+
+class CorrectHandIn(GovernanceCommand[HandInReceipt]):
+    """更正交票: undo an envelope that was registered for the wrong household, before the count.
+
+    With `instead`, the envelope is registered for the right one at once. The answer names the household whose
+    envelope it is now, or the one that has no envelope any more. An open vote's slip is entered anew.
+    """
+
+    method: ClassVar[str] = "correct_hand_in"
+    command_id: UUID
+    vote_id: UUID
+    entitlement_id: UUID
+    instead: UUID | None = None
+    reason: Annotated[str, words(2, 5_000)]
+
+
+class SlipEntry(GovernanceCommand[SlipReceipt]):
+    """The content of a slip as a clerk has read it.
+
+    A slip of a secret vote has the `number` that was stamped on it after mixing, a slip of an open vote its
+    `entitlement_id`.
+    """
+
+    command_id: UUID
+    vote_id: UUID
+    choice: Annotated[
+        tuple[str, ...],
+        limited(minItems=0, maxItems=50),
+        described("Empty if the slip has no valid choice."),
+    ]
+    scan_sha256: Annotated[str, described("SHA-256 of the stored scan, in hex.")]
+    number: Annotated[int | None, limited(minimum=1, maximum=2**31 - 1)] = None
+    entitlement_id: UUID | None = None
+
+
+class EnterSlip(SlipEntry):
+    """录票: enter a slip, as the first clerk or, without seeing the first entry, as the second."""
+
+    method: ClassVar[str] = "enter_slip"
+
+
+class ResolveSlip(SlipEntry):
+    """核定: decide, as a third clerk, on a slip that two clerks have read differently."""
+
+    method: ClassVar[str] = "resolve_slip"

@@ -1,0 +1,64 @@
+"""Commands on topics 议题 that residents decide on."""
+
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+from contracts.governance.commands.base import GovernanceCommand
+from contracts.governance.views.topics import TopicReceipt
+from contracts.limits import Code, described, words
+
+
+class TopicCommand(GovernanceCommand[TopicReceipt]):
+    """A command on one topic."""
+
+    command_id: UUID
+    topic_id: UUID
+
+
+class RaiseTopic(TopicCommand):
+    """提出: raise a topic in your own community.
+
+    A resident can promote a case of their own, the residents' committee any case of its community.
+    """
+
+    method: ClassVar[str] = "raise_topic"
+    subject: Annotated[Code, described("A code of `GET /topics/subjects`.")]
+    title: Annotated[str, words(2, 200)]
+    text: Annotated[str, words(1, 5_000)]
+    case_id: Annotated[UUID | None, described("The case that it is promoted from.")] = None
+
+
+class SupportTopic(TopicCommand):
+    """附议签名: sign a topic of your own community, once."""
+
+    method: ClassVar[str] = "support_topic"
+
+
+class RetractSupport(TopicCommand):
+    """撤回签名: withdraw your own signature."""
+
+    method: ClassVar[str] = "retract_support"
+
+
+class WithdrawTopic(TopicCommand):
+    """撤回议题: withdraw a topic of your own before it is admitted."""
+
+    method: ClassVar[str] = "withdraw_topic"
+
+
+class AdmitTopic(TopicCommand):
+    """受理: admit a topic. `subject` corrects the subject under which it was raised.
+
+    A subject that needs a hearing cannot be replaced by one that needs none.
+    """
+
+    method: ClassVar[str] = "admit_topic"
+    reason: Annotated[str, words(2, 5_000)]
+    subject: Code | None = None
+
+
+class DeclineTopic(TopicCommand):
+    """不予受理: decline a topic, with the reason."""
+
+    method: ClassVar[str] = "decline_topic"
+    reason: Annotated[str, words(2, 5_000)]

@@ -1,0 +1,152 @@
+"""The resolutions of governance, its requests for rolls, and what people are told about votes.
+
+The subject of a resolution is the id of the conference item, its ordering key the case id. Both are the id
+of the roll for a roll. The ordering key of everything about a vote is its id.
+"""
+
+from datetime import date, datetime
+from typing import ClassVar
+from uuid import UUID
+
+import msgspec
+
+from contracts.governance.views.votes import About
+from contracts.vocabulary import RollKind
+
+
+class ResolutionAdopted(msgspec.Struct, frozen=True, kw_only=True):
+    """The joint conference has named a lead department and a date; the case is reopened."""
+
+    type: ClassVar[str] = "governance.resolution.adopted.v1"
+    resolution_id: UUID
+    item_id: UUID
+    meeting_id: UUID
+    case_id: UUID
+    lead: str
+    due_on: date
+    at: datetime
+
+
+class ResolutionDeclined(msgspec.Struct, frozen=True, kw_only=True):
+    """The joint conference has closed the case; its reason is published."""
+
+    type: ClassVar[str] = "governance.resolution.declined.v1"
+    resolution_id: UUID
+    item_id: UUID
+    meeting_id: UUID
+    case_id: UUID
+    at: datetime
+
+
+class ResolutionCertified(msgspec.Struct, frozen=True, kw_only=True):
+    """A resolution with an action for a department, which becomes the case `case_id`.
+
+    `owner_id` is the account that is responsible for the resolution and is asked about the result.
+    """
+
+    type: ClassVar[str] = "governance.resolution.certified.v1"
+    resolution_id: UUID
+    meeting_id: UUID
+    case_id: UUID
+    grid: str
+    category: str
+    owner_id: UUID
+    at: datetime
+
+
+class RollRequested(msgspec.Struct, frozen=True, kw_only=True):
+    """A vote needs the roll 名册 of `place` (a community or a grid) on the day `as_of`."""
+
+    type: ClassVar[str] = "governance.roll.requested.v1"
+    roll_id: UUID
+    vote_id: UUID
+    place: str
+    kind: RollKind
+    as_of: date
+    at: datetime
+
+
+class VoteObjectionAnswered(msgspec.Struct, frozen=True, kw_only=True):
+    """An objection to a roll or a result was answered; `objector_id` is the account that objected."""
+
+    type: ClassVar[str] = "governance.vote.objection_answered.v1"
+    vote_id: UUID
+    objection_id: UUID
+    objector_id: UUID
+    about: About
+    upheld: bool
+    at: datetime
+
+
+class VoteNotCounted(msgspec.Struct, frozen=True, kw_only=True):
+    """A vote of `community` closed a day ago, and nobody has begun to count it. Sent once for each vote."""
+
+    type: ClassVar[str] = "governance.vote.not_counted.v1"
+    vote_id: UUID
+    community: str
+    closed_at: datetime
+    at: datetime
+
+
+class VoterEvent(msgspec.Struct, frozen=True, kw_only=True):
+    """Something that everybody on the roll of a vote is told."""
+
+    type: ClassVar[str]
+    vote_id: UUID
+    roll_id: UUID
+    at: datetime
+
+
+class VoteAnnounced(VoterEvent, frozen=True, kw_only=True):
+    """公告: it is known when the vote opens."""
+
+    type: ClassVar[str] = "governance.vote.announced.v1"
+
+
+class VoteNoticeCorrected(VoterEvent, frozen=True, kw_only=True):
+    """更正公告: the times or the words of a vote have changed."""
+
+    type: ClassVar[str] = "governance.vote.notice_corrected.v1"
+
+
+class VoteNoticeVoided(VoterEvent, frozen=True, kw_only=True):
+    """The notice is void, because an objection to the roll was upheld. The vote will be announced again."""
+
+    type: ClassVar[str] = "governance.vote.notice_voided.v1"
+
+
+class VoteVoided(VoterEvent, frozen=True, kw_only=True):
+    """宣告无效: a vote that had been announced decides nothing."""
+
+    type: ClassVar[str] = "governance.vote.voided.v1"
+
+
+class VoteResultPublished(VoterEvent, frozen=True, kw_only=True):
+    """公示结果: objections are possible from now on. It is sent again after a recount."""
+
+    type: ClassVar[str] = "governance.vote.result_published.v1"
+
+
+class DecisionMoved(msgspec.Struct, frozen=True, kw_only=True):
+    """A topic, a hearing, an assembly or a vote of `community` has taken a step. Single ballots are none."""
+
+    type: ClassVar[str] = "governance.decision.moved.v1"
+    decision_id: UUID
+    community: str
+    at: datetime
+
+
+ALL = (
+    ResolutionAdopted,
+    ResolutionDeclined,
+    ResolutionCertified,
+    RollRequested,
+    VoteObjectionAnswered,
+    VoteNotCounted,
+    VoteAnnounced,
+    VoteNoticeCorrected,
+    VoteNoticeVoided,
+    VoteVoided,
+    VoteResultPublished,
+    DecisionMoved,
+)

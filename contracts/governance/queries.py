@@ -1,0 +1,314 @@
+"""Queries about the conference, topics, hearings, assemblies, tasks, rules, votes and funds."""
+
+from datetime import date
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+import msgspec
+
+from contracts.governance.views.assemblies import AssemblyPage, AssemblyView, WorkPage
+from contracts.governance.views.conference import Agenda
+from contracts.governance.views.elections import Mandates
+from contracts.governance.views.funds import Accounts, Balances, CivicEffects
+from contracts.governance.views.hearings import Draw, HearingActions, HearingPage, HearingView, Registrations
+from contracts.governance.views.paper import Slips
+from contracts.governance.views.privacy import OwnStatements, OwnVotes
+from contracts.governance.views.rules import Counts, DecisionRules, Verdict
+from contracts.governance.views.tasks import EntryList, TaskPage
+from contracts.governance.views.topics import Subjects, TopicActions, TopicPage, TopicView
+from contracts.governance.views.votes import (
+    Audience,
+    BundlePart,
+    BundleView,
+    Entitlements,
+    Objections,
+    VoteActions,
+    VotePage,
+    VoteView,
+)
+from contracts.limits import Code, Cursor, PageSize, limited
+from contracts.registry.events import ReorganisationInForce
+from contracts.rpc import A, Query
+
+
+class GovernanceQuery(Query[A]):
+    """A query that governance answers."""
+
+    service: ClassVar[str] = "governance"
+
+
+class CommunityList(GovernanceQuery[A]):
+    """A page of a public list, newest first, of one community or of all."""
+
+    community: Code | None = None
+    cursor: Cursor | None = None
+    limit: PageSize = 20
+
+
+class GetAgenda(GovernanceQuery[Agenda]):
+    """The items that wait for a joint conference, and the conferences."""
+
+    method: ClassVar[str] = "agenda"
+
+
+class ListSubjects(GovernanceQuery[Subjects]):
+    """The subjects that a topic can have."""
+
+    method: ClassVar[str] = "subjects"
+
+
+class ListTopics(CommunityList[TopicPage]):
+    """The topics that were admitted."""
+
+    method: ClassVar[str] = "topics"
+
+
+class GetTopic(GovernanceQuery[TopicView]):
+    """A topic that was admitted."""
+
+    method: ClassVar[str] = "topic"
+    topic_id: UUID
+
+
+class ListTopicActions(GovernanceQuery[TopicActions]):
+    """What the caller may do with a topic."""
+
+    method: ClassVar[str] = "topic_actions"
+    topic_id: UUID
+
+
+class ListTopicsOfCommunity(GovernanceQuery[TopicPage]):
+    """Every topic of the caller's own community, those that are not admitted included."""
+
+    method: ClassVar[str] = "topics_of_community"
+    community: Code
+    cursor: Cursor | None = None
+    limit: PageSize = 20
+
+
+class ListHearings(CommunityList[HearingPage]):
+    """The hearings that were noticed."""
+
+    method: ClassVar[str] = "hearings"
+
+
+class ListHearingDrafts(GovernanceQuery[HearingPage]):
+    """The hearings of the caller's community that are not noticed yet."""
+
+    method: ClassVar[str] = "hearing_drafts"
+    cursor: Cursor | None = None
+    limit: PageSize = 20
+
+
+class GetHearing(GovernanceQuery[HearingView]):
+    """A hearing that was noticed."""
+
+    method: ClassVar[str] = "hearing"
+    hearing_id: UUID
+
+
+class ListHearingActions(GovernanceQuery[HearingActions]):
+    """The steps that the caller may take with a hearing, and what each still lacks."""
+
+    method: ClassVar[str] = "hearing_actions"
+    hearing_id: UUID
+
+
+class GetDraw(GovernanceQuery[Draw]):
+    """Everything that is needed to repeat the draw of a hearing's panel."""
+
+    method: ClassVar[str] = "hearing_draw"
+    hearing_id: UUID
+
+
+class ListRegistrations(GovernanceQuery[Registrations]):
+    """The caller's own registration for a hearing; all of them for those who run it."""
+
+    method: ClassVar[str] = "hearing_registrations"
+    hearing_id: UUID
+
+
+class ListAssemblies(CommunityList[AssemblyPage]):
+    """The assemblies."""
+
+    method: ClassVar[str] = "assemblies"
+
+
+class GetAssembly(GovernanceQuery[AssemblyView]):
+    """An assembly with the work that it has led to."""
+
+    method: ClassVar[str] = "assembly"
+    assembly_id: UUID
+
+
+class GetEntryList(GovernanceQuery[EntryList]):
+    """The tasks that departments may give to residents' committees."""
+
+    method: ClassVar[str] = "entry_list"
+
+
+class ListTasks(CommunityList[TaskPage]):
+    """The tasks that departments have given to residents' committees."""
+
+    method: ClassVar[str] = "tasks"
+    department: Code | None = None
+
+
+class ListDecidedWork(CommunityList[WorkPage]):
+    """The work that decisions have led to."""
+
+    method: ClassVar[str] = "decided_work"
+
+
+class ListDecisionRules(GovernanceQuery[DecisionRules]):
+    """The decision rules that are in force on a day, today by default."""
+
+    method: ClassVar[str] = "decision_rules"
+    on: date | None = None
+
+
+class JudgeCounts(GovernanceQuery[Verdict]):
+    """The outcome that a rule gives for these counts."""
+
+    method: ClassVar[str] = "rule_outcome"
+    code: str
+    counts: Counts
+
+
+class ListVotes(GovernanceQuery[VotePage]):
+    """A page of votes, newest first."""
+
+    method: ClassVar[str] = "list_votes"
+    community: Code | None = None
+    state: Code | None = None
+    cursor: Cursor | None = None
+    limit: PageSize = 20
+
+
+class ListVotesForCaller(GovernanceQuery[VotePage]):
+    """A page of the votes of your community and of those on whose roll you are, newest first."""
+
+    method: ClassVar[str] = "votes_for_caller"
+    cursor: Cursor | None = None
+    limit: PageSize = 20
+
+
+class ListOwnVotes(GovernanceQuery[OwnVotes]):
+    """The votes that the caller is on the roll of."""
+
+    method: ClassVar[str] = "own_votes"
+
+
+class ListOwnStatements(GovernanceQuery[OwnStatements]):
+    """The topics, opinions at hearings and objections that the caller has written."""
+
+    method: ClassVar[str] = "own_statements"
+
+
+class GetVote(GovernanceQuery[VoteView]):
+    """A vote as it is published."""
+
+    method: ClassVar[str] = "get_vote"
+    vote_id: UUID
+
+
+class ListVoteActions(GovernanceQuery[VoteActions]):
+    """The steps that the caller may take with a vote, and what each still lacks."""
+
+    method: ClassVar[str] = "vote_actions"
+    vote_id: UUID
+
+
+class ListEntitlements(GovernanceQuery[Entitlements]):
+    """The entitlements that the caller can use in a vote."""
+
+    method: ClassVar[str] = "entitlements"
+    vote_id: UUID
+
+
+class ListMandates(GovernanceQuery[Mandates]):
+    """The mandates of a vote."""
+
+    method: ClassVar[str] = "mandates"
+    vote_id: UUID
+
+
+class ListObjections(GovernanceQuery[Objections]):
+    """The objections to a vote that the caller may read."""
+
+    method: ClassVar[str] = "objections"
+    vote_id: UUID
+
+
+class ListSlips(GovernanceQuery[Slips]):
+    """The paper ballots of a vote that were entered, and how many are settled."""
+
+    method: ClassVar[str] = "slips"
+    vote_id: UUID
+
+
+class GetBundle(GovernanceQuery[BundleView]):
+    """The digest, the size and the parts of a vote's signed bundle."""
+
+    method: ClassVar[str] = "vote_bundle"
+    vote_id: UUID
+    audience: Audience
+
+
+class GetBundlePart(GovernanceQuery[BundlePart]):
+    """A part of a bundle's file; the first has the number 0."""
+
+    method: ClassVar[str] = "vote_bundle_part"
+    vote_id: UUID
+    audience: Audience
+    number: int
+
+
+class ReferenceCounts(msgspec.Struct, frozen=True, kw_only=True):
+    """The numbers of mirrored records. A new cell is ready when none is zero."""
+
+    departments: int
+    grids: int
+    categories: int
+
+
+class CountReferences(GovernanceQuery[ReferenceCounts]):
+    """How many departments, grids and categories are mirrored."""
+
+    method: ClassVar[str] = "reference_counts"
+
+
+_Year = Annotated[int, limited(minimum=2000, maximum=2099)]
+
+
+class ListBalances(GovernanceQuery[Balances]):
+    """The work budget and the balance of each community."""
+
+    method: ClassVar[str] = "balances"
+
+
+class GetAccounts(GovernanceQuery[Accounts]):
+    """A community's accounts in a year, this one by default. Payments to persons show their amount only."""
+
+    method: ClassVar[str] = "accounts"
+    code: Code
+    year: _Year | None = None
+    cursor: Cursor | None = None
+    limit: PageSize = 50
+
+
+class GetBooks(GovernanceQuery[Accounts]):
+    """The same with the payments to persons, for the community's committee and for inspectors."""
+
+    method: ClassVar[str] = "books"
+    code: Code
+    year: _Year | None = None
+    cursor: Cursor | None = None
+    limit: PageSize = 50
+
+
+class GetCivicEffects(GovernanceQuery[CivicEffects]):
+    """What a reorganisation does, or has done, to money and decisions."""
+
+    method: ClassVar[str] = "civic_effects"
+    event: ReorganisationInForce

@@ -1,0 +1,1 @@
+"""The views and receipts with which governance answers, by subject."""

@@ -1,0 +1,140 @@
+"""Views of assemblies 居民会议 and the work that follows from decisions."""
+
+from datetime import date, datetime
+from enum import StrEnum
+from uuid import UUID
+
+import msgspec
+
+from contracts.governance.views.rules import Counts, Judged
+
+
+class AssemblyState(StrEnum):
+    """The state of an assembly."""
+
+    CONVENED = "convened"  # 已召集
+    ADJOURNED = "adjourned"  # 已改期
+    OPEN = "open"  # 会议中
+    CLOSED = "closed"  # 已闭会
+    PUBLISHED = "published"  # 结果公示中
+    CERTIFIED = "certified"  # 已确认
+    CANCELLED = "cancelled"  # 已取消
+
+
+class AssemblyReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The state of an assembly after a command."""
+
+    assembly_id: UUID
+    state: AssemblyState
+    version: int
+
+
+class EarlierHands(msgspec.Struct, frozen=True, kw_only=True):
+    """Numbers that were corrected: when, why, and after which objection."""
+
+    present: int
+    yes: int
+    no: int
+    abstain: int
+    passed: bool
+    decided_by: str
+    corrected_at: datetime
+    reason: str
+    objection_id: UUID | None = None
+
+
+class PointView(msgspec.Struct, frozen=True, kw_only=True):
+    """A point of the agenda and its result.
+
+    `decided_by` names the inequality with both sides: `2y > p: 74 > 61`.
+    `passed` is null until the point was voted on. `earlier` has the numbers that were corrected.
+    """
+
+    point_id: UUID
+    question: str
+    topic_id: UUID | None
+    yes: int | None
+    no: int | None
+    abstain: int | None
+    passed: bool | None
+    decided_by: str | None
+    inequalities: tuple[Judged, ...]
+    resolution: str | None
+    owner: str | None
+    due_on: date | None
+    earlier: tuple[EarlierHands, ...] = ()
+    topic_subject: str | None = None
+
+
+class AssemblyObjectionView(msgspec.Struct, frozen=True, kw_only=True):
+    """An anonymous objection to the result, and its answer."""
+
+    objection_id: UUID
+    at: datetime
+    text: str
+    answer: str | None
+    upheld: bool | None = None
+
+
+class AssemblySummary(msgspec.Struct, frozen=True, kw_only=True):
+    """An assembly in a list. `present` is null until attendance was recorded."""
+
+    assembly_id: UUID
+    community: str
+    title: str
+    state: AssemblyState
+    rule: str
+    rule_hash: str
+    sitting: int
+    convened_at: datetime
+    held_at: datetime
+    venue: str
+    present: int | None
+    published_at: datetime | None
+    certifiable_from: datetime | None
+
+
+class WorkView(msgspec.Struct, frozen=True, kw_only=True):
+    """An action that was decided, and its case. `origin` is the kind of the decision, `origin_id` its id.
+
+    `number` and `case_state` are null until intake has created the case.
+    """
+
+    case_id: UUID
+    resolution_id: UUID
+    origin: str
+    origin_id: UUID
+    community: str
+    grid: str
+    category: str
+    text: str
+    due_on: date | None
+    certified_at: datetime
+    number: str | None
+    case_state: str | None
+    moved_at: datetime | None
+    done: bool
+
+
+class WorkPage(msgspec.Struct, frozen=True, kw_only=True):
+    """A page of decided work, newest first."""
+
+    items: tuple[WorkView, ...]
+    next_cursor: str | None
+
+
+class AssemblyView(AssemblySummary, frozen=True, kw_only=True):
+    """An assembly as it is published."""
+
+    counts: Counts
+    agenda: tuple[PointView, ...]
+    objections: tuple[AssemblyObjectionView, ...]
+    reason: str | None
+    work: tuple[WorkView, ...]
+
+
+class AssemblyPage(msgspec.Struct, frozen=True, kw_only=True):
+    """A page of assemblies, newest first."""
+
+    items: tuple[AssemblySummary, ...]
+    next_cursor: str | None

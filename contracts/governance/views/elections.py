@@ -1,0 +1,65 @@
+"""Views of elections 选举."""
+
+from enum import StrEnum
+from uuid import UUID
+
+import msgspec
+
+from contracts.governance.views.rules import Outcome, Subject
+
+ELECTING = frozenset({Subject.ELECTION, Subject.RUN_OFF})
+
+
+class NominatedBy(StrEnum):
+    """Who has nominated a candidate."""
+
+    PARTY = "party"  # 社区党组织
+    ELECTORS = "electors"  # 十名以上选民联合
+
+
+class CandidateView(msgspec.Struct, frozen=True, kw_only=True):
+    """A candidate as published; `nominators` is the number of electors who nominated them."""
+
+    code: str
+    name: str
+    nominated_by: NominatedBy
+    nominators: int
+    withdrawn: bool = False
+
+
+class MandateView(msgspec.Struct, frozen=True, kw_only=True):
+    """A mandate as published: the names of the elector who is away and of the one who votes instead."""
+
+    giver: str
+    holder: str
+
+
+class Mandates(msgspec.Struct, frozen=True, kw_only=True):
+    """The mandates of a vote, in the order of their holders."""
+
+    vote_id: UUID
+    items: tuple[MandateView, ...]
+
+
+class Elected(msgspec.Struct, frozen=True, kw_only=True):
+    """The outcome of an election; `decided_by` says whether enough electors took part.
+
+    Candidates are named by their codes, those with most ballots first. `tied` have the same number of
+    ballots for the last seats and go to a run-off 再次投票; `vacant` counts the seats that are not filled,
+    theirs included.
+    """
+
+    valid: bool
+    decided_by: str
+    elected: tuple[str, ...]
+    tied: tuple[str, ...]
+    vacant: int
+    candidates: dict[str, Outcome]
+
+
+class RunOff(msgspec.Struct, frozen=True, kw_only=True):
+    """A further election 另行选举: its rule, its seats and its candidates, those with most ballots first."""
+
+    rule: str
+    candidates: tuple[str, ...]
+    seats: int

@@ -1,0 +1,133 @@
+"""Views of community funds 费随事转, in whole fen."""
+
+from datetime import date
+from enum import StrEnum
+from uuid import UUID
+
+import msgspec
+
+
+class Fund(StrEnum):
+    """What money may be spent on. The first two are the work budget."""
+
+    WORK = "work"  # 日常工作
+    PARTY = "party"  # 基层党建
+    TASK = "task"  # 委托事项
+
+
+class EntryKind(StrEnum):
+    """Why money has moved."""
+
+    BUDGET = "budget"  # 工作经费
+    ARRIVAL = "arrival"  # 事项经费到账
+    SPENDING = "spending"  # 支出
+    RETURN = "return"  # 退回结余
+    REORGANISATION = "reorganisation"  # 区划调整划转
+
+
+class LedgerReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The id of a new entry of the ledger."""
+
+    entry_id: UUID
+
+
+class FundStatement(msgspec.Struct, frozen=True, kw_only=True):
+    """A fund in a year: opening + received - paid = closing."""
+
+    fund: Fund
+    opening_fen: int
+    received_fen: int
+    paid_fen: int
+    closing_fen: int
+
+
+class TaskMoney(msgspec.Struct, frozen=True, kw_only=True):
+    """A task with the money that was promised by `funding_on`, what has arrived, and what is left of it."""
+
+    task_id: UUID
+    department: str
+    text: str
+    funding_fen: int
+    funding_on: date
+    arrived_fen: int
+    left_fen: int
+    late: bool
+    paused: bool
+
+
+class LedgerLine(msgspec.Struct, frozen=True, kw_only=True):
+    """Money that a community has received (positive) or paid; `other` is a community or a department."""
+
+    entry_id: UUID
+    day: date
+    kind: EntryKind
+    fund: Fund
+    amount_fen: int
+    other: str | None
+    purpose: str | None
+    payee: str | None
+    to_person: bool
+    document: str | None
+    reverses: UUID | None
+    is_reversed: bool
+
+
+class Accounts(msgspec.Struct, frozen=True, kw_only=True):
+    """The accounts of a community in a year 居务公开, with a page of its lines, newest first.
+
+    `budget_fen` is the year's work budget, with what a reorganisation has brought or taken. Of `due_fen`, the
+    money of tasks that was due in the year or has come early, `on_time_fen` arrived by its day.
+    """
+
+    community: str
+    year: int
+    budget_fen: int
+    party_fen: int
+    due_fen: int
+    on_time_fen: int
+    funds: tuple[FundStatement, ...]
+    tasks: tuple[TaskMoney, ...]
+    items: tuple[LedgerLine, ...]
+    next_cursor: str | None
+
+
+class Balance(msgspec.Struct, frozen=True, kw_only=True):
+    """A community's work budget of this year, and all that it holds."""
+
+    community: str
+    budget_fen: int
+    balance_fen: int
+
+
+class Balances(msgspec.Struct, frozen=True, kw_only=True):
+    """Every community that has had money. Together they hold `received_fen` - `paid_fen`."""
+
+    year: int
+    received_fen: int
+    paid_fen: int
+    items: tuple[Balance, ...]
+
+
+class FundsChange(msgspec.Struct, frozen=True, kw_only=True):
+    """What a community holds before and after a reorganisation."""
+
+    community: str
+    before_fen: int
+    after_fen: int
+
+
+class UnderWay(msgspec.Struct, frozen=True, kw_only=True):
+    """A `topic`, `hearing`, `assembly` or `vote` that the committee of `heir` has to finish."""
+
+    kind: str
+    about: UUID
+    title: str
+    community: str
+    heir: str
+
+
+class CivicEffects(msgspec.Struct, frozen=True, kw_only=True):
+    """What a reorganisation does to money, and to the decisions under way if it is not in force yet."""
+
+    funds: tuple[FundsChange, ...]
+    under_way: tuple[UnderWay, ...]

@@ -1,0 +1,90 @@
+"""Views of paper ballots."""
+
+from datetime import datetime
+from enum import StrEnum
+from uuid import UUID
+
+import msgspec
+
+
+class PaperChannel(StrEnum):
+    """The way in which a paper ballot was handed in."""
+
+    PAPER = "paper"  # 纸质: brought in an envelope, or collected by the mobile box
+    COUNTER = "counter"  # 窗口: filled in at the service centre
+
+
+class SlipStage(StrEnum):
+    """The state of a slip."""
+
+    ENTERED_ONCE = "entered_once"  # 已录一次
+    DISPUTED = "disputed"  # 两次不一致
+    SETTLED = "settled"  # 已确定
+
+
+class HandInReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The entitlement whose envelope was handed in."""
+
+    vote_id: UUID
+    entitlement_id: UUID
+    channel: PaperChannel
+
+
+class SlipReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """A slip and its state."""
+
+    vote_id: UUID
+    number: int | None
+    entitlement_id: UUID | None
+    stage: SlipStage
+
+
+class HandOutReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """How many paper ballots of a vote were handed out."""
+
+    vote_id: UUID
+    handed_out: int
+
+
+class Entered(msgspec.Struct, frozen=True, kw_only=True):
+    """The entry of one of two clerks, shown if they differ."""
+
+    choice: tuple[str, ...]
+    scan_sha256: str
+
+
+class SlipView(SlipReceipt, frozen=True, kw_only=True):
+    """A slip in the list. `mine` says whether the caller has entered it.
+
+    `entries` are shown only if they differ. After a recount, `misread` says that the slip says something else
+    than was counted before; it is shown once the slip is settled again.
+    """
+
+    mine: bool
+    entries: tuple[Entered, ...]
+    misread: bool = False
+
+
+class CorrectedHandIn(msgspec.Struct, frozen=True, kw_only=True):
+    """An envelope that had been registered for the wrong entitlement."""
+
+    entitlement_id: UUID
+    instead: UUID | None
+    reason: str
+    at: datetime
+
+
+class Slips(msgspec.Struct, frozen=True, kw_only=True):
+    """The slips of a vote that were entered, and the numbers of envelopes and of settled slips.
+
+    `corrected` lists the envelopes that had been registered for somebody else. `invalid` counts the settled
+    slips without a valid choice. `handed_out` is null until it is recorded.
+    """
+
+    vote_id: UUID
+    handed_in: int
+    settled: int
+    items: tuple[SlipView, ...]
+    corrected: tuple[CorrectedHandIn, ...] = ()
+    invalid: int = 0
+    handed_out: int | None = None

@@ -1,0 +1,80 @@
+"""Views of topics 议题 that residents decide on."""
+
+from datetime import datetime
+from enum import StrEnum
+from uuid import UUID
+
+import msgspec
+
+from contracts.governance.views.actions import DecisionAction
+
+
+class TopicState(StrEnum):
+    """The state of a topic."""
+
+    RAISED = "raised"  # 已提出
+    ADMITTED = "admitted"  # 已受理
+    DECLINED = "declined"  # 不予受理
+    WITHDRAWN = "withdrawn"  # 已撤回
+    DECIDED = "decided"  # 已议决
+
+
+class TopicReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The state of a topic after a command."""
+
+    topic_id: UUID
+    state: TopicState
+    supporters: int
+    hearing_required: bool
+    version: int
+
+
+class TopicView(msgspec.Struct, frozen=True, kw_only=True):
+    """A topic without any name. `raised_by` is a role; `may_be_decided` says whether it can go to a vote.
+
+    `hearing_id` is the hearing whose report was published.
+    """
+
+    topic_id: UUID
+    community: str
+    subject: str
+    title: str
+    text: str
+    state: TopicState
+    raised_by: str
+    raised_at: datetime
+    supporters: int
+    hearing_required: bool
+    may_be_decided: bool
+    hearing_id: UUID | None = None
+    case_id: UUID | None = None
+    reason: str | None = None
+
+
+class TopicActions(msgspec.Struct, frozen=True, kw_only=True):
+    """What the caller may do with a topic; `hear` is to draft its hearing."""
+
+    topic_id: UUID
+    actions: tuple[DecisionAction, ...]
+
+
+class TopicPage(msgspec.Struct, frozen=True, kw_only=True):
+    """A page of topics, newest first."""
+
+    items: tuple[TopicView, ...]
+    next_cursor: str | None
+
+
+class SubjectView(msgspec.Struct, frozen=True, kw_only=True):
+    """A subject of topics. `hearing` says whether a decision needs a hearing first."""
+
+    code: str
+    name_zh: str
+    name_en: str
+    hearing: bool
+
+
+class Subjects(msgspec.Struct, frozen=True, kw_only=True):
+    """All subjects, in the order of the official list."""
+
+    items: tuple[SubjectView, ...]

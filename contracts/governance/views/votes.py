@@ -1,0 +1,311 @@
+"""Views of votes 表决."""
+
+from datetime import date, datetime
+from enum import StrEnum
+from uuid import UUID
+
+import msgspec
+
+from contracts.governance.views.actions import DecisionAction
+from contracts.governance.views.elections import CandidateView, Elected, RunOff
+from contracts.governance.views.rules import DecisionRule, Outcome, Subject
+from contracts.vocabulary import RollKind
+
+
+class BallotMode(StrEnum):
+    """Whether it is published who voted how. docs/user/ballot-secrecy.md has the limits of each mode."""
+
+    OPEN = "open"  # 记名
+    SECRET = "secret"  # 无记名  # noqa: S105 - a mode, nobody's secret
+
+
+class Standing(StrEnum):
+    """How a ballot counts."""
+
+    COUNTED = "counted"  # 已计入
+    QUARANTINED = "quarantined"  # 存疑: co-owners disagree, and count as absent
+    AGREED = "agreed"  # 已一致: counts by the other co-owner's ballot, and has no receipt of its own
+
+
+class CoOwner(StrEnum):
+    """What a co-owner has done with an entitlement of an open vote that the caller can still react to."""
+
+    VOTED = "voted"  # 已投票: whoever chooses otherwise contradicts them
+    DISAGREES = "disagrees"  # 意见不同: whoever chooses the same as the other agrees
+
+
+class About(StrEnum):
+    """The object of an objection."""
+
+    ROLL = "roll"  # 名册
+    RESULT = "result"  # 结果
+
+
+class VoteReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The state of a vote after a command."""
+
+    vote_id: UUID
+    state: str
+    version: int
+
+
+class CertifiedVote(VoteReceipt, frozen=True, kw_only=True):
+    """The state of a certified vote, and the cases that it has become."""
+
+    cases: tuple[UUID, ...]
+
+
+class ObjectionReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """An objection; `upheld` is None until it is answered."""
+
+    objection_id: UUID
+    vote_id: UUID
+    about: About
+    upheld: bool | None
+
+
+class BallotReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The receipt of a ballot, without its choice."""
+
+    vote_id: UUID
+    entitlement_id: UUID
+    standing: Standing
+
+
+class RollView(msgspec.Struct, frozen=True, kw_only=True):
+    """The roll of a vote: number of entries, area and root (hex). `fault` says why it cannot be used."""
+
+    roll_id: UUID
+    kind: RollKind
+    as_of: date
+    count: int | None
+    area_hundredths_m2: int | None
+    root: str | None
+    fault: str | None
+    answered_at: datetime | None
+    frozen_at: datetime | None
+
+
+class VoteStep(msgspec.Struct, frozen=True, kw_only=True):
+    """A step in the history of a vote."""
+
+    at: datetime
+    step: str
+    state: str
+
+
+class Totals(msgspec.Struct, frozen=True, kw_only=True):
+    """The totals of a vote: ballots and areas (0.01 m2), by option.
+
+    `quarantined` entitlements count as absent. `invalid` ballots count as taking part, without a valid
+    choice.
+    """
+
+    roll: int
+    roll_area_hundredths_m2: int
+    ballots: int
+    ballots_area_hundredths_m2: int
+    options: dict[str, int]
+    options_area_hundredths_m2: dict[str, int]
+    invalid: int
+    quarantined: int
+
+
+class EarlierCount(msgspec.Struct, frozen=True, kw_only=True):
+    """A count that was replaced. `digest` is that of its bundle, null if none had been signed."""
+
+    counted_at: datetime
+    digest: str | None = None
+    totals: Totals | None = None
+    outcome: Outcome | None = None
+    elected: Elected | None = None
+
+
+class EarlierNotice(msgspec.Struct, frozen=True, kw_only=True):
+    """A notice that was replaced."""
+
+    title: str
+    text: str
+    opens_at: datetime
+    closes_at: datetime
+    extended_until: datetime | None = None
+
+
+class VoteCorrection(msgspec.Struct, frozen=True, kw_only=True):
+    """What was corrected in a vote, a `count` or its `notice`, when and by whose decision.
+
+    `objection_id` is the objection behind it.
+
+    `decided_at` and `decided_by` are null if nobody decided it: somebody has changed ballots in the database.
+    """
+
+    decided_at: datetime | None = None
+    decided_by: str | None = None
+    objection_id: UUID | None = None
+    reason: str | None = None
+    count: EarlierCount | None = None
+    notice: EarlierNotice | None = None
+
+
+class VoteItem(msgspec.Struct, frozen=True, kw_only=True):
+    """Work that a certified vote has given to a department, and its case."""
+
+    case_id: UUID
+    grid: str
+    category: str
+    text: str
+
+
+class AnsweredObjection(msgspec.Struct, frozen=True, kw_only=True):
+    """An objection as published: without its text, but with its answer.
+
+    `due_at` is when the answer is due, null if the rule sets no time for it.
+    """
+
+    objection_id: UUID
+    about: About
+    raised_at: datetime
+    due_at: datetime | None
+    upheld: bool | None
+    reason: str | None
+    answered_at: datetime | None
+
+
+class ObjectionView(AnsweredObjection, frozen=True, kw_only=True):
+    """An objection with its text, for the author and for those who answer it.
+
+    Only the committee, which answers it, sees the `objector_id`.
+    """
+
+    text: str
+    mine: bool
+    objector_id: UUID | None = None
+
+
+class Objections(msgspec.Struct, frozen=True, kw_only=True):
+    """The objections that the caller may read, oldest first."""
+
+    items: tuple[ObjectionView, ...]
+
+
+class VoteSummary(msgspec.Struct, frozen=True, kw_only=True):
+    """A vote in a list, with totals and outcome once they are published."""
+
+    vote_id: UUID
+    place: str
+    community: str
+    subject: Subject
+    roll_kind: RollKind
+    mode: BallotMode
+    title: str
+    state: str
+    rule: str | None
+    drafted_at: datetime
+    opens_at: datetime | None
+    closes_at: datetime | None
+    published_at: datetime | None
+    totals: Totals | None
+    outcome: Outcome | None
+
+
+class VoteView(VoteSummary, frozen=True, kw_only=True):
+    """A vote as published. An election also has `elected`, and the `run_off` that follows from it.
+
+    `roll_objections_until` is when the time for objections to the published roll ends. `doubted_subjects` are
+    the listed subjects that the question's words suggest although the committee has named another one.
+    """
+
+    text: str
+    options: tuple[str, ...]
+    seats: int
+    important: bool
+    studied_on: date | None
+    topic_id: UUID | None
+    repeats: UUID | None
+    rule_data: DecisionRule | None
+    rule_hash: str | None
+    roll: RollView | None
+    extended_until: datetime | None
+    participated: int
+    void_reason: str | None
+    run_off_of: UUID | None
+    candidates: tuple[CandidateView, ...]
+    elected: Elected | None
+    run_off: RunOff | None
+    items: tuple[VoteItem, ...]
+    objections: tuple[AnsweredObjection, ...]
+    steps: tuple[VoteStep, ...]
+    version: int
+    corrections: tuple[VoteCorrection, ...] = ()
+    topic_subject: str | None = None
+    doubted_subjects: tuple[str, ...] = ()
+    roll_objections_until: datetime | None = None
+
+
+class VoteActions(msgspec.Struct, frozen=True, kw_only=True):
+    """The steps that the caller may take with a vote.
+
+    `next` leads on; it is null while the vote waits, and at its end.
+    """
+
+    vote_id: UUID
+    version: int
+    next: str | None
+    actions: tuple[DecisionAction, ...]
+
+
+class VotePage(msgspec.Struct, frozen=True, kw_only=True):
+    """A page of votes, newest first."""
+
+    items: tuple[VoteSummary, ...]
+    next_cursor: str | None
+
+
+class EntitlementView(msgspec.Struct, frozen=True, kw_only=True):
+    """An entitlement that the caller can use. `participated` says whether any elector has used it already.
+
+    `by_mandate` says whether it belongs to another elector, who is away. With a `co_owner` you can vote all
+    the same.
+    """
+
+    entitlement_id: UUID
+    area_hundredths_m2: int
+    participated: bool
+    by_mandate: bool
+    co_owner: CoOwner | None = None
+
+
+class Entitlements(msgspec.Struct, frozen=True, kw_only=True):
+    """The caller's entitlements in a vote."""
+
+    vote_id: UUID
+    items: tuple[EntitlementView, ...]
+
+
+class Audience(StrEnum):
+    """The readers of a bundle. Only electors get the ballots of an open vote."""
+
+    PUBLIC = "public"  # 公众
+    ELECTORS = "electors"  # 本次表决的表决权人
+
+
+class BundleView(msgspec.Struct, frozen=True, kw_only=True):
+    """The hashes (hex) of a bundle that the notice board shows, and the size and number of parts of its file.
+
+    `digest` covers everything that was signed, `sha256` the bytes of the file.
+    """
+
+    vote_id: UUID
+    audience: Audience
+    digest: str
+    ballots_root: str
+    key: str
+    sha256: str
+    size_bytes: int
+    parts: int
+
+
+class BundlePart(msgspec.Struct, frozen=True, kw_only=True):
+    """A part of a bundle's file."""
+
+    content: bytes

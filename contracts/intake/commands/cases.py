@@ -1,0 +1,336 @@
+"""Commands on cases."""
+
+from datetime import datetime
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+from msgspec import UNSET, UnsetType
+
+from contracts.intake.views.cases import CaseReceipt, Channel
+from contracts.limits import (
+    LONGEST_PLACE,
+    LONGEST_TEXT,
+    Code,
+    DoneAt,
+    Version,
+    described,
+    limited,
+    one_of,
+    words,
+)
+from contracts.rpc import A, Command
+from contracts.vocabulary import Evidence, LawfulChannel, Point, RefusalReason
+
+_PersonsChannel = Annotated[Channel, one_of(*(each for each in Channel if each is not Channel.MEETING))]
+_Words = Annotated[str, words(1, LONGEST_TEXT)]
+_Address = Annotated[str, words(0, LONGEST_PLACE)]
+_AfarReason = Annotated[
+    str, words(1, LONGEST_TEXT, more=", shown on the timeline: why you check from afar or without a position")
+]
+
+
+class IntakeCommand(Command[A]):
+    """A command that intake carries out."""
+
+    service: ClassVar[str] = "intake"
+
+
+class CaseCommand(IntakeCommand[CaseReceipt]):
+    """A command on one case."""
+
+    command_id: UUID
+    case_id: UUID
+
+
+class ReportCase(CaseCommand):
+    """上报: report a case. With a category it is classified at once, unless a life is in danger.
+
+    Without a `grid`, it is that of the `building` (`GET /reference/places`), else that of the `point`, else
+    that of the position in a photo, else that of your home.
+    """
+
+    method: ClassVar[str] = "report_case"
+    worked_out: ClassVar[tuple[str, ...]] = ("found_grid",)
+    grid: Code | UnsetType | None = UNSET
+    text: Annotated[
+        str, words(0, LONGEST_TEXT, more="; a danger needs none, nor does a photo or video with a category")
+    ] = ""
+    occurred_at: datetime
+    channel: _PersonsChannel
+    category: Code | None = None
+    point: Point | None = None
+    address: _Address = ""
+    evidence: tuple[Evidence, ...] = ()
+    anonymous: bool = False
+    building: Code | UnsetType | None = UNSET
+    found_grid: Code | UnsetType = UNSET
+    caller: (
+        Annotated[
+            UUID,
+            described(
+                "For whom the hotline or a clerk reports: a resident found by `POST /people/callers`, or "
+                "somebody noted by `POST /people/callers/notes`."
+            ),
+        ]
+        | UnsetType
+        | None
+    ) = UNSET
+
+    danger: (
+        Annotated[
+            bool,
+            described(
+                "Whether somebody's life is in danger now. The guidance centre then reads the report first; "
+                "only one with an urgent category goes to its department at once."
+            ),
+        ]
+        | UnsetType
+        | None
+    ) = UNSET
+
+    confidential: (
+        Annotated[
+            bool,
+            described(
+                "保密: only the reporter, dispatchers and inspectors read the report; others get what a "
+                "dispatcher writes in its place. Unless it is urgent or a danger, it waits for a dispatcher "
+                "even with a category. `anonymous` alone does not make it so; the category 检举控告 does."
+            ),
+        ]
+        | UnsetType
+        | None
+    ) = UNSET
+
+    @property
+    def grid_code(self) -> str | None:
+        """The grid that the reporter names, else the one that was found."""
+        return self.grid or self.found_grid or None
+
+
+class SettleOnSpot(CaseCommand):
+    """当场解决: report a small matter and settle it at once; it is counted apart.
+
+    Photos show it before and after if its category has `photos`.
+    """
+
+    method: ClassVar[str] = "settle_on_spot"
+    grid: Code
+    category: Code
+    text: Annotated[str, words(0, LONGEST_TEXT, more="; with a photo, none are needed")] = ""
+    occurred_at: datetime
+    before: tuple[Evidence, ...]
+    after: tuple[Evidence, ...]
+    confirmed: Annotated[bool, described("Whether the resident confirms that it is settled.")]
+    point: Point | None = None
+    address: _Address = ""
+
+
+class WithdrawCase(CaseCommand):
+    """撤回: withdraw your report before it is classified."""
+
+    method: ClassVar[str] = "withdraw_case"
+    expected_version: Version | None = None
+
+
+class AskReporter(CaseCommand):
+    """Ask the reporter a question; the case waits two working days for the answer."""
+
+    method: ClassVar[str] = "ask_reporter"
+    question: _Words
+    expected_version: Version | None = None
+
+
+class AnswerQuestion(CaseCommand):
+    """Answer the question that you were asked, with words, photos or both."""
+
+    method: ClassVar[str] = "answer_question"
+    text: Annotated[str, words(0, LONGEST_TEXT, more="; with an attachment, none are needed")] = ""
+    evidence: tuple[Evidence, ...] = ()
+    expected_version: Version | None = None
+
+
+class AddEvidence(CaseCommand):
+    """补充佐证: add photos, videos or documents to a case that is not archived; it keeps its state.
+
+    For the reporter, the grid worker and the clerk of the place, the dispatcher, and the departments that
+    handle the case.
+    """
+
+    method: ClassVar[str] = "add_evidence"
+    evidence: tuple[Evidence, ...] = ()
+    expected_version: Version | None = None
+
+
+class CorrectPlace(CaseCommand):
+    """更正地点: correct the point, the address or the grid of an open case; what is left out stays."""
+
+    method: ClassVar[str] = "correct_place"
+    reason: _Words
+    point: Point | None = None
+    address: _Address | None = None
+    grid: Code | None = None
+    expected_version: Version | None = None
+
+
+class SupportCase(CaseCommand):
+    """附议: join an open case about an event or a component instead of reporting it again.
+
+    You can follow the case and are told what becomes of it. Joining again changes nothing.
+    """
+
+    method: ClassVar[str] = "support_case"
+    expected_version: Version | None = None
+
+
+class MarkConfidential(CaseCommand):
+    """设为保密: from now on only the reporter, dispatchers and inspectors read the report.
+
+    For the reporter, the grid worker and the clerk of the place, dispatchers and inspectors, in any state.
+    The cases that were split from the same report are marked too.
+    """
+
+    method: ClassVar[str] = "mark_confidential"
+    expected_version: Version | None = None
+
+
+class LiftConfidentiality(CaseCommand):
+    """取消保密: for the reporter, and for a dispatcher if the staff have set the mark; never of 检举控告."""
+
+    method: ClassVar[str] = "lift_confidentiality"
+    expected_version: Version | None = None
+
+
+class RedactCase(CaseCommand):
+    """写转办稿: write or correct what departments and local staff read in place of a confidential report.
+
+    Phone and identity numbers in it are masked.
+    """
+
+    method: ClassVar[str] = "redact_case"
+    text: _Words
+    with_place: Annotated[bool, described("Whether they get the report's address and point too.")] = False
+    with_files: Annotated[bool, described("Whether they get the files that the report has now.")] = False
+    expected_version: Version | None = None
+
+
+class MergeCase(CaseCommand):
+    """并案: merge a case into an open one; its reporters become supporters of that one."""
+
+    method: ClassVar[str] = "merge_case"
+    master_id: UUID
+    expected_version: Version | None = None
+
+
+class SplitCase(CaseCommand):
+    """分件: make a second case of a report that names two matters.
+
+    It has a number of its own and the reporter, the time and the evidence of the first, and waits to be
+    classified.
+    """
+
+    method: ClassVar[str] = "split_case"
+    second_id: UUID
+    text: Annotated[
+        str, words(1, LONGEST_TEXT, more=": what the second case is about, in the reporter's words")
+    ]
+    expected_version: Version | None = None
+
+
+class RefuseCase(CaseCommand):
+    """不予受理: refuse a report, and tell the reporter which office is responsible."""
+
+    method: ClassVar[str] = "refuse_case"
+    reason: RefusalReason
+    channel: LawfulChannel
+    expected_version: Version | None = None
+
+
+class ClassifyCase(CaseCommand):
+    """分类: give a case its category, its lead department and its co-handlers.
+
+    Without a lead, the category's own department leads.
+    """
+
+    method: ClassVar[str] = "classify_case"
+    category: Code
+    lead: Code | None = None
+    co_handlers: Annotated[tuple[Code, ...], limited(maxItems=10)] = ()
+    expected_version: Version | None = None
+
+
+class PassCheck(CaseCommand):
+    """核查通过: confirm on the spot that the work is done."""
+
+    method: ClassVar[str] = "pass_check"
+    evidence: tuple[Evidence, ...] = ()
+    point: Point | None = None
+    expected_version: Version | None = None
+    done_at: DoneAt | UnsetType | None = UNSET
+    afar_reason: _AfarReason | UnsetType | None = UNSET
+
+
+class FailCheck(CaseCommand):
+    """核查不通过: report that the work is not done; the department has half of its limit to do it again."""
+
+    method: ClassVar[str] = "fail_check"
+    reason: _Words
+    evidence: tuple[Evidence, ...] = ()
+    point: Point | None = None
+    expected_version: Version | None = None
+    done_at: DoneAt | UnsetType | None = UNSET
+    afar_reason: _AfarReason | UnsetType | None = UNSET
+
+
+class RecordSatisfied(CaseCommand):
+    """回访满意: record that the reporter is satisfied; the case closes."""
+
+    method: ClassVar[str] = "record_satisfied"
+    resolved: bool
+    score: Annotated[int, limited(minimum=1, maximum=5)]
+    channel: _PersonsChannel
+    expected_version: Version | None = None
+    done_at: DoneAt | UnsetType | None = UNSET
+
+
+class RecordDissatisfied(CaseCommand):
+    """回访不满意: record that the reporter is not satisfied.
+
+    A new cycle begins; the third time, the case goes to the joint conference.
+    """
+
+    method: ClassVar[str] = "record_dissatisfied"
+    reason: _Words
+    channel: _PersonsChannel
+    expected_version: Version | None = None
+    done_at: DoneAt | UnsetType | None = UNSET
+
+
+class RecordAttempt(CaseCommand):
+    """未接通: record a call or a visit that reached nobody."""
+
+    method: ClassVar[str] = "record_attempt"
+    channel: Channel
+    at: datetime
+    expected_version: Version | None = None
+
+
+class RecordUnreachable(CaseCommand):
+    """三次未联系上: close a case after three attempts on two days; it counts for no satisfaction rate."""
+
+    method: ClassVar[str] = "record_unreachable"
+    expected_version: Version | None = None
+
+
+class ReopenCase(CaseCommand):
+    """重新办理: reopen a case within fifteen days of closing, for a new fact. An inspector may, too."""
+
+    method: ClassVar[str] = "reopen_case"
+    reason: _Words
+    expected_version: Version | None = None
+
+
+class ArchiveCase(CaseCommand):
+    """归档: seal a closed case and archive it."""
+
+    method: ClassVar[str] = "archive_case"
+    expected_version: Version | None = None

@@ -1,0 +1,370 @@
+"""The events of intake. Subject and ordering key are the case id; for a week, `week:` and its Monday.
+
+They have no free text and no personal data, only ids, categories, places, times and hashes.
+"""
+
+from datetime import date, datetime
+from enum import StrEnum
+from typing import ClassVar
+from uuid import UUID
+
+import msgspec
+
+from contracts.vocabulary import Card, Evidence, Kind, LawfulChannel, RefusalReason, Urgency
+
+
+class Classifier(StrEnum):
+    """Who classified a case."""
+
+    RULE = "rule"
+    DISPATCHER = "dispatcher"
+
+
+class Closure(StrEnum):
+    """The way in which a case was closed."""
+
+    SATISFIED = "satisfied"  # 回访满意
+    ANONYMOUS = "anonymous"  # 匿名, 核查通过
+    CONFERENCE = "conference"  # 联席会议决定
+    UNREACHABLE = "unreachable"  # 三次未联系上
+    SELF = "self"  # 当场解决
+
+
+class CancelCause(StrEnum):
+    """The cause of a cancellation."""
+
+    WITHDRAWN = "withdrawn"  # 上报人撤回
+    NO_ANSWER = "no_answer"  # 逾期未补充
+
+
+class ReopenCause(StrEnum):
+    """The cause of a reopening."""
+
+    DISSATISFIED = "dissatisfied"  # 不满意
+    CONFERENCE = "conference"  # 联席会议决定
+    NEW_FACT = "new_fact"  # 结案后新情况
+
+
+class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
+    """The fields of every event of a case.
+
+    `reporter_id` is the account of the reporter, None for an anonymous report. `cycle` counts from 1.
+    `at` is the time of the step by the cell's clock. With `danger`, somebody's life may be in danger.
+    """
+
+    type: ClassVar[str]
+    case_id: UUID
+    number: str
+    community: str
+    grid: str
+    cycle: int
+    reporter_id: UUID | None
+    at: datetime
+    danger: bool = False
+
+
+class OpenCaseEvent(CaseEvent, frozen=True, kw_only=True):
+    """The fields of every event of a case that may not be classified yet."""
+
+    category: str | None
+    kind: Kind | None
+    urgency: Urgency | None
+
+
+class CaseReported(OpenCaseEvent, frozen=True, kw_only=True):
+    """上报: a case was reported, with or without a category.
+
+    If `suspected`, its danger was only recognised in the words, and a dispatcher has yet to confirm it.
+    """
+
+    type: ClassVar[str] = "intake.case.reported.v1"
+    channel: str
+    reported_by: str
+    occurred_at: datetime
+    evidence: tuple[Evidence, ...] = ()
+    confidential: bool = False
+    suspected: bool = False
+
+
+class CaseReporterAsked(OpenCaseEvent, frozen=True, kw_only=True):
+    """The dispatcher has asked the reporter a question; the answer is due at `due_at`."""
+
+    type: ClassVar[str] = "intake.case.reporter_asked.v1"
+    due_at: datetime
+
+
+class CaseReporterAnswered(OpenCaseEvent, frozen=True, kw_only=True):
+    """The reporter has answered; the case waits for its classification again."""
+
+    type: ClassVar[str] = "intake.case.reporter_answered.v1"
+    evidence: tuple[Evidence, ...] = ()
+
+
+class CaseDangerConfirmed(OpenCaseEvent, frozen=True, kw_only=True):
+    """确认危险: by a dispatcher, or because none has answered in five minutes; the state does not change.
+
+    If `alerted`, the grid worker and the `lead` have been told of the danger before.
+    """
+
+    type: ClassVar[str] = "intake.case.danger_confirmed.v1"
+    lead: str | None
+    alerted: bool
+
+
+class CaseDangerDismissed(OpenCaseEvent, frozen=True, kw_only=True):
+    """排除危险: no life is in danger. If `alerted`, the grid worker and the `lead` were told that one is."""
+
+    type: ClassVar[str] = "intake.case.danger_dismissed.v1"
+    lead: str | None
+    alerted: bool
+
+
+class CaseCancelled(OpenCaseEvent, frozen=True, kw_only=True):
+    """撤销: the reporter has withdrawn the case, or has not answered in time."""
+
+    type: ClassVar[str] = "intake.case.cancelled.v1"
+    cause: CancelCause
+
+
+class CaseMerged(OpenCaseEvent, frozen=True, kw_only=True):
+    """并案: the case was merged into `master_id`, which its reporter now supports."""
+
+    type: ClassVar[str] = "intake.case.merged.v1"
+    master_id: UUID
+
+
+class CaseSplit(OpenCaseEvent, frozen=True, kw_only=True):
+    """分件: the report names two matters, and `other_id` is the case of the second one."""
+
+    type: ClassVar[str] = "intake.case.split.v1"
+    other_id: UUID
+
+
+class CaseRefused(OpenCaseEvent, frozen=True, kw_only=True):
+    """不予受理, with the reason and the office that the reporter is referred to."""
+
+    type: ClassVar[str] = "intake.case.refused.v1"
+    reason: RefusalReason
+    channel: LawfulChannel
+
+
+class CaseReminded(OpenCaseEvent, frozen=True, kw_only=True):
+    """The limit of a waiting state is near or has passed; the state does not change.
+
+    `waits_for` is the role that has to act.
+    """
+
+    type: ClassVar[str] = "intake.case.reminded.v1"
+    state: str
+    waits_for: str
+    card: Card
+    due_at: datetime
+
+
+class AcceptedCaseEvent(CaseEvent, frozen=True, kw_only=True):
+    """The fields of every event of a case that has been classified."""
+
+    category: str
+    kind: Kind
+    urgency: Urgency
+
+
+class CasePlaceCorrected(OpenCaseEvent, frozen=True, kw_only=True):
+    """更正地点. `from_grid` is the grid before, None if the case is still in the same one."""
+
+    type: ClassVar[str] = "intake.case.place_corrected.v1"
+    from_grid: str | None = None
+
+
+class CaseMoved(OpenCaseEvent, frozen=True, kw_only=True):
+    """A reorganisation has given an open case to another community or grid; its state does not change."""
+
+    type: ClassVar[str] = "intake.case.moved.v1"
+    from_community: str
+    from_grid: str
+
+
+class CaseSupported(OpenCaseEvent, frozen=True, kw_only=True):
+    """附议: somebody else has joined the case."""
+
+    type: ClassVar[str] = "intake.case.supported.v1"
+    supporter_id: UUID
+
+
+class CaseConfidentialityChanged(OpenCaseEvent, frozen=True, kw_only=True):
+    """保密: the report was marked confidential, or the mark was lifted."""
+
+    type: ClassVar[str] = "intake.case.confidentiality_changed.v1"
+    confidential: bool
+    lead: str | None = None
+    co_handlers: tuple[str, ...] = ()
+
+
+class CaseRedacted(OpenCaseEvent, frozen=True, kw_only=True):
+    """转办稿: a dispatcher has written or corrected what departments read of a confidential report."""
+
+    type: ClassVar[str] = "intake.case.redacted.v1"
+    lead: str | None = None
+    co_handlers: tuple[str, ...] = ()
+
+
+class CaseHandedOver(OpenCaseEvent, frozen=True, kw_only=True):
+    """交接: somebody of the staff has handed the case over to a colleague; the case does not change."""
+
+    type: ClassVar[str] = "intake.case.handed_over.v1"
+    to: UUID
+
+
+class CaseSettled(AcceptedCaseEvent, frozen=True, kw_only=True):
+    """当场解决: reported and settled on the spot by a grid worker; counted separately."""
+
+    type: ClassVar[str] = "intake.case.settled.v1"
+    closure: Closure
+    channel: str
+    reported_by: str
+    occurred_at: datetime
+    evidence: tuple[Evidence, ...] = ()
+
+
+class CaseClassified(AcceptedCaseEvent, frozen=True, kw_only=True):
+    """分类: accepted, with category, urgency and one lead department 主办."""
+
+    type: ClassVar[str] = "intake.case.classified.v1"
+    lead: str
+    co_handlers: tuple[str, ...] = ()
+    designated: bool = False
+    by: Classifier
+
+
+class CaseStarted(AcceptedCaseEvent, frozen=True, kw_only=True):
+    """处置: the lead department has signed the order."""
+
+    type: ClassVar[str] = "intake.case.started.v1"
+    department: str
+
+
+class CaseStopped(AcceptedCaseEvent, frozen=True, kw_only=True):
+    """The order was recalled from a department that had signed."""
+
+    type: ClassVar[str] = "intake.case.stopped.v1"
+    department: str
+
+
+class CaseSuspended(AcceptedCaseEvent, frozen=True, kw_only=True):
+    """挂起: the department's reason was approved; it is reviewed on `review_on`."""
+
+    type: ClassVar[str] = "intake.case.suspended.v1"
+    department: str
+    review_on: date
+
+
+class CaseResumed(AcceptedCaseEvent, frozen=True, kw_only=True):
+    """恢复: the department continues."""
+
+    type: ClassVar[str] = "intake.case.resumed.v1"
+    department: str
+
+
+class CaseAnswered(AcceptedCaseEvent, frozen=True, kw_only=True):
+    """反馈: the department has handed in its result, which the grid worker checks next."""
+
+    type: ClassVar[str] = "intake.case.answered.v1"
+    department: str
+
+
+class CaseChecked(AcceptedCaseEvent, frozen=True, kw_only=True):
+    """核查通过: the return visit 回访 is next; a dispatcher makes that of a `confidential` case."""
+
+    type: ClassVar[str] = "intake.case.checked.v1"
+    checked_by: UUID
+    confidential: bool = False
+
+
+class CaseReworked(AcceptedCaseEvent, frozen=True, kw_only=True):
+    """核查不通过: a new cycle for the same lead, with half the limit."""
+
+    type: ClassVar[str] = "intake.case.reworked.v1"
+    lead: str
+    checked_by: UUID
+
+
+class CaseReopened(AcceptedCaseEvent, frozen=True, kw_only=True):
+    """A new cycle. Only the conference sets `lead` and `due_on`."""
+
+    type: ClassVar[str] = "intake.case.reopened.v1"
+    cause: ReopenCause
+    escalation: int
+    lead: str | None = None
+    due_on: date | None = None
+
+
+class CaseEscalated(AcceptedCaseEvent, frozen=True, kw_only=True):
+    """The reporter was dissatisfied for the third time; the joint conference 联席会议 decides.
+
+    `conference` counts the conferences on this case from 1; there can be two in one cycle.
+    """
+
+    type: ClassVar[str] = "intake.case.escalated.v1"
+    escalation: int
+    conference: int = 1
+
+
+class CaseClosed(AcceptedCaseEvent, frozen=True, kw_only=True):
+    """结案. `score` (1-5) and `resolved` are the reporter's answers, None if nobody was asked."""
+
+    type: ClassVar[str] = "intake.case.closed.v1"
+    closure: Closure
+    resolved: bool | None = None
+    score: int | None = None
+
+
+class CaseArchived(AcceptedCaseEvent, frozen=True, kw_only=True):
+    """归档: the case is sealed; `seal` is the SHA-256 (hex) over the salted commitments."""
+
+    type: ClassVar[str] = "intake.case.archived.v1"
+    seal: str
+
+
+ALL = (
+    CaseReported,
+    CaseReporterAsked,
+    CaseReporterAnswered,
+    CaseDangerConfirmed,
+    CaseDangerDismissed,
+    CaseCancelled,
+    CaseMerged,
+    CaseSplit,
+    CaseRefused,
+    CaseReminded,
+    CasePlaceCorrected,
+    CaseMoved,
+    CaseSupported,
+    CaseConfidentialityChanged,
+    CaseRedacted,
+    CaseHandedOver,
+    CaseSettled,
+    CaseClassified,
+    CaseStarted,
+    CaseStopped,
+    CaseSuspended,
+    CaseResumed,
+    CaseAnswered,
+    CaseChecked,
+    CaseReworked,
+    CaseReopened,
+    CaseEscalated,
+    CaseClosed,
+    CaseArchived,
+)
+
+
+class WeekSummed(msgspec.Struct, frozen=True, kw_only=True):
+    """The cases that were reported and closed in the week from `monday`, and those open and late `at`."""
+
+    type: ClassVar[str] = "intake.week.summed.v1"
+    monday: date
+    reported: int
+    closed: int
+    open: int
+    late: int
+    at: datetime

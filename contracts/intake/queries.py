@@ -1,0 +1,377 @@
+"""Queries about cases, their files and exports, the figures and the archive's log."""
+
+from datetime import date, datetime
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+import msgspec
+
+from contracts.desks import DeskCounts
+from contracts.intake.views.cases import (
+    CaseExcerpts,
+    CasePage,
+    CaseView,
+    EvidenceListing,
+    HandledCases,
+    NearbyCases,
+    OwnReports,
+    PageOrder,
+    PublishedCases,
+    ReporterToCall,
+    SealView,
+    Supporters,
+    Timeline,
+    TriagePage,
+)
+from contracts.intake.views.danger import DangerRules, DangerRulesView, DangerTrial, OpenDangers
+from contracts.intake.views.exports import ExportChunk, ExportView, ReportedSince, ReportedUntil
+from contracts.intake.views.figures import (
+    CurrentCases,
+    FigureCases,
+    Figures,
+    LogHead,
+    LogLeaves,
+    Overview,
+    Ranking,
+    Workload,
+)
+from contracts.intake.views.notes import EarlierCases, Notes, ReadyReplies
+from contracts.limits import LONGEST_TEXT, Code, Cursor, PageSize, Search, Version, described, limited, one_of
+from contracts.rpc import A, Query
+from contracts.vocabulary import Evidence
+
+_FirstDay = Annotated[date, described("The first day; by default half a year before the last.")]
+_DayAfter = Annotated[date, described("The day after the last one; tomorrow by default.")]
+_EverIn = Annotated[
+    Code, described("A community or a grid where the case is, or was before a reorganisation.")
+]
+_CutOn = Annotated[date, described("Count each grid for the community that it belonged to on this day.")]
+
+
+class IntakeQuery(Query[A]):
+    """A query that intake answers."""
+
+    service: ClassVar[str] = "intake"
+
+
+class GetCase(IntakeQuery[CaseView]):
+    """A case that the caller may see. `min_version` waits up to two seconds for that version."""
+
+    method: ClassVar[str] = "get_case"
+    case_id: UUID
+    min_version: Version | None = None
+
+
+class ListCases(IntakeQuery[CasePage]):
+    """A page of the cases that the caller may see, newest first unless `order` says otherwise."""
+
+    method: ClassVar[str] = "list_cases"
+    state: Code | None = None
+    community: Code | None = None
+    grid: Code | None = None
+    category: Code | None = None
+    lead: Code | None = None
+    mine: bool = False
+    archivable: Annotated[bool, described("Closed, and the archivist can archive it now.")] = False
+    handed_over: Annotated[bool, described("Handed over to you, and not archived yet.")] = False
+    q: Search | None = None
+    since: ReportedSince | None = None
+    until: ReportedUntil | None = None
+    order: PageOrder | None = None
+    cursor: Cursor | None = None
+    limit: PageSize = 20
+    ever_in: _EverIn | None = None
+    confidential: Annotated[bool, described("Only confidential cases, or only the others.")] | None = None
+    to_redact: Annotated[bool, described("Confidential, with a department, and not redacted yet.")] = False
+
+
+class ListOwnReports(IntakeQuery[OwnReports]):
+    """A page of a hundred of the caller's reports, with their whole text."""
+
+    method: ClassVar[str] = "own_reports"
+    cursor: Cursor | None = None
+
+
+class ListTriage(IntakeQuery[TriagePage]):
+    """The reports that wait to be classified, with suggestions and with cases like them.
+
+    Dangers to life come first, then the oldest, or with `order=due` what is due first.
+    """
+
+    method: ClassVar[str] = "list_triage"
+    community: Code | None = None
+    grid: Code | None = None
+    since: ReportedSince | None = None
+    until: ReportedUntil | None = None
+    order: Annotated[str, one_of("oldest", "due")] | None = None
+    cursor: Cursor | None = None
+    limit: PageSize = 20
+
+
+class ListDangers(IntakeQuery[OpenDangers]):
+    """The dangers to life that no dispatcher has confirmed or dismissed, also those with a department."""
+
+    method: ClassVar[str] = "list_dangers"
+
+
+class GetDangerRules(IntakeQuery[DangerRulesView]):
+    """The rules by which dangers are recognised: those in force, or the version with this `number`."""
+
+    method: ClassVar[str] = "danger_rules"
+    number: Version | None = None
+
+
+class TryDangerRules(IntakeQuery[DangerTrial]):
+    """Whether a text counts as a danger; without `rules`, by those in force."""
+
+    method: ClassVar[str] = "try_danger_rules"
+    text: Annotated[str, limited(minLength=1, maxLength=LONGEST_TEXT)]
+    rules: DangerRules | None = None
+
+
+class CountDesks(IntakeQuery[DeskCounts]):
+    """How much waits at the caller's desks."""
+
+    method: ClassVar[str] = "desk_counts"
+
+
+class ListExcerpts(IntakeQuery[CaseExcerpts]):
+    """The beginnings of up to a hundred cases, for a list of something that belongs to them."""
+
+    method: ClassVar[str] = "case_excerpts"
+    case_ids: tuple[UUID, ...]
+
+
+class ListNearbyCases(IntakeQuery[NearbyCases]):
+    """Open cases of the last 30 days that may be the same as what you are about to report.
+
+    They are events and components within 300 m, or in the same grid if either place is not known, with the
+    same category or one that the words suggest. Confidential ones of others are left out.
+    """
+
+    method: ClassVar[str] = "nearby_cases"
+    category: Code | None = None
+    longitude_deg: Annotated[float, limited(minimum=-180, maximum=180)] | None = None
+    latitude_deg: Annotated[float, limited(minimum=-90, maximum=90)] | None = None
+    grid: Code | None = None
+    text: Annotated[str, limited(maxLength=400)] | None = None
+
+
+class GetTimeline(IntakeQuery[Timeline]):
+    """The timeline of a case."""
+
+    method: ClassVar[str] = "case_timeline"
+    case_id: UUID
+
+
+class GetSeal(IntakeQuery[SealView]):
+    """The seal of an archived case."""
+
+    method: ClassVar[str] = "case_seal"
+    case_id: UUID
+
+
+class CountSupporters(IntakeQuery[Supporters]):
+    """The number of other people who have reported the same."""
+
+    method: ClassVar[str] = "supporters"
+    case_id: UUID
+
+
+class ListNotes(IntakeQuery[Notes]):
+    """The internal notes on a case, for the staff of the district and of its place, latest first."""
+
+    method: ClassVar[str] = "notes_on_case"
+    case_id: UUID
+
+
+class ListReplies(IntakeQuery[ReadyReplies]):
+    """Your own ready-made replies and those of the district."""
+
+    method: ClassVar[str] = "ready_replies"
+
+
+class ListEarlierCases(IntakeQuery[EarlierCases]):
+    """What was reported before at the same place, and by the same person if you may know who that is."""
+
+    method: ClassVar[str] = "earlier_cases"
+    case_id: UUID
+
+
+class GetReporterToCall(IntakeQuery[ReporterToCall]):
+    """The reporter whom the clerk asks about the result."""
+
+    method: ClassVar[str] = "reporter_to_call"
+    case_id: UUID
+
+
+class GetCaseForDepartment(IntakeQuery[CaseView]):
+    """A case, for the lead department and the co-handlers."""
+
+    method: ClassVar[str] = "case_for_department"
+    case_id: UUID
+
+
+class FindHandledCases(IntakeQuery[HandledCases]):
+    """The newest thousand cases that the caller's department handles and that contain the words.
+
+    If `unfinished`, they are neither closed nor set aside.
+    """
+
+    method: ClassVar[str] = "handled_cases"
+    q: Search
+    unfinished: bool = False
+
+
+class GetEvidence(IntakeQuery[Evidence]):
+    """The reference of a file that the caller may see."""
+
+    method: ClassVar[str] = "evidence_of"
+    case_id: UUID
+    media_id: UUID
+
+
+class ListEvidence(IntakeQuery[EvidenceListing]):
+    """The evidence of a case, for callers who may see the files."""
+
+    method: ClassVar[str] = "evidence_listing"
+    case_id: UUID
+
+
+class GetExport(IntakeQuery[ExportView]):
+    """The state of one of the caller's own exports."""
+
+    method: ClassVar[str] = "export_state"
+    export_id: UUID
+
+
+class GetExportChunk(IntakeQuery[ExportChunk]):
+    """A part of an export's file; the first has the number 0."""
+
+    method: ClassVar[str] = "export_chunk"
+    export_id: UUID
+    number: int
+
+
+class GetFigures(IntakeQuery[Figures]):
+    """Every figure of each group of a scope, over the days from `since` up to, not including, `until`."""
+
+    method: ClassVar[str] = "figures"
+    scope: Annotated[str, one_of("district", "community", "department", "category")] = "district"
+    since: _FirstDay | None = None
+    until: _DayAfter | None = None
+    cut_on: _CutOn | None = None
+
+
+class RankCommunities(IntakeQuery[Ranking]):
+    """The communities by one rate; those with fewer cases than the minimum volume have no rank."""
+
+    method: ClassVar[str] = "ranking"
+    figure: Annotated[str, one_of("completion", "reporting")] = "completion"
+    since: _FirstDay | None = None
+    until: _DayAfter | None = None
+    minimum_volume: Annotated[int, limited(minimum=0, maximum=1_000_000)] = 10
+
+
+class GetWorkload(IntakeQuery[Workload]):
+    """How many cases were reported and closed in a period, and how many are open and late now.
+
+    For each community and each department.
+    """
+
+    method: ClassVar[str] = "workload"
+    since: Annotated[date, described("The first day; by default a week before `until`.")] | None = None
+    until: _DayAfter | None = None
+
+
+class GetOverview(IntakeQuery[Overview]):
+    """What stands at each step now, what of it is late, and what has come of the last half-year's cases."""
+
+    method: ClassVar[str] = "overview"
+
+
+class ListCurrentCases(IntakeQuery[CurrentCases]):
+    """A page of the cases behind a number of the overview."""
+
+    method: ClassVar[str] = "current_cases"
+    step: Annotated[int, limited(minimum=1, maximum=5)] | None = None
+    community: Code | None = None
+    grid: Code | None = None
+    department: Annotated[Code, described("With which the case is now.")] | None = None
+    due: Annotated[str, one_of("late", "today")] | None = None
+    cursor: Cursor | None = None
+    limit: PageSize = 20
+
+
+class ListFigureCases(IntakeQuery[FigureCases]):
+    """A page of the cases behind one figure of one group; `*` is the whole district.
+
+    The figure `reported` lists all that were reported in a period.
+    """
+
+    method: ClassVar[str] = "cases_behind"
+    figure: Code
+    scope: Annotated[str, one_of("district", "community", "department", "category", "grid")] = "district"
+    group: Code = "*"
+    since: _FirstDay | None = None
+    until: _DayAfter | None = None
+    cursor: Cursor | None = None
+    limit: Annotated[int, limited(minimum=1, maximum=500)] = 100
+
+
+class GetLogHead(IntakeQuery[LogHead]):
+    """The signed head of the archive's log."""
+
+    method: ClassVar[str] = "log_head"
+
+
+class ListLogLeaves(IntakeQuery[LogLeaves]):
+    """The leaves of the archive's log from the index `since` on."""
+
+    method: ClassVar[str] = "log_leaves"
+    since: Annotated[int, limited(minimum=0, maximum=2**53)] = 0
+    limit: Annotated[int, limited(minimum=1, maximum=1_000)] = 100
+
+
+class ReferenceCounts(msgspec.Struct, frozen=True, kw_only=True):
+    """The numbers of mirrored records. A new cell is ready when none is zero."""
+
+    places: int
+    categories: int
+    departments: int
+    years: int
+
+
+class CountReferences(IntakeQuery[ReferenceCounts]):
+    """How many places, categories, departments and years of the calendar are mirrored."""
+
+    method: ClassVar[str] = "reference_counts"
+
+
+class OpenCases(msgspec.Struct, frozen=True, kw_only=True):
+    """The number of open cases, and that of each code that has some: categories, grids, lead departments."""
+
+    total: int
+    categories: dict[str, int]
+    grids: dict[str, int]
+    departments: dict[str, int]
+
+
+class CountOpenCases(IntakeQuery[OpenCases]):
+    """How many open cases a change of reference data or a reorganisation would touch."""
+
+    method: ClassVar[str] = "open_cases"
+
+
+class ListPublishedCases(IntakeQuery[PublishedCases]):
+    """The published facts of cases, newest first: those with these numbers or ids, else those of a period."""
+
+    method: ClassVar[str] = "published_cases"
+    numbers: tuple[str, ...] = ()
+    case_ids: tuple[UUID, ...] = ()
+    since: datetime | None = None
+    until: datetime | None = None
+    categories: tuple[str, ...] = ()
+    open: bool | None = None
+    offset: Annotated[int, limited(minimum=0)] = 0
+    limit: Annotated[int, limited(minimum=1, maximum=1_000)] = 1_000

@@ -1,0 +1,1 @@
+"""The views and receipts with which intake answers, by subject."""

@@ -1,0 +1,403 @@
+"""Views of cases."""
+
+from datetime import datetime
+from enum import StrEnum
+from uuid import UUID
+
+import msgspec
+from msgspec import UNSET, UnsetType
+
+from contracts.vocabulary import Evidence, Name, Point
+
+
+class Channel(StrEnum):
+    """The way a report came in, or a return visit was made."""
+
+    APP = "app"  # 手机
+    WEB = "web"  # 网页
+    COUNTER = "counter"  # 窗口
+    HOTLINE = "hotline"  # 热线
+    PHONE = "phone"  # 电话
+    DOOR = "door"  # 上门
+    MEETING = "meeting"  # 议事会议: a resolution's action, never a person's report
+
+
+class PageOrder(StrEnum):
+    """What comes first in a list: what came in last, what came in first, or what is due first.
+
+    `due` lists what is still open: dangers to life, then the rest by due time.
+    """
+
+    NEWEST = "newest"  # 最新在前
+    OLDEST = "oldest"  # 最早在前
+    DUE = "due"  # 先到期在前
+
+
+class CaseReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The state of a case after a command. `version` is the ETag.
+
+    A new report has `danger` if a life may be in danger: show the reporter 119, 120 and 110.
+    """
+
+    case_id: UUID
+    number: str
+    state: str
+    cycle: int
+    version: int
+    danger: bool | UnsetType = UNSET
+
+
+class CaseBase(msgspec.Struct, frozen=True, kw_only=True):
+    """The fields that a case has in a list and by itself.
+
+    `due_at` is when the next step is due: the lead's answer while departments handle the case, otherwise
+    the step of `waits_for`. It is `provisional` if it depends on a year without a published calendar.
+    With `danger`, the report says or sounds as if somebody's life was in danger.
+    `card` is the last warning 黄牌/红牌 for it. `attempts` counts the visits of this cycle that reached
+    nobody. Only its reporter, dispatchers and inspectors read a `confidential` report.
+    """
+
+    case_id: UUID
+    number: str
+    state: str
+    step: int
+    category: str | None
+    urgency: str | None
+    community: str
+    grid: str
+    lead: str | None
+    cycle: int
+    reported_at: datetime
+    updated_at: datetime
+    version: int
+    due_at: datetime | None = None
+    provisional: bool = False
+    waits_for: str | None = None
+    card: str | None = None
+    attempts: int = 0
+    danger: bool = False
+    confidential: bool = False
+
+
+class CaseSummary(CaseBase, frozen=True, kw_only=True):
+    """A case in a list.
+
+    `excerpt` is the beginning of its text, `address` is None if the caller may not know the exact place,
+    and `mine` says whether the caller reported it. `picture` is the id of its first photo or video, and
+    `preview` that picture as a `data:` URL of at most 1,200 bytes, which the gateway adds.
+    """
+
+    excerpt: str = ""
+    address: str | None = None
+    mine: bool = False
+    picture: UUID | None = None
+    preview: str | None = None
+
+
+class CaseExcerpt(msgspec.Struct, frozen=True, kw_only=True):
+    """What a list of something else, such as work orders, shows of a case: see `CaseSummary`."""
+
+    case_id: UUID
+    excerpt: str
+    address: str | None
+    picture: UUID | None
+
+
+class CaseExcerpts(msgspec.Struct, frozen=True, kw_only=True):
+    """Excerpts of the cases that the caller may see, in no particular order."""
+
+    items: tuple[CaseExcerpt, ...]
+
+
+class HandledCases(msgspec.Struct, frozen=True, kw_only=True):
+    """The ids of cases that a department handles, in no particular order."""
+
+    case_ids: tuple[UUID, ...]
+
+
+class NearbyCase(msgspec.Struct, frozen=True, kw_only=True):
+    """An open case that may be the same as a new report, without anything about its reporter.
+
+    `excerpt` and `picture` are empty unless the caller may read the report. For others `distance_m` is
+    that to a point within about 70 m of the case; it is None if either place is not known. `mine` says
+    whether the caller reported or supports the case. The gateway adds the `preview`.
+    """
+
+    case_id: UUID
+    category: str
+    excerpt: str
+    distance_m: int | None
+    reported_at: datetime
+    supporters: int
+    mine: bool
+    picture: UUID | None = None
+    preview: str | None = None
+    grid: str = ""
+    state: str = ""
+
+
+class NearbyCases(msgspec.Struct, frozen=True, kw_only=True):
+    """At most five cases, the likeliest first."""
+
+    items: tuple[NearbyCase, ...]
+
+
+class Suggestion(msgspec.Struct, frozen=True, kw_only=True):
+    """A category that a report's words speak for, and the department that leads its cases.
+
+    `share` is how probable it is, from 0 to 1. A person decides.
+    """
+
+    category: str
+    lead: str
+    share: float
+
+
+class SimilarCase(msgspec.Struct, frozen=True, kw_only=True):
+    """An open case that may be the same. `distance_m` is None if either place is not known."""
+
+    case_id: UUID
+    number: str
+    excerpt: str
+    distance_m: int | None
+
+
+class TriageItem(CaseSummary, frozen=True, kw_only=True):
+    """A report that waits to be classified, with its whole text.
+
+    `suggestions` are at most three categories, and `similar` at most three open cases, the likeliest first.
+    `held_by` is the name of a colleague who is at work on it now, which the gateway adds.
+    """
+
+    text: str = ""
+    suggestions: tuple[Suggestion, ...] = ()
+    similar: tuple[SimilarCase, ...] = ()
+    held_by: str | None = None
+
+
+class TriagePage(msgspec.Struct, frozen=True, kw_only=True):
+    """A page of reports that wait to be classified; `next_cursor` and `names` are those of a `CasePage`."""
+
+    items: tuple[TriageItem, ...]
+    next_cursor: str | None
+    names: dict[str, Name] = {}
+
+
+class Attempt(msgspec.Struct, frozen=True, kw_only=True):
+    """未接通: a call or a visit that reached nobody."""
+
+    channel: Channel
+    at: datetime
+
+
+class Redaction(msgspec.Struct, frozen=True, kw_only=True):
+    """转办稿: what departments and local staff get in place of a confidential report.
+
+    With `place` they get its address and point too. `files` are those of the report that they may see.
+    """
+
+    text: str
+    place: bool = False
+    files: tuple[UUID, ...] = ()
+
+
+class CaseAction(msgspec.Struct, frozen=True, kw_only=True):
+    """A step that the caller may take now, as `/reference/terms` names it, and what it needs.
+
+    `needs` can have `text` (1 to 5,000 characters), `photo`, `file`, `point`, `place`, `category`, `score`,
+    `master` and `at`. A reason can replace the `point`, and a file the `text` of an answer.
+    """
+
+    step: str
+    needs: tuple[str, ...] = ()
+
+
+class CaseView(CaseBase, frozen=True, kw_only=True):
+    """A case, with what the caller may see of it.
+
+    `address` and `point` are None if the caller may not know the exact place. `mine` says whether the
+    caller reported the case. `question` is the last question to the reporter, with its `answer`; both are
+    None for those who may not read them. `master_id` is the case into which this one was merged,
+    `split_with` are the other cases out of the same report,
+    `supporters` the number of reporters whose cases were merged into this one. `refusal` is the reason of
+    a refusal, `lawful_channel` the responsible office, `cancelled_for` the reason of a cancellation.
+    `tried` lists the attempts of a return visit. A closed case can be reopened until `reopen_until`.
+    `actions` are the steps that the caller may take now.
+
+    Departments get phone and identity numbers masked. If the report is `withheld`, `text` is empty for a
+    supporter, and the dispatcher's redaction for departments and staff. Those who read a confidential report
+    itself get the `redaction` beside it.
+    """
+
+    kind: str | None
+    text: str
+    address: str | None
+    point: Point | None
+    occurred_at: datetime
+    channel: str
+    anonymous: bool
+    mine: bool
+    escalation: int
+    co_handlers: tuple[str, ...]
+    evidence: tuple[Evidence, ...]
+    closure: str | None = None
+    score: int | None = None
+    resolved: bool | None = None
+    seal: str | None = None
+    question: str | None = None
+    answer: str | None = None
+    master_id: UUID | None = None
+    split_with: tuple[UUID, ...] = ()
+    refusal: str | None = None
+    lawful_channel: str | None = None
+    cancelled_for: str | None = None
+    supporters: int = 0
+    tried: tuple[Attempt, ...] = ()
+    reopen_until: datetime | None = None
+    actions: tuple[CaseAction, ...] = ()
+    withheld: bool = False
+    redaction: Redaction | None = None
+
+
+class ReporterToCall(msgspec.Struct, frozen=True, kw_only=True):
+    """The account of the reporter, for the return visit to the case with this number."""
+
+    account_id: UUID
+    number: str
+    confidential: bool = False
+
+
+class HeldEvidence(Evidence, frozen=True, kw_only=True):
+    """A piece of evidence with its stage (`report`, `result`, `check`) and cycle."""
+
+    stage: str
+    cycle: int
+
+
+class EvidenceListing(msgspec.Struct, frozen=True, kw_only=True):
+    """The evidence of a case, oldest first.
+
+    `exactly` says whether the caller may know where photos were taken.
+    """
+
+    case_id: UUID
+    items: tuple[HeldEvidence, ...]
+    exactly: bool
+
+
+class CasePage(msgspec.Struct, frozen=True, kw_only=True):
+    """A page of cases. `next_cursor` is None on the last page.
+
+    `names` has the name of every community, grid, category and department of the page by its code; the
+    gateway adds them.
+    """
+
+    items: tuple[CaseSummary, ...]
+    next_cursor: str | None
+    names: dict[str, Name] = {}
+
+
+class TimelineEntry(msgspec.Struct, frozen=True, kw_only=True):
+    """An entry of a case's timeline. `late` marks a fact that arrived too late to change the case."""
+
+    position: int
+    at: datetime
+    kind: str
+    step: str
+    state: str
+    cycle: int
+    role: str
+    late: bool
+    detail: dict[str, str]
+
+
+class Timeline(msgspec.Struct, frozen=True, kw_only=True):
+    """The timeline of a case, oldest first."""
+
+    case_id: UUID
+    entries: tuple[TimelineEntry, ...]
+
+
+class Supporters(msgspec.Struct, frozen=True, kw_only=True):
+    """How many other people have reported the same, and since when, but not who they are."""
+
+    case_id: UUID
+    number: int
+    since: datetime | None
+
+
+class SealView(msgspec.Struct, frozen=True, kw_only=True):
+    """The seal of an archived case: its commitments (hex) in order, and the hash over them."""
+
+    case_id: UUID
+    number: str
+    sealed_at: datetime
+    commitments: tuple[str, ...]
+    seal: str
+
+
+class PublishedCase(msgspec.Struct, frozen=True, kw_only=True):
+    """A case without text, address, position or reporter.
+
+    `updated_at` is when a case that is not `open` any more was closed, merged, refused or cancelled.
+    """
+
+    number: str
+    state: str
+    open: bool
+    category: str | None
+    community: str
+    grid: str
+    lead: str | None
+    reported_at: datetime
+    updated_at: datetime
+    due_at: datetime | None
+
+
+class PublishedCases(msgspec.Struct, frozen=True, kw_only=True):
+    """Cases as they are published, newest first."""
+
+    items: tuple[PublishedCase, ...]
+
+
+class OwnReport(msgspec.Struct, frozen=True, kw_only=True):
+    """A report with everything that its reporter has said. `files` are the ids of photos and others."""
+
+    case_id: UUID
+    number: str
+    state: str
+    reported_at: datetime
+    occurred_at: datetime
+    channel: str
+    category: str | None
+    community: str
+    grid: str
+    text: str
+    address: str
+    point: Point | None
+    question: str | None
+    answer: str | None
+    score: int | None
+    resolved: bool | None
+    files: tuple[UUID, ...]
+    confidential: bool = False
+
+
+class JoinedReport(msgspec.Struct, frozen=True, kw_only=True):
+    """Somebody else's report that a person has joined 附议, or into which their own was merged.
+
+    It is `confidential` if their own report is.
+    """
+
+    case_id: UUID
+    number: str
+    since: datetime
+    confidential: bool = False
+
+
+class OwnReports(msgspec.Struct, frozen=True, kw_only=True):
+    """A page of a person's reports, newest first. The first page has all that they have joined."""
+
+    items: tuple[OwnReport, ...]
+    joined: tuple[JoinedReport, ...]
+    next_cursor: str | None

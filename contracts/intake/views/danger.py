@@ -1,0 +1,130 @@
+"""Views of dangers to life 生命危险 and the rules that recognise them."""
+
+from datetime import datetime
+from enum import StrEnum
+from typing import Annotated
+from uuid import UUID
+
+import msgspec
+
+from contracts.limits import Code, described, limited
+from contracts.vocabulary import Name
+
+MOST_RULES, MOST_LINES, MOST_LISTS, LONGEST_WORDS = 50, 100, 200, 2_000
+_Name = Annotated[str, limited(minLength=1, maxLength=40)]
+_Words = Annotated[str, limited(maxLength=LONGEST_WORDS)]
+
+
+class DangerStatus(StrEnum):
+    """How far a danger has been looked at."""
+
+    SUSPECTED = "suspected"  # 疑似: recognised in the words; only the dispatchers have been woken
+    ALERTED = "alerted"  # 已告警: the grid worker has been woken too; no dispatcher has answered yet
+    CONFIRMED = "confirmed"  # 已确认
+    DISMISSED = "dismissed"  # 已排除
+
+
+class OpenDanger(msgspec.Struct, frozen=True, kw_only=True):
+    """A danger that no dispatcher has answered.
+
+    `words` are those by which it is recognised, None if only the reporter says so, and `rule` is the rule
+    that they meet, None if they only resemble the examples. At `confirms_at` it counts as confirmed. `lead`
+    is the department that has the case or, until it is classified, the one that would get it.
+    If `withheld`, the report is confidential, and the department reads nothing until it is redacted.
+    """
+
+    case_id: UUID
+    number: str
+    version: int
+    state: str
+    status: DangerStatus
+    text: str
+    address: str
+    withheld: bool
+    community: str
+    grid: str
+    reported_at: datetime
+    confirms_at: datetime | None
+    rule: str | None
+    words: str | None
+    lead: str | None
+
+
+class OpenDangers(msgspec.Struct, frozen=True, kw_only=True):
+    """At most 100 dangers: those that are about to count as confirmed, then the latest."""
+
+    items: tuple[OpenDanger, ...]
+    names: dict[str, Name] = {}
+
+
+class DangerRule(msgspec.Struct, frozen=True, kw_only=True):
+    """One kind of emergency. A text meets it if it meets one of its lines."""
+
+    name: _Name
+    category: Annotated[Code, described("Where a confirmed danger goes if nobody classifies it.")] | None
+    lines: Annotated[
+        tuple[_Words, ...],
+        limited(maxItems=MOST_LINES),
+        described(
+            "Such as `{燃气}*泄漏、漏气 + 楼道、家里 - 轮胎`. `、` separates alternatives, `*` stands for "
+            "a few characters, and `{燃气}` for any word of that list. What follows `+` must stand nearby "
+            "too, and what follows `-` must not."
+        ),
+    ]
+
+
+class WordList(msgspec.Struct, frozen=True, kw_only=True):
+    """Words under one name, separated by `、` or commas."""
+
+    name: _Name
+    words: _Words
+
+
+class ContextWords(msgspec.Struct, frozen=True, kw_only=True):
+    """The words around a match that say whether the event is real and present."""
+
+    denial: Annotated[_Words, described("Directly before the event: 没有漏气.")]
+    possibility: Annotated[_Words, described("Earlier in its clause: 万一着火.")]
+    topic: Annotated[_Words, described("Directly after it: 火灾演练.")]
+    past: Annotated[_Words, described("Earlier in its clause: 去年起火.")]
+    recent: Annotated[_Words, described("As `past`, unless a word of `present` stands nearby: 昨天.")]
+    over: Annotated[_Words, described("Soon after it: 已经扑灭.")]
+    present: Annotated[_Words, described("Ends the effect of `possibility`, `past` and `over`: 现在.")]
+    urgency: Annotated[_Words, described("Nearby, outweighs all but `denial` and `topic`: 快来人.")]
+    harmless: Annotated[_Words, described("Never read as part of a match: 打不着火.")]
+
+
+class DangerRules(msgspec.Struct, frozen=True, kw_only=True):
+    """The rules of a district. Each of `misspellings` is a word with the ways in which it is mistyped."""
+
+    rules: Annotated[tuple[DangerRule, ...], limited(maxItems=MOST_RULES)]
+    lists: Annotated[tuple[WordList, ...], limited(maxItems=MOST_LISTS)]
+    misspellings: Annotated[tuple[WordList, ...], limited(maxItems=MOST_LISTS)]
+    context: ContextWords
+    examples: Annotated[
+        bool, described("Whether a text that meets no rule counts if it resembles the built-in examples.")
+    ]
+    category: Annotated[Code, described("Where a confirmed danger goes that has no other category.")] | None
+
+
+class DangerRulesView(msgspec.Struct, frozen=True, kw_only=True):
+    """A version of the rules. Version 1 is built in, and each save adds one."""
+
+    version: int
+    latest: int
+    saved_at: datetime | None
+    rules: DangerRules
+
+
+class DangerRulesReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The version that was saved."""
+
+    version: int
+
+
+class DangerTrial(msgspec.Struct, frozen=True, kw_only=True):
+    """Whether a text counts as a danger, and by which words; without a `rule` they resemble the examples."""
+
+    danger: bool
+    rule: str | None
+    words: str | None

@@ -1,0 +1,1 @@
+"""The commands, queries, views and events of notify."""

@@ -1,0 +1,28 @@
+"""Commands on a person's messages."""
+
+from typing import ClassVar
+from uuid import UUID
+
+from contracts.notify.views import NotificationSettings, ReadReceipt
+from contracts.rpc import Command
+from contracts.vocabulary import DeliveryChannel
+
+
+class MarkRead(Command[ReadReceipt]):
+    """Mark 1 to 100 messages of the caller as read."""
+
+    service: ClassVar[str] = "notify"
+    method: ClassVar[str] = "mark_read"
+    command_id: UUID
+    message_ids: tuple[UUID, ...]
+
+
+class ChangeNotifications(Command[NotificationSettings]):
+    """Choose how you are told outside of the system. It also applies to messages that wait to be sent."""
+
+    service: ClassVar[str] = "notify"
+    method: ClassVar[str] = "change_notifications"
+    command_id: UUID
+    channels: tuple[DeliveryChannel, ...]
+    optional: bool
+    daily: bool

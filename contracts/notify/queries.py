@@ -1,0 +1,51 @@
+"""Queries about a person's messages."""
+
+from typing import Annotated, ClassVar
+
+import msgspec
+
+from contracts.limits import Cursor, PageSize, described
+from contracts.notify.views import MessagePage, NotificationSettings, TextPreviews
+from contracts.rpc import A, Query
+
+
+class NotifyQuery(Query[A]):
+    """A query that notify answers."""
+
+    service: ClassVar[str] = "notify"
+
+
+class ListMessages(NotifyQuery[MessagePage]):
+    """A page of the caller's messages, newest first."""
+
+    method: ClassVar[str] = "list_messages"
+    cursor: Cursor | None = None
+    limit: PageSize = 20
+    unread_only: bool = False
+    votes: Annotated[bool, described("Also messages about votes, which have a `vote_id`.")] = False
+    everything: Annotated[bool, described("Every message, also of kinds that later versions add.")] = False
+
+
+class PreviewTexts(NotifyQuery[TextPreviews]):
+    """Every text as people get it, with the data of the latest message, and whether it leaves the system."""
+
+    method: ClassVar[str] = "preview_texts"
+
+
+class GetNotifications(NotifyQuery[NotificationSettings]):
+    """How you are told outside of the system."""
+
+    method: ClassVar[str] = "get_notifications"
+
+
+class ReferenceCounts(msgspec.Struct, frozen=True, kw_only=True):
+    """The numbers of mirrored records. A new cell is ready when none is zero."""
+
+    accounts: int
+    categories: int
+
+
+class CountReferences(NotifyQuery[ReferenceCounts]):
+    """How many accounts and categories are mirrored."""
+
+    method: ClassVar[str] = "reference_counts"

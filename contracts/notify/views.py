@@ -1,0 +1,68 @@
+"""Views of a person's messages."""
+
+from datetime import datetime
+from uuid import UUID
+
+import msgspec
+
+from contracts.vocabulary import DeliveryChannel
+
+
+class ReadReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The messages that are marked as read."""
+
+    message_ids: tuple[UUID, ...]
+
+
+class NotificationSettings(msgspec.Struct, frozen=True, kw_only=True):
+    """How a person is told outside of the system.
+
+    `channels` are tried in this order. `reached_by` are those that reach the person now: the others need an
+    address, or are not set up here. Without `optional`, only what needs an answer or has legal effect is
+    sent. With `daily`, the rest comes as one message in the evening.
+    """
+
+    channels: tuple[DeliveryChannel, ...]
+    reached_by: tuple[DeliveryChannel, ...]
+    optional: bool
+    daily: bool
+
+
+class MessageView(msgspec.Struct, frozen=True, kw_only=True):
+    """An in-app message 站内信. `template` names its text in the client's catalogue.
+
+    A message that is not about a case has no `number`, and its `case_id` names what it is about.
+    """
+
+    message_id: UUID
+    template: str
+    text_zh: str
+    text_en: str
+    case_id: UUID
+    number: str
+    at: datetime
+    read: bool
+    vote_id: UUID | None = None
+
+
+class MessagePage(msgspec.Struct, frozen=True, kw_only=True):
+    """A page of a person's messages, newest first."""
+
+    items: tuple[MessageView, ...]
+    next_cursor: str | None
+    unread: int
+
+
+class TextPreview(msgspec.Struct, frozen=True, kw_only=True):
+    """A text. Its `kind` is `urgent`, `mandatory` or `optional`; None if it does not leave the system."""
+
+    template: str
+    kind: str | None
+    text_zh: str
+    text_en: str
+
+
+class TextPreviews(msgspec.Struct, frozen=True, kw_only=True):
+    """Every text, the most pressing kinds first."""
+
+    items: tuple[TextPreview, ...]

@@ -1,0 +1,11 @@
+"""The base class of registry's commands."""
+
+from typing import ClassVar
+
+from contracts.rpc import A, Command
+
+
+class RegistryCommand(Command[A]):
+    """A command that registry carries out."""
+
+    service: ClassVar[str] = "registry"

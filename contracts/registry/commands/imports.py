@@ -1,0 +1,30 @@
+"""Commands on background imports of long files.
+
+The file and its result are encrypted for their recipient, so that the message broker cannot read them.
+"""
+
+from typing import ClassVar
+from uuid import UUID
+
+from contracts.intake.commands.exports import Language
+from contracts.registry.commands.base import RegistryCommand
+from contracts.registry.views.imports import ImportReceipt
+from contracts.registry.views.people import ImportKind
+
+
+class StartImport(RegistryCommand[ImportReceipt]):
+    """Import a file in the background. `content` is compressed and encrypted for registry.
+
+    With `skip_faulty` the right rows are imported although others have errors.
+    """
+
+    method: ClassVar[str] = "start_import"
+    secrets: ClassVar[tuple[str, ...]] = ("content",)
+    command_id: UUID
+    import_id: UUID
+    kind: ImportKind
+    content: bytes
+    correct: bool = False
+    skip_faulty: bool = False
+    dry_run: bool = False
+    language: Language = Language.ZH

@@ -1,0 +1,108 @@
+"""Commands on persons, their homes and their property.
+
+A person's data travels by RPC alone, which is transient, and is never stored with a command.
+"""
+
+from datetime import date
+from enum import StrEnum
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+from contracts.limits import AnyDay, Code, described, length, limited
+from contracts.registry.commands.base import RegistryCommand
+from contracts.registry.views.people import CallerNoted, ImportKind, ImportReport, PersonReceipt, Relation
+
+_Data = Annotated[str, limited(minLength=1, maxLength=400)]
+_Name = Annotated[_Data, limited(**length(1, 64))]
+_Address = Annotated[_Data, limited(**length(1, 200))]
+
+
+class Removable(StrEnum):
+    """The data of a person that can be taken off the record, such as a phone that was passed on."""
+
+    ID_NUMBER = "id_number"  # 身份证号
+    PHONE = "phone"  # 电话
+    ADDRESS = "address"  # 地址
+    DIED_ON = "died_on"  # 死亡日期
+
+
+class RegisterPerson(RegistryCommand[PersonReceipt]):
+    """Register a person of your community, with the household where they have lived since a day."""
+
+    method: ClassVar[str] = "register_person"
+    secrets: ClassVar[tuple[str, ...]] = ("name", "birthday", "id_number", "phone", "address")
+    command_id: UUID
+    person_id: UUID
+    household: Code
+    relation: Relation
+    since: date
+    name: _Name
+    birthday: AnyDay
+    id_number: Annotated[_Data | None, described("18 characters, GB 11643.")] = None
+    phone: Annotated[_Data | None, described("Digits alone. Families may share one.")] = None
+    address: Annotated[_Address | None, described("The registered address 户籍地址.")] = None
+
+
+class MovePerson(RegistryCommand[PersonReceipt]):
+    """Record where a person of your community lives from a day on. A frozen roll does not change.
+
+    Somebody who has left the district has no household.
+    """
+
+    method: ClassVar[str] = "move_person"
+    command_id: UUID
+    person_id: UUID
+    household: Code | None = None
+    relation: Relation = Relation.OTHER
+    on: date
+
+
+class CorrectPerson(RegistryCommand[PersonReceipt]):
+    """Put right what was written down wrongly about a person of your community. What is left out stays.
+
+    Household, relation and `since` are those of the present residence; somebody who moves has a new one. The
+    earlier data stays on record.
+    """
+
+    method: ClassVar[str] = "correct_person"
+    secrets: ClassVar[tuple[str, ...]] = ("name", "birthday", "id_number", "phone", "address", "died_on")
+    command_id: UUID
+    person_id: UUID
+    reason: Annotated[str, limited(minLength=5, maxLength=200)]
+    name: _Name | None = None
+    birthday: AnyDay | None = None
+    id_number: _Data | None = None
+    phone: _Data | None = None
+    address: _Address | None = None
+    died_on: date | None = None
+    household: Code | None = None
+    relation: Relation | None = None
+    since: date | None = None
+    remove: tuple[Removable, ...] = ()
+
+
+class ImportRows(RegistryCommand[ImportReport], omit_defaults=True):
+    """Import every row of a file (Excel or CSV), or none.
+
+    With `correct`, persons who live there already are put right where the file differs.
+    """
+
+    method: ClassVar[str] = "import_rows"
+    secrets: ClassVar[tuple[str, ...]] = ("content",)
+    command_id: UUID
+    kind: ImportKind
+    content: bytes
+    correct: bool = False
+
+
+class NoteCaller(RegistryCommand[CallerNoted]):
+    """登记来电人: note the name and the phone of a caller who is not on record, for the return visit."""
+
+    method: ClassVar[str] = "note_caller"
+    secrets: ClassVar[tuple[str, ...]] = ("phone", "name")
+    command_id: UUID
+    caller_id: UUID
+    phone: Annotated[str, limited(minLength=1, maxLength=40), described("A landline with its area code.")]
+    name: Annotated[str | None, limited(minLength=1, maxLength=64), described("As the caller gives it.")] = (
+        None
+    )

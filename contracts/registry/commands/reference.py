@@ -1,0 +1,129 @@
+"""Commands on reference data: places, categories, departments, working days and hours.
+
+Each takes effect on the day `on`, which may be today. Fields that are left out stay as they are; a new code
+needs all that its kind requires.
+"""
+
+from datetime import date
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+from contracts.limits import AnyDay, Code, described, limited
+from contracts.registry.commands.base import RegistryCommand
+from contracts.registry.events import Tier
+from contracts.registry.views.outlines import Coordinates
+from contracts.registry.views.reference import CalendarView, ReferenceChange, ReferenceChanges
+from contracts.vocabulary import Kind, Point, Urgency
+
+_Name = Annotated[str, limited(minLength=1, maxLength=60)]
+_On = Annotated[
+    AnyDay,
+    described("The day from which it holds. Something that exists can only change from today on."),
+]
+_Closed = Annotated[
+    bool, described("From that day on it is not offered any more. Existing cases keep it, with its name.")
+]
+
+
+class DefinePlace(RegistryCommand[ReferenceChange]):
+    """Add, change or close a community, a grid or a building.
+
+    Tier and parent never change, except that a building can move to another grid.
+    """
+
+    method: ClassVar[str] = "define_place"
+    command_id: UUID
+    code: Annotated[str, limited(minLength=1, maxLength=32)]
+    on: _On
+    tier: Tier | None = None
+    parent: Code | None = None
+    name_zh: _Name | None = None
+    name_en: _Name | None = None
+    successor: (
+        Annotated[Code, described("The place that replaces a closed one. A grid's buildings move there.")]
+        | None
+    ) = None
+    point: Annotated[Point, described("A building, or the middle of a grid.")] | None = None
+    closed: _Closed | None = None
+
+
+class DefineCategory(RegistryCommand[ReferenceChange]):
+    """Add, change or close a category. A new one of the second level needs all but `small` and `photos`."""
+
+    method: ClassVar[str] = "define_category"
+    command_id: UUID
+    code: Annotated[
+        str, limited(minLength=2, maxLength=4), described("Two digits for the first level, four below it.")
+    ]
+    on: _On
+    name_zh: _Name | None = None
+    name_en: _Name | None = None
+    kind: Kind | None = None
+    department: Annotated[Code, described("The department that is responsible by default.")] | None = None
+    urgency: Urgency | None = None
+    limit: (
+        Annotated[
+            str,
+            limited(minLength=2, maxLength=8),
+            described("`2h`, `4wh` (working hours), `3wd` (working days) or `30d`."),
+        ]
+        | None
+    ) = None
+    small: Annotated[bool, described("Whether it may be settled on the spot.")] | None = None
+    photos: Annotated[bool, described("Whether photos before and after then show it.")] | None = None
+    closed: _Closed | None = None
+
+
+class DefineDepartment(RegistryCommand[ReferenceChange]):
+    """Rename a department. `./qiaotou department` adds and removes them, with their queue and access."""
+
+    method: ClassVar[str] = "define_department"
+    command_id: UUID
+    code: Code
+    on: _On
+    name_zh: _Name | None = None
+    name_en: _Name | None = None
+
+
+class SetWorkingHours(RegistryCommand[ReferenceChange]):
+    """Change the hours of every working day. What is due by then stays due."""
+
+    method: ClassVar[str] = "set_working_hours"
+    command_id: UUID
+    on: _On
+    hours: Annotated[str, limited(minLength=11, maxLength=60), described("`08:30-12:00,14:30-18:00`")]
+
+
+class PublishYear(RegistryCommand[CalendarView]):
+    """Publish how a year is worked, from the State Council's notice. What is due by then stays due."""
+
+    method: ClassVar[str] = "publish_year"
+    command_id: UUID
+    year: int
+    holidays: Annotated[
+        tuple[AnyDay, ...], limited(maxItems=100), described("The weekdays that are not worked.")
+    ]
+    working_weekends: Annotated[
+        tuple[AnyDay, ...], limited(maxItems=30), described("The weekend days that are worked.")
+    ]
+
+
+class LoadYear(RegistryCommand[CalendarView]):
+    """Publish how a year is worked, from a table with the columns `date` and `works`."""
+
+    method: ClassVar[str] = "load_year"
+    command_id: UUID
+    content: bytes
+
+
+class LoadReference(RegistryCommand[ReferenceChanges]):
+    """Add and change what a table contains: all of its rows, or none. Other items stay as they are.
+
+    Without `on`, it holds from today on. Outlines come as GeoJSON, in these `coordinates`.
+    """
+
+    method: ClassVar[str] = "load_reference"
+    command_id: UUID
+    content: bytes
+    on: date | None = None
+    coordinates: Coordinates = Coordinates.WGS_84

@@ -1,0 +1,125 @@
+"""Commands on the grid worker's round 进格入户: the diary 民情日志, visits and promises."""
+
+from datetime import date
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+from msgspec import UNSET, UnsetType
+
+from contracts.limits import Code, DoneAt, described, limited, words
+from contracts.registry.commands.base import RegistryCommand
+from contracts.registry.views.rounds import CommitmentReceipt, DiaryReceipt, Met
+
+_Papers = Annotated[tuple[Annotated[str, words(1, 50)], ...], limited(maxItems=20)]
+_Household = Annotated[Code, described("A household of your grid or community.")]
+_Speaker = Annotated[
+    UUID, described("Who spoke, of those registered in the household. Nobody else has it in their own data.")
+]
+_Confidential = Annotated[
+    bool,
+    described("Only its author and the grid's workers read it; it is in no export and nobody's own data."),
+]
+
+
+class PlanVisits(RegistryCommand[CommitmentReceipt]):
+    """定期走访: visit a household regularly, with its consent."""
+
+    method: ClassVar[str] = "plan_visits"
+    command_id: UUID
+    commitment_id: UUID
+    household: _Household
+    every_days: Annotated[int, limited(minimum=1, maximum=180)]
+    about: Annotated[str, words(2, 200), described("Why, for whoever goes there next.")]
+    first_on: date | None = None
+
+
+class TakeErrand(RegistryCommand[CommitmentReceipt]):
+    """接受委托: do an errand for somebody who cannot go, as they have authorised in writing.
+
+    An authorisation names the agent, the matter, what the agent may do, and until when, and is signed (Civil
+    Code, article 165). The deputy is named in it as well, since passing an errand on needs consent (169).
+    """
+
+    method: ClassVar[str] = "take_errand"
+    command_id: UUID
+    commitment_id: UUID
+    household: _Household
+    about: Annotated[str, words(2, 200), described("The matter.")]
+    scope: Annotated[str, words(2, 200), described("What the agent may do.")]
+    until: date
+    deputy: Annotated[str, words(2, 64), described("Who does it if the agent cannot.")]
+    signed: Annotated[bool, described("Whether the authorisation is signed.")]
+    originals: Annotated[_Papers, described("Papers that have to come back.")] = ()
+    copies: _Papers = ()
+    person_id: Annotated[UUID, described("Who has signed. Nobody else has it in their own data.")] | None = (
+        None
+    )
+
+
+class HandInErrand(RegistryCommand[CommitmentReceipt]):
+    """递交: the papers are with an office, whose time is not the agent's."""
+
+    method: ClassVar[str] = "hand_in_errand"
+    command_id: UUID
+    commitment_id: UUID
+    office: Annotated[str, words(2, 100)]
+
+
+class FinishErrand(RegistryCommand[CommitmentReceipt]):
+    """办结退还: the errand is done, and all papers are given back against signature."""
+
+    method: ClassVar[str] = "finish_errand"
+    command_id: UUID
+    commitment_id: UUID
+    signed: Annotated[bool, described("Whether the papers' receipt is signed.")]
+
+
+class EndCommitment(RegistryCommand[CommitmentReceipt]):
+    """结束: visits are not needed any more, or a promise cannot be kept."""
+
+    method: ClassVar[str] = "end_commitment"
+    command_id: UUID
+    commitment_id: UUID
+    reason: Annotated[str, words(2, 200)]
+
+
+class WriteEntry(RegistryCommand[DiaryReceipt]):
+    """记日志: write down what was heard and done, at a household or on the way.
+
+    With `met`, this was a visit, and the next one is planned by it. A promise comes back in the round on its
+    day; `keeps` names one that has been kept.
+    """
+
+    method: ClassVar[str] = "write_entry"
+    command_id: UUID
+    entry_id: UUID
+    heard: Annotated[str, words(0, 5_000, more="; a visit needs none")] = ""
+    household: _Household | None = None
+    met: Met | None = None
+    promise: Annotated[str, words(2, 200)] | None = None
+    promise_by: date | None = None
+    keeps: Annotated[UUID, described("A promise that has been kept.")] | None = None
+    done_at: DoneAt | None = None
+    person_id: _Speaker | UnsetType | None = UNSET
+    confidential: _Confidential | UnsetType = UNSET
+
+
+class WriteEntryOfCase(WriteEntry):
+    """记日志: the same about a case that was made of what was heard."""
+
+    method: ClassVar[str] = "write_entry_of_case"
+    case_id: UUID
+
+
+class CorrectEntry(RegistryCommand[DiaryReceipt]):
+    """更正日志: correct an entry of your own grid, or one that you wrote in a grid that you still look after.
+
+    What is left out stays as it is. The earlier version is kept.
+    """
+
+    method: ClassVar[str] = "correct_entry"
+    command_id: UUID
+    entry_id: UUID
+    heard: Annotated[str, words(1, 5_000)] | UnsetType = UNSET
+    person_id: _Speaker | UnsetType | None = UNSET
+    confidential: _Confidential | UnsetType = UNSET

@@ -1,0 +1,68 @@
+"""Commands on neighbour watches 邻里守望, in which two neighbours check on someone on agreed days."""
+
+from datetime import date, datetime
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+from contracts.limits import described, limited, words
+from contracts.registry.commands.base import RegistryCommand
+from contracts.registry.views.rounds import CommitmentReceipt
+
+_DoneAt = Annotated[datetime, described("When, if that was without a connection.")]
+
+
+class AgreeWatch(RegistryCommand[CommitmentReceipt]):
+    """结对: begin a watch tomorrow, as the person and both neighbours have agreed."""
+
+    method: ClassVar[str] = "agree_watch"
+    command_id: UUID
+    commitment_id: UUID
+    person_id: UUID
+    neighbours: Annotated[tuple[UUID, ...], limited(minItems=2, maxItems=2)]
+    weekdays: Annotated[
+        tuple[Annotated[int, limited(minimum=1, maximum=7)], ...],
+        limited(minItems=1, maxItems=7),
+        described("1 is Monday."),
+    ]
+    hour: Annotated[int, limited(minimum=6, maximum=21), described("By when, in local time.")]
+    about: Annotated[str, words(2, 200), described("How a neighbour sees that all is well.")]
+    signed: Annotated[bool, described("Whether all three have agreed.")]
+    kin_phone: Annotated[str, limited(maxLength=24), described("Of a relative on the register.")] | None = (
+        None
+    )
+
+
+class SeeWell(RegistryCommand[CommitmentReceipt]):
+    """报平安: the person is well. It counts for the day on which they were seen.
+
+    Before 05:00 it counts for the day before. One that ends an earlier day's alarm does not replace today's.
+    """
+
+    method: ClassVar[str] = "see_well"
+    command_id: UUID
+    commitment_id: UUID
+    done_at: _DoneAt | None = None
+
+
+class ReportAway(RegistryCommand[CommitmentReceipt]):
+    """外出: the person is not at home, up to and including a day within the next 90.
+
+    More than three days need a proven person, and the grid worker is told.
+    """
+
+    method: ClassVar[str] = "report_away"
+    command_id: UUID
+    commitment_id: UUID
+    until: date
+    done_at: _DoneAt | None = None
+
+
+class LeaveWatch(RegistryCommand[CommitmentReceipt]):
+    """退出, without a reason. The grid worker stands in for a neighbour; for the person, the watch ends.
+
+    It needs a proven person, and the grid worker is told.
+    """
+
+    method: ClassVar[str] = "leave_watch"
+    command_id: UUID
+    commitment_id: UUID

@@ -1,0 +1,22 @@
+"""Queries about announcements 通知 to everyone who lives in certain places."""
+
+from typing import Annotated, ClassVar
+
+from contracts.limits import limited
+from contracts.registry.queries.base import RegistryQuery
+from contracts.registry.views.announcements import LONGEST, AnnouncementPreview, Announcements, Places
+
+
+class ListAnnouncements(RegistryQuery[Announcements]):
+    """The announcements that you were told of; for staff, those of the whole district."""
+
+    method: ClassVar[str] = "announcements"
+
+
+class PreviewAnnouncement(RegistryQuery[AnnouncementPreview]):
+    """What an announcement would do."""
+
+    method: ClassVar[str] = "preview_announcement"
+    places: Places
+    text: Annotated[str, limited(maxLength=LONGEST)] = ""
+    danger: bool = False

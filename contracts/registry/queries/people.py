@@ -1,0 +1,152 @@
+"""Queries about persons, their homes and their property.
+
+Passwords and personal data are only sent by RPC, which is not persistent, and are never logged.
+"""
+
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+from contracts.limits import Code, Cursor, PageSize, described, limited
+from contracts.registry.queries.base import RegistryQuery
+from contracts.registry.views.people import (
+    CallerFound,
+    CommunityView,
+    CorrectionPage,
+    Homes,
+    ImportKind,
+    ImportReport,
+    PersonPage,
+    PersonRevealed,
+    PersonView,
+    Revealable,
+    RevealPage,
+    RollChanges,
+    RollEntryPage,
+    UnitPage,
+)
+
+_Place = Annotated[Code, described("A community, a grid, or anything below it.")]
+
+
+class GetCommunity(RegistryQuery[CommunityView]):
+    """A community's bodies and resident groups."""
+
+    method: ClassVar[str] = "community"
+    code: str
+
+
+class GetPerson(RegistryQuery[PersonView]):
+    """A person behind masks."""
+
+    method: ClassVar[str] = "person"
+    person_id: UUID
+
+
+class FindCaller(RegistryQuery[CallerFound]):
+    """The resident who calls from a phone number."""
+
+    method: ClassVar[str] = "find_caller"
+    phone: str
+    name: str | None = None
+
+
+class ListPersons(RegistryQuery[PersonPage]):
+    """A page of the persons who live at a place, behind masks."""
+
+    method: ClassVar[str] = "list_persons"
+    place: _Place
+    cursor: Cursor | None = None
+    limit: PageSize = 20
+
+
+class FindPersons(RegistryQuery[PersonPage]):
+    """Up to fifty persons of your community with a name, a phone or an identity number, behind masks.
+
+    A part of the name is enough. Those who have left or died are among them.
+    """
+
+    method: ClassVar[str] = "find_persons"
+    name: Annotated[str, limited(minLength=2, maxLength=64)] | None = None
+    phone: Annotated[str, limited(minLength=1, maxLength=32)] | None = None
+    id_number: Annotated[str, limited(minLength=1, maxLength=32)] | None = None
+
+
+class RevealPerson(RegistryQuery[PersonRevealed]):
+    """Unmasked data of a person. The request and its reason are recorded.
+
+    With `confidential` a dispatcher asks for the reporter of such a case; the community's staff do not see
+    that record.
+    """
+
+    method: ClassVar[str] = "reveal_person"
+    person_id: UUID
+    fields: tuple[Revealable, ...]
+    reason: str
+    confidential: bool = False
+
+
+class ListCorrections(RegistryQuery[CorrectionPage]):
+    """What was put right about a person, and why."""
+
+    method: ClassVar[str] = "corrections"
+    person_id: UUID
+
+
+class ListRollChanges(RegistryQuery[RollChanges]):
+    """Who joined a roll since the last one of its place, who left, and why."""
+
+    method: ClassVar[str] = "roll_changes"
+    roll_id: UUID
+
+
+class ListRollEntries(RegistryQuery[RollEntryPage]):
+    """名册内容: a page of a roll with masked names. Electors see what is theirs, staff see everything.
+
+    The window finds the entitlement of somebody who votes on paper by `place`: their household, or the flat
+    that an organisation owns.
+    """
+
+    method: ClassVar[str] = "roll_entries"
+    roll_id: UUID
+    place: _Place | None = None
+    cursor: Cursor | None = None
+    limit: PageSize = 20
+
+
+class ListReveals(RegistryQuery[RevealPage]):
+    """The requests for unmasked data of a person."""
+
+    method: ClassVar[str] = "reveals"
+    person_id: UUID
+
+
+class ListUnits(RegistryQuery[UnitPage]):
+    """A page of the units of property at a place, with their owners."""
+
+    method: ClassVar[str] = "list_units"
+    place: _Place
+    cursor: Cursor | None = None
+    limit: PageSize = 20
+
+
+class CheckRows(RegistryQuery[ImportReport]):
+    """The report of an import, without importing anything."""
+
+    method: ClassVar[str] = "check_rows"
+    kind: ImportKind
+    content: bytes
+    correct: bool = False
+
+
+class FindHomes(RegistryQuery[Homes]):
+    """Up to fifty homes of your community with an address like this."""
+
+    method: ClassVar[str] = "find_homes"
+    address: Annotated[str, limited(minLength=1, maxLength=64)]
+
+
+class ListHomes(RegistryQuery[Homes]):
+    """A home, and up to a thousand doorways and households in it."""
+
+    method: ClassVar[str] = "list_homes"
+    place: Annotated[Code, described("A building, a doorway or a household.")]

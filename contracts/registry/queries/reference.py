@@ -1,0 +1,107 @@
+"""Queries about reference data: places, categories, departments, working days and hours.
+
+Passwords and personal data are only sent by RPC, which is not persistent, and are never logged.
+"""
+
+from datetime import date, datetime
+from typing import Annotated, ClassVar
+
+from contracts.limits import Code, described
+from contracts.registry.events import Tier
+from contracts.registry.queries.base import RegistryQuery
+from contracts.registry.views.outlines import Coordinates, Outlines
+from contracts.registry.views.reference import (
+    CalendarView,
+    CategoryView,
+    DepartmentView,
+    GridFound,
+    PlaceView,
+    ReferenceChanges,
+    ReferenceKind,
+    ReferenceTable,
+)
+from contracts.vocabulary import Point
+
+_Place = Annotated[Code, described("A community, a grid, or anything below it.")]
+
+
+class ListPlaces(RegistryQuery[tuple[PlaceView, ...]]):
+    """The units of the tree that exist on a day, today by default."""
+
+    method: ClassVar[str] = "places"
+    on: date | None = None
+    parent: Code | None = None
+    tier: Tier | None = None
+    ended: Annotated[bool, described("Include those that have ended, to name what was there.")] = False
+
+
+class ListOutlines(RegistryQuery[Outlines]):
+    """The outlines of the communities and grids of today."""
+
+    method: ClassVar[str] = "outlines"
+
+
+class FindGrid(RegistryQuery[GridFound]):
+    """The grid of a report that does not name one.
+
+    It is that of `building`; without one, that of the first of `points` which is within 300 m of a known
+    building or grid; otherwise that of the caller's home.
+    """
+
+    method: ClassVar[str] = "find_grid"
+    points: tuple[Point, ...] = ()
+    building: Code | None = None
+
+
+class GetTime(RegistryQuery[datetime]):
+    """The system's time, which business rules go by."""
+
+    method: ClassVar[str] = "time"
+
+
+class ListCategories(RegistryQuery[tuple[CategoryView, ...]]):
+    """The categories of both levels."""
+
+    method: ClassVar[str] = "categories"
+
+
+class ListReferenceChanges(RegistryQuery[ReferenceChanges]):
+    """The district's changes of its reference data, planned ones included, the latest first."""
+
+    method: ClassVar[str] = "reference_changes"
+
+
+class CheckReference(RegistryQuery[ReferenceChanges]):
+    """What a table would change, without changing anything."""
+
+    method: ClassVar[str] = "check_reference"
+    content: bytes
+    on: date | None = None
+    coordinates: Coordinates = Coordinates.WGS_84
+
+
+class ExportReference(RegistryQuery[ReferenceTable]):
+    """The present places, categories or departments as a table, to change and load again."""
+
+    method: ClassVar[str] = "export_reference"
+    kind: ReferenceKind
+
+
+class CheckYear(RegistryQuery[CalendarView]):
+    """The year that a table contains, without publishing it."""
+
+    method: ClassVar[str] = "check_year"
+    content: bytes
+
+
+class ListDepartments(RegistryQuery[tuple[DepartmentView, ...]]):
+    """The departments."""
+
+    method: ClassVar[str] = "departments"
+
+
+class GetCalendarYear(RegistryQuery[CalendarView]):
+    """The working days of a year."""
+
+    method: ClassVar[str] = "calendar_year"
+    year: int

@@ -1,0 +1,60 @@
+"""Queries about residents' sign-in codes and sessions.
+
+Passwords and personal data are only sent by RPC, which is not persistent, and are never logged.
+"""
+
+from typing import ClassVar
+from uuid import UUID
+
+from contracts.registry.queries.base import RegistryQuery
+from contracts.registry.views.accounts import AccountView
+from contracts.registry.views.people import (
+    CodeRequested,
+    PhoneHolders,
+)
+from contracts.registry.views.sessions import SessionStatus, SignOuts
+
+
+class RequestCode(RegistryQuery[CodeRequested]):
+    """Send a one-time code to a resident's phone."""
+
+    method: ClassVar[str] = "request_code"
+    phone: str
+
+
+class SignInByCode(RegistryQuery[AccountView]):
+    """The account of the resident who signs in by a one-time code."""
+
+    method: ClassVar[str] = "sign_in_by_code"
+    request_id: UUID
+    code: str
+    person_id: UUID | None = None
+    id_number_end: str | None = None
+
+
+class ListPhoneHolders(RegistryQuery[PhoneHolders]):
+    """The residents who can sign in by a one-time code, since they share a phone."""
+
+    method: ClassVar[str] = "phone_holders"
+    request_id: UUID
+    code: str
+
+
+class GetAccountRevision(RegistryQuery[int]):
+    """A number that grows whenever the session of some resident has to change or to end."""
+
+    method: ClassVar[str] = "account_revision"
+
+
+class GetSessionStatus(RegistryQuery[SessionStatus]):
+    """What has become of the caller's session; `last_sign_out` is that of the account at the sign-in."""
+
+    method: ClassVar[str] = "session_status"
+    last_sign_out: int
+
+
+class ListSignOuts(RegistryQuery[SignOuts]):
+    """When a person was signed out on every device, and why."""
+
+    method: ClassVar[str] = "sign_outs"
+    person_id: UUID

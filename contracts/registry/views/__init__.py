@@ -1,0 +1,1 @@
+"""The views and receipts with which registry answers, by subject."""

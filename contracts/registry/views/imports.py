@@ -1,0 +1,72 @@
+"""Views of background imports of long files."""
+
+from datetime import datetime
+from enum import StrEnum
+from typing import Annotated
+from uuid import UUID
+
+import msgspec
+
+from contracts.limits import described
+from contracts.registry.views.people import ColumnRead, ImportKind, RowFault
+
+
+class ImportState(StrEnum):
+    """The state of an import."""
+
+    QUEUED = "queued"  # 排队中
+    CHECKING = "checking"  # 核对中
+    WRITING = "writing"  # 写入中
+    DONE = "done"  # 已完成
+    REFUSED = "refused"  # 有错误，未导入
+    FAILED = "failed"  # 未能完成，未导入
+
+
+class ImportReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The id under which an import can be followed, and how many rows its file has."""
+
+    import_id: UUID
+    state: ImportState
+    rows: int
+
+
+class ImportView(msgspec.Struct, frozen=True, kw_only=True):
+    """An import: how far it is, and what has become of the rows.
+
+    While it is `checking` or `writing`, `handled` is the number of rows done. `faulty` rows were not
+    imported; `faults` are the first hundred. The result file has all of them until `expires_at`.
+    """
+
+    import_id: UUID
+    kind: ImportKind
+    state: ImportState
+    dry_run: bool
+    requested_at: datetime
+    expires_at: datetime
+    rows: int
+    handled: int
+    new: int
+    known: int
+    corrected: int
+    faulty: int
+    faults: tuple[RowFault, ...]
+    columns: tuple[ColumnRead, ...]
+    passed_over: Annotated[tuple[int, ...], described("Rows with totals, notes or a repeated heading.")]
+
+
+class ImportFile(msgspec.Struct, frozen=True, kw_only=True):
+    """The result of an import as a table, compressed and encrypted for whoever asked."""
+
+    content: bytes
+
+
+class ImportSample(msgspec.Struct, frozen=True, kw_only=True):
+    """A workbook with the headings of an import and no rows yet."""
+
+    content: bytes
+
+
+class ImportKey(msgspec.Struct, frozen=True, kw_only=True):
+    """The public key for which files are encrypted."""
+
+    public: bytes

@@ -1,0 +1,332 @@
+"""Views of persons, their homes and their property."""
+
+from datetime import date, datetime
+from enum import StrEnum
+from typing import Annotated
+from uuid import UUID
+
+import msgspec
+
+from contracts.limits import described
+from contracts.registry.events import Tier
+
+
+class Relation(StrEnum):
+    """The relation of a person to the head of the household."""
+
+    HEAD = "head"  # 户主
+    SPOUSE = "spouse"  # 配偶
+    CHILD = "child"  # 子女
+    PARENT = "parent"  # 父母
+    GRANDPARENT = "grandparent"  # 祖父母
+    GRANDCHILD = "grandchild"  # 孙子女
+    SIBLING = "sibling"  # 兄弟姐妹
+    OTHER = "other"  # 其他
+
+
+class UnitUse(StrEnum):
+    """The use of a unit. Parking spaces do not count in an owners' vote."""
+
+    DWELLING = "dwelling"  # 住宅
+    COMMERCIAL = "commercial"  # 商业
+    PARKING = "parking"  # 车位
+
+
+class Revealable(StrEnum):
+    """The data that is behind a mask."""
+
+    NAME = "name"  # 姓名
+    BIRTHDAY = "birthday"  # 出生日期
+    ID_NUMBER = "id_number"  # 身份证号
+    PHONE = "phone"  # 电话
+    ADDRESS = "address"  # 地址
+
+
+class ImportKind(StrEnum):
+    """The kind of the rows of a file."""
+
+    PERSONS = "persons"  # 居民
+    UNITS = "units"  # 房屋
+
+
+class PersonReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The household of a person after a command."""
+
+    person_id: UUID
+    household: str | None
+
+
+class RowFault(msgspec.Struct, frozen=True, kw_only=True):
+    """Why a row cannot be imported: its number as in a spreadsheet, the column and a code, but no value."""
+
+    row: int
+    column: str
+    code: str
+    text: Annotated[str, described("The same in words, in the language of the request.")] = ""
+
+
+class ColumnRead(msgspec.Struct, frozen=True, kw_only=True):
+    """A column of a file by its heading, and the name under which it is read; null if it is ignored."""
+
+    heading: str
+    read_as: str | None
+
+
+class ImportReport(msgspec.Struct, frozen=True, kw_only=True):
+    """The content of a file. If it has any fault, nothing is imported.
+
+    `passed_over` are the rows with totals, notes or a repeated heading.
+    """
+
+    kind: str
+    rows: int
+    new: int
+    known: int
+    faults: tuple[RowFault, ...]
+    columns: tuple[ColumnRead, ...] = ()
+    passed_over: tuple[int, ...] = ()
+    corrected: int = 0
+
+
+class EarlierValue(msgspec.Struct, frozen=True, kw_only=True):
+    """What was on record before a correction, behind a mask; null if nothing was."""
+
+    field: str
+    value: str | None
+
+
+class CorrectionView(msgspec.Struct, frozen=True, kw_only=True):
+    """A correction: when (real time), by whom, why, and what it replaced."""
+
+    at: datetime
+    corrected_by: str
+    reason: str
+    earlier: tuple[EarlierValue, ...]
+
+
+class CorrectionPage(msgspec.Struct, frozen=True, kw_only=True):
+    """The newest hundred corrections, newest first."""
+
+    items: tuple[CorrectionView, ...]
+
+
+class PersonView(msgspec.Struct, frozen=True, kw_only=True):
+    """A person behind masks: `张*`, `140303********1234`, `138****0001`.
+
+    Household and relation are those of today.
+    """
+
+    person_id: UUID
+    name: str
+    born_in: int
+    id_number: str | None
+    phone: str | None
+    address: str | None
+    household: str | None
+    relation: str | None
+    since: date | None
+    died_on: date | None = None
+
+
+class PersonPage(msgspec.Struct, frozen=True, kw_only=True):
+    """A page of persons, in the order of their households."""
+
+    items: tuple[PersonView, ...]
+    next_cursor: str | None
+
+
+class PersonRevealed(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """The data that was asked for, without masks. The request is on record."""
+
+    person_id: UUID
+    name: str | None = None
+    birthday: date | None = None
+    id_number: str | None = None
+    phone: str | None = None
+    address: str | None = None
+
+
+class CallerFound(msgspec.Struct, frozen=True, kw_only=True):
+    """The resident with a phone number, the name behind a mask, and the grid of their home."""
+
+    account_id: UUID
+    name: str
+    grid: str | None
+
+
+class RevealView(msgspec.Struct, frozen=True, kw_only=True):
+    """Who has seen which data of a person without masks, when (real time), and why.
+
+    `name` is that of the account `revealed_to`.
+    """
+
+    at: datetime
+    person_id: UUID
+    revealed_to: str
+    fields: tuple[str, ...]
+    reason: str
+    name: str | None = None
+
+
+class RevealPage(msgspec.Struct, frozen=True, kw_only=True):
+    """The newest hundred entries, newest first."""
+
+    items: tuple[RevealView, ...]
+
+
+class OwnerView(msgspec.Struct, frozen=True, kw_only=True):
+    """An owner: an organisation with its name, or a person behind a mask."""
+
+    owner_id: UUID
+    name: str
+    organisation: bool
+    since: date
+
+
+class UnitView(msgspec.Struct, frozen=True, kw_only=True):
+    """A unit of property with its present owners."""
+
+    unit_id: UUID
+    code: str
+    place: str
+    use: str
+    area_hundredths_m2: int
+    owners: tuple[OwnerView, ...]
+
+
+class UnitPage(msgspec.Struct, frozen=True, kw_only=True):
+    """A page of units, in the order of their codes."""
+
+    items: tuple[UnitView, ...]
+    next_cursor: str | None
+
+
+class CodeRequested(msgspec.Struct, frozen=True, kw_only=True):
+    """The request for a one-time code. The answer is the same whether the phone is known or not."""
+
+    request_id: UUID
+    expires_at: datetime
+
+
+class RollReason(StrEnum):
+    """Why somebody is on one of two rolls alone."""
+
+    CAME_OF_AGE = "came_of_age"  # 年满十八周岁
+    MOVED = "moved"  # 迁入或迁出
+    DIED = "died"  # 去世
+    PROPERTY = "property"  # 产权变更
+    CORRECTED = "corrected"  # 登记或更正
+
+
+class RollChange(msgspec.Struct, frozen=True, kw_only=True):
+    """Somebody who joined since the last roll, or left."""
+
+    person_id: UUID
+    name: str
+    joined: bool
+    reason: RollReason
+
+
+class RollChanges(msgspec.Struct, frozen=True, kw_only=True):
+    """What changed since the roll `before` of the same place and kind, null if there is none.
+
+    `joined` and `left` count everybody; `items` are the first five hundred.
+    """
+
+    before: UUID | None
+    joined: int
+    left: int
+    items: tuple[RollChange, ...]
+
+
+class RollEntryView(msgspec.Struct, frozen=True, kw_only=True):
+    """An entry of a roll: the households or buildings that it stands for, and who can use it.
+
+    `electors` are masked names. The `organisations` among its owners vote on paper.
+    """
+
+    entitlement_id: UUID
+    places: tuple[str, ...]
+    electors: tuple[str, ...]
+    organisations: tuple[str, ...]
+    area_hundredths_m2: int
+
+
+class RollEntryPage(msgspec.Struct, frozen=True, kw_only=True):
+    """A page of a roll, in the order of places."""
+
+    items: tuple[RollEntryView, ...]
+    next_cursor: str | None
+
+
+class PhoneHolder(msgspec.Struct, frozen=True, kw_only=True):
+    """One of several residents with the same phone: the masked name and the year of birth."""
+
+    person_id: UUID
+    name: str
+    born_in: int
+
+
+class PhoneHolders(msgspec.Struct, frozen=True, kw_only=True):
+    """The residents with a phone, the oldest first."""
+
+    items: tuple[PhoneHolder, ...]
+
+
+class BodyKind(StrEnum):
+    """The three bodies of a community 一委一居一中心; it has one of each."""
+
+    PARTY_COMMITTEE = "party_committee"  # 社区党委
+    RESIDENTS_COMMITTEE = "residents_committee"  # 居民委员会
+    SERVICE_CENTRE = "service_centre"  # 社区服务中心
+
+
+class BodyView(msgspec.Struct, frozen=True, kw_only=True):
+    """One of a community's bodies."""
+
+    code: str
+    kind: str
+    name_zh: str
+    name_en: str
+    valid_from: date
+
+
+class GroupView(msgspec.Struct, frozen=True, kw_only=True):
+    """A resident group 居民小组 and how many households it has."""
+
+    code: str
+    name_zh: str
+    name_en: str
+    households: int
+
+
+class CommunityView(msgspec.Struct, frozen=True, kw_only=True):
+    """The present organisation of a community."""
+
+    code: str
+    bodies: tuple[BodyView, ...]
+    groups: tuple[GroupView, ...]
+
+
+class CallerNoted(msgspec.Struct, frozen=True, kw_only=True):
+    """The `caller` to name in the report. Name and phone are deleted at `kept_until`."""
+
+    caller: UUID
+    kept_until: datetime
+
+
+class HomeView(msgspec.Struct, frozen=True, kw_only=True):
+    """A building, a doorway or a household."""
+
+    code: str
+    tier: Tier
+    name_zh: str
+    name_en: str
+    residents: Annotated[int | None, described("How many people live in a household; null for the rest.")]
+
+
+class Homes(msgspec.Struct, frozen=True, kw_only=True):
+    """Buildings first, then doorways, then households. `more` says whether there are others."""
+
+    items: tuple[HomeView, ...]
+    more: bool

@@ -1,0 +1,137 @@
+"""Views of a person's own data, and requests to correct or delete it."""
+
+from datetime import date, datetime
+from enum import StrEnum
+from uuid import UUID
+
+import msgspec
+
+from contracts.registry.views.party import OfferView
+from contracts.registry.views.people import CorrectionView, Relation, RevealView, UnitUse
+from contracts.registry.views.volunteers import ServiceLine
+from contracts.vocabulary import Name
+
+
+class DataWish(StrEnum):
+    """What is to be done with the data."""
+
+    CORRECTION = "correction"  # 更正
+    DELETION = "deletion"  # 删除
+
+
+class DataRequestState(StrEnum):
+    """Where a request stands."""
+
+    OPEN = "open"  # 待办理
+    CHECKED = "checked"  # 待复核
+    DONE = "done"  # 已办理
+    DECLINED = "declined"  # 不予办理
+
+
+class StillNeeded(StrEnum):
+    """Why a person's data cannot be deleted yet."""
+
+    PROPERTY = "property"  # 名下有房屋
+    ROLL = "roll"  # 在表决名册上
+    CASE = "case"  # 有未办结案件
+
+
+class DataRequestReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """Where a request stands after a command."""
+
+    request_id: UUID
+    kind: DataWish
+    state: DataRequestState
+
+
+class DataRequestView(msgspec.Struct, frozen=True, kw_only=True):
+    """A request, as whoever it is about sees it."""
+
+    request_id: UUID
+    kind: DataWish
+    state: DataRequestState
+    text: str
+    asked_at: datetime
+    answer: str | None = None
+    answered_at: datetime | None = None
+
+
+class DataRequestItem(msgspec.Struct, frozen=True, kw_only=True):
+    """A request that waits for staff, with the masked name of the person.
+
+    `checked_by` has agreed to a deletion, which somebody else has to confirm. Data that is `still_needed`
+    cannot be deleted; open reports are only looked for when it is to be.
+    """
+
+    request_id: UUID
+    person_id: UUID
+    name: str
+    kind: DataWish
+    state: DataRequestState
+    text: str
+    asked_at: datetime
+    checked_by: str | None
+    still_needed: tuple[StillNeeded, ...]
+
+
+class DataRequestList(msgspec.Struct, frozen=True, kw_only=True):
+    """The requests that wait, the oldest first."""
+
+    items: tuple[DataRequestItem, ...]
+
+
+class PersonDetails(msgspec.Struct, frozen=True, kw_only=True):
+    """The register's data of a person, without masks."""
+
+    name: str
+    birthday: date
+    id_number: str | None
+    phone: str | None
+    address: str | None
+    died_on: date | None
+
+
+class HomeOfPerson(msgspec.Struct, frozen=True, kw_only=True):
+    """Where a person lives or lived, up to, not including, the day `until`."""
+
+    household: str
+    address: Name
+    relation: Relation
+    since: date
+    until: date | None
+
+
+class PropertyOfPerson(msgspec.Struct, frozen=True, kw_only=True):
+    """A unit that a person owns or owned, up to, not including, the day `until`."""
+
+    code: str
+    address: Name
+    use: UnitUse
+    area_hundredths_m2: int
+    since: date
+    until: date | None
+
+
+class HomeNote(msgspec.Struct, frozen=True, kw_only=True):
+    """What the person told a grid worker, or what was agreed with them, such as a promise or an errand."""
+
+    at: datetime
+    text: str
+
+
+class PersonRecord(msgspec.Struct, frozen=True, kw_only=True):
+    """What the register knows of a person, who has seen it without masks, and what they have asked about it.
+
+    `person` is None for an account of somebody who is not on the register.
+    """
+
+    person: PersonDetails | None
+    homes: tuple[HomeOfPerson, ...] = ()
+    property: tuple[PropertyOfPerson, ...] = ()
+    corrections: tuple[CorrectionView, ...] = ()
+    seen_by: tuple[RevealView, ...] = ()
+    requests: tuple[DataRequestView, ...] = ()
+    notes: tuple[HomeNote, ...] = ()
+    volunteered: tuple[ServiceLine, ...] = ()
+    # Never in a copy that a clerk hands out.
+    offers: tuple[OfferView, ...] = ()

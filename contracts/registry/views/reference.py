@@ -1,0 +1,136 @@
+"""Views of reference data: places, categories, departments, working days and hours."""
+
+from datetime import date
+from enum import StrEnum
+
+import msgspec
+
+
+class EarlierName(msgspec.Struct, frozen=True, kw_only=True):
+    """What something was called up to, but not including, the day `until`."""
+
+    until: date
+    name_zh: str
+    name_en: str
+
+
+class PlaceView(msgspec.Struct, frozen=True, kw_only=True):
+    """A unit of the tree of places. Buildings and the middles of grids have a position (WGS-84).
+
+    A `street_office` has the tier of a community, and no grids. `successors` have taken the grids or the
+    buildings of a place that has ended, its heir first.
+    """
+
+    code: str
+    tier: str
+    parent: str | None
+    name_zh: str
+    name_en: str
+    fictional: bool
+    valid_from: date
+    valid_to: date | None
+    longitude_deg: float | None = None
+    latitude_deg: float | None = None
+    earlier_names: tuple[EarlierName, ...] = ()
+    street_office: bool = False
+    successors: tuple[str, ...] = ()
+
+
+class GridFound(msgspec.Struct, frozen=True, kw_only=True):
+    """The grid of a place, None if nothing leads to one."""
+
+    grid: str | None
+
+
+class CategoryView(msgspec.Struct, frozen=True, kw_only=True):
+    """A category. Those of the first level have no parent, kind, department, urgency or limit.
+
+    `small` ones may be settled on the spot; with `photos`, photos before and after show what was mended.
+    From `valid_to` on there are no new cases of it.
+    """
+
+    code: str
+    parent: str | None
+    name_zh: str
+    name_en: str
+    kind: str | None
+    department: str | None
+    urgency: str | None
+    limit: str | None
+    small: bool
+    photos: bool = False
+    valid_to: date | None = None
+    earlier_names: tuple[EarlierName, ...] = ()
+
+
+class DepartmentView(msgspec.Struct, frozen=True, kw_only=True):
+    """A department."""
+
+    code: str
+    name_zh: str
+    name_en: str
+    former: str
+    earlier_names: tuple[EarlierName, ...] = ()
+
+
+class CalendarView(msgspec.Struct, frozen=True, kw_only=True):
+    """The working days of a year: Monday to Friday, except `holidays`, and `working_weekends`.
+
+    The calendar of a `provisional` year is not published yet. `working_days` is the number for the whole
+    year.
+    """
+
+    year: int
+    version: str
+    provisional: bool
+    holidays: tuple[date, ...]
+    working_weekends: tuple[date, ...]
+    working_days: int
+    working_hours: str = ""
+
+
+class ReferenceKind(StrEnum):
+    """The kinds of reference data that change item by item."""
+
+    PLACE = "place"  # 地点
+    DEPARTMENT = "department"  # 部门
+    CATEGORY = "category"  # 类别
+    WORKING_HOURS = "working_hours"  # 工作时间
+
+
+class ChangedField(msgspec.Struct, frozen=True, kw_only=True):
+    """A field of a definition before and after a change; null where it was or is empty."""
+
+    field: str
+    before: str | None
+    after: str | None
+
+
+class ReferenceChange(msgspec.Struct, frozen=True, kw_only=True):
+    """A change, as it was made. `by` is the account that made it, or `system` for a command on the machine.
+
+    `version` is the number that the reference data got by it, null before the day `on`. Working hours have
+    the code `district`, and are named by their times.
+    """
+
+    kind: ReferenceKind
+    code: str
+    on: date
+    name_zh: str
+    name_en: str
+    fields: tuple[ChangedField, ...]
+    version: int | None
+    by: str
+
+
+class ReferenceChanges(msgspec.Struct, frozen=True, kw_only=True):
+    """Changes, and the present version of the reference data: 0 before the first change."""
+
+    version: int
+    items: tuple[ReferenceChange, ...]
+
+
+class ReferenceTable(msgspec.Struct, frozen=True, kw_only=True):
+    """The present items of one kind as CSV, in the columns that a file to load has."""
+
+    content: str

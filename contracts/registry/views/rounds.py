@@ -1,0 +1,198 @@
+"""Views of the grid worker's round 进格入户: the diary 民情日志, visits and promises.
+
+Only those who look after a household see its entries: the grid workers of its grid, and the clerks of its
+community. A confidential entry is for those grid workers and its author alone.
+"""
+
+from datetime import date, datetime
+from enum import StrEnum
+from uuid import UUID
+
+import msgspec
+
+from contracts.registry.views.people import Relation
+from contracts.vocabulary import Name
+
+
+class CommitmentKind(StrEnum):
+    """What was agreed."""
+
+    VISIT = "visit"  # 定期走访
+    PROMISE = "promise"  # 答应的事
+    ERRAND = "errand"  # 民事代办
+    WATCH = "watch"  # 邻里守望
+    HELP = "help"  # 志愿服务
+    PLEDGE = "pledge"  # 共建事项
+
+
+class CommitmentState(StrEnum):
+    """The state of a commitment."""
+
+    OPEN = "open"  # 待办
+    HANDED_IN = "handed_in"  # 已递交
+    OFFERED = "offered"  # 招募中
+    MISSED = "missed"  # 未报平安
+    WORKER_CALLED = "worker_called"  # 已通知网格员
+    ESCALATED = "escalated"  # 已转紧急案件
+    KEPT = "kept"  # 已办到
+    ENDED = "ended"  # 已结束
+
+
+class Met(StrEnum):
+    """What came of a visit."""
+
+    SPOKE = "spoke"  # 见到了
+    PHONED = "phoned"  # 通了电话
+    NOT_HOME = "not_home"  # 不在家
+    DECLINED = "declined"  # 不需要走访
+
+
+class CommitmentReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """A commitment after a command."""
+
+    commitment_id: UUID
+    state: CommitmentState
+    due_on: date
+
+
+class DiaryReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """An entry of the diary after a command."""
+
+    entry_id: UUID
+
+
+class Errand(msgspec.Struct, frozen=True, kw_only=True):
+    """What an authorisation says, and where the papers are."""
+
+    scope: str
+    deputy: str
+    originals: tuple[str, ...]
+    copies: tuple[str, ...]
+    office: str | None = None
+
+
+class CommitmentView(msgspec.Struct, frozen=True, kw_only=True):
+    """Something that is owed to a household or a grid; `seen_on` is the day of the last visit.
+
+    An errand has `lapsed` when the person has died: its papers go back to the relatives.
+    """
+
+    commitment_id: UUID
+    kind: CommitmentKind
+    state: CommitmentState
+    household: str | None
+    address: Name | None
+    about: str
+    due_on: date
+    every_days: int | None
+    seen_on: date | None
+    errand: Errand | None
+    lapsed: bool = False
+    confidential: bool = False
+
+
+class DayWritten(msgspec.Struct, frozen=True, kw_only=True):
+    """What the caller has done today."""
+
+    entries: int
+    visits: int
+    kept: int
+    cases: int
+
+
+class Round(msgspec.Struct, frozen=True, kw_only=True):
+    """What is due in the caller's grids by the day after tomorrow, what is late first, and every errand."""
+
+    today: date
+    items: tuple[CommitmentView, ...]
+    written: DayWritten
+
+
+class Doorstep(msgspec.Struct, frozen=True, kw_only=True):
+    """The address of a household, and its regular visits; nothing says who lives there."""
+
+    code: str
+    name_zh: str
+    name_en: str
+    grid: str
+    visits: UUID | None = None
+
+
+class Doorsteps(msgspec.Struct, frozen=True, kw_only=True):
+    """Households in the order of their codes."""
+
+    items: tuple[Doorstep, ...]
+
+
+class Dweller(msgspec.Struct, frozen=True, kw_only=True):
+    """Somebody who lives in a household, with a masked name. A ledger says their `relation` to its head."""
+
+    person_id: UUID
+    name: str
+    age: int
+    relation: Relation | None = None
+
+
+class EntryVersionView(msgspec.Struct, frozen=True, kw_only=True):
+    """What an entry said until it was corrected, and the name of who corrected it."""
+
+    heard: str
+    speaker: Dweller | None
+    confidential: bool
+    corrected_at: datetime
+    corrected_by: str
+
+
+class DiaryEntryView(msgspec.Struct, frozen=True, kw_only=True):
+    """An entry of the diary, with the name of who wrote it, and its `earlier` versions, the latest first."""
+
+    entry_id: UUID
+    at: datetime
+    by: str
+    household: str | None
+    address: Name | None
+    met: Met | None
+    heard: str
+    promise: str | None
+    promise_by: date | None
+    case_id: UUID | None
+    corrected_at: datetime | None
+    mine: bool = False
+    speaker: Dweller | None = None
+    confidential: bool = False
+    correctable: bool = False
+    earlier: tuple[EntryVersionView, ...] = ()
+
+
+class DiaryPage(msgspec.Struct, frozen=True, kw_only=True):
+    """A page of the diary, newest first."""
+
+    items: tuple[DiaryEntryView, ...]
+    next_cursor: str | None
+
+
+class HomeLedger(msgspec.Struct, frozen=True, kw_only=True):
+    """台账: who lives in a household, as the register has it; the oldest first."""
+
+    items: tuple[Dweller, ...]
+
+
+class GridLedger(msgspec.Struct, frozen=True, kw_only=True):
+    """台账: who lives in each household, by its code; the oldest first."""
+
+    households: dict[str, tuple[Dweller, ...]]
+
+
+class ServiceCard(msgspec.Struct, frozen=True, kw_only=True):
+    """服务卡: a doorway and who looks after it today; without `workers`, the service centre does."""
+
+    code: str
+    doorway: Name
+    building: str
+    workers: tuple[str, ...]
+
+
+class ServiceCards(msgspec.Struct, frozen=True, kw_only=True):
+    """One card for each doorway."""
+
+    items: tuple[ServiceCard, ...]

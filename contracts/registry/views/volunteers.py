@@ -1,0 +1,81 @@
+"""Views of volunteers 志愿者: teams, requests for help and hours served."""
+
+from datetime import date
+from uuid import UUID
+
+import msgspec
+
+from contracts.registry.views.rounds import CommitmentState, Dweller
+from contracts.vocabulary import Name
+
+
+class TeamReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """A team after a command."""
+
+    team_id: UUID
+
+
+class MemberView(msgspec.Struct, frozen=True, kw_only=True):
+    """Somebody who has joined a team."""
+
+    person: Dweller
+    accepted: bool
+
+
+class TeamView(msgspec.Struct, frozen=True, kw_only=True):
+    """A team; whether the caller has `joined` it, is `accepted`, and `leads` it.
+
+    Members and clerks see its `leader`. The leader and clerks see the `roster`, those who wait first.
+    """
+
+    team_id: UUID
+    name: str
+    members: int
+    joined: bool
+    accepted: bool = False
+    leads: bool = False
+    leader: Dweller | None = None
+    roster: tuple[MemberView, ...] = ()
+
+
+class HelpView(msgspec.Struct, frozen=True, kw_only=True):
+    """A request or a task. Accepted members of its team see its `address` while they are signed up.
+
+    Staff see the `volunteers`, and which of them are `unaccepted`. `own` ones were asked for by the caller.
+    """
+
+    commitment_id: UUID
+    state: CommitmentState
+    about: str
+    on: date
+    address: Name | None
+    team_id: UUID | None
+    own: bool
+    joined: bool
+    volunteers: tuple[Dweller, ...]
+    unaccepted: tuple[UUID, ...] = ()
+
+
+class Volunteering(msgspec.Struct, frozen=True, kw_only=True):
+    """Teams by name; what is to do, and what was done in the last two weeks."""
+
+    teams: tuple[TeamView, ...]
+    tasks: tuple[HelpView, ...]
+
+
+class ServiceLine(msgspec.Struct, frozen=True, kw_only=True):
+    """One service of a volunteer, and the community that has organised it."""
+
+    on: date
+    task: str
+    minutes: int
+    issuer: Name
+
+
+class Certificate(msgspec.Struct, frozen=True, kw_only=True):
+    """志愿服务记录证明. Its `number` stays the same as long as its lines do."""
+
+    number: str
+    name: str
+    issued_on: date
+    lines: tuple[ServiceLine, ...]

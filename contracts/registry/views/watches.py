@@ -1,0 +1,64 @@
+"""Views of neighbour watches 邻里守望, in which two neighbours check on someone on agreed days."""
+
+from datetime import date, datetime
+from enum import StrEnum
+from uuid import UUID
+
+import msgspec
+
+from contracts.registry.views.rounds import CommitmentState
+from contracts.vocabulary import Name
+
+
+class WatchRole(StrEnum):
+    """What somebody is to a watch."""
+
+    PERSON = "person"  # 本人
+    NEIGHBOUR = "neighbour"  # 邻居
+    RELATIVE = "relative"  # 亲属
+    STAFF = "staff"  # 工作人员
+
+
+class WatchEnding(StrEnum):
+    """Why a watch has ended."""
+
+    WITHDRAWN = "withdrawn"  # 本人退出
+    BY_STAFF = "by_staff"  # 工作人员结束
+    MOVED = "moved"  # 迁出
+    DIED = "died"  # 去世
+
+
+class WatchView(msgspec.Struct, frozen=True, kw_only=True):
+    """A watch; a sign is, or was, expected at `expected_at`. `neighbours` is how many still take part.
+
+    `role` is the caller's. An absence beyond `short_absence_until` needs a proven person.
+    """
+
+    commitment_id: UUID
+    state: CommitmentState
+    address: Name
+    about: str
+    expected_at: datetime
+    away_until: date | None
+    neighbours: int
+    case_id: UUID | None
+    role: WatchRole | None = None
+    away_reported_by: WatchRole | None = None
+    short_absence_until: date | None = None
+
+
+class EndedWatch(msgspec.Struct, frozen=True, kw_only=True):
+    """A watch that has ended. Only those who look after the household get `ending` and `reason`."""
+
+    commitment_id: UUID
+    address: Name
+    ended_at: datetime
+    ending: WatchEnding | None
+    reason: str | None
+
+
+class Watches(msgspec.Struct, frozen=True, kw_only=True):
+    """Watches, the one that has waited longest first, and those `ended` within a week and not renewed."""
+
+    items: tuple[WatchView, ...]
+    ended: tuple[EndedWatch, ...] = ()
