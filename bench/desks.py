@@ -33,10 +33,10 @@ from services.dispatch.deadline.repository import Ledger
 from services.dispatch.work_order.repository import Cases, EventCounts, Orders, Results
 from services.governance.meeting.repository import Items
 from services.intake.case.repository import CaseStore, Seals, Timeline, WaitStore
-from services.intake.suggestion.learning import learn_all
+from services.intake.triage.learning import learn_all
 from services.notify.message.repository import Outgoing
-from services.registry import reference_data
 from services.registry.demo import PASSWORD
+from services.registry.places import reference_data
 
 CASES, REQUESTS, GOAL_MS = 100_000, 100, 300.0
 _BATCH = 1000

@@ -27,7 +27,7 @@ from ops.runtime.status import components
 from ops.runtime.supervision import Supervisor
 from ops.servers.servers import Servers
 from services.registry.demo import PASSWORD
-from services.registry.people.id_number import check_digit
+from services.registry.residents.people.id_number import check_digit
 
 PERSONS, GOAL_S = 22_000, 30.0
 # 22,000 persons live in 10,000 households.

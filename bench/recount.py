@@ -26,7 +26,7 @@ from contracts.vocabulary import RollKind
 from services.governance.rule.deciding import decide
 from services.governance.rule.rules import rule_of
 from services.governance.vote.ballot import Ballot
-from services.governance.vote.bundle import Closed, Question, Roll, bundle, root_of, written
+from services.governance.vote.bundle.format import Closed, Question, Roll, bundle, root_of, written
 from services.governance.vote.tally import tally
 
 BALLOTS, GOAL_S = 200_000, 15.0

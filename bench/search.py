@@ -32,8 +32,8 @@ from ops.runtime.display import Display
 from ops.servers.servers import Servers
 from services.intake.case import queries
 from services.intake.case.repository import CaseStore
-from services.registry import reference_data
 from services.registry.demo import PASSWORD
+from services.registry.places import reference_data
 
 CASES, CONNECTIONS, SECONDS = 100_000, 8, 30.0
 GOAL_MS = 50.0

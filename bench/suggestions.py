@@ -14,8 +14,8 @@ from rich.console import Console
 from demo.plans.plan import half_year
 from services.intake.suggestion.bayes import Knowledge, Learned
 from services.intake.suggestion.suggesting import MOST, begin_with
-from services.registry import reference_data
-from services.registry.reference_data import ReferenceData
+from services.registry.places import reference_data
+from services.registry.places.reference_data import ReferenceData
 
 SEED = 2012
 

@@ -11,7 +11,7 @@ from contracts.department import OrderChanged, OrderOffered
 from contracts.registry.events import Tier
 from demo.plans.planned_case import SENT_BY_DEPARTMENTS, Action, ActionKind, PlannedCase
 from demo.plans.slots import Slot
-from services.registry.reference_data import ReferenceData
+from services.registry.places.reference_data import ReferenceData
 
 _VIA_BUS = " [dim]AMQP[/dim]"
 # By kind of action: the step of the closed loop, and its name in Chinese and English.

@@ -12,7 +12,7 @@ from demo.runs import running_plan
 from ops.admin import clock as cell_clock
 from ops.cell import Cell
 from ops.runtime.first_cases import has_cases, marker
-from services.registry import reference_data
+from services.registry.places import reference_data
 
 
 def main(folder: Path) -> None:

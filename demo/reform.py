@@ -12,9 +12,9 @@ from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.ports import LOOPBACK
 from ops.waiting import wait_until
-from services.registry import reference_data
 from services.registry.before_reform import LEADERS, NEW, OFFICE, OFFICE_STAFF, OLD
 from services.registry.demo import account_id_of
+from services.registry.places import reference_data
 
 TITLE = "撤销桥头街道办事处，七个社区整合为五个"
 # Yuan a year. The article gives the first; the second is what makes 110,000 for each of five.

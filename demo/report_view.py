@@ -10,7 +10,7 @@ from rich.table import Table
 from contracts.registry.events import Tier
 from demo.plans.volumes import BACKLOG, BACKLOG_OPEN, REPORTED, STILL_OPEN
 from demo.report import CommunityFigures, DemoReport, Ratio
-from services.registry.reference_data import ReferenceData
+from services.registry.places.reference_data import ReferenceData
 
 _FIGURES = {
     "on_time": "按期办结率 answered in time",

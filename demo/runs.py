@@ -33,7 +33,7 @@ from ops.ports import LOOPBACK
 from ops.runtime.department_settings import settings
 from ops.runtime.display import Display
 from ops.runtime.startup import Startup, delete_data
-from services.registry import reference_data
+from services.registry.places import reference_data
 
 _LIVE_S = 175.0
 # A broker that was killed on a slow machine is back within a minute or two.

@@ -9,8 +9,8 @@ from ops.errors import OperatorError
 from ops.files import replace_private
 from services.registry import amendments
 from services.registry.amendments import Amendments
-from services.registry.organisation.department import Department, check_departments
-from services.registry.organisation.errors import UnfitDepartmentError
+from services.registry.places.organisation.department import Department, check_departments
+from services.registry.places.organisation.errors import UnfitDepartmentError
 
 
 class DepartmentList:

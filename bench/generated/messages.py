@@ -9,7 +9,7 @@ from services.governance.meeting.meeting import Item, item_id_of
 from services.intake.case.lifecycle import State, Step
 from services.notify.message.message import Note
 from services.notify.message.repository import NewMessage
-from services.notify.message.templates import Template
+from services.notify.texts.templates import Template
 
 # What the reporter hears of each step.
 _HEARD = {

@@ -21,7 +21,7 @@ from contracts.vocabulary import MediaKind, Point
 from services.intake.case.case import Case, CaseId, Document, Stage
 from services.intake.case.lifecycle import By, State
 from services.registry.demo import account_id_of
-from services.registry.reference_data import ReferenceData
+from services.registry.places.reference_data import ReferenceData
 
 A_YEAR = 17_500
 RESIDENTS = 8_000

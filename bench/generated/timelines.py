@@ -13,7 +13,7 @@ from contracts.vocabulary import Card
 from services.intake.case.case import Case, Entry, Stage
 from services.intake.case.lifecycle import By, State, Step
 from services.intake.case.seal import SALT_BYTES, Seal, sealed
-from services.intake.case.waiting import Wait, wait_of
+from services.intake.case.time_limits import Wait, wait_of
 
 # The steps in their order, each with who takes it, what causes it and the state afterwards.
 _STEPS = (

@@ -16,7 +16,7 @@ from demo.plans.sampling import District, sample_case
 from demo.plans.scenarios import Scenario, report_and_classify
 from demo.plans.slots import Slots
 from demo.plans.volumes import REFORMED
-from services.registry.reference_data import ReferenceData
+from services.registry.places.reference_data import ReferenceData
 
 SEED = 2012
 # Enough for the whole closed loop with its longest pauses.

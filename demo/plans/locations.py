@@ -5,7 +5,7 @@ from random import Random
 from typing import NamedTuple
 
 from contracts.registry.events import Tier
-from services.registry.organisation.place import Place
+from services.registry.places.organisation.place import Place
 
 # A check has to be made within 200 m of the reported position; this is 60 m at most.
 _NEAR_DEG, _ABOUT_DEG = 0.0004, 0.0015

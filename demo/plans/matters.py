@@ -10,7 +10,7 @@ import msgspec
 
 from chassis.working_time import Limit
 from contracts.vocabulary import Kind, Urgency
-from services.registry.organisation.category import Category
+from services.registry.places.organisation.category import Category
 
 _FILE = Path(__file__).with_name("matters.csv")
 _ALL_YEAR = range(1, 13)

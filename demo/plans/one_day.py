@@ -12,7 +12,7 @@ from demo.plans.planned_case import CountedAs, PlannedCase
 from demo.plans.sampling import District, sample_case
 from demo.plans.slots import Slots
 from demo.plans.volumes import REFORMED
-from services.registry.reference_data import ReferenceData
+from services.registry.places.reference_data import ReferenceData
 
 # A Monday in the first weeks of the reform.
 DAY = date(2012, 6, 18)

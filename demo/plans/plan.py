@@ -16,7 +16,7 @@ from demo.plans.planned_case import ActionKind, CountedAs, FinalState, PlannedCa
 from demo.plans.sampling import District, sample_case
 from demo.plans.slots import Slots
 from demo.plans.volumes import REFORMED, Volume, volumes
-from services.registry.reference_data import ReferenceData
+from services.registry.places.reference_data import ReferenceData
 
 _TRIES = 1000
 # A duplicate needs a master that stays open for at least so many slots.

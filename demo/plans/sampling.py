@@ -9,7 +9,7 @@ from demo.plans.case_specs import CLERK, WORKER, CaseSpec
 from demo.plans.locations import Grid, grids_of, location_in
 from demo.plans.matters import Matters, draw
 from demo.plans.slots import Slots
-from services.registry.reference_data import ReferenceData
+from services.registry.places.reference_data import ReferenceData
 
 _NAMED_BY_OTHERS = 0.4
 

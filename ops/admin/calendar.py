@@ -11,8 +11,8 @@ from chassis.data.engine import Database
 from chassis.working_calendar import OFFICE_HOURS, Year
 from ops.errors import OperatorError
 from ops.runtime.draining import UrlSource
-from services.registry.calendar.handlers import load_years
-from services.registry.calendar.repository import all_years
+from services.registry.places.calendar.handlers import load_years
+from services.registry.places.calendar.repository import all_years
 
 OWNER, FOLLOWERS = "registry", ("intake", "dispatch")
 _DECEMBER = 12

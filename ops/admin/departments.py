@@ -18,7 +18,7 @@ from ops.runtime.supervision import Supervisor
 from ops.servers.broker_access import BrokerAccess
 from ops.servers.department_queues import DepartmentQueues
 from ops.servers.servers import Servers
-from services.registry.organisation.repository import all_departments
+from services.registry.places.organisation.repository import all_departments
 
 _REFERENCE_S = 30
 

@@ -20,10 +20,10 @@ from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.runtime.processes import keys_for_persons
 from ops.servers.servers import Servers
-from services.registry.importing import background
-from services.registry.importing.job import LARGEST_BYTES
-from services.registry.people import reads
-from services.registry.people.settings import person_settings
+from services.registry.residents.imports import background
+from services.registry.residents.imports.job import LARGEST_BYTES
+from services.registry.residents.people import reads
+from services.registry.residents.people.settings import person_settings
 
 _LOOK_S = 0.5
 _UNDER_WAY = (ImportState.QUEUED, ImportState.CHECKING, ImportState.WRITING)

@@ -8,7 +8,7 @@ from contracts.registry.queries.reference import CheckReference, ExportReference
 from contracts.registry.views.outlines import Coordinates
 from contracts.registry.views.reference import ReferenceChange, ReferenceChanges, ReferenceKind
 from ops.admin.service_database import AT_THE_MACHINE, Urls, context_of_operator, service_database
-from services.registry.reference import handlers, queries
+from services.registry.places.reference import handlers, queries
 
 
 class ReferenceAdmin:

@@ -15,8 +15,13 @@ from ops.commands.common import cell_option, existing_cell, is_help
 from ops.errors import OperatorError
 from ops.runtime.display import Display
 from ops.servers.servers import Servers
-from services.registry.calendar.published import known_years, provisional_year, published_year, year_of_file
-from services.registry.organisation.errors import ReferenceDataError
+from services.registry.places.calendar.published import (
+    known_years,
+    provisional_year,
+    published_year,
+    year_of_file,
+)
+from services.registry.places.organisation.errors import ReferenceDataError
 
 _MONTHS = 12
 # Working day, weekend, holiday on a weekday, weekend day that is worked.

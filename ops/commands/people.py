@@ -16,7 +16,7 @@ from contracts.row_faults import row_fault
 from ops.admin.people import PeopleAdmin
 from ops.cell import Cell
 from ops.runtime.display import Display
-from services.registry.importing.sample import sample
+from services.registry.residents.imports.sample import sample
 
 _MOST_SHOWN = 10
 _KIND = click.option(

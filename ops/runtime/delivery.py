@@ -8,8 +8,7 @@ import psycopg
 from chassis.mail import SENDER, SMTP_URL, WrongMailSettingsError
 from gateway.operations.mailing import ALERTS_TO, alert_mail_settings
 from ops.errors import OperatorError
-from services.registry.delivery.handlers import clients_of
-from services.registry.delivery.message import (
+from services.registry.messaging.delivery.message import (
     Channel,
     Email,
     Forwarded,
@@ -17,12 +16,13 @@ from services.registry.delivery.message import (
     TemplateMessage,
     TextMessage,
 )
-from services.registry.delivery.settings import (
+from services.registry.messaging.delivery.settings import (
     VARIABLES,
     DeliverySettings,
     WrongDeliverySettingsError,
     read,
 )
+from services.registry.messaging.sender import clients_of
 
 _MISSED = "watch.missed"
 _WATCHED = "SELECT 1 FROM commitment WHERE alarm_at IS NOT NULL LIMIT 1"

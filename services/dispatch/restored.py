@@ -19,7 +19,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import the_system
 from contracts.department import CellRestored
 from contracts.envelope import uuid7
-from services.dispatch.work_order.decided import offered
+from services.dispatch.work_order.decision import offered
 from services.dispatch.work_order.persistence import to_department
 from services.dispatch.work_order.repository import Orders
 

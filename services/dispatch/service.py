@@ -18,13 +18,13 @@ from chassis.processing.events import EventProcessor
 from chassis.processing.queries import QueryProcessor
 from services import parked, traces
 from services.dispatch import metrics
-from services.dispatch.deadline import polling
-from services.dispatch.deadline import queries as deadline
 from services.dispatch.responsibility import handlers as responsibility
 from services.dispatch.responsibility import queries as reference
-from services.dispatch.work_order import answered, desk_counts, queries, routes
+from services.dispatch.work_order import deadline_queries as deadline
+from services.dispatch.work_order import desk_counts, queries, routes, timer_handlers
 from services.dispatch.work_order import handlers as work_order
-from services.dispatch.work_order.replies import ReplyProcessor
+from services.dispatch.work_order.replies import outcomes
+from services.dispatch.work_order.replies.handlers import ReplyProcessor
 
 NAME = "dispatch"
 COMMANDS = CommandProcessor(NAME, (*routes.COMMANDS, *parked.COMMANDS))
@@ -33,7 +33,7 @@ QUERIES = QueryProcessor(
     NAME,
     (
         *queries.QUERIES,
-        *answered.QUERIES,
+        *outcomes.QUERIES,
         *desk_counts.QUERIES,
         *deadline.QUERIES,
         *reference.QUERIES,
@@ -86,4 +86,4 @@ class DispatchService:
     @when_due
     def watch_the_clock(self) -> None:
         """Offer orders again, show cards and resume suspended orders when their time has come."""
-        polling.do_all_that_is_due(self.database)
+        timer_handlers.do_all_that_is_due(self.database)

@@ -6,7 +6,7 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from contracts.governance.queries import ListOwnStatements
 from contracts.governance.views.privacy import OwnStatement, OwnStatements
-from services.governance.standing import account_of
+from services.governance.authority import account_of
 
 _STATEMENTS = """
 SELECT 'topic' AS kind, id AS about, title, text, raised_at AS at FROM topic WHERE raised_by = %(account)s

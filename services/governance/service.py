@@ -40,18 +40,18 @@ from services.governance.task import queries as tasks
 from services.governance.topic import handlers as topic
 from services.governance.topic import queries as topics
 from services.governance.vote import (
-    bundle_queries,
     casting_handlers,
     own_votes,
     paper_handlers,
     paper_queries,
     reminders,
     result_handlers,
-    signing,
 )
 from services.governance.vote import handlers as vote
 from services.governance.vote import queries as vote_queries
 from services.governance.vote import timers as vote_timers
+from services.governance.vote.bundle import queries as bundle_queries
+from services.governance.vote.bundle import timers
 
 NAME = "governance"
 COMMANDS = CommandProcessor(
@@ -145,7 +145,7 @@ class GovernanceService:
     @after_changes(seconds=1.0)
     def sign_bundles(self) -> None:
         """Sign the bundle of every vote that was counted."""
-        signing.sign_all(self.database, self.signing_key)
+        timers.sign_all(self.database, self.signing_key)
 
     @after_changes(seconds=5.0)
     def sweep_ballot_boxes(self) -> None:

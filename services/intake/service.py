@@ -20,18 +20,8 @@ from services import parked, traces
 from services.intake import metrics
 from services.intake.archive import queries as archive_queries
 from services.intake.archive.keeping import append_all_seals
-from services.intake.case import (
-    danger_handlers,
-    desk_counts,
-    handlers,
-    moving,
-    own_reports,
-    queries,
-    timers,
-    triage_desk,
-    week,
-    workload,
-)
+from services.intake.case import danger_handlers, handlers, queries, reorganisation_handlers, timers, week
+from services.intake.case.lists import desk_counts, own_reports, workload
 from services.intake.danger import handlers as danger_rules
 from services.intake.export import handlers as export_handlers
 from services.intake.export import queries as export_queries
@@ -46,7 +36,8 @@ from services.intake.publication import queries as publication_queries
 from services.intake.reference import handlers as reference_handlers
 from services.intake.reference import queries as reference_queries
 from services.intake.reply import replies
-from services.intake.suggestion.learning import learn_all
+from services.intake.triage import desk
+from services.intake.triage.learning import learn_all
 
 COMMANDS = CommandProcessor(
     "intake",
@@ -66,7 +57,7 @@ QUERIES = QueryProcessor(
     (
         *queries.QUERIES,
         *workload.QUERIES,
-        *triage_desk.QUERIES,
+        *desk.QUERIES,
         *danger_handlers.QUERIES,
         *danger_rules.QUERIES,
         *desk_counts.QUERIES,
@@ -132,7 +123,7 @@ class IntakeService:
     @when_due
     def move_cases(self) -> None:
         """Let open cases follow the reorganisations."""
-        moving.move_all(self.database)
+        reorganisation_handlers.move_all(self.database)
 
     @after_changes(seconds=5.0)
     def append_seals(self) -> None:

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from prometheus_client import Counter
 
-from services.notify.message.keys import TEMPLATES, AnyTemplate
+from services.notify.texts.keys import TEMPLATES, AnyTemplate
 
 NOTIFICATIONS = Counter("qiaotou_notifications_total", "Messages to persons", ["template"])
 # Looked up only once, since a case causes a dozen messages. It also makes unused texts report 0.

@@ -15,22 +15,22 @@ from chassis.processing.commands import CommandProcessor
 from chassis.processing.events import EventProcessor
 from chassis.processing.queries import QueryProcessor
 from services import parked, retention, traces
-from services.notify.delivery import choosing
 from services.notify.delivery import handlers as delivery
+from services.notify.delivery import preferences
 from services.notify.message import community_handlers, queries, vote_handlers
 from services.notify.message import handlers as message
 from services.notify.reference import handlers as reference
 from services.notify.reference import queries as references
 
 NAME = "notify"
-COMMANDS = CommandProcessor(NAME, (*message.COMMANDS, *choosing.COMMANDS, *parked.COMMANDS))
+COMMANDS = CommandProcessor(NAME, (*message.COMMANDS, *preferences.COMMANDS, *parked.COMMANDS))
 EVENTS = EventProcessor(
     NAME,
     (*message.EVENTS, *vote_handlers.EVENTS, *community_handlers.EVENTS, *reference.EVENTS, *delivery.EVENTS),
 )
 QUERIES = QueryProcessor(
     NAME,
-    (*queries.QUERIES, *choosing.QUERIES, *references.QUERIES, *parked.QUERIES, *traces.QUERIES),
+    (*queries.QUERIES, *preferences.QUERIES, *references.QUERIES, *parked.QUERIES, *traces.QUERIES),
 )
 
 

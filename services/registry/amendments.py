@@ -6,8 +6,8 @@ from pathlib import Path
 import msgspec
 
 from services.registry.demo import DemoAccount
-from services.registry.organisation.department import Department, check_departments
-from services.registry.reference_data import ReferenceData
+from services.registry.places.organisation.department import Department, check_departments
+from services.registry.places.reference_data import ReferenceData
 
 
 class Amendments(msgspec.Struct, frozen=True, omit_defaults=True):

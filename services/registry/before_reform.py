@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from contracts.registry.events import Tier
 from contracts.vocabulary import Role
 from services.registry.demo import DemoAccount, demo_account
-from services.registry.organisation.place import Place
+from services.registry.places.organisation.place import Place
 
 SINCE = date(2012, 1, 1)
 NEW = ("c01", "c02", "c03", "c04", "c05")

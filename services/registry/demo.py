@@ -10,8 +10,8 @@ from uuid import NAMESPACE_URL, UUID, uuid5
 from contracts.registry.events import Tier
 from contracts.vocabulary import Role
 from services.registry.accounts.account import Account
-from services.registry.organisation.department import Department
-from services.registry.organisation.place import Place
+from services.registry.places.organisation.department import Department
+from services.registry.places.organisation.place import Place
 
 MODES = ("demo", "test")
 OPERATOR, RESIDENT = "operator", "resident"

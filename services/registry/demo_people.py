@@ -10,10 +10,10 @@ from uuid import NAMESPACE_URL, UUID, uuid5
 
 from contracts.registry.views.people import Relation, UnitUse
 from services.registry.demo import RESIDENT, account_id_of
-from services.registry.organisation.place import Place
-from services.registry.people.id_number import DEMO_PREFIX, check_digit
-from services.registry.people.person import Person, Residence, Resident
-from services.registry.property.unit import Ownership, Unit, organisation_id_of, unit_id_of
+from services.registry.places.organisation.place import Place
+from services.registry.residents.people.id_number import DEMO_PREFIX, check_digit
+from services.registry.residents.people.person import Person, Residence, Resident
+from services.registry.residents.property.unit import Ownership, Unit, organisation_id_of, unit_id_of
 
 LANDLORD = "四矿房产管理处(虚构)"
 # A test cell has the residents of two buildings in two grids only.

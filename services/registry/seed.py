@@ -21,7 +21,7 @@ from chassis.principal import the_system
 from contracts.envelope import uuid7
 from contracts.registry.events import Tier
 from contracts.registry.views.people import Relation
-from services.registry import amendments, before_reform, demo, demo_people, reference_data
+from services.registry import amendments, before_reform, demo, demo_people
 from services.registry.accounts.account import Account, check
 from services.registry.accounts.handlers import define_account, posting_of
 from services.registry.accounts.passwords import passwords
@@ -32,28 +32,29 @@ from services.registry.accounts.repository import (
     end_sign_ins,
 )
 from services.registry.amendments import Amendments
-from services.registry.calendar.handlers import fill_year
-from services.registry.calendar.repository import YearStore
 from services.registry.definitions import DefinitionStore
 from services.registry.demo import DemoAccount
-from services.registry.organisation.category import Category
-from services.registry.organisation.community import bodies_of, groups_of
-from services.registry.organisation.department import Department
-from services.registry.organisation.errors import ReferenceDataError
-from services.registry.organisation.place import Place
-from services.registry.organisation.repository import (
+from services.registry.places import reference_data
+from services.registry.places.calendar.handlers import fill_year
+from services.registry.places.calendar.repository import YearStore
+from services.registry.places.organisation.category import Category
+from services.registry.places.organisation.community import bodies_of, groups_of
+from services.registry.places.organisation.department import Department
+from services.registry.places.organisation.errors import ReferenceDataError
+from services.registry.places.organisation.place import Place
+from services.registry.places.organisation.repository import (
     CategoryStore,
     Communities,
     DepartmentStore,
     PlaceStore,
     define_alone,
 )
-from services.registry.outlines.handlers import outline_demo
-from services.registry.people.repository import PersonStore, ResidenceStore, are_known
-from services.registry.property.repository import OrganisationStore, Ownerships, UnitStore
-from services.registry.property.unit import organisation_id_of
-from services.registry.reference.repository import changed_codes
-from services.registry.reference_data import ReferenceData
+from services.registry.places.organisation.version_repository import changed_codes
+from services.registry.places.outlines.handlers import outline_demo
+from services.registry.places.reference_data import ReferenceData
+from services.registry.residents.people.repository import PersonStore, ResidenceStore, are_known
+from services.registry.residents.property.repository import OrganisationStore, Ownerships, UnitStore
+from services.registry.residents.property.unit import organisation_id_of
 
 SOURCE = "registry"
 AS_REVIEWED = Amendments()

@@ -29,52 +29,53 @@ from services.registry.accounts import (
 )
 from services.registry.accounts import handlers as accounts
 from services.registry.accounts import queries as accounts_queries
-from services.registry.agreements import handlers as agreements
-from services.registry.agreements import queries as agreement_queries
-from services.registry.announcements import handlers as announcements
-from services.registry.announcements import queries as announcement_queries
-from services.registry.calendar import queries as calendar
-from services.registry.callers import handlers as callers
-from services.registry.codes import queries as codes
-from services.registry.community import handlers as community
-from services.registry.community import queries as community_queries
-from services.registry.data_requests import handlers as data_requests
-from services.registry.data_requests import queries as data_request_queries
-from services.registry.delivery import handlers as delivery
-from services.registry.delivery.dependency import DeliverySettingsDependency
-from services.registry.delivery.message import Channel
-from services.registry.delivery.settings import any_configured, configured
-from services.registry.importing import background as imports
-from services.registry.importing import handlers as importing
-from services.registry.importing import sample as import_samples
-from services.registry.notices import handlers as notices
-from services.registry.notices import linking
-from services.registry.organisation import chart, locating
-from services.registry.organisation import queries as organisation
-from services.registry.outlines import queries as outlines
-from services.registry.party import handlers as party
-from services.registry.party import queries as party_queries
-from services.registry.people import corrections, deletion, finding, homes, own_data
-from services.registry.people import handlers as people
-from services.registry.people import queries as people_queries
-from services.registry.people.dependency import PersonSettingsDependency
-from services.registry.property import queries as property_queries
-from services.registry.reference import handlers as reference
-from services.registry.reference import queries as reference_queries
-from services.registry.reorganisation import entering
+from services.registry.accounts.codes import queries as codes
+from services.registry.accounts.sessions import handlers as sessions
+from services.registry.accounts.sessions import queries as session_queries
+from services.registry.care.agreements import handlers as agreements
+from services.registry.care.agreements import queries as agreement_queries
+from services.registry.care.community import handlers as community
+from services.registry.care.community import queries as community_queries
+from services.registry.care.party import handlers as party
+from services.registry.care.party import queries as party_queries
+from services.registry.care.rounds import cards
+from services.registry.care.rounds import handlers as round_handlers
+from services.registry.care.rounds import queries as round_queries
+from services.registry.care.volunteers import handlers as volunteers
+from services.registry.care.volunteers import queries as volunteer_queries
+from services.registry.care.watches import handlers as watches
+from services.registry.care.watches import queries as watch_queries
+from services.registry.messaging import contact_queries
+from services.registry.messaging import sender as delivery
+from services.registry.messaging.announcements import handlers as announcements
+from services.registry.messaging.announcements import queries as announcement_queries
+from services.registry.messaging.delivery.dependency import DeliverySettingsDependency
+from services.registry.messaging.delivery.message import Channel
+from services.registry.messaging.delivery.settings import any_configured, configured
+from services.registry.messaging.notices import handlers as notices
+from services.registry.places.calendar import queries as calendar
+from services.registry.places.organisation import locating
+from services.registry.places.organisation import queries as organisation
+from services.registry.places.outlines import queries as outlines
+from services.registry.places.reference import handlers as reference
+from services.registry.places.reference import queries as reference_queries
+from services.registry.privacy import deletion, own_data
+from services.registry.privacy import handlers as data_requests
+from services.registry.privacy import queries as data_request_queries
+from services.registry.reorganisation import chart, enactment
 from services.registry.reorganisation import handlers as reorganisations
 from services.registry.reorganisation import queries as reorganisation_queries
-from services.registry.roll import handlers as roll
-from services.registry.roll import queries as roll_queries
-from services.registry.rounds import cards
-from services.registry.rounds import handlers as round_handlers
-from services.registry.rounds import queries as round_queries
-from services.registry.sessions import handlers as sessions
-from services.registry.sessions import queries as session_queries
-from services.registry.volunteers import handlers as volunteers
-from services.registry.volunteers import queries as volunteer_queries
-from services.registry.watches import handlers as watches
-from services.registry.watches import queries as watch_queries
+from services.registry.residents.imports import background as imports
+from services.registry.residents.imports import handlers as importing
+from services.registry.residents.imports import sample as import_samples
+from services.registry.residents.people import caller_handlers as callers
+from services.registry.residents.people import correction_handlers, homes, search
+from services.registry.residents.people import handlers as people
+from services.registry.residents.people import queries as people_queries
+from services.registry.residents.people.dependency import PersonSettingsDependency
+from services.registry.residents.property import queries as property_queries
+from services.registry.residents.roll import handlers as roll
+from services.registry.residents.roll import queries as roll_queries
 
 NAME = "registry"
 COMMANDS = CommandProcessor(
@@ -84,7 +85,7 @@ COMMANDS = CommandProcessor(
         *staff_handlers.COMMANDS,
         *people.COMMANDS,
         *callers.COMMANDS,
-        *corrections.COMMANDS,
+        *correction_handlers.COMMANDS,
         *sessions.COMMANDS,
         *data_requests.COMMANDS,
         *importing.COMMANDS,
@@ -119,18 +120,18 @@ QUERIES = QueryProcessor(
         *locating.QUERIES,
         *calendar.QUERIES,
         *people_queries.QUERIES,
-        *finding.QUERIES,
+        *search.QUERIES,
         *homes.QUERIES,
         *own_data.QUERIES,
         *data_request_queries.QUERIES,
-        *corrections.QUERIES,
+        *correction_handlers.QUERIES,
         *roll_queries.QUERIES,
         *property_queries.QUERIES,
         *importing.QUERIES,
         *import_samples.QUERIES,
         *imports.QUERIES,
         *reference_queries.QUERIES,
-        *linking.QUERIES,
+        *contact_queries.QUERIES,
         *round_queries.QUERIES,
         *cards.QUERIES,
         *announcement_queries.QUERIES,
@@ -245,7 +246,7 @@ class RegistryService:
     @when_due
     def reorganise(self) -> None:
         """Let the reorganisation come into force whose day has come."""
-        entering.enter_due(self.database)
+        enactment.enter_due(self.database)
 
     @every(seconds=3600.0)
     def end_left_offers(self) -> None:

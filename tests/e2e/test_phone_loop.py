@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from contracts.vocabulary import Point
 from services.distance import distance_m
-from services.registry.outlines.gcj02 import to_wgs84
+from services.registry.places.outlines.gcj02 import to_wgs84
 from tests.e2e.conftest import District
 from tests.e2e.district import GRID, WORKER, eventually
 from tests.e2e.phone import PLACE, Handset, add_photos, check_by_axe, found, handset, report

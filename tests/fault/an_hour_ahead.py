@@ -8,7 +8,7 @@ import pytest
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from contracts.vocabulary import Urgency
-from services.dispatch.deadline.polling import do_all_that_is_due
+from services.dispatch.work_order.timer_handlers import do_all_that_is_due
 from tests.integration.dispatch.district import events_of, hear, let_pass
 from tests.support.messages import rows
 from tests.support.voting import cast, freeze, notice, now, pass_time, view

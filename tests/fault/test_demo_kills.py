@@ -19,7 +19,7 @@ from demo.plans.volumes import REFORMED
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.runtime.supervision import Supervisor
-from services.registry import reference_data
+from services.registry.places import reference_data
 from tests.support.cells import RunningCell, own_cell
 
 ROOT = Path(__file__).resolve().parents[2]

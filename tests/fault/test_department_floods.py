@@ -10,7 +10,7 @@ from collections.abc import Iterator
 import pytest
 
 from contracts import naming, topology
-from services.dispatch.work_order.replies import MOST
+from services.dispatch.work_order.replies.handlers import MOST
 from tests.support.departments import MISBEHAVING, DispatchService
 from tests.support.messages import rows
 from tests.support.toy.process import eventually

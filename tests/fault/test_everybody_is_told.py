@@ -15,8 +15,8 @@ from bench.sms_sink import SmsSink
 from chassis.processing.parking import SUSPECTED
 from ops.parked.repository import ParkingLot
 from services.quiet_hours import next_at
-from services.registry import reference_data
 from services.registry.demo_people import homes
+from services.registry.places import reference_data
 from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk, picture
 from tests.e2e.district import a_report

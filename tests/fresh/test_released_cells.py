@@ -18,7 +18,7 @@ from ops.admin.publication import publish
 from ops.recovery.backup import Backup
 from ops.recovery.restore import Restore
 from ops.runtime.display import Display
-from services.intake.case.reporting import WATCH_CATEGORY
+from services.intake.case.steps.reporting import WATCH_CATEGORY
 from tests.e2e.conftest import District
 from tests.e2e.district import Person, a_report, eventually
 from tests.e2e.neighbours import heads_of, signed_in

@@ -19,7 +19,7 @@ from contracts.vocabulary import RollKind
 from services.governance.rule.deciding import decide
 from services.governance.rule.rules import rule_of
 from services.governance.vote.ballot import Ballot, receipt_of
-from services.governance.vote.bundle import Closed, Named, Question, Roll, bundle, root_of, written
+from services.governance.vote.bundle.format import Closed, Named, Question, Roll, bundle, root_of, written
 from services.governance.vote.electing import elect
 from services.governance.vote.tally import tally
 

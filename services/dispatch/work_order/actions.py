@@ -6,7 +6,7 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, Refusal
 from contracts.dispatch.views import OrderAction
 from services.dispatch.work_order.callers import Caller, caller_of
-from services.dispatch.work_order.decided import facts
+from services.dispatch.work_order.decision import facts
 from services.dispatch.work_order.errors import UnknownResult, UnknownStatement
 from services.dispatch.work_order.guards import Facts
 from services.dispatch.work_order.handling import part_of

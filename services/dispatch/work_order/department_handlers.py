@@ -18,7 +18,7 @@ from services.dispatch import metrics
 from services.dispatch.deadline.clock import clock_of
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.responsibility.repository import Departments
-from services.dispatch.work_order import asking, handling, result, statement
+from services.dispatch.work_order import handling, requests, result, statement
 from services.dispatch.work_order.callers import department_of
 from services.dispatch.work_order.errors import ResultConflict, StatementConflict, UnknownOrder
 from services.dispatch.work_order.lifecycle import Step
@@ -59,14 +59,14 @@ def ask_extension(asked: AskExtension, uow: UnitOfWork) -> OrderReceipt:
     """申请延期."""
     order, move = to_move(asked, Step.ASK_EXTENSION, uow)
     named = _named_statement(asked.statement_id, asked.statement_sha256, uow)
-    decided = asking.ask_extension(order, named, days=asked.days, by=move.by, now=uow.now)
+    decided = requests.ask_extension(order, named, days=asked.days, by=move.by, now=uow.now)
     return settle(decided, uow, move)
 
 
 def ask_suspension(asked: AskSuspension, uow: UnitOfWork) -> OrderReceipt:
     """申请挂起."""
     order, move = to_move(asked, Step.ASK_SUSPENSION, uow)
-    decided = asking.ask_suspension(
+    decided = requests.ask_suspension(
         order,
         _named_statement(asked.statement_id, asked.statement_sha256, uow),
         reason=asked.reason,

@@ -13,7 +13,7 @@ from contracts.dispatch.commands import (
 )
 from contracts.dispatch.views import OrderReceipt
 from services.dispatch.deadline.clock import clock_of
-from services.dispatch.work_order import asking, handling, offering
+from services.dispatch.work_order import handling, offering, requests
 from services.dispatch.work_order.department_handlers import is_department
 from services.dispatch.work_order.errors import UnknownOrder
 from services.dispatch.work_order.lifecycle import Step
@@ -55,34 +55,34 @@ def recall_order(asked: RecallOrder, uow: UnitOfWork) -> OrderReceipt:
 def grant_extension(asked: GrantExtension, uow: UnitOfWork) -> OrderReceipt:
     """准予延期."""
     order, move = to_move(asked, Step.GRANT_EXTENSION, uow)
-    return settle(asking.grant_extension(order, by=move.by, clock=clock_of(uow)), uow, move)
+    return settle(requests.grant_extension(order, by=move.by, clock=clock_of(uow)), uow, move)
 
 
 def deny_extension(asked: DenyExtension, uow: UnitOfWork) -> OrderReceipt:
     """不予延期."""
     order, move = to_move(asked, Step.DENY_EXTENSION, uow)
-    decided = asking.deny_extension(order, reason=asked.reason.strip(), by=move.by, now=uow.now)
+    decided = requests.deny_extension(order, reason=asked.reason.strip(), by=move.by, now=uow.now)
     return settle(decided, uow, move)
 
 
 def grant_suspension(asked: GrantSuspension, uow: UnitOfWork) -> OrderReceipt:
     """准予挂起."""
     order, move = to_move(asked, Step.GRANT_SUSPENSION, uow)
-    decided = asking.grant_suspension(order, review_on=asked.review_on, by=move.by, clock=clock_of(uow))
+    decided = requests.grant_suspension(order, review_on=asked.review_on, by=move.by, clock=clock_of(uow))
     return settle(decided, uow, move)
 
 
 def deny_suspension(asked: DenySuspension, uow: UnitOfWork) -> OrderReceipt:
     """不予挂起."""
     order, move = to_move(asked, Step.DENY_SUSPENSION, uow)
-    decided = asking.deny_suspension(order, reason=asked.reason.strip(), by=move.by, now=uow.now)
+    decided = requests.deny_suspension(order, reason=asked.reason.strip(), by=move.by, now=uow.now)
     return settle(decided, uow, move)
 
 
 def resume_order(asked: ResumeOrder, uow: UnitOfWork) -> OrderReceipt:
     """恢复."""
     order, move = to_move(asked, Step.RESUME, uow)
-    return settle(asking.resume(order, by=move.by, clock=clock_of(uow)), uow, move)
+    return settle(requests.resume(order, by=move.by, clock=clock_of(uow)), uow, move)
 
 
 def excuse_part(asked: ExcusePart, uow: UnitOfWork) -> OrderReceipt:

@@ -16,7 +16,7 @@ from contracts.dispatch.events import (
     WorkOrderSigned,
 )
 from services.dispatch.work_order.callers import Caller
-from services.dispatch.work_order.decided import Decided, changed, event, moved, permitted
+from services.dispatch.work_order.decision import Decided, changed, event, moved, permitted
 from services.dispatch.work_order.errors import NotTheLead, PartNotOpen
 from services.dispatch.work_order.lifecycle import OPEN, State, Step
 from services.dispatch.work_order.party import Ending, PartState, Party

@@ -14,7 +14,7 @@ from contracts.intake.events import AcceptedCaseEvent
 from contracts.vocabulary import DeadlineReason
 from services.dispatch.deadline.deadline import Clock, afresh, granted, sign_by
 from services.dispatch.work_order.callers import INTAKE, SYSTEM, Caller
-from services.dispatch.work_order.decided import (
+from services.dispatch.work_order.decision import (
     Decided,
     changed,
     event,

@@ -9,11 +9,11 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
 from contracts.dispatch.views import OrderReceipt
 from services.dispatch import metrics
-from services.dispatch.deadline import cards
 from services.dispatch.deadline.repository import Ledger, Schedule, Timetable
 from services.dispatch.deadline.timers import timers_of
+from services.dispatch.work_order import timers as cards
 from services.dispatch.work_order.callers import Caller, caller_of
-from services.dispatch.work_order.decided import Decided, ToDepartment
+from services.dispatch.work_order.decision import Decided, ToDepartment
 from services.dispatch.work_order.errors import NotTheSandbox, UnknownOrder
 from services.dispatch.work_order.lifecycle import By, Step
 from services.dispatch.work_order.records import Entry, Timeline

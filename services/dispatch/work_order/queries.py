@@ -21,7 +21,7 @@ from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.responsibility.repository import department_exists
 from services.dispatch.work_order import reads
 from services.dispatch.work_order.actions import actions_of
-from services.dispatch.work_order.decided import due_of
+from services.dispatch.work_order.decision import due_of
 from services.dispatch.work_order.errors import UnknownOrder
 from services.dispatch.work_order.lifecycle import OPEN, State
 from services.dispatch.work_order.party import Waiting

@@ -6,7 +6,7 @@ from uuid import UUID
 from chassis.data import bulk, direct
 from chassis.data.store import Change, Store
 from chassis.data.table_store import TableStore
-from services.dispatch.work_order.decided import due_of, is_open_to
+from services.dispatch.work_order.decision import due_of, is_open_to
 from services.dispatch.work_order.models import (
     work_order,
     work_order_case,

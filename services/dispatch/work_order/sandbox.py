@@ -12,7 +12,7 @@ from contracts.vocabulary import DeadlineReason, Kind, Urgency
 from services.dispatch.deadline.clock import clock_of
 from services.dispatch.responsibility.matrix import SANDBOX, Assignment, assigned_on
 from services.dispatch.responsibility.repository import Responsibilities
-from services.dispatch.work_order import asking, offering
+from services.dispatch.work_order import offering, requests
 from services.dispatch.work_order.callers import CENTRE, SYSTEM, department_of
 from services.dispatch.work_order.errors import NotTheSandbox, OrderConflict
 from services.dispatch.work_order.lifecycle import Step
@@ -60,11 +60,11 @@ def grant_requests(receipt: OrderReceipt, uow: UnitOfWork) -> None:
         return
     clock = clock_of(uow)
     if order.request.kind is RequestKind.EXTENSION:
-        decided, step = asking.grant_extension(order, by=CENTRE, clock=clock), Step.GRANT_EXTENSION
+        decided, step = requests.grant_extension(order, by=CENTRE, clock=clock), Step.GRANT_EXTENSION
     else:
         review_on = order.request.review_on or clock.today
         decided, step = (
-            asking.grant_suspension(order, review_on=review_on, by=CENTRE, clock=clock),
+            requests.grant_suspension(order, review_on=review_on, by=CENTRE, clock=clock),
             Step.GRANT_SUSPENSION,
         )
     settle(decided, uow, Move(step, SYSTEM))

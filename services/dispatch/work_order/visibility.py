@@ -6,7 +6,7 @@ from chassis.principal import Principal
 from contracts.dispatch.views import EndingView, OrderView, PartView, RequestView
 from contracts.vocabulary import Role
 from services.dispatch.responsibility.matrix import SANDBOX
-from services.dispatch.work_order.decided import due_of
+from services.dispatch.work_order.decision import due_of
 from services.dispatch.work_order.party import Party
 from services.dispatch.work_order.reads import Found
 from services.dispatch.work_order.work_order import WorkOrder

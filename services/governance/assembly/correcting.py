@@ -19,7 +19,7 @@ from services.governance.assembly.deciding import (
 )
 from services.governance.assembly.guards import Facts
 from services.governance.assembly.lifecycle import Step, transition
-from services.governance.standing import Actor
+from services.governance.authority import Actor
 from services.wording import fit_text
 
 

@@ -30,10 +30,10 @@ from services.governance.assembly.assembly import (
 from services.governance.assembly.errors import UnknownPoint
 from services.governance.assembly.guards import Facts
 from services.governance.assembly.lifecycle import Row, Step, transition
+from services.governance.authority import Actor
 from services.governance.errors import RuleUnfit
 from services.governance.rule.deciding import decide, is_valid
 from services.governance.rule.rules import rule_hash, rules_in_force
-from services.governance.standing import Actor
 from services.governance.topic import wording
 from services.governance.topic.errors import HearingRequired, SubjectNeeded
 from services.governance.topic.subjects import subject_of

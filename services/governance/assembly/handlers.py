@@ -15,13 +15,13 @@ from services.governance.assembly.assembly import Assembly
 from services.governance.assembly.errors import AssemblyExists, NoRepresentatives, UnknownAssembly
 from services.governance.assembly.lifecycle import Step, roles_of
 from services.governance.assembly.repository import Assemblies
+from services.governance.authority import Actor, acting_in, actor
 from services.governance.decided_work.handlers import commission_all
 from services.governance.decided_work.work import Origin, Source
+from services.governance.live_notices import tell_pages
 from services.governance.record import Line, Record
-from services.governance.reorganisation.repository import has_representatives, refuse_if_ended
+from services.governance.reference.reorganisations import has_representatives, refuse_if_ended
 from services.governance.rule.rules import rule_of
-from services.governance.standing import Actor, acting_in, actor
-from services.governance.telling import tell_pages
 from services.governance.topic import lifecycle as topics
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import decidable, decide, may_be_decided

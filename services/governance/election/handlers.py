@@ -19,7 +19,7 @@ from services.governance.election.repository import (
     has_voted,
 )
 from services.governance.roll.repository import Entries
-from services.governance.vote.keeping import keep, known, wanted
+from services.governance.vote.persistence import keep, known, wanted
 from services.governance.vote.repository import Votes
 from services.governance.vote.vote import Vote
 

@@ -14,6 +14,7 @@ from chassis.principal import Principal
 from chassis.refusal import NotFound
 from contracts.governance.commands.elections import GiveMandate, RevokeMandate
 from contracts.governance.views.rules import DecisionRule
+from services.governance.authority import account_of
 from services.governance.election.errors import (
     HolderUnfit,
     MandateGiven,
@@ -22,7 +23,6 @@ from services.governance.election.errors import (
     TooManyMandates,
 )
 from services.governance.election.naming import LONGEST_NAME
-from services.governance.standing import account_of
 from services.governance.vote.lifecycle import By, Step
 from services.governance.vote.vote import SHORTEST, Moved, Vote, moved, permitted, role_in
 from services.wording import fit_text

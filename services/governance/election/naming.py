@@ -10,9 +10,9 @@ from chassis.principal import Principal
 from chassis.refusal import Invalid
 from contracts.governance.commands.elections import Candidate, NameCandidates, WithdrawCandidate
 from contracts.governance.views.rules import Subject
+from services.governance.authority import account_of
 from services.governance.election.candidates import slate, stand_again
 from services.governance.election.errors import HoldsMandate, NamedAlready, NoRunOff
-from services.governance.standing import account_of
 from services.governance.vote.drafting import left_to_run_off
 from services.governance.vote.lifecycle import State, Step
 from services.governance.vote.vote import SHORTEST, Moved, Vote, moved, permitted

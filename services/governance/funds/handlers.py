@@ -15,12 +15,12 @@ from contracts.governance.commands import funds as asks
 from contracts.governance.views.funds import EntryKind, Fund, LedgerReceipt
 from contracts.governance.views.tasks import TaskReceipt
 from contracts.vocabulary import Role
-from services.governance.funds import ledger
-from services.governance.funds.errors import MoneyNotLate
-from services.governance.funds.ledger import DISTRICT, PAYEES, Transfer, checked, of_department
-from services.governance.funds.repository import Ledger
-from services.governance.reorganisation.repository import is_standing
-from services.governance.standing import account_of, community_of
+from services.governance.authority import account_of, community_of
+from services.governance.ledger import ledger
+from services.governance.ledger.errors import MoneyNotLate
+from services.governance.ledger.ledger import DISTRICT, PAYEES, Transfer, checked, of_department
+from services.governance.ledger.repository import Ledger
+from services.governance.reference.reorganisations import is_standing
 from services.governance.task.errors import UnknownCommunity
 from services.governance.task.repository import Tasks
 from services.governance.task.task import Task

@@ -18,7 +18,7 @@ from contracts.governance.queries import GetAccounts, GetBooks, ListBalances
 from contracts.governance.views.funds import Accounts, Balance, Balances, FundStatement, LedgerLine, TaskMoney
 from contracts.vocabulary import Role
 from services.governance import paging
-from services.governance.reorganisation.repository import is_known
+from services.governance.reference.reorganisations import is_known
 from services.governance.task.repository import Tasks
 
 _YEARS = range(2000, 2100)

@@ -11,6 +11,7 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden, Refusal
 from contracts.governance.views.actions import DecisionAction, DecisionLack
 from contracts.governance.views.hearings import HearingState as State
+from services.governance.authority import acting_in
 from services.governance.errors import QuorumMissed, TooEarly
 from services.governance.hearing.errors import (
     OpinionsUnanswered,
@@ -21,7 +22,6 @@ from services.governance.hearing.errors import (
 from services.governance.hearing.guards import Facts
 from services.governance.hearing.hearing import REPRESENTING, Hearing, Registration
 from services.governance.hearing.lifecycle import HEARING, Step, roles_of
-from services.governance.standing import acting_in
 
 _LEADS_ON = {
     State.DRAFT: Step.NOTICE,

@@ -10,6 +10,7 @@ from contracts.governance.commands import hearings as asks
 from contracts.governance.views.hearings import HearingReceipt, HearingState
 from contracts.governance.views.topics import TopicState
 from services.governance import metrics
+from services.governance.authority import Actor, acting_in, actor
 from services.governance.decided_work.handlers import commission_all
 from services.governance.decided_work.repository import WorkItems
 from services.governance.decided_work.work import Origin, Source
@@ -19,9 +20,8 @@ from services.governance.hearing.guards import Facts
 from services.governance.hearing.hearing import Hearing, Registration
 from services.governance.hearing.lifecycle import Step, roles_of
 from services.governance.hearing.repository import Hearings, Registrations
+from services.governance.live_notices import tell_pages
 from services.governance.record import Line, Record
-from services.governance.standing import Actor, acting_in, actor
-from services.governance.telling import tell_pages
 from services.governance.topic import lifecycle as topics
 from services.governance.topic.errors import UnknownTopic
 from services.governance.topic.repository import Topics

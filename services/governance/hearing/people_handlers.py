@@ -8,13 +8,13 @@ from chassis.processing.commands import CommandRoute, command
 from contracts.governance.commands import hearings as asks
 from contracts.governance.views.hearings import HearingReceipt, RegistrationReceipt
 from contracts.vocabulary import Role
+from services.governance.authority import Actor
 from services.governance.hearing import taking_part
 from services.governance.hearing.errors import NotPresent, UnknownRegistration
 from services.governance.hearing.handlers import HEARING, facts_of, registration_of, save, to_move
 from services.governance.hearing.hearing import Hearing, Registration
 from services.governance.hearing.lifecycle import Step
 from services.governance.hearing.repository import Registrations
-from services.governance.standing import Actor
 
 # No characters that are mistaken for another, read or heard.
 _LETTERS = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"

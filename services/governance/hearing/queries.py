@@ -23,11 +23,11 @@ from contracts.governance.views.hearings import (
 )
 from contracts.vocabulary import Role
 from services.governance import paging
+from services.governance.authority import account_of, acting_in, community_of
 from services.governance.hearing import reads
 from services.governance.hearing.actions import Known, actions_of, next_of
 from services.governance.hearing.errors import UnknownHearing
 from services.governance.hearing.hearing import Hearing, Registration
-from services.governance.standing import account_of, acting_in, community_of
 
 
 def published(database: Database, query: ListHearings) -> HearingPage:

@@ -10,6 +10,7 @@ import msgspec
 from chassis.refusal import Invalid
 from contracts.governance.commands.hearings import DraftHearing, EditHearing, NoticeHearing, PlainStep
 from contracts.governance.views.hearings import Answered
+from services.governance.authority import Actor
 from services.governance.hearing.drawing import draw
 from services.governance.hearing.errors import UnknownOpinion
 from services.governance.hearing.guards import Facts, ends_at, paused_s, speech_of
@@ -30,7 +31,6 @@ from services.governance.hearing.hearing import (
     Speech,
 )
 from services.governance.hearing.lifecycle import Row, Step, transition
-from services.governance.standing import Actor
 from services.governance.topic.topic import Topic
 from services.wording import fit_text
 

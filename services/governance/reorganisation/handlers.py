@@ -14,28 +14,28 @@ from contracts.governance.queries import GetCivicEffects
 from contracts.governance.views.funds import CivicEffects, FundsChange
 from contracts.registry.events import ReorganisationInForce, RepresentativesElected
 from contracts.vocabulary import Role
-from services.governance.funds import repository as funds
-from services.governance.funds.ledger import Transfer, after
-from services.governance.funds.moving import transfers_of
-from services.governance.funds.repository import Ledger
-from services.governance.reorganisation import repository
+from services.governance.ledger import repository as funds
+from services.governance.ledger.ledger import Transfer, after
+from services.governance.ledger.repository import Ledger
+from services.governance.reference import reorganisations
+from services.governance.reorganisation.transfers import transfers_of
 
 
 def reorganised(event: ReorganisationInForce, uow: UnitOfWork) -> None:
     """Move money, tasks and the decisions under way."""
     ledger = uow.store(Ledger)
     ledger.hold()
-    if not repository.is_first_time(uow.connection, event.reorganisation_id):
+    if not reorganisations.is_first_time(uow.connection, event.reorganisation_id):
         return
     undone = _to_give_back(uow.connection, event, ledger.about(event.undoes) if event.undoes else [])
     for each in transfers_of(event, ledger.balances(_concerned(event, undone)), undone=undone):
         ledger.append(each)
-    repository.follow(uow.connection, event)
+    reorganisations.follow(uow.connection, event)
 
 
 def representatives_elected(event: RepresentativesElected, uow: UnitOfWork) -> None:
     """Let the representatives of a new community meet."""
-    repository.note_representatives(uow.connection, event.community)
+    reorganisations.note_representatives(uow.connection, event.community)
 
 
 def civic_effects(database: Database, principal: Principal, query: GetCivicEffects) -> CivicEffects:
@@ -47,7 +47,7 @@ def civic_effects(database: Database, principal: Principal, query: GetCivicEffec
         undone = _to_give_back(connection, event, funds.about(connection, event.undoes))
         concerned, is_applied = (
             _concerned(event, undone),
-            repository.is_applied(connection, event.reorganisation_id),
+            reorganisations.is_applied(connection, event.reorganisation_id),
         )
         balances = funds.balances_of(connection, concerned, before=event.reorganisation_id)
         moved = (
@@ -55,7 +55,7 @@ def civic_effects(database: Database, principal: Principal, query: GetCivicEffec
             if is_applied
             else transfers_of(event, balances, undone=undone)
         )
-        under_way = () if is_applied else tuple(repository.under_way(connection, event))
+        under_way = () if is_applied else tuple(reorganisations.under_way(connection, event))
     had, has = Counter[str](), Counter[str]()
     for held, accounts in ((had, balances), (has, after(balances, moved))):
         for account, balance in accounts.items():
@@ -75,7 +75,7 @@ def _to_give_back(
     return [
         each
         for each in undone
-        if each.giver in event.founded or repository.is_standing(connection, each.giver)
+        if each.giver in event.founded or reorganisations.is_standing(connection, each.giver)
     ]
 
 

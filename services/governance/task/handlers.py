@@ -9,9 +9,9 @@ from contracts.governance.commands.tasks import ProposeTask
 from contracts.governance.views.tasks import TaskReceipt
 from contracts.vocabulary import Role
 from services.governance import metrics
-from services.governance.funds.repository import Ledger
-from services.governance.reorganisation.repository import is_standing
-from services.governance.standing import account_of
+from services.governance.authority import account_of
+from services.governance.ledger.repository import Ledger
+from services.governance.reference.reorganisations import is_standing
 from services.governance.task.errors import TaskExists, UnknownCommunity
 from services.governance.task.repository import Tasks
 from services.governance.task.task import propose

@@ -3,7 +3,7 @@
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.governance.views.actions import DecisionAction
-from services.governance.standing import acting_in
+from services.governance.authority import acting_in
 from services.governance.topic.lifecycle import TOPIC, Step, roles_of
 from services.governance.topic.topic import Topic
 

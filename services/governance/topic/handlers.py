@@ -17,11 +17,11 @@ from contracts.governance.commands.topics import (
 from contracts.governance.views.topics import TopicReceipt
 from contracts.vocabulary import Role
 from services.governance import metrics
+from services.governance.authority import Actor, actor
 from services.governance.decided_work.repository import ReportedCases
+from services.governance.live_notices import tell_pages
 from services.governance.record import Line, Record
-from services.governance.reorganisation.repository import refuse_if_ended
-from services.governance.standing import Actor, actor
-from services.governance.telling import tell_pages
+from services.governance.reference.reorganisations import refuse_if_ended
 from services.governance.topic import topic as decisions
 from services.governance.topic.errors import TopicExists, UnknownTopic
 from services.governance.topic.lifecycle import Step, roles_of

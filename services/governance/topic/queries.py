@@ -20,7 +20,7 @@ from contracts.governance.views.topics import (
     TopicView,
 )
 from services.governance import paging
-from services.governance.standing import sees
+from services.governance.authority import sees
 from services.governance.topic import reads
 from services.governance.topic.actions import actions_of
 from services.governance.topic.errors import UnknownTopic

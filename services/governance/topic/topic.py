@@ -10,7 +10,7 @@ from chassis.refusal import Refusal
 from contracts.governance.commands.topics import AdmitTopic, DeclineTopic, RaiseTopic
 from contracts.governance.views.topics import TopicState as State
 from contracts.vocabulary import Role
-from services.governance.standing import Actor
+from services.governance.authority import Actor
 from services.governance.topic.errors import UnknownTopic
 from services.governance.topic.guards import Facts
 from services.governance.topic.lifecycle import Row, Step, roles_of, transition

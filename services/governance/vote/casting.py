@@ -13,7 +13,7 @@ from chassis.principal import Principal
 from contracts.governance.commands.votes import CastBallot
 from contracts.governance.views.votes import BallotMode, Standing
 from contracts.registry.events import RollEntry
-from services.governance.standing import account_of
+from services.governance.authority import account_of
 from services.governance.vote.ballot import Ballot
 from services.governance.vote.errors import (
     BallotUnfit,

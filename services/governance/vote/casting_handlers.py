@@ -8,9 +8,9 @@ from contracts.governance.commands.votes import CastBallot
 from contracts.governance.views.votes import BallotMode, BallotReceipt, Standing
 from contracts.registry.events import RollEntry
 from services.governance import metrics
+from services.governance.authority import account_of
 from services.governance.election.repository import MandateStore
 from services.governance.roll.repository import Electorate
-from services.governance.standing import account_of
 from services.governance.vote.ballots import (
     Agreed,
     BallotBox,

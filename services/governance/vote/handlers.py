@@ -16,20 +16,20 @@ from contracts.governance.events import VoteNoticeVoided
 from contracts.governance.views.votes import About, ObjectionReceipt, VoteReceipt
 from contracts.registry.events import RollAnswered
 from contracts.rpc import Command
+from services.governance.authority import account_of
+from services.governance.reference.reorganisations import has_ended, refuse_if_ended
 from services.governance.reference.repository import Grids
-from services.governance.reorganisation.repository import has_ended, refuse_if_ended
 from services.governance.roll.repository import Entered, Entries, Rolls
 from services.governance.roll.roll import difference, is_expected, receive, request
 from services.governance.rule.rules import rule_of, rules_in_force
-from services.governance.standing import account_of
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import Topic, decidable, of_community
 from services.governance.vote import drafting, reads, results
 from services.governance.vote import vote as decisions
 from services.governance.vote.corrections import Correction, Corrections, notice_of
 from services.governance.vote.errors import ObjectionExists, UnknownObjection, VoteExists
-from services.governance.vote.keeping import keep, known, roll_if_any, tell_voters, wanted
 from services.governance.vote.lifecycle import By, State, Step, transition
+from services.governance.vote.persistence import keep, known, roll_if_any, tell_voters, wanted
 from services.governance.vote.repository import ObjectionStore, Votes
 from services.governance.vote.vote import Moved, Vote, facts_of, moved
 from services.refusals import UnknownPlace

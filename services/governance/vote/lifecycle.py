@@ -17,7 +17,7 @@ from contracts.governance.events import (
     VoteResultPublished,
     VoteVoided,
 )
-from services.governance.election import guards as election
+from services.governance.vote import election_guards as election
 from services.governance.vote import guards
 from services.governance.vote import roll_guards as rolls
 from services.governance.vote.facts import Facts

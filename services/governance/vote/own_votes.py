@@ -6,7 +6,7 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from contracts.governance.queries import ListOwnVotes
 from contracts.governance.views.privacy import OwnVote, OwnVotes
-from services.governance.standing import account_of
+from services.governance.authority import account_of
 
 # An open ballot is told once its vote is counted, as to the other owners. Nothing leads to a secret one.
 _VOTES = """

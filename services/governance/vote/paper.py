@@ -24,7 +24,7 @@ from contracts.governance.views.paper import SlipStage
 from contracts.governance.views.votes import BallotMode
 from contracts.registry.events import RollEntry
 from contracts.vocabulary import Role
-from services.governance.standing import account_of, acting_in
+from services.governance.authority import account_of, acting_in
 from services.governance.vote.casting import Channel, Participation, refuse_choice, refuse_unless_open
 from services.governance.vote.errors import (
     AnotherClerk,

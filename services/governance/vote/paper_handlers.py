@@ -14,15 +14,15 @@ from contracts.governance.commands.paper import (
 )
 from contracts.governance.views.paper import HandInReceipt, HandOutReceipt, PaperChannel, SlipReceipt
 from services.governance import metrics
+from services.governance.authority import account_of
 from services.governance.roll.repository import Electorate
-from services.governance.standing import account_of
-from services.governance.vote import hand_ins, hand_outs, paper, slips
+from services.governance.vote import hand_ins, hand_outs, paper, paper_repository
 from services.governance.vote.ballot import Ballot
 from services.governance.vote.ballots import BallotBox, InBox, OpenBallots, Participations
 from services.governance.vote.casting import OpenBallot
 from services.governance.vote.errors import UnknownVote
-from services.governance.vote.keeping import known
 from services.governance.vote.paper import Entry, Slip
+from services.governance.vote.persistence import known
 from services.governance.vote.repository import RunningVotes, Votes
 from services.governance.vote.vote import LONGEST_TEXT, SHORTEST, Vote
 from services.wording import fit_text
@@ -31,7 +31,9 @@ from services.wording import fit_text
 def record_hand_out(asked: RecordHandOut, uow: UnitOfWork) -> HandOutReceipt:
     """发出选票. Raises: UnknownVote, and as `paper.hand_out`."""
     vote = known(asked.vote_id, uow)
-    paper.hand_out(vote, asked, uow.principal, handed_in=slips.progress(uow.connection, vote.id).handed_in)
+    paper.hand_out(
+        vote, asked, uow.principal, handed_in=paper_repository.progress(uow.connection, vote.id).handed_in
+    )
     uow.store(hand_outs.HandOuts).append(
         hand_outs.HandOut(
             vote_id=vote.id, handed_out=asked.handed_out, at=uow.now, by=account_of(uow.principal)
@@ -70,7 +72,7 @@ def correct_hand_in(asked: CorrectHandIn, uow: UnitOfWork) -> HandInReceipt:
         used=used,
         instead=uow.store(Electorate).get(right),
         instead_used=participations.get(right),
-        opened=slips.any_entered(uow.connection, vote.id),
+        opened=paper_repository.any_entered(uow.connection, vote.id),
     )
     assert used is not None, "it was handed in"
     uow.store(hand_ins.Undone).append(
@@ -96,10 +98,10 @@ def enter_slip(asked: EnterSlip, uow: UnitOfWork) -> SlipReceipt:
         used = uow.store(Participations).get((vote.id, asked.entitlement_id))
     slip = paper.enter(
         vote,
-        uow.store(slips.Slips).get(paper.slip_id_of(asked)),
+        uow.store(paper_repository.Slips).get(paper.slip_id_of(asked)),
         asked,
         uow.principal,
-        handed_in=slips.progress(uow.connection, vote.id).handed_in,
+        handed_in=paper_repository.progress(uow.connection, vote.id).handed_in,
         used=used,
     )
     return _keep(slip, vote, uow)
@@ -108,12 +110,12 @@ def enter_slip(asked: EnterSlip, uow: UnitOfWork) -> SlipReceipt:
 def resolve_slip(asked: ResolveSlip, uow: UnitOfWork) -> SlipReceipt:
     """核定. Raises: UnknownVote, and as `paper.resolve`."""
     vote = known(asked.vote_id, uow)
-    slip = uow.store(slips.Slips).get(paper.slip_id_of(asked))
+    slip = uow.store(paper_repository.Slips).get(paper.slip_id_of(asked))
     return _keep(paper.resolve(vote, slip, asked, uow.principal), vote, uow)
 
 
 def _keep(slip: Slip, vote: Vote, uow: UnitOfWork) -> SlipReceipt:
-    uow.store(slips.Slips).put(slip.id, slip)
+    uow.store(paper_repository.Slips).put(slip.id, slip)
     if slip.counted is not None:
         _count(slip, slip.counted, vote, uow)
     return SlipReceipt(
@@ -147,7 +149,7 @@ def _named(ballot: Ballot, entitlement_id: UUID, counted: Entry, vote: Vote, uow
 
 
 _OF_VOTE = (Votes, lambda asked: asked.vote_id)
-_OF_SLIP = (slips.Slips, paper.slip_id_of)
+_OF_SLIP = (paper_repository.Slips, paper.slip_id_of)
 
 COMMANDS: tuple[CommandRoute, ...] = (
     command(RecordHandOut, record_hand_out, loads=(_OF_VOTE,)),

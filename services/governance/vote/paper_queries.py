@@ -9,8 +9,8 @@ from chassis.refusal import Forbidden
 from contracts.governance.queries import ListSlips
 from contracts.governance.views.paper import Entered, Slips, SlipStage, SlipView
 from contracts.vocabulary import Role
-from services.governance.standing import account_of
-from services.governance.vote import hand_ins, hand_outs, reads, slips
+from services.governance.authority import account_of
+from services.governance.vote import hand_ins, hand_outs, paper_repository, reads
 from services.governance.vote.errors import UnknownVote
 from services.governance.vote.paper import Slip
 
@@ -30,8 +30,8 @@ def slips_of(database: Database, principal: Principal, query: ListSlips) -> Slip
         at_home = principal.scope.get("community") == vote.community and principal.has(*_AT_HOME)
         if not at_home and not principal.has(*_EVERYWHERE):
             raise Forbidden("only those who count the paper ballots can see them")
-        progress = slips.progress(connection, vote_id)
-        found = slips.of_vote(connection, vote_id)
+        progress = paper_repository.progress(connection, vote_id)
+        found = paper_repository.of_vote(connection, vote_id)
         handed_out = hand_outs.latest(connection, vote_id)
         corrected = hand_ins.corrected(connection, vote_id)
     return Slips(

@@ -31,19 +31,19 @@ from contracts.governance.views.votes import (
     VoteView,
 )
 from contracts.vocabulary import Role
+from services.governance.authority import account_of
 from services.governance.decided_work import reads as works
 from services.governance.paging import checked, decode
 from services.governance.roll.repository import Rolls
-from services.governance.standing import account_of
 from services.governance.topic.repository import Topics
 from services.governance.vote import corrections, reads
 from services.governance.vote.actions import Known, actions_of, next_of
 from services.governance.vote.drafting import about, doubted
 from services.governance.vote.errors import UnknownVote
 from services.governance.vote.lifecycle import State
+from services.governance.vote.paper_repository import progress
 from services.governance.vote.results import AllObjected
 from services.governance.vote.roll_guards import roll_objections_until
-from services.governance.vote.slips import progress
 from services.governance.vote.vote import Vote
 
 _SAME = (

@@ -8,20 +8,21 @@ from chassis.processing.commands import CommandRoute, command
 from contracts.governance.commands import votes as asks
 from contracts.governance.commands.assemblies import Action
 from contracts.governance.views.votes import About, BallotMode, CertifiedVote, VoteReceipt
+from services.governance.authority import account_of, actor
 from services.governance.decided_work.handlers import commission_all
 from services.governance.decided_work.work import Origin, Source
 from services.governance.reference.repository import Categories, Grids
-from services.governance.standing import account_of, actor
 from services.governance.topic.errors import UnknownTopic
 from services.governance.topic.handlers import save
 from services.governance.topic.lifecycle import Step, roles_of
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import decide
-from services.governance.vote import bundles, counting, paper, results, slips
+from services.governance.vote import counting, paper, paper_repository, results
 from services.governance.vote.ballots import OpenBallots, Reopened, Shuffled, TakenOut, ballots_of
+from services.governance.vote.bundle import repository
 from services.governance.vote.corrections import Correction, Corrections, count_of
-from services.governance.vote.keeping import keep, roll_if_any, wanted
 from services.governance.vote.lifecycle import By
+from services.governance.vote.persistence import keep, roll_if_any, wanted
 from services.governance.vote.repository import ObjectionStore, Votes
 from services.governance.vote.vote import Moved, Vote
 
@@ -43,7 +44,7 @@ def finish_count(asked: asks.FinishCount, uow: UnitOfWork) -> VoteReceipt:
         quarantined=uow.store(OpenBallots).quarantined(vote.id),
         now=uow.now,
     )
-    paper.refuse_unfinished(**slips.progress(uow.connection, vote.id)._asdict())
+    paper.refuse_unfinished(**paper_repository.progress(uow.connection, vote.id)._asdict())
     if vote.mode is BallotMode.SECRET:
         uow.store(Shuffled).append(vote.id)
     return keep(step, uow)
@@ -62,7 +63,7 @@ def recount(asked: asks.RecountVote, uow: UnitOfWork) -> VoteReceipt:
         roll_if_any(vote, uow),
         uow.principal,
         ballots_of(uow.connection, vote),
-        **slips.counted(uow.connection, vote)._asdict(),
+        **paper_repository.counted(uow.connection, vote)._asdict(),
         now=uow.now,
     )
     if step.vote.readings > vote.readings:
@@ -74,7 +75,7 @@ def recount(asked: asks.RecountVote, uow: UnitOfWork) -> VoteReceipt:
 def _recounted(vote: Vote, asked: asks.RecountVote, uow: UnitOfWork) -> Correction:
     """Return what stays on record of the count before."""
     objection_id, reason = uow.store(ObjectionStore).upheld(vote.id, since=vote.counted_at)
-    signed = bundles.signed(uow.connection, vote.id)
+    signed = repository.signed(uow.connection, vote.id)
     return Correction(
         vote_id=vote.id,
         count=count_of(vote, digest=None if signed is None else signed.digest),

@@ -10,8 +10,8 @@ from chassis.principal import Principal
 from contracts.governance.commands import votes as asks
 from contracts.governance.events import VoteObjectionAnswered
 from contracts.governance.views.votes import About
+from services.governance.authority import account_of
 from services.governance.roll.roll import Roll
-from services.governance.standing import account_of
 from services.governance.vote.lifecycle import By, State, Step, transition
 from services.governance.vote.vote import (
     LONGEST_TEXT,

@@ -8,7 +8,7 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import the_system
 from contracts.envelope import uuid7
-from services.governance.vote.keeping import known
+from services.governance.vote.persistence import known
 from services.governance.vote.repository import Votes
 
 # As long as an older transaction can still see the dead rows, even a new file keeps them. With

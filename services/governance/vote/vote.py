@@ -15,9 +15,9 @@ from contracts.governance.views.elections import ELECTING, Elected, RunOff
 from contracts.governance.views.rules import Counts, DecisionRule, Outcome, Subject
 from contracts.governance.views.votes import BallotMode, Totals
 from contracts.vocabulary import RollKind
+from services.governance.authority import account_of, acting_in
 from services.governance.roll.roll import Roll
 from services.governance.rule.rules import rule_hash
-from services.governance.standing import account_of, acting_in
 from services.governance.topic.wording import Recognised
 from services.governance.vote.facts import Facts
 from services.governance.vote.lifecycle import By, Row, State, Step, roles_of, transition

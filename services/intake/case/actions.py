@@ -6,12 +6,12 @@ from chassis.principal import Principal
 from chassis.refusal import Invalid, Refusal
 from contracts.intake.views.cases import CaseAction
 from contracts.intake.views.danger import DangerStatus
-from services.intake.case import confidentiality
 from services.intake.case.authority import acting
 from services.intake.case.case import Case
 from services.intake.case.errors import MasterNotOpen
 from services.intake.case.guards import Facts
 from services.intake.case.lifecycle import CASE, By, Step
+from services.intake.case.steps import confidentiality
 from services.refusals import EvidenceMissing, OccurredInFuture, TextTooShort, UnknownCategory
 
 # What has to be handed in where a condition refuses a step without it.

@@ -8,12 +8,12 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import command
 from contracts.intake.commands.cases import LiftConfidentiality, MarkConfidential, RedactCase
 from contracts.intake.views.cases import CaseReceipt
-from services.intake.case import confidentiality
 from services.intake.case.case import Case, Decided, Mover
 from services.intake.case.lifecycle import By
 from services.intake.case.persistence import case_of_command, save
 from services.intake.case.repository import CaseStore, WaitStore
-from services.intake.case.waiting import waited_for
+from services.intake.case.steps import confidentiality
+from services.intake.case.time_limits import waited_for
 
 
 def mark(asked: MarkConfidential, uow: UnitOfWork) -> CaseReceipt:

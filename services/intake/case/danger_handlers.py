@@ -18,12 +18,12 @@ from contracts.intake.queries import ListDangers
 from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.danger import OpenDanger, OpenDangers
 from contracts.vocabulary import Role
-from services.intake.case import danger
 from services.intake.case.case import Case
-from services.intake.case.danger import Destinations
 from services.intake.case.lifecycle import UNRESOLVED
 from services.intake.case.persistence import case_of_command, save
 from services.intake.case.repository import CaseStore
+from services.intake.case.steps import danger
+from services.intake.case.steps.danger import Destinations
 from services.intake.danger.recogniser import Recogniser, Recognition
 from services.intake.danger.repository import current_recogniser, recogniser_of
 from services.intake.reference.repository import CategoryStore, category_of

@@ -19,26 +19,11 @@ from contracts.intake.commands import cases as asks
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import LONGEST_TEXT
 from contracts.registry.events import WatchEscalated
-from services.intake.case import (
-    adding,
-    archiving,
-    checking,
-    confidentiality_handlers,
-    correcting,
-    external_events,
-    merging,
-    reporting,
-    return_visit,
-    splitting,
-    supporting,
-    triage,
-)
+from services.intake.case import adding, confidentiality_handlers, supporting
 from services.intake.case.case import Decided
 from services.intake.case.errors import UnknownPlaceError
 from services.intake.case.lifecycle import State
-from services.intake.case.merging import SupportedCase
 from services.intake.case.persistence import case_of_command, case_of_event, save
-from services.intake.case.reporting import ReportContext
 from services.intake.case.repository import (
     CaseStore,
     NumberStore,
@@ -48,6 +33,19 @@ from services.intake.case.repository import (
     WaitStore,
 )
 from services.intake.case.seal import SALT_BYTES
+from services.intake.case.steps import (
+    archiving,
+    checking,
+    corrections,
+    external_events,
+    merging,
+    reporting,
+    return_visit,
+    splitting,
+    triage,
+)
+from services.intake.case.steps.merging import SupportedCase
+from services.intake.case.steps.reporting import ReportContext
 from services.intake.danger.repository import recogniser_of
 from services.intake.reference.repository import (
     CategoryStore,
@@ -96,7 +94,7 @@ def correct_place(asked: asks.CorrectPlace, uow: UnitOfWork) -> CaseReceipt:
     """更正地点."""
     case = case_of_command(uow, asked.case_id)
     grid = None if asked.grid is None else grid_of(uow, asked.grid)
-    return save(correcting.correct_place(case, asked, uow.principal, grid, now=uow.now), uow)
+    return save(corrections.correct_place(case, asked, uow.principal, grid, now=uow.now), uow)
 
 
 def support(asked: asks.SupportCase, uow: UnitOfWork) -> CaseReceipt:

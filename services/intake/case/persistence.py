@@ -11,7 +11,7 @@ from services.intake import metrics
 from services.intake.case.case import Case, Decided
 from services.intake.case.errors import UnknownCaseError
 from services.intake.case.repository import CaseStore, Seals, Timeline, WaitStore
-from services.intake.case.waiting import LIMITS, wait_of
+from services.intake.case.time_limits import LIMITS, wait_of
 
 
 def case_of_command(uow: UnitOfWork, case_id: UUID) -> Case:

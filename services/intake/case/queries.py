@@ -39,7 +39,7 @@ from contracts.intake.views.cases import (
 )
 from contracts.intake.views.cases import Timeline as TimelineView
 from contracts.vocabulary import Evidence
-from services.intake.case import list_reads, reads
+from services.intake.case import reads
 from services.intake.case.actions import actions_of
 from services.intake.case.authority import (
     acting,
@@ -50,12 +50,13 @@ from services.intake.case.case import Case
 from services.intake.case.cursor import CURSORS, Cursor
 from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Depth, department_depth, depth_of
 from services.intake.case.errors import ReporterUnknown
-from services.intake.case.filters import asked_for
-from services.intake.case.handled import handled_cases
 from services.intake.case.lifecycle import CASE, Step
-from services.intake.case.list_terms import Listing
-from services.intake.case.nearby import nearby_cases
+from services.intake.case.lists import reads as list_reads
+from services.intake.case.lists.conditions import Listing
+from services.intake.case.lists.department_search import handled_cases
+from services.intake.case.lists.filters import asked_for
 from services.intake.case.views import entry_shown, evidence_held, evidence_shown, excerpt_of, view_of
+from services.intake.triage.nearby import nearby_cases
 
 WAIT_S = 2.0
 _LOOK_AGAIN_S = 0.03

@@ -12,8 +12,8 @@ from contracts.intake.views.cases import SealView
 from services.distance import square
 from services.intake.case.case import Case, Entry
 from services.intake.case.guards import VISIBLE_KINDS
-from services.intake.case.likeness import NEAR_M, Sketch
 from services.intake.case.repository import CaseStore, Timeline, WaitStore
+from services.intake.case.search.similarity import NEAR_M, Sketch
 from services.intake.case.views import Around
 
 _VERSION = sa.text("SELECT version FROM cases WHERE case_id = :case_id")

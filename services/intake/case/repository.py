@@ -11,12 +11,12 @@ import sqlalchemy as sa
 from chassis.data import bulk, direct
 from chassis.data.store import Change, Store
 from chassis.data.table_store import TableJournal, TableStore
-from services.intake.case import search
 from services.intake.case.case import Case, Entry
-from services.intake.case.merging import Supporter, Supporters
 from services.intake.case.models import cases, numbers, salts, seals, supporters, timeline, waits, words
 from services.intake.case.seal import Seal
-from services.intake.case.waiting import Wait
+from services.intake.case.search import terms
+from services.intake.case.steps.merging import Supporter, Supporters
+from services.intake.case.time_limits import Wait
 
 _ARCHIVABLE = (
     "WHERE closed_at <= %(before)s AND archived_at IS NULL "
@@ -86,16 +86,16 @@ class CaseStore(TableStore[UUID, Case], table=cases, lock="UPDATE"):
         return self.lock_where(_NOT_LOCKED, {"ids": ids})
 
 
-def _findable(case: Case) -> search.Findable:
-    found = search.findable(search.told_of(case))
+def _findable(case: Case) -> terms.Findable:
+    found = terms.findable(terms.told_of(case))
     if not case.confidential:
         return found
-    return search.as_confidential(found, "" if case.redaction is None else case.redaction.text)
+    return terms.as_confidential(found, "" if case.redaction is None else case.redaction.text)
 
 
 def _found_alike(old: Case, new: Case) -> bool:
     disclosed_alike = (old.confidential, old.redaction) == (new.confidential, new.redaction)
-    return disclosed_alike and search.found_alike(search.told_of(old), search.told_of(new))
+    return disclosed_alike and terms.found_alike(terms.told_of(old), terms.told_of(new))
 
 
 class Timeline(TableJournal[Entry], table=timeline):

@@ -8,7 +8,7 @@ from services.intake.case.authority import own_account
 from services.intake.case.case import advance, mover_of
 from services.intake.case.guards import Facts
 from services.intake.case.lifecycle import Step, transition
-from services.intake.case.merging import MergeOutcome, SupportedCase, Supporter
+from services.intake.case.steps.merging import MergeOutcome, SupportedCase, Supporter
 
 
 def support(

@@ -11,13 +11,13 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import the_system
 from chassis.refusal import Refusal
 from contracts.envelope import uuid7
-from services.intake.case import archiving, triage
 from services.intake.case.case import Case
 from services.intake.case.guards import REOPENING_PERIOD
 from services.intake.case.persistence import save
 from services.intake.case.repository import CaseStore, StoredTimelines, Timeline, WaitStore
 from services.intake.case.seal import SALT_BYTES
-from services.intake.case.waiting import card_due, remind
+from services.intake.case.steps import archiving, triage
+from services.intake.case.time_limits import card_due, remind
 
 log = structlog.get_logger()
 _BATCH = 100

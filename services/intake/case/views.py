@@ -11,7 +11,7 @@ from services.intake.case.case import Case, Document, Entry
 from services.intake.case.disclosure import Access, Depth, disclosed
 from services.intake.case.guards import REOPENING_PERIOD
 from services.intake.case.lifecycle import SIX_STEPS, State
-from services.intake.case.waiting import Wait, due_of
+from services.intake.case.time_limits import Wait, due_of
 
 EXCERPT_CHARACTERS = 80
 _PICTURES = frozenset({MediaKind.PHOTO, MediaKind.VIDEO})

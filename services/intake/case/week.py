@@ -10,7 +10,7 @@ from chassis.local_time import local_day
 from chassis.principal import the_system
 from contracts.envelope import uuid7
 from contracts.intake.events import WeekSummed
-from services.intake.case.workload import A_WEEK, workload_in
+from services.intake.case.lists.workload import A_WEEK, workload_in
 
 _MORNING = timedelta(hours=8)
 _FIRST = sa.text("INSERT INTO summed_week (monday) VALUES (:monday) ON CONFLICT DO NOTHING RETURNING monday")

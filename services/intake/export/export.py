@@ -14,8 +14,8 @@ from contracts.intake.views.exports import Encoding, ExportReceipt, ExportState,
 from contracts.vocabulary import Role
 from services.intake.case.authority import COMMUNITY, Visibility, own_account, places_known_to, visibility_of
 from services.intake.case.cursor import Cursor
-from services.intake.case.filters import Filters, asked_for
-from services.intake.case.list_terms import Listing
+from services.intake.case.lists.conditions import Listing
+from services.intake.case.lists.filters import Filters, asked_for
 
 AT_A_TIME = 3
 KEPT_FOR = timedelta(hours=24)

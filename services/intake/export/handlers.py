@@ -14,10 +14,10 @@ from chassis.processing.faults import is_contention
 from contracts.intake.commands.exports import MakeExport
 from contracts.intake.views.cases import PageOrder
 from contracts.intake.views.exports import ExportReceipt, ExportState
-from services.intake.case import list_reads
 from services.intake.case.authority import own_account
 from services.intake.case.cursor import Cursor
-from services.intake.case.list_reads import Line
+from services.intake.case.lists import reads
+from services.intake.case.lists.reads import Line
 from services.intake.export import export as exports
 from services.intake.export import repository, table
 from services.intake.export.export import MOST_ROWS, Export
@@ -68,7 +68,7 @@ def _write_part(database: Database) -> Export | None:
         export = repository.take(connection)
         if export is None:
             return None
-        lines = list_reads.lines(
+        lines = reads.lines(
             connection, export.listing, behind=export.behind, limit=ROWS_OF_A_PART, further=table.FURTHER
         )
         head = table.head(export.language, export.encoding) if export.chunks == 0 else b""

@@ -13,7 +13,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import the_system
 from contracts.envelope import uuid7
 from services.intake.case.case import Entry
-from services.intake.case.following import Window, moved
+from services.intake.case.timeline_feed import Window, moved
 from services.intake.figures import repository
 from services.intake.figures.repository import Cell
 from services.intake.figures.tally import Tally, counters_of, groups_of

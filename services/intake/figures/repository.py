@@ -11,8 +11,8 @@ from sqlalchemy import Connection
 
 from chassis.data import bulk
 from services.intake.case.case import Entry
-from services.intake.case.following import Follower
 from services.intake.case.repository import Timeline
+from services.intake.case.timeline_feed import Follower
 from services.intake.figures.models import cases, cursor, months, sums
 from services.intake.figures.tally import COUNTERS, Scope, Tally, counters_of
 

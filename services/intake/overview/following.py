@@ -4,9 +4,9 @@ import sqlalchemy as sa
 
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from services.intake.case.following import Follower, Window, moved
 from services.intake.case.lifecycle import State
-from services.intake.case.waiting import DUE_BY_DEPARTMENT
+from services.intake.case.time_limits import DUE_BY_DEPARTMENT
+from services.intake.case.timeline_feed import Follower, Window, moved
 from services.intake.overview.models import current, cursor
 
 _BATCH = 5_000

@@ -10,7 +10,7 @@ from chassis.data import direct
 from contracts.intake.queries import ListCurrentCases
 from contracts.intake.views.figures import CurrentCase, Movement
 from services.intake.case.lifecycle import SIX_STEPS, STILL_OPEN, State, Step
-from services.intake.case.list_terms import IS_CONFIDENTIAL
+from services.intake.case.lists.conditions import IS_CONFIDENTIAL
 from services.intake.case.views import EXCERPT_CHARACTERS
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
 

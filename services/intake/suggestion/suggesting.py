@@ -16,7 +16,7 @@ from contracts.intake.views.cases import Suggestion
 from services.intake.reference.repository import CategoryStore
 from services.intake.reference.values import Category
 from services.intake.suggestion.bayes import Knowledge, Learned, parts_of
-from services.intake.suggestion.learning import LearnedStore
+from services.intake.triage.learning import LearnedStore
 
 MOST = 3
 READ_AGAIN_S = 60.0

@@ -16,13 +16,13 @@ from contracts.notify.events import Notice, NoticesDue
 from contracts.registry.events import ReachChanged
 from contracts.vocabulary import DeliveryChannel
 from services.notify.delivery import repository
-from services.notify.delivery.kinds import KINDS, Kind
 from services.notify.delivery.repository import Due, Reaches
-from services.notify.delivery.timing import channels_for, sent_at
-from services.notify.message.community_texts import PATHS, CommunityTemplate
-from services.notify.message.keys import AnyTemplate, template_of
-from services.notify.message.texts import text_of
+from services.notify.message.kinds import KINDS, Kind
+from services.notify.message.timing import channels_for, sent_at
 from services.notify.reference.repository import Category, names
+from services.notify.texts.community import PATHS, CommunityTemplate
+from services.notify.texts.keys import AnyTemplate, template_of
+from services.notify.texts.rendering import text_of
 
 AT_ONCE = 500
 _IDS = UUID("5c1f6f0a-3a52-4b8e-9d63-0f0c8a8f2f10")

@@ -15,7 +15,7 @@ from chassis.data.store import Journal
 from chassis.data.table_store import TableStore
 from contracts.registry.events import Reach
 from contracts.vocabulary import DeliveryChannel
-from services.notify.delivery.timing import Preference
+from services.notify.message.timing import Preference
 
 metadata = sa.MetaData()
 _TIME = TIMESTAMP(timezone=True)

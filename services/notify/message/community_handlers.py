@@ -15,11 +15,11 @@ from contracts.registry.events import (
     WatchWorkerCalled,
 )
 from contracts.vocabulary import Role
-from services.notify.message.community_texts import CommunityTemplate
 from services.notify.message.message import Note
-from services.notify.message.telling import tell_each
+from services.notify.message.recording import tell_each
 from services.notify.reference.relations import Relation
 from services.notify.reference.repository import Addressees, inspectors
+from services.notify.texts.community import CommunityTemplate
 
 # By whether there is danger, and whether it is over.
 _ANNOUNCEMENTS = {

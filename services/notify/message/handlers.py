@@ -11,7 +11,7 @@ from contracts.notify.commands import MarkRead
 from contracts.notify.views import ReadReceipt
 from contracts.registry.events import PersonDeleted
 from services.notify import metrics
-from services.notify.message.circle import BEGINNINGS, NOBODY, Circle, begins
+from services.notify.message.followers import BEGINNINGS, NOBODY, Circle, begins
 from services.notify.message.message import UnfitNumber, notes, read, reader_of
 from services.notify.message.repository import (
     Circles,

@@ -11,10 +11,10 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, NotFound
 from contracts.dispatch.events import WorkOrderEvent
 from contracts.intake.events import CaseEvent, CaseHandedOver
-from services.notify.message.circle import NOBODY, Circle
-from services.notify.message.keys import AnyTemplate
+from services.notify.message.followers import NOBODY, Circle
 from services.notify.message.rules import Rule, To, Told, meant, relations, rules_of
 from services.notify.reference.relations import Relation
+from services.notify.texts.keys import AnyTemplate
 
 People = Callable[[Relation], Sequence[UUID]]
 

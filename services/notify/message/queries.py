@@ -9,13 +9,13 @@ from chassis.refusal import Forbidden
 from contracts.notify.queries import ListMessages, PreviewTexts
 from contracts.notify.views import MessagePage, MessageView, TextPreview, TextPreviews
 from contracts.vocabulary import Role
-from services.notify.delivery.kinds import KINDS, Kind
 from services.notify.message import repository
-from services.notify.message.keys import TEMPLATES
+from services.notify.message.kinds import KINDS, Kind
 from services.notify.message.message import UnfitNumber, reader_of
 from services.notify.message.repository import CURSORS, About, Cursor, Line
-from services.notify.message.texts import text_of
 from services.notify.reference.repository import Category, names
+from services.notify.texts.keys import TEMPLATES
+from services.notify.texts.rendering import text_of
 
 LARGEST_PAGE = 100
 

@@ -15,11 +15,11 @@ from chassis.data import direct
 from chassis.data.store import Journal
 from chassis.data.table_store import TableStore
 from contracts.envelope import uuid7
-from services.notify.delivery.kinds import KINDS, Kind
-from services.notify.delivery.timing import PAUSE
-from services.notify.message.circle import Circle
-from services.notify.message.keys import AnyTemplate, template_of
+from services.notify.message.followers import Circle
+from services.notify.message.kinds import KINDS, Kind
 from services.notify.message.message import Note, Received
+from services.notify.message.timing import PAUSE
+from services.notify.texts.keys import AnyTemplate, template_of
 
 metadata = sa.MetaData()
 _TIME = TIMESTAMP(timezone=True)

@@ -9,8 +9,8 @@ from contracts.dispatch.events import WorkOrderEvent
 from contracts.intake import events as intake
 from contracts.intake.events import CaseEvent
 from contracts.vocabulary import Card, Role
-from services.notify.message.templates import Template
 from services.notify.reference.relations import Relation
+from services.notify.texts.templates import Template
 
 Told = CaseEvent | WorkOrderEvent
 CARDS = (intake.CaseReminded, dispatch.WorkOrderCardShown)

@@ -17,9 +17,9 @@ from contracts.governance.events import (
 )
 from contracts.governance.views.votes import About
 from services.notify.message.message import Note
-from services.notify.message.telling import tell_each
-from services.notify.message.vote_texts import VoteTemplate
+from services.notify.message.recording import tell_each
 from services.notify.reference.repository import committee_of, electors_of
+from services.notify.texts.votes import VoteTemplate
 
 _ANSWERS = {
     (About.ROLL, True): VoteTemplate.ROLL_OBJECTION_UPHELD,

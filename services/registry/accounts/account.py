@@ -17,8 +17,8 @@ from contracts.registry.views.accounts import AccountView
 from contracts.vocabulary import Role
 from services.refusals import UnknownDepartment, UnknownGrid
 from services.registry.accounts.errors import UnfitPlace, UnfitRoles
-from services.registry.organisation.department import Department
-from services.registry.organisation.place import Place
+from services.registry.places.organisation.department import Department
+from services.registry.places.organisation.place import Place
 
 SHORTEST_PASSWORD, LONGEST_PASSWORD = 12, 128
 LONGEST_NAME = 64

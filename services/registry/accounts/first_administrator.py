@@ -15,7 +15,7 @@ from contracts.vocabulary import Role
 from services.registry import demo
 from services.registry.accounts.account import Posting, open_account
 from services.registry.accounts.handlers import open_one
-from services.registry.organisation.repository import define_alone
+from services.registry.places.organisation.repository import define_alone
 
 _OPERATORS = sa.text("SELECT EXISTS (SELECT FROM account WHERE roles @> '[\"operator\"]')")
 # Nobody is signed in yet: the command line stands in for the operator who opens accounts.

@@ -18,7 +18,7 @@ from contracts.vocabulary import Role
 from services.registry.accounts import staff_reads
 from services.registry.accounts.account import Account
 from services.registry.accounts.staff import terms_of
-from services.registry.organisation.repository import places_on
+from services.registry.places.organisation.repository import places_on
 
 _STAFF = tuple(role for role in Role if role is not Role.RESIDENT)
 

@@ -14,8 +14,8 @@ from services.registry.accounts.errors import LoginTaken
 from services.registry.accounts.history import record
 from services.registry.accounts.passwords import passwords
 from services.registry.accounts.repository import AccountStore, Credential, CredentialStore
-from services.registry.organisation.place import Place, is_code
-from services.registry.organisation.repository import DepartmentStore, PlaceStore
+from services.registry.places.organisation.place import Place, is_code
+from services.registry.places.organisation.repository import DepartmentStore, PlaceStore
 
 
 def open_one(asked: OpenAccount, uow: UnitOfWork) -> AccountView:

@@ -14,10 +14,10 @@ from contracts.registry.queries.accounts import AcceptInvitation, ChangePassword
 from contracts.registry.views.accounts import AccountAction, AccountView, InvitationAccepted, InvitationIssued
 from services.registry.accounts import (
     attempts,
-    identity_store,
-    invitation_store,
+    identity_repository,
+    invitation_repository,
     repository,
-    second_factor_store,
+    second_factor_repository,
     staff_reads,
 )
 from services.registry.accounts.account import LONGEST_PASSWORD, SHORTEST_PASSWORD
@@ -28,11 +28,11 @@ from services.registry.accounts.passwords import passwords
 from services.registry.accounts.qr import picture_of
 from services.registry.accounts.repository import AccountStore
 from services.registry.accounts.staff import refuse_closed, required_operator
-from services.registry.delivery.message import Channel, Delivery
-from services.registry.delivery.repository import Deliveries
-from services.registry.delivery.settings import configured
-from services.registry.notices import contact_store
-from services.registry.notices.contact_store import Contact
+from services.registry.messaging.delivery import contact_repository
+from services.registry.messaging.delivery.contact_repository import Contact
+from services.registry.messaging.delivery.message import Channel, Delivery
+from services.registry.messaging.delivery.repository import Deliveries
+from services.registry.messaging.delivery.settings import configured
 
 LIFETIME = timedelta(days=7)
 
@@ -50,11 +50,11 @@ def issue(database: Database, context: Context, query: IssueInvitation) -> Invit
     delivery_id = uuid4() if query.email is not None and configured(Channel.EMAIL) else None
     with database.writing(context) as uow:
         known = uow.store(AccountStore).get(query.account_id)
-        login = invitation_store.set_password(uow.connection, query.account_id, lost)
+        login = invitation_repository.set_password(uow.connection, query.account_id, lost)
         if known is None or login is None:
             raise NotFound
         refuse_closed(known.value)
-        expires_at = invitation_store.issue(
+        expires_at = invitation_repository.issue(
             uow.connection,
             query.account_id,
             token_hash=_hash(token),
@@ -64,11 +64,13 @@ def issue(database: Database, context: Context, query: IssueInvitation) -> Invit
         if delivery_id is not None:
             email = letter(query.email or "", known.value.display_name, login, link, until=expires_at)
             uow.store(Deliveries).append(Delivery(delivery_id=delivery_id, content=email, lifetime=LIFETIME))
-            contact_store.keep(uow.connection, Contact(query.account_id, Channel.EMAIL, query.email or ""))
-        if identity_store.remove(uow.connection, query.account_id):
+            contact_repository.keep(
+                uow.connection, Contact(query.account_id, Channel.EMAIL, query.email or "")
+            )
+        if identity_repository.remove(uow.connection, query.account_id):
             record(uow, query.account_id, AccountAction.IDENTITY_REMOVED)
         if query.remove_second_factor:
-            second_factor_store.remove(uow.connection, query.account_id)
+            second_factor_repository.remove(uow.connection, query.account_id)
             record(uow, query.account_id, AccountAction.SECOND_FACTOR_REMOVED)
         record(uow, query.account_id, AccountAction.INVITED)
     if delivery_id is not None:
@@ -80,16 +82,16 @@ def accept(database: Database, context: Context, query: AcceptInvitation) -> Inv
     """Set the password of the invited person. Raises: WrongInvitation, Invalid."""
     token_hash = _hash(query.token)
     with database.reading() as connection:
-        if not invitation_store.is_valid(connection, token_hash):
+        if not invitation_repository.is_valid(connection, token_hash):
             raise WrongInvitation
     _check_password(query.password, field="password")
     # No connection is held meanwhile: this is the slow part.
     password_hash = passwords().hash(query.password)
     with database.writing(context) as uow:
-        account_id = invitation_store.take(uow.connection, token_hash)
+        account_id = invitation_repository.take(uow.connection, token_hash)
         if account_id is None:
             raise WrongInvitation
-        invitation_store.set_password(uow.connection, account_id, password_hash)
+        invitation_repository.set_password(uow.connection, account_id, password_hash)
         found = staff_reads.member(uow.connection, account_id)
         assert found is not None, "an invitation refers to an account of staff"
         repository.forget_failures(uow.connection, attempts.hash_of(found.login))
@@ -114,7 +116,7 @@ def change_password(database: Database, context: Context, query: ChangePassword)
     with database.writing(context) as uow:
         attempts.note(uow.connection, found.login, right=is_right)
         if is_right:
-            invitation_store.set_password(uow.connection, found.account.account_id, password_hash)
+            invitation_repository.set_password(uow.connection, found.account.account_id, password_hash)
             record(uow, found.account.account_id, AccountAction.PASSWORD_CHANGED)
     if not is_right:
         raise WrongPassword

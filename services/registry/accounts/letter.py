@@ -3,7 +3,7 @@
 from datetime import datetime
 
 from chassis.local_time import SHANGHAI
-from services.registry.delivery.message import Email
+from services.registry.messaging.delivery.message import Email
 
 _SUBJECT = "桥头系统：请设置密码 Set your Qiaotou password"
 _TEXT = """{name}，您好：

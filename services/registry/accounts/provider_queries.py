@@ -16,7 +16,7 @@ from chassis.refusal import Refusal
 from contracts.registry.queries.accounts import SignInByProvider
 from contracts.registry.views.accounts import AccountAction, AccountView
 from services.registry import metrics
-from services.registry.accounts import attempts, identity_store, repository, second_factor_store
+from services.registry.accounts import attempts, identity_repository, repository, second_factor_repository
 from services.registry.accounts.errors import (
     CodeNeeded,
     NoAccount,
@@ -26,7 +26,7 @@ from services.registry.accounts.errors import (
 )
 from services.registry.accounts.history import record
 from services.registry.accounts.repository import Holder
-from services.registry.accounts.signing_in import check_second_factor_set, use_code
+from services.registry.accounts.sign_in import check_second_factor_set, use_code
 
 
 def sign_in(database: Database, context: Context, query: SignInByProvider) -> AccountView:
@@ -41,7 +41,7 @@ def sign_in(database: Database, context: Context, query: SignInByProvider) -> Ac
 
 def _sign_in(database: Database, context: Context, query: SignInByProvider) -> AccountView:
     with database.writing(context) as uow:
-        linked = identity_store.account_of(uow.connection, issuer=query.issuer, subject=query.subject)
+        linked = identity_repository.account_of(uow.connection, issuer=query.issuer, subject=query.subject)
         holder = _holder(uow.connection, linked, query.login)
         account = holder.account.on(local_day(uow.now))
         if not account.roles:
@@ -76,7 +76,7 @@ def _holder(connection: Connection, linked: UUID | None, login: str | None) -> H
 
 
 def _link(uow: UnitOfWork, account_id: UUID, query: SignInByProvider) -> None:
-    if not identity_store.link(uow.connection, account_id, issuer=query.issuer, subject=query.subject):
+    if not identity_repository.link(uow.connection, account_id, issuer=query.issuer, subject=query.subject):
         raise OtherIdentity
     record(uow, account_id, AccountAction.IDENTITY_LINKED, by=str(account_id))
 
@@ -86,7 +86,7 @@ def _second_factor(connection: Connection, holder: Holder, code: str | None) -> 
 
     Without one, failed passwords do not matter: somebody else may have guessed them.
     """
-    if second_factor_store.find(connection, holder.account.account_id).secret is None:
+    if second_factor_repository.find(connection, holder.account.account_id).secret is None:
         return None
     refusal = use_code(connection, holder, code)
     right = None if isinstance(refusal, CodeNeeded) else refusal is None

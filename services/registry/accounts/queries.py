@@ -13,7 +13,7 @@ from contracts.vocabulary import Role
 from services.registry import metrics
 from services.registry.accounts import attempts, repository
 from services.registry.accounts.errors import NoRoleToday
-from services.registry.accounts.signing_in import authenticated, check_second_factor_set
+from services.registry.accounts.sign_in import authenticated, check_second_factor_set
 from services.registry.demo import OFFERED, PASSWORD, account_id_of
 
 

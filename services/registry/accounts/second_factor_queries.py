@@ -10,11 +10,11 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.queries import answer_in_context
 from contracts.registry.queries.accounts import AcceptSecondFactor, OfferSecondFactor
 from contracts.registry.views.accounts import AccountAction, RecoveryCodes, SecondFactorOffered
-from services.registry.accounts import attempts, second_factor, second_factor_store
+from services.registry.accounts import attempts, second_factor, second_factor_repository
 from services.registry.accounts.errors import WrongCredentials, WrongSecondFactor
 from services.registry.accounts.history import record
 from services.registry.accounts.qr import picture_of
-from services.registry.accounts.signing_in import authenticated, with_password
+from services.registry.accounts.sign_in import authenticated, with_password
 
 
 def offer(database: Database, context: Context, query: OfferSecondFactor) -> SecondFactorOffered:
@@ -25,7 +25,7 @@ def offer(database: Database, context: Context, query: OfferSecondFactor) -> Sec
     holder = authenticated(database, context, login=query.login, password=query.password, code=query.code)
     secret = second_factor.new_secret()
     with database.writing(context) as uow:
-        second_factor_store.offer(uow.connection, holder.account.account_id, secret)
+        second_factor_repository.offer(uow.connection, holder.account.account_id, secret)
     uri = second_factor.address_of(secret, holder.login)
     return SecondFactorOffered(secret=secret, uri=uri, qr=picture_of(uri))
 
@@ -47,13 +47,13 @@ def accept(database: Database, context: Context, query: AcceptSecondFactor) -> R
 
 def _accepted(uow: UnitOfWork, account_id: UUID, code: str, recovery_codes: Sequence[str]) -> bool:
     """Let the secret that was offered count if this is a code of it; return whether it is."""
-    secret = second_factor_store.find(uow.connection, account_id).offered
+    secret = second_factor_repository.find(uow.connection, account_id).offered
     if secret is None:
         return False
     step = second_factor.step_of(secret, second_factor.plain(code), now=datetime.now(UTC), after=0)
     if step is None:
         return False
-    second_factor_store.accept(uow.connection, account_id, secret, step=step, codes=recovery_codes)
+    second_factor_repository.accept(uow.connection, account_id, secret, step=step, codes=recovery_codes)
     record(uow, account_id, AccountAction.SECOND_FACTOR_SET, by=str(account_id))
     return True
 

@@ -17,12 +17,12 @@ from contracts.appointments import Appointment
 from contracts.envelope import uuid7
 from contracts.registry.commands.accounts import ChangeAccount, CloseAccount, InviteAccount
 from contracts.registry.views.accounts import AccountAction, StaffAccount
-from services.registry.accounts import identity_store, invitation_store, staff, staff_reads
+from services.registry.accounts import identity_repository, invitation_repository, staff, staff_reads
 from services.registry.accounts.account import Account, Posting
 from services.registry.accounts.errors import LoginTaken
 from services.registry.accounts.handlers import define_account, posting_of
 from services.registry.accounts.history import record
-from services.registry.accounts.invitation_store import Invitation, InvitationStore
+from services.registry.accounts.invitation_repository import Invitation, InvitationStore
 from services.registry.accounts.passwords import passwords
 from services.registry.accounts.repository import AccountStore, Credential, CredentialStore
 from services.registry.accounts.staff_queries import view_of
@@ -72,9 +72,9 @@ def close(asked: CloseAccount, uow: UnitOfWork) -> StaffAccount:
         staff.keep_attended(found.account, others, today=today)
     account = staff.close(found.account, now=uow.now, today=today)
     define_account(account, uow)
-    invitation_store.withdraw(uow.connection, asked.account_id)
-    identity_store.remove(uow.connection, asked.account_id)
-    invitation_store.set_password(uow.connection, asked.account_id, passwords().unknown())
+    invitation_repository.withdraw(uow.connection, asked.account_id)
+    identity_repository.remove(uow.connection, asked.account_id)
+    invitation_repository.set_password(uow.connection, asked.account_id, passwords().unknown())
     record(uow, asked.account_id, AccountAction.CLOSED, other=asked.successor)
     return view_of(_with(found, account))
 

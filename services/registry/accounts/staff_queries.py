@@ -12,7 +12,7 @@ from contracts.registry.views.accounts import AccountHistory, MailState, StaffAc
 from services.registry.accounts import history, staff_reads
 from services.registry.accounts.staff import required_operator, terms_of
 from services.registry.accounts.staff_reads import Member
-from services.registry.delivery.message import State
+from services.registry.messaging.delivery.message import State
 
 MOST, MOST_ENTRIES = 100, 200
 _MAIL = {

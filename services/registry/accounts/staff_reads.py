@@ -9,7 +9,7 @@ from sqlalchemy import Connection
 
 from contracts.registry.views.accounts import AccountState
 from services.registry.accounts.account import Account
-from services.registry.delivery.message import State
+from services.registry.messaging.delivery.message import State
 
 _STAFF = """
 SELECT c.login, a.account_id, a.display_name, a.roles, a.community, a.grid, a.department, a.appointments,

@@ -13,7 +13,7 @@ from contracts.envelope import Payload
 from contracts.registry.commands import organisation as asks
 from contracts.registry.events import RepresentativesElected
 from contracts.registry.views.organisation import ReorganisationPlan, ReorganisationReceipt
-from services.registry.organisation.repository import define_alone
+from services.registry.places.organisation.repository import define_alone
 from services.registry.reorganisation import reorganisation as decisions
 from services.registry.reorganisation import repository
 from services.registry.reorganisation.lifecycle import WAITING, Facts, Step

@@ -19,7 +19,7 @@ from contracts.registry.views import organisation as views
 from contracts.registry.views.organisation import ElectedBody
 from contracts.registry.views.organisation import ReorganisationState as State
 from contracts.vocabulary import Name, Role
-from services.registry.organisation.repository import PlaceStore
+from services.registry.places.organisation.repository import PlaceStore
 from services.registry.reorganisation import repository
 from services.registry.reorganisation.errors import UnfitPlan
 from services.registry.reorganisation.lifecycle import REORGANISATION, Step

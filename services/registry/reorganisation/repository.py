@@ -10,10 +10,10 @@ from sqlalchemy.dialects.postgresql import JSONB
 from chassis.data import direct
 from chassis.data.table_store import TableStore
 from services.registry.accounts import staff_reads
-from services.registry.community.repository import Listings
-from services.registry.organisation.place import Place
-from services.registry.organisation.repository import PlaceStore, all_departments
-from services.registry.reference.repository import Versions
+from services.registry.care.community.repository import Listings
+from services.registry.places.organisation.place import Place
+from services.registry.places.organisation.repository import PlaceStore, all_departments
+from services.registry.places.organisation.version_repository import Versions
 from services.registry.reorganisation.outcome import District, Outcome
 from services.registry.reorganisation.reorganisation import Reorganisation
 

@@ -9,10 +9,10 @@ from msgspec.structs import replace
 
 from contracts.registry.events import Tier
 from contracts.registry.views.organisation import Ending, Founding, Moving, Renaming, ReorganisationPlan
-from services.registry.organisation.errors import MisplacedError
-from services.registry.organisation.place import ABOVE, Place, check_tree, is_code
-from services.registry.people.person import is_words
+from services.registry.places.organisation.errors import MisplacedError
+from services.registry.places.organisation.place import ABOVE, Place, check_tree, is_code
 from services.registry.reorganisation.errors import UnfitPlan
+from services.registry.residents.people.person import is_words
 
 _LONGEST_NAME = 120
 _UNITS = (Tier.COMMUNITY, Tier.GRID)

@@ -12,11 +12,11 @@ from openpyxl.worksheet.worksheet import Worksheet
 
 from contracts.registry.views.people import ImportKind
 from ops.commands.people import sample_
-from services.registry.importing import units
-from services.registry.importing.columns import Faults
-from services.registry.importing.layouts import LAYOUTS
-from services.registry.importing.newcomer import newcomer
-from services.registry.importing.sample import sample
+from services.registry.residents.imports import units
+from services.registry.residents.imports.columns import Faults
+from services.registry.residents.imports.layouts import LAYOUTS
+from services.registry.residents.imports.newcomer import newcomer
+from services.registry.residents.imports.sample import sample
 from services.registry.tables.errors import UnfitFile
 from services.registry.tables.reader import Table, read
 

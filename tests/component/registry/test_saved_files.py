@@ -12,14 +12,14 @@ from openpyxl import Workbook
 
 from contracts.details import detail_of
 from contracts.registry.views.people import ImportKind
-from services.registry.calendar.published import year_of_file
-from services.registry.importing import units
-from services.registry.importing.columns import Faults
-from services.registry.importing.layouts import LAYOUTS
-from services.registry.importing.newcomer import newcomer
-from services.registry.organisation.errors import ReferenceDataError
-from services.registry.reference.errors import UnfitReference
-from services.registry.reference.tables import definitions_of
+from services.registry.places.calendar.published import year_of_file
+from services.registry.places.organisation.errors import ReferenceDataError
+from services.registry.places.reference.errors import UnfitReference
+from services.registry.places.reference.tables import definitions_of
+from services.registry.residents.imports import units
+from services.registry.residents.imports.columns import Faults
+from services.registry.residents.imports.layouts import LAYOUTS
+from services.registry.residents.imports.newcomer import newcomer
 from services.registry.tables.reader import read
 from tests.unit.registry.neighbours import an_id_number
 

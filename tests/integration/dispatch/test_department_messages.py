@@ -22,8 +22,8 @@ from contracts.dispatch.views import AnswerView
 from contracts.envelope import Payload
 from contracts.registry.events import DepartmentDefined
 from contracts.vocabulary import SuspensionReason, Urgency
-from services.dispatch.work_order.answered import answer_to
-from services.dispatch.work_order.replies import ReplyProcessor
+from services.dispatch.work_order.replies.handlers import ReplyProcessor
+from services.dispatch.work_order.replies.outcomes import answer_to
 from services.dispatch.work_order.work_order import order_id_of
 from tests.integration.dispatch.district import (
     ORDER,

@@ -25,11 +25,11 @@ from contracts.dispatch.queries import (
 from contracts.intake.events import CaseDangerConfirmed, CaseDangerDismissed
 from contracts.registry.events import DepartmentDefined
 from contracts.vocabulary import SuspensionReason, Urgency
-from services.dispatch.deadline.polling import do_all_that_is_due
-from services.dispatch.deadline.queries import deadlines_of_case
 from services.dispatch.responsibility.queries import responsibility, responsibility_history
 from services.dispatch.work_order import queries
+from services.dispatch.work_order.deadline_queries import deadlines_of_case
 from services.dispatch.work_order.desk_counts import desk_counts
+from services.dispatch.work_order.timer_handlers import do_all_that_is_due
 from services.dispatch.work_order.work_order import order_id_of
 from tests.integration.dispatch.district import (
     DISPATCHER,

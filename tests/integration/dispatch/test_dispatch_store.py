@@ -25,7 +25,7 @@ from services.dispatch.responsibility import repository as responsibility_tables
 from services.dispatch.responsibility.queries import reference_counts
 from services.dispatch.service import COMMANDS, EVENTS
 from services.dispatch.work_order import models as order_tables
-from services.dispatch.work_order.replies import ReplyProcessor
+from services.dispatch.work_order.replies.handlers import ReplyProcessor
 from services.dispatch.work_order.repository import EventCounts
 from services.dispatch.work_order.work_order import order_id_of
 from tests.integration.dispatch.district import (

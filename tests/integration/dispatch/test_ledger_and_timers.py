@@ -16,11 +16,10 @@ from contracts.department import AskSuspension
 from contracts.dispatch import commands as asked
 from contracts.dispatch.queries import GetOrder, ListOrders
 from contracts.vocabulary import SuspensionReason, Urgency
-from services.dispatch.deadline import polling
-from services.dispatch.deadline.polling import do_all_that_is_due, do_what_is_due
 from services.dispatch.metrics import CARDS
-from services.dispatch.work_order import queries
+from services.dispatch.work_order import queries, timer_handlers
 from services.dispatch.work_order.repository import Orders
+from services.dispatch.work_order.timer_handlers import do_all_that_is_due, do_what_is_due
 from services.dispatch.work_order.work_order import order_id_of
 from tests.integration.dispatch.district import (
     DISPATCHER,
@@ -208,14 +207,14 @@ def test_an_order_that_fails_is_left_as_it_was_and_holds_up_no_other(
 ) -> None:
     bad, good = many(database, 2)
     let_pass(database, timedelta(minutes=31))
-    decide = polling._decide
+    decide = timer_handlers._decide
 
     def failing(order: Any, timer: Any, clock: Any) -> Any:
         if order.id == bad:
             raise ValueError(order.id)
         return decide(order, timer, clock)
 
-    monkeypatch.setattr(polling, "_decide", failing)
+    monkeypatch.setattr(timer_handlers, "_decide", failing)
     do_what_is_due(database)
     again = dict(rows(database, "SELECT id, again FROM work_order"))
     assert again == {bad: 0, good: 1}

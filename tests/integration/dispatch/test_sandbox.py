@@ -15,11 +15,11 @@ from contracts.dispatch.queries import GetOrder, ListOrders
 from contracts.envelope import Payload
 from contracts.registry.events import DepartmentDefined
 from contracts.vocabulary import SuspensionReason
-from services.dispatch.deadline.polling import do_all_that_is_due
 from services.dispatch.metrics import STEPS
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.work_order import queries
 from services.dispatch.work_order.errors import UnknownOrder
+from services.dispatch.work_order.timer_handlers import do_all_that_is_due
 from tests.integration.dispatch.district import (
     DISPATCHER,
     a_category,

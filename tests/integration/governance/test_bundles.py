@@ -20,8 +20,9 @@ from contracts.governance.commands import votes as asks
 from contracts.governance.queries import GetBundle, GetBundlePart
 from contracts.governance.views.votes import Audience, BallotMode, BundleView
 from contracts.vocabulary import RollKind
-from services.governance.vote import bundle_queries, bundles, bundling, signing
 from services.governance.vote.ballot import Ballot, receipt_of
+from services.governance.vote.bundle import content as bundling
+from services.governance.vote.bundle import queries, repository, timers
 from services.governance.vote.errors import UnknownVote
 from tests.support.messages import rows
 from tests.support.voting import (
@@ -59,9 +60,9 @@ def asking(by: Principal | None = None) -> Context:
 def the_bundle(
     database: Database, audience: Audience = Audience.PUBLIC, by: Principal | None = None
 ) -> tuple[BundleView, bytes]:
-    view = bundle_queries.bundle(database, asking(by), GetBundle(vote_id=VOTE, audience=audience))
+    view = queries.bundle(database, asking(by), GetBundle(vote_id=VOTE, audience=audience))
     parts = [
-        bundle_queries.part(
+        queries.part(
             database, asking(by), GetBundlePart(vote_id=VOTE, audience=audience, number=number)
         ).content
         for number in range(view.parts)
@@ -84,7 +85,7 @@ def test_a_secret_votes_bundle_is_recounted_with_everybodys_receipt(
         ask(database, each, by=elector(number))
     count(database)
     step(database, asks.PublishResult)
-    signing.sign_all(database, KEY)
+    timers.sign_all(database, KEY)
     view, content = the_bundle(database)
     kept = [Ballot(id=each.ballot_id, choice=each.choice, nonce=each.nonce) for each in cast]
     printed = (("digest", view.digest), ("root", view.ballots_root))
@@ -107,7 +108,7 @@ def test_an_open_votes_ballots_are_for_its_electors_and_who_answers_for_it(
     ask(database, a_ballot(7, "no"), by=elector(1007))
     count(database)
     step(database, asks.PublishResult)
-    signing.sign_all(database, KEY)
+    timers.sign_all(database, KEY)
     public_view, public = the_bundle(database)
     view, whole = the_bundle(database, Audience.ELECTORS, elector(11))
     assert (b'"entitlement_id"' in whole, "ballots" in json.loads(public)) == (True, False)
@@ -118,9 +119,7 @@ def test_an_open_votes_ballots_are_for_its_electors_and_who_answers_for_it(
     assert (said["ballots_count"], said["quarantined"], said["participated"]) == (7, 1, 8)
     for allowed in (COMMITTEE, DISPATCHER, somebody("inspector", "inspector")):
         assert (
-            bundle_queries.bundle(
-                database, asking(allowed), GetBundle(vote_id=VOTE, audience=Audience.ELECTORS)
-            )
+            queries.bundle(database, asking(allowed), GetBundle(vote_id=VOTE, audience=Audience.ELECTORS))
             == view
         )
     for other in (
@@ -137,7 +136,7 @@ def test_nobody_has_a_bundle_before_the_result_is_published(database: Database) 
     for number in range(9):
         ask(database, a_ballot(number), by=elector(number))
     count(database)
-    signing.sign_all(database, KEY)
+    timers.sign_all(database, KEY)
     with pytest.raises(NotFound):
         the_bundle(database)
     step(database, asks.PublishResult)
@@ -145,20 +144,16 @@ def test_nobody_has_a_bundle_before_the_result_is_published(database: Database) 
     with pytest.raises(NotFound):
         the_bundle(database, Audience.ELECTORS, COMMITTEE)
     with pytest.raises(NotFound):
-        bundle_queries.part(
-            database, asking(), GetBundlePart(vote_id=VOTE, audience=Audience.PUBLIC, number=1)
-        )
+        queries.part(database, asking(), GetBundlePart(vote_id=VOTE, audience=Audience.PUBLIC, number=1))
     with pytest.raises(UnknownVote):
-        bundle_queries.bundle(
-            database, asking(), GetBundle(vote_id=an_id("no vote"), audience=Audience.PUBLIC)
-        )
+        queries.bundle(database, asking(), GetBundle(vote_id=an_id("no vote"), audience=Audience.PUBLIC))
 
 
 def test_a_vote_that_missed_its_quorum_has_its_bundle_too(database: Database, tmp_path: Path) -> None:
     open_vote(database)
     ask(database, a_ballot(0), by=elector(0))
     assert count(database)["state"] == "failed_quorum"
-    signing.sign_all(database, KEY)
+    timers.sign_all(database, KEY)
     content = the_bundle(database)[1]
     assert verified(content, tmp_path).holds
     assert json.loads(content)["outcome"]["passed"] is None
@@ -172,13 +167,13 @@ def test_a_bundle_is_signed_once_a_count_and_in_parts(
     for number in range(9):
         ask(database, a_ballot(number), by=elector(number))
     count(database)
-    assert signing.sign_all(database, KEY) == 1
-    assert signing.sign_all(database, KEY) == 0
+    assert timers.sign_all(database, KEY) == 1
+    assert timers.sign_all(database, KEY) == 0
     step(database, asks.PublishResult)
     first, content = the_bundle(database)
     assert first.parts == -(-len(content) // 1_000) > 1
     step(database, asks.RecountVote)
-    assert signing.sign_all(database, KEY) == 1
+    assert timers.sign_all(database, KEY) == 1
     step(database, asks.PublishResult)
     assert the_bundle(database) == (first, content)
     assert rows(database, "SELECT count(DISTINCT audience) FROM bundle_part") == [(1,)]
@@ -193,7 +188,7 @@ def test_a_ballot_that_is_changed_in_the_database_after_the_count_is_found(
     count(database)
     with database.engine.begin() as connection:
         connection.exec_driver_sql("UPDATE ballot SET choice = '{no}'")
-    signing.sign_all(database, KEY)
+    timers.sign_all(database, KEY)
     step(database, asks.PublishResult)
     report = verified(the_bundle(database)[1], tmp_path)
     assert "outcome" in {line.check for line in report.lines if line.state is State.FAILS}
@@ -208,13 +203,13 @@ def test_a_vote_whose_ballots_are_none_any_more_keeps_no_other_from_its_bundle(
     count(database)
     with database.engine.begin() as connection:
         connection.exec_driver_sql("UPDATE ballot SET choice = '{maybe}'")
-    assert signing.sign_all(database, KEY) == 0
+    assert timers.sign_all(database, KEY) == 0
     # Another one that cannot be made comes first.
-    waiting = bundles.unsigned
-    monkeypatch.setattr(bundles, "unsigned", lambda connection: [an_id("none"), *waiting(connection)])
+    waiting = repository.unsigned
+    monkeypatch.setattr(repository, "unsigned", lambda connection: [an_id("none"), *waiting(connection)])
     with database.engine.begin() as connection:
         connection.exec_driver_sql("UPDATE ballot SET choice = '{yes}'")
-    assert signing.sign_all(database, KEY) == 1
+    assert timers.sign_all(database, KEY) == 1
 
 
 def test_what_the_bundle_of_a_secret_vote_tells_names_no_account(database: Database) -> None:
@@ -223,7 +218,7 @@ def test_what_the_bundle_of_a_secret_vote_tells_names_no_account(database: Datab
         ask(database, a_ballot(number), by=elector(number))
     count(database)
     step(database, asks.PublishResult)
-    signing.sign_all(database, KEY)
+    timers.sign_all(database, KEY)
     content = the_bundle(database)[1].decode()
     assert not [number for number in range(12) if elector(number).subject in content]
     assert UUID(json.loads(content)["vote"]["id"]) == VOTE

@@ -21,14 +21,14 @@ from services.governance import record as record_tables
 from services.governance.assembly import repository as assembly_tables
 from services.governance.decided_work import repository as work_tables
 from services.governance.election import repository as election_tables
-from services.governance.funds import repository as fund_tables
 from services.governance.hearing import models as hearing_tables
+from services.governance.ledger import repository as fund_tables
 from services.governance.meeting import models as meeting_tables
 from services.governance.meeting import queries
 from services.governance.meeting.meeting import item_id_of
+from services.governance.reference import reorganisations as reorganisation_tables
 from services.governance.reference import repository as reference_tables
 from services.governance.reference.queries import reference_counts
-from services.governance.reorganisation import repository as reorganisation_tables
 from services.governance.roll import repository as roll_tables
 from services.governance.service import COMMANDS, EVENTS
 from services.governance.task import repository as task_tables

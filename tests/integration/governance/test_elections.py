@@ -23,7 +23,7 @@ from contracts.governance.views.elections import NominatedBy
 from contracts.governance.views.rules import Subject
 from contracts.governance.views.votes import Audience, BallotMode
 from contracts.vocabulary import RollKind
-from services.governance.vote import bundle_queries, signing
+from services.governance.vote.bundle import queries, timers
 from tests.support.electing import (
     AGAIN,
     ELECTION,
@@ -82,11 +82,9 @@ def test_who_is_elected_or_recalled_is_decided_secretly(
 
 def verified(database: Database, vote: UUID, folder: Path) -> dict[str, Any]:
     """Return a published vote's bundle, recounted by the verifier."""
-    signing.sign_all(database, KEY)
+    timers.sign_all(database, KEY)
     context = Context(principal=None, correlation_id="bundle")
-    part = bundle_queries.part(
-        database, context, GetBundlePart(vote_id=vote, audience=Audience.PUBLIC, number=0)
-    )
+    part = queries.part(database, context, GetBundlePart(vote_id=vote, audience=Audience.PUBLIC, number=0))
     path = folder / f"{vote}.json"
     path.write_bytes(part.content)
     report = verify_vote(read(path), Asked(key=KEY.public))

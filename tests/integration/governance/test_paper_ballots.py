@@ -29,7 +29,9 @@ from contracts.governance.queries import GetBundlePart, ListSlips
 from contracts.governance.views.paper import PaperChannel, SlipStage
 from contracts.governance.views.votes import Audience, BallotMode
 from contracts.vocabulary import RollKind
-from services.governance.vote import bundle_queries, paper_queries, signing, timers
+from services.governance.vote import paper_queries, timers
+from services.governance.vote.bundle import queries
+from services.governance.vote.bundle import timers as signing
 from tests.support.messages import rows
 from tests.support.voting import ask, cast, open_vote, pass_time, step, view
 from tests.unit.governance.a_vote import COMMITTEE, DAY, VOTE, elector, entitlement
@@ -147,7 +149,7 @@ def test_a_secret_votes_slips_are_counted_among_the_others_and_the_verifier_agre
 def signed(database: Database) -> bytes:
     signing.sign_all(database, SigningKey("ab" * 32, district="140303"))
     asking = Context(correlation_id="bundle")
-    return bundle_queries.part(
+    return queries.part(
         database, asking, GetBundlePart(vote_id=VOTE, audience=Audience.PUBLIC, number=0)
     ).content
 

@@ -22,7 +22,8 @@ from contracts.governance.queries import GetBundle, GetBundlePart, ListSlips
 from contracts.governance.views.paper import PaperChannel
 from contracts.governance.views.votes import Audience, BallotMode
 from contracts.vocabulary import RollKind
-from services.governance.vote import bundle_queries, paper_queries, signing
+from services.governance.vote import paper_queries
+from services.governance.vote.bundle import queries, timers
 from tests.support.messages import rows
 from tests.support.voting import NEIGHBOUR, ask, cast, count, open_vote, pass_time, step, view
 from tests.unit.governance.a_vote import DAY, VOTE, drafting, entitlement
@@ -51,17 +52,17 @@ def enter(database: Database, slip: dict[str, Any], choice: str) -> dict[str, An
 
 def publish(database: Database) -> str:
     """Publish the result, and return its digest as the notice board shows it."""
-    signing.sign_all(database, KEY)
+    timers.sign_all(database, KEY)
     assert step(database, asks.PublishResult)["state"] == "published"
     asking = Context(correlation_id="bundle")
-    return bundle_queries.bundle(database, asking, GetBundle(vote_id=VOTE, audience=Audience.PUBLIC)).digest
+    return queries.bundle(database, asking, GetBundle(vote_id=VOTE, audience=Audience.PUBLIC)).digest
 
 
 def verified(database: Database, folder: Path, *earlier: str) -> VoteReport:
     asking = Context(correlation_id="bundle")
     asked = GetBundlePart(vote_id=VOTE, audience=Audience.PUBLIC, number=0)
     path = folder / "bundle.json"
-    path.write_bytes(bundle_queries.part(database, asking, asked).content)
+    path.write_bytes(queries.part(database, asking, asked).content)
     return verify_vote(read(path), Asked(key=KEY.public, earlier=earlier))
 
 
@@ -161,9 +162,9 @@ def test_the_bundle_of_a_replaced_count_is_not_shown_with_the_new_result(databas
     step(database, asks.PublishResult)
     asking, asked = Context(correlation_id="bundle"), GetBundle(vote_id=VOTE, audience=Audience.PUBLIC)
     with pytest.raises(NotFound):
-        bundle_queries.bundle(database, asking, asked)
-    signing.sign_all(database, KEY)
-    assert bundle_queries.bundle(database, asking, asked).vote_id == VOTE
+        queries.bundle(database, asking, asked)
+    timers.sign_all(database, KEY)
+    assert queries.bundle(database, asking, asked).vote_id == VOTE
 
 
 def test_papers_counted_by_the_first_release_are_not_recounted_but_the_vote_is_held_again(

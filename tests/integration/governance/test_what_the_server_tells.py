@@ -14,7 +14,8 @@ from chassis.data.clock import set_offset
 from chassis.data.engine import Database
 from ops.cell import Cell
 from ops.servers.postgres import PostgresServer
-from services.governance.vote import signing, timers
+from services.governance.vote import timers
+from services.governance.vote.bundle import timers as signing
 from services.governance.vote.models import ballot_box, participation
 from tests.support.messages import rows
 from tests.support.traces import Trace, files_of, files_with, tables_with

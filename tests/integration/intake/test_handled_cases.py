@@ -10,7 +10,7 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.intake.commands.cases import ClassifyCase
 from contracts.intake.queries import FindHandledCases
 from contracts.intake.views.cases import CaseReceipt
-from services.intake.case import handled
+from services.intake.case.lists import department_search
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,
@@ -24,7 +24,9 @@ from tests.integration.intake.running import Intake
 
 
 def found(intake: Intake, principal: Principal, q: str, **more: Any) -> set[UUID]:
-    return set(handled.handled_cases(intake.database, principal, FindHandledCases(q=q, **more)).case_ids)
+    return set(
+        department_search.handled_cases(intake.database, principal, FindHandledCases(q=q, **more)).case_ids
+    )
 
 
 def given_to(intake: Intake, lead: str, *co_handlers: str, **fields: Any) -> CaseReceipt:
@@ -55,7 +57,7 @@ def test_a_co_handler_finds_its_cases_too(intake: Intake) -> None:
 def test_open_cases_are_found_behind_any_number_of_newer_closed_ones(
     intake: Intake, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(handled, "MOST", 1)
+    monkeypatch.setattr(department_search, "MOST", 1)
     waiting = reported(intake)
     done = closed(intake)
     assert found(intake, OFFICER, "路灯") == {done.case_id}

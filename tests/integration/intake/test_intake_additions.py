@@ -15,8 +15,8 @@ from contracts.intake.queries import GetCase, GetTimeline, ListCases, ListEviden
 from contracts.intake.views.cases import NearbyCase
 from contracts.vocabulary import Evidence, MediaKind, Point
 from services.intake.case import queries
-from services.intake.case.nearby import nearby_cases
 from services.intake.figures.projection import project_all
+from services.intake.triage.nearby import nearby_cases
 from tests.integration.intake.district import (
     DISPATCHER,
     LAMP_POST,

@@ -11,7 +11,7 @@ from contracts.intake.events import CaseReminded, CaseReporterAsked
 from contracts.intake.queries import GetCase, GetTimeline, ListCases
 from contracts.intake.views.cases import CaseReceipt
 from services.intake.case import queries, repository, timers
-from services.intake.case.waiting import Wait
+from services.intake.case.time_limits import Wait
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,

@@ -19,7 +19,8 @@ from contracts.intake.queries import (
     ListExcerpts,
 )
 from contracts.intake.views.cases import CaseReceipt
-from services.intake.case import merging, queries
+from services.intake.case import queries
+from services.intake.case.steps import merging
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,

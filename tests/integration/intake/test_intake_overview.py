@@ -13,7 +13,7 @@ from contracts.dispatch.events import WorkOrderOffered
 from contracts.intake.commands.cases import ArchiveCase
 from contracts.intake.queries import GetFigures, GetOverview, GetWorkload, ListCurrentCases
 from contracts.intake.views.figures import CurrentCase, GroupCount, Overview
-from services.intake.case.workload import workload
+from services.intake.case.lists.workload import workload
 from services.intake.figures.queries import figures
 from services.intake.overview.queries import cases_behind, overview
 from tests.integration.intake.district import (

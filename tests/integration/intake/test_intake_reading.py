@@ -22,7 +22,8 @@ from contracts.intake.queries import (
     ListOwnReports,
 )
 from contracts.intake.views.cases import CaseReceipt, PageOrder, ReporterToCall
-from services.intake.case import own_reports, queries
+from services.intake.case import queries
+from services.intake.case.lists import own_reports
 from tests.integration.intake.district import (
     ARCHIVIST,
     CLERK,

@@ -11,9 +11,9 @@ from contracts.intake.commands.cases import AnswerQuestion, AskReporter, Classif
 from contracts.intake.queries import ListTriage
 from contracts.intake.views.cases import TriageItem
 from contracts.vocabulary import Point
-from services.intake.case.triage_desk import list_triage
 from services.intake.suggestion import suggesting
-from services.intake.suggestion.learning import learn_all
+from services.intake.triage.desk import list_triage
+from services.intake.triage.learning import learn_all
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,

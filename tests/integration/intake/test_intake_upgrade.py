@@ -8,7 +8,7 @@ from alembic.migration import MigrationContext
 from alembic.operations import Operations
 
 from contracts.intake.commands.cases import SplitCase
-from services.intake.case.search import CONFIDENTIAL
+from services.intake.case.search.terms import CONFIDENTIAL
 from tests.integration.intake.district import DISPATCHER, receipt, reported
 from tests.integration.intake.running import Intake
 

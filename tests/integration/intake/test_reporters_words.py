@@ -18,9 +18,8 @@ from contracts.registry.events import CategoryDefined
 from contracts.vocabulary import Kind, Point, Urgency
 from services.intake.case.case import WRONGDOING
 from services.intake.case.disclosure import NOT_REDACTED_YET
-from services.intake.case.handled import handled_cases
-from services.intake.case.nearby import nearby_cases
-from services.intake.case.own_reports import own_reports
+from services.intake.case.lists.department_search import handled_cases
+from services.intake.case.lists.own_reports import own_reports
 from services.intake.case.queries import (
     case_excerpts,
     case_for_department,
@@ -34,6 +33,7 @@ from services.intake.case.queries import (
 from services.intake.note.queries import earlier_cases, notes_on_case
 from services.intake.overview.following import follow_all
 from services.intake.overview.queries import cases_behind
+from services.intake.triage.nearby import nearby_cases
 from tests.integration.intake.district import (
     ARCHIVIST,
     CLERK,

@@ -19,7 +19,7 @@ from contracts.notify.queries import GetNotifications, PreviewTexts
 from contracts.notify.views import NotificationSettings
 from contracts.registry.events import AccountOpened, PersonDeleted, Reach, ReachChanged
 from contracts.vocabulary import DeliveryChannel, Role
-from services.notify.delivery import choosing, handlers
+from services.notify.delivery import handlers, preferences
 from services.notify.message.queries import preview_texts
 from services.notify.service import COMMANDS, EVENTS
 from tests.integration.notify.test_telling import A_LOOP, ACCOUNTS, LAMP, hear, mark, messages, person
@@ -161,7 +161,7 @@ def test_what_somebody_chooses_is_shown_and_applies_to_what_waits(database: Data
     hear(database, ANSWERED)
     asked = ChangeNotifications(command_id=uuid4(), channels=(WECHAT, SMS), optional=False, daily=False)
     (body,) = COMMANDS.process(database, [a_command(asked, person(REPORTER))])
-    found = choosing.settings(database, person(REPORTER), GetNotifications())
+    found = preferences.settings(database, person(REPORTER), GetNotifications())
     assert msgspec.convert(answer_of(body), NotificationSettings) == found
     assert found == NotificationSettings(
         channels=(WECHAT, SMS), reached_by=(SMS,), optional=False, daily=False
@@ -171,7 +171,7 @@ def test_what_somebody_chooses_is_shown_and_applies_to_what_waits(database: Data
 
 
 def test_whoever_has_chosen_nothing_is_told_by_any_channel(database: Database) -> None:
-    found = choosing.settings(database, person(REPORTER), GetNotifications())
+    found = preferences.settings(database, person(REPORTER), GetNotifications())
     assert (found.channels, found.reached_by, found.optional) == (tuple(DeliveryChannel), (), True)
 
 

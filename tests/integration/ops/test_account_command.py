@@ -17,7 +17,7 @@ from ops.admin.accounts import AccountAdmin
 from ops.commands.account import commands
 from services.registry import demo, seed
 from services.registry.accounts.passwords import passwords
-from services.registry.people.settings import person_settings
+from services.registry.residents.people.settings import person_settings
 from tests.integration.registry.staffing import accept, sign_in
 
 SITE = "https://qiaotou.district.example"

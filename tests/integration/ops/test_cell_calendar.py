@@ -21,7 +21,7 @@ from ops.commands.calendar import load, show
 from ops.errors import OperatorError
 from services.dispatch.responsibility.handlers import EVENTS as DISPATCH
 from services.intake.reference.handlers import EVENTS as INTAKE
-from services.registry.calendar.published import known_years
+from services.registry.places.calendar.published import known_years
 from tests.support.messages import an_event
 
 NOTICE = "date,works,note\n2027-02-05,no,春节\n2027-02-06,no,春节\n2027-02-20,yes,调休\n"

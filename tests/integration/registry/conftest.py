@@ -6,7 +6,7 @@ from chassis.data.engine import Database
 from ops.servers.databases import Databases
 from services.registry import seed
 from services.registry.accounts.passwords import passwords
-from services.registry.people.settings import person_settings
+from services.registry.residents.people.settings import person_settings
 from tests.integration.registry.delivering import box  # noqa: F401 - a fixture is found by its name here
 from tests.support.tables import empty
 

@@ -5,15 +5,15 @@ from pathlib import Path
 
 import pytest
 
-from services.registry.codes.sink import sink
-from services.registry.delivery import handlers
-from services.registry.delivery.settings import delivery_settings
+from services.registry.accounts.codes.sink import sink
+from services.registry.messaging import sender
+from services.registry.messaging.delivery.settings import delivery_settings
 from tests.support.mailbox import Mailbox, mailbox
 from tests.support.tls import certificate
 
 
 def forget_settings() -> None:
-    for cached in (delivery_settings, handlers.clients, sink):
+    for cached in (delivery_settings, sender.clients, sink):
         cached.cache_clear()
 
 

@@ -8,8 +8,8 @@ import sqlalchemy as sa
 from chassis.principal import Principal
 from contracts.registry.commands.announcements import Announce, EndAnnouncement
 from contracts.registry.queries.announcements import ListAnnouncements, PreviewAnnouncement
-from services.registry.announcements import handlers, queries
-from services.registry.delivery import handlers as delivery
+from services.registry.messaging import sender as delivery
+from services.registry.messaging.announcements import handlers, queries
 from tests.integration.registry.test_deliveries import let_time_pass, set_the_clock
 from tests.integration.registry.test_notices import SMS, a_notice, hear, provider, told
 from tests.integration.registry.test_people import CLERK, DISPATCHER, HOME, NEXT_DOOR, PHONE, do

@@ -11,9 +11,9 @@ from contracts.envelope import decode_data
 from contracts.registry.events import CalendarPublished
 from contracts.registry.queries.reference import GetCalendarYear
 from services.registry import seed
-from services.registry.calendar.handlers import load_years
-from services.registry.calendar.published import known_years, published_year
-from services.registry.calendar.queries import calendar_year
+from services.registry.places.calendar.handlers import load_years
+from services.registry.places.calendar.published import known_years, published_year
+from services.registry.places.calendar.queries import calendar_year
 from tests.support.messages import rows, sent
 
 NOTICE = Year(year=2027, holidays=(date(2027, 2, 8),), working_weekends=(date(2027, 2, 20),))

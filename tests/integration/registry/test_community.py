@@ -7,9 +7,9 @@ from contracts.registry.commands.community import CountContact, RemoveListing, S
 from contracts.registry.queries.rounds import GetCommunityLife, GetDirectory, GetServiceCard, ListServiceCards
 from contracts.registry.views.community import Facility, FacilityKind, Premises, Provider
 from contracts.vocabulary import Point
-from services.registry.community import queries
-from services.registry.community.coverage import Building, coverage
-from services.registry.rounds import cards
+from services.registry.care.community import queries
+from services.registry.care.community.coverage import Building, coverage
+from services.registry.care.rounds import cards
 from tests.integration.registry.test_people import (
     CLERK,
     FOREIGNER,

@@ -13,9 +13,9 @@ from contracts.registry.commands.rounds import CorrectEntry, EndCommitment, Take
 from contracts.registry.queries.privacy import GetOwnRecord, HandOutRecord
 from contracts.registry.queries.rounds import GetGridLedger, ListEntries
 from contracts.registry.views.rounds import DiaryEntryView, Met
-from services.registry.people.deletion import delete_person
-from services.registry.people.own_data import hand_out_record, own_record
-from services.registry.rounds import queries
+from services.registry.care.rounds import queries
+from services.registry.privacy.deletion import delete_person
+from services.registry.privacy.own_data import hand_out_record, own_record
 from services.retention import delete_old
 from tests.integration.registry.test_people import CLERK, COMMITTEE, HOME, NEXT_DOOR, do, everything
 from tests.integration.registry.test_rounds import (

@@ -11,9 +11,9 @@ from contracts.registry.commands.people import ImportRows
 from contracts.registry.queries.people import ListCorrections, RevealPerson
 from contracts.registry.views.people import ImportKind, Relation, Revealable
 from contracts.vocabulary import Role
-from services.registry.people import queries
-from services.registry.people.corrections import list_corrections
-from services.registry.people.settings import person_settings
+from services.registry.residents.people import queries
+from services.registry.residents.people.correction_handlers import list_corrections
+from services.registry.residents.people.settings import person_settings
 from services.registry.service import COMMANDS
 from tests.support.messages import a_command, answer_of, rows
 from tests.unit.registry.neighbours import an_id_number, correcting, moving, registering

@@ -7,7 +7,7 @@ import pytest
 from chassis.data.engine import Database
 from contracts.registry.commands.people import ImportRows
 from contracts.registry.views.people import ImportKind
-from services.registry.people import repository
+from services.registry.residents.people import repository
 from services.registry.service import COMMANDS
 from tests.integration.registry.test_imports import CLERK, HOME, NEXT_DOOR, a_csv
 from tests.support.messages import a_command, answer_of, rows

@@ -19,11 +19,11 @@ from contracts.registry.commands.privacy import AnswerDataRequest, AskAboutOwnDa
 from contracts.registry.queries.privacy import GetOwnRecord, HandOutRecord, ListDataRequests
 from contracts.registry.views.privacy import DataWish, PersonRecord
 from contracts.vocabulary import Role
-from services.registry.data_requests.queries import list_data_requests
-from services.registry.people import own_data
-from services.registry.people.deletion import keep_deleted
-from services.registry.people.queries import reseal
-from services.registry.people.settings import person_settings
+from services.registry.privacy import own_data
+from services.registry.privacy.deletion import keep_deleted
+from services.registry.privacy.queries import list_data_requests
+from services.registry.residents.people.queries import reseal
+from services.registry.residents.people.settings import person_settings
 from services.registry.service import COMMANDS
 from tests.support.messages import a_command, answer_of, rows
 from tests.unit.registry.neighbours import an_id_number, asking_for_deletion, correcting, registering

@@ -11,11 +11,12 @@ from chassis.data.engine import Database
 from contracts.registry.queries.sessions import RequestCode, SignInByCode
 from contracts.registry.views.accounts import AccountView
 from contracts.registry.views.people import Relation
-from services.registry.codes import queries
-from services.registry.delivery import handlers, repository
-from services.registry.delivery.message import Channel, Delivery, Email, State
-from services.registry.delivery.repository import Deliveries
+from services.registry.accounts.codes import queries
 from services.registry.demo_people import person_id_of
+from services.registry.messaging import sender
+from services.registry.messaging.delivery import repository
+from services.registry.messaging.delivery.message import Channel, Delivery, Email, State
+from services.registry.messaging.delivery.repository import Deliveries
 from services.registry.service import COMMANDS
 from tests.integration.registry.delivering import configure, forget_settings
 from tests.integration.registry.test_codes import CLERK, HOME, NOBODY, PHONE, UNKNOWN
@@ -88,18 +89,18 @@ def test_a_resident_signs_in_by_the_code_that_the_provider_was_given(
 ) -> None:
     asked = ask(district)
     assert provider.sent == []
-    assert handlers.send_due(district, Channel.SMS) == 1
+    assert sender.send_due(district, Channel.SMS) == 1
     (message,) = provider.sent
     assert (message["PhoneNumbers"], message["OutId"]) == (PHONE, str(asked))
     (code,) = provider.codes()
     view = queries.sign_in(district, NOBODY, SignInByCode(request_id=asked, code=code))
     assert isinstance(view, AccountView)
-    assert handlers.send_due(district, Channel.SMS) == 0
+    assert sender.send_due(district, Channel.SMS) == 0
 
 
 def test_nothing_is_sent_to_an_unknown_phone(district: Database, provider: SmsProvider) -> None:
     ask(district, UNKNOWN)
-    handlers.send_due(district, Channel.SMS)
+    sender.send_due(district, Channel.SMS)
     assert provider.asked == []
 
 
@@ -108,11 +109,11 @@ def test_neither_phone_nor_code_can_be_read_in_the_database_and_both_are_deleted
 ) -> None:
     ask(district)
     before = repr(rows(district, "SELECT * FROM delivery"))
-    handlers.send_due(district, Channel.SMS)
+    sender.send_due(district, Channel.SMS)
     assert PHONE not in before
     assert provider.codes()[0] not in before
     let_time_pass(district, seconds=30)
-    handlers.follow_up(district)
+    sender.follow_up(district)
     assert rows(district, "SELECT state, sealed, receipt FROM delivery") == [("delivered", None, "1^0")]
 
 
@@ -122,13 +123,13 @@ def test_a_message_that_may_have_arrived_is_never_sent_again(
 ) -> None:
     provider.behaviour = behaviour
     asked = ask(district)
-    handlers.send_due(district, Channel.SMS)
+    sender.send_due(district, Channel.SMS)
     assert state_of(district, asked) is State.UNKNOWN
     provider.behaviour = "accept"
     for _ in range(8):
         let_time_pass(district, seconds=1800)
-        handlers.send_due(district, Channel.SMS)
-        handlers.follow_up(district)
+        sender.send_due(district, Channel.SMS)
+        sender.follow_up(district)
     assert provider.asked.count("SendSms") == (1 if behaviour == "lose the answer" else 0)
     arrived = behaviour == "lose the answer"
     assert state_of(district, asked) is (State.DELIVERED if arrived else State.UNKNOWN)
@@ -141,9 +142,9 @@ def test_a_process_killed_while_it_sends_leaves_something_unknown_behind(
     asked = ask(district)
     with district.writing(NOBODY) as uow:
         repository.take(uow.connection, Channel.SMS, unsent=True)
-    assert handlers.send_due(district, Channel.SMS) + handlers.follow_up(district) == 0
+    assert sender.send_due(district, Channel.SMS) + sender.follow_up(district) == 0
     let_time_pass(district, seconds=121)
-    assert (handlers.send_due(district, Channel.SMS), handlers.follow_up(district)) == (0, 1)
+    assert (sender.send_due(district, Channel.SMS), sender.follow_up(district)) == (0, 1)
     assert state_of(district, asked) is State.UNKNOWN
     assert "SendSms" not in provider.asked
 
@@ -153,15 +154,15 @@ def test_where_the_provider_cannot_be_reached_a_code_is_sent_later_and_not_after
 ) -> None:
     configure(monkeypatch, {"QIAOTOU_SMS_ENDPOINT": "http://127.0.0.1:1"})
     asked = ask(district)
-    handlers.send_due(district, Channel.SMS)
+    sender.send_due(district, Channel.SMS)
     assert state_of(district, asked) is State.WAITING
     configure(monkeypatch, provider.variables)
     let_time_pass(district, seconds=6)
-    handlers.send_due(district, Channel.SMS)
+    sender.send_due(district, Channel.SMS)
     assert len(provider.sent) == 1
     late = ask(district)
     let_time_pass(district, seconds=600)
-    handlers.send_due(district, Channel.SMS)
+    sender.send_due(district, Channel.SMS)
     assert len(provider.sent) == 1
     assert state_of(district, late) is State.EXPIRED
 
@@ -184,7 +185,7 @@ def test_a_refusal_is_final_unless_the_provider_limits_the_rate_and_its_code_is_
 ) -> None:
     provider.behaviour = code
     asked = ask(district)
-    handlers.send_due(district, Channel.SMS)
+    sender.send_due(district, Channel.SMS)
     assert state_of(district, asked) is state
     assert rows(district, "SELECT reason FROM delivery") == [(code,)]
     # The provider's message quotes the phone.
@@ -196,7 +197,7 @@ def test_a_wrong_key_is_refused_by_the_provider(
 ) -> None:
     configure(monkeypatch, {"QIAOTOU_SMS_ACCESS_KEY_SECRET": "another"})
     ask(district)
-    handlers.send_due(district, Channel.SMS)
+    sender.send_due(district, Channel.SMS)
     assert rows(district, "SELECT state, reason FROM delivery") == [("failed", "SignatureDoesNotMatch")]
 
 
@@ -204,7 +205,7 @@ def test_several_processes_send_each_message_once(district: Database, provider: 
     for _ in range(10):
         ask(district)
     with ThreadPoolExecutor(4) as threads:
-        done = list(threads.map(lambda _: handlers.send_due(district, Channel.SMS), range(4)))
+        done = list(threads.map(lambda _: sender.send_due(district, Channel.SMS), range(4)))
     assert sum(done) == 10
     assert len({each["OutId"] for each in provider.sent}) == len(provider.sent) == 10
 
@@ -215,7 +216,7 @@ def test_an_email_arrives_as_it_was_written_and_once_however_often_it_is_added(
     delivery_id = uuid4()
     for _ in range(2):
         write_to(database, delivery_id)
-        handlers.send_due(database, Channel.EMAIL)
+        sender.send_due(database, Channel.EMAIL)
     (letter,) = box.letters
     assert box.recipients == [ADDRESS]
     assert (letter["To"], letter["Subject"]) == (ADDRESS, "邀请您使用桥头系统")
@@ -234,12 +235,12 @@ def test_an_email_is_sent_again_only_where_the_server_has_certainly_not_taken_it
     delivery_id = uuid4()
     box.answer = answer
     write_to(database, delivery_id)
-    handlers.send_due(database, Channel.EMAIL)
+    sender.send_due(database, Channel.EMAIL)
     assert state_of(database, delivery_id) is state
     box.answer = "250 OK"
     let_time_pass(database, seconds=10)
-    handlers.follow_up(database)
-    handlers.send_due(database, Channel.EMAIL)
+    sender.follow_up(database)
+    sender.send_due(database, Channel.EMAIL)
     assert len(box.letters) == (0 if state is State.FAILED else 1)
 
 
@@ -249,17 +250,17 @@ def test_no_password_is_sent_to_a_mail_server_with_an_unknown_certificate(
     monkeypatch.delenv("SSL_CERT_FILE")
     forget_settings()
     write_to(database, uuid4())
-    handlers.send_due(database, Channel.EMAIL)
+    sender.send_due(database, Channel.EMAIL)
     assert box.letters == []
     assert rows(database, "SELECT state, reason FROM delivery") == [("waiting", "SSLCertVerificationError")]
 
 
 def test_records_are_deleted_after_a_month(database: Database, box: Mailbox) -> None:
     write_to(database, uuid4())
-    handlers.send_due(database, Channel.EMAIL)
-    handlers.forget_old(database)
+    sender.send_due(database, Channel.EMAIL)
+    sender.forget_old(database)
     assert len(rows(database, "SELECT 1 FROM delivery")) == len(box.letters) == 1
     with database.engine.begin() as connection:
         connection.execute(sa.text("UPDATE delivery SET changed_at = changed_at - interval '30 days'"))
-    handlers.forget_old(database)
+    sender.forget_old(database)
     assert rows(database, "SELECT 1 FROM delivery") == []

@@ -5,7 +5,7 @@ import pytest
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from contracts.registry.queries.people import FindHomes, ListHomes
-from services.registry.people.homes import find_homes, list_homes
+from services.registry.residents.people.homes import find_homes, list_homes
 from tests.integration.registry.test_people import CLERK, DISPATCHER, FOREIGNER, HOME, do, refused
 from tests.unit.registry.neighbours import registering
 

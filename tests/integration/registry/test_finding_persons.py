@@ -7,7 +7,7 @@ import pytest
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from contracts.registry.queries.people import FindPersons
-from services.registry.people.finding import find_persons
+from services.registry.residents.people.search import find_persons
 from tests.integration.registry.test_people import (
     CLERK,
     DISPATCHER,

@@ -8,9 +8,9 @@ import sqlalchemy as sa
 from qiaotou_department.webhook import sign
 
 from contracts.vocabulary import DeliveryChannel
-from services.registry.delivery import handlers as delivery
-from services.registry.delivery.settings import WrongDeliverySettingsError, read
-from services.registry.notices import contact_store
+from services.registry.messaging import sender as delivery
+from services.registry.messaging.delivery import contact_repository
+from services.registry.messaging.delivery.settings import WrongDeliverySettingsError, read
 from tests.integration.registry.delivering import configure, forget_settings
 from tests.integration.registry.test_codes import PHONE
 from tests.integration.registry.test_notices import PERSON, a_notice, district, hear, told
@@ -75,7 +75,9 @@ def test_only_what_the_receiver_asks_for_later_is_sent_again(district, receiver,
 
 def test_no_channel_reaches_somebody_who_has_died(district, receiver):
     with district.engine.begin() as connection:
-        contact_store.keep(connection, contact_store.Contact(PERSON, DeliveryChannel.EMAIL, "a@home.example"))
+        contact_repository.keep(
+            connection, contact_repository.Contact(PERSON, DeliveryChannel.EMAIL, "a@home.example")
+        )
         connection.execute(sa.text("UPDATE person SET died_on = '2026-01-01'"))
     hear(district, a_notice(channels=(WEBHOOK,)))
     assert (told(district), rows(district, "SELECT 1 FROM delivery")) == ([], [])

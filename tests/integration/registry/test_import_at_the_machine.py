@@ -9,8 +9,8 @@ from chassis.data.engine import Database
 from ops.admin import people
 from ops.cell import Cell
 from ops.cli import main
-from services.registry.importing import background
-from services.registry.people.settings import person_settings
+from services.registry.residents.imports import background
+from services.registry.residents.people.settings import person_settings
 from tests.integration.registry.test_import_jobs import WRONG
 from tests.integration.registry.test_imports import COUPLE, PERSONS, a_csv, counts
 

@@ -14,10 +14,10 @@ from contracts.registry.commands.imports import StartImport
 from contracts.registry.queries.imports import GetImport, GetImportFile
 from contracts.registry.views.imports import ImportState, ImportView
 from contracts.registry.views.people import ImportKind
-from services.registry.importing import background, repository
-from services.registry.importing.errors import NotFinished
-from services.registry.importing.job import AT_A_TIME, MOST_ROWS, MOST_TRIES
-from services.registry.people.settings import person_settings
+from services.registry.residents.imports import background, repository
+from services.registry.residents.imports.errors import NotFinished
+from services.registry.residents.imports.job import AT_A_TIME, MOST_ROWS, MOST_TRIES
+from services.registry.residents.people.settings import person_settings
 from services.registry.service import COMMANDS
 from tests.integration.registry.test_imports import CLERK, COUPLE, HOME, PERSONS, a_csv, counts, taken
 from tests.support.messages import a_command, answer_of, rows

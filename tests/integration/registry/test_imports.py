@@ -15,9 +15,9 @@ from contracts.registry.commands.people import ImportRows
 from contracts.registry.queries.people import CheckRows, ListPersons, ListUnits
 from contracts.registry.views.people import ImportKind, ImportReport, RowFault
 from contracts.vocabulary import Role
-from services.registry.importing import handlers
-from services.registry.people import queries
-from services.registry.property.queries import list_units
+from services.registry.residents.imports import handlers
+from services.registry.residents.people import queries
+from services.registry.residents.property.queries import list_units
 from services.registry.service import COMMANDS
 from tests.support.messages import a_command, answer_of, rows, sent
 from tests.unit.registry.neighbours import an_id_number, moving

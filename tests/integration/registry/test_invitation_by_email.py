@@ -9,8 +9,8 @@ from contracts.registry.queries.accounts import GetStaffAccount, IssueInvitation
 from contracts.registry.views.accounts import InvitationIssued, MailState, StaffAccount
 from services.registry.accounts import invitations
 from services.registry.accounts.staff_queries import staff_account
-from services.registry.delivery import handlers
-from services.registry.delivery.message import Channel
+from services.registry.messaging import sender
+from services.registry.messaging.delivery.message import Channel
 from tests.integration.registry.staffing import BY_OPERATOR, OPERATOR, SITE, accept, invite, sign_in
 from tests.support.mailbox import Mailbox
 
@@ -25,7 +25,7 @@ def issue(database: Database, account_id: UUID, email: str = ADDRESS) -> Invitat
 
 def test_the_link_of_an_invitation_arrives_by_email_and_nowhere_else(staffed: Database, box: Mailbox) -> None:
     assert issue(staffed, invite(staffed)).link is None
-    handlers.send_due(staffed, Channel.EMAIL)
+    sender.send_due(staffed, Channel.EMAIL)
     (letter,) = box.letters
     text = letter.get_content()
     assert (letter["To"], "张三" in text, "zhang.san" in text) == (ADDRESS, True, True)
@@ -56,7 +56,7 @@ def test_an_operator_sees_what_became_of_the_letter_and_who_has_signed_in(
     assert (seen(staffed, account_id).mail, seen(staffed, account_id).signed_in) == (None, False)
     issue(staffed, account_id)
     assert seen(staffed, account_id).mail is MailState.WAITING
-    handlers.send_due(staffed, Channel.EMAIL)
+    sender.send_due(staffed, Channel.EMAIL)
     assert seen(staffed, account_id).mail is MailState.ACCEPTED
     (token,) = re.findall(r"invitation#(\S+)", box.letters[0].get_content())
     login = accept(staffed, token)
@@ -69,5 +69,5 @@ def test_a_letter_that_the_mail_server_refuses_counts_as_failed(staffed: Databas
     box.answer = "550 no such mailbox"
     account_id = invite(staffed)
     issue(staffed, account_id)
-    handlers.send_due(staffed, Channel.EMAIL)
+    sender.send_due(staffed, Channel.EMAIL)
     assert seen(staffed, account_id).mail is MailState.FAILED

@@ -10,7 +10,7 @@ from chassis.refusal import Invalid, NotFound, Refusal
 from contracts.registry.queries.accounts import AcceptLink, BeginLink, ListOwnContacts, RemoveLink
 from contracts.registry.views.accounts import ContactView
 from contracts.vocabulary import DeliveryChannel, Role
-from services.registry.notices import linking
+from services.registry.messaging import contact_queries
 from tests.integration.registry.test_wechat_and_wecom import tencent  # noqa: F401 - a fixture
 from tests.support.tencent import CODE
 
@@ -26,7 +26,9 @@ def by(principal: Principal) -> Context:
 
 def state(database: Database, principal: Principal, channel: DeliveryChannel = WECHAT) -> str:
     """Begin to link an account, and return what comes back besides the code."""
-    url = linking.begin(database, by(principal), BeginLink(channel=channel, site="https://q.example/")).url
+    url = contact_queries.begin(
+        database, by(principal), BeginLink(channel=channel, site="https://q.example/")
+    ).url
     given = parse_qs(urlsplit(url).query)
     assert given["redirect_uri"] == [f"https://q.example/notifications/{channel.value}"]
     assert url.endswith("#wechat_redirect")
@@ -37,7 +39,7 @@ def accept(
     database: Database, principal: Principal, given: str, channel: DeliveryChannel = WECHAT, code: str = CODE
 ) -> list[DeliveryChannel]:
     asked = AcceptLink(channel=channel, authorization_code=code, state=given)
-    return [each.channel for each in linking.accept(database, by(principal), asked).items]
+    return [each.channel for each in contact_queries.accept(database, by(principal), asked).items]
 
 
 @pytest.mark.parametrize(("principal", "channel"), [(RESIDENT, WECHAT), (CLERK, WECOM), (CLERK, WECHAT)])
@@ -45,9 +47,9 @@ def test_who_comes_back_from_wechat_or_wecom_is_reached_there_until_the_link_is_
     database: Database, principal: Principal, channel: DeliveryChannel
 ) -> None:
     assert accept(database, principal, state(database, principal, channel), channel) == [channel]
-    found = linking.own_contacts(database, principal, ListOwnContacts())
+    found = contact_queries.own_contacts(database, principal, ListOwnContacts())
     assert found.items == (ContactView(channel=channel, address=None),)
-    assert linking.remove(database, by(principal), RemoveLink(channel=channel)).items == ()
+    assert contact_queries.remove(database, by(principal), RemoveLink(channel=channel)).items == ()
 
 
 def test_nobody_can_finish_what_somebody_else_has_begun(database: Database) -> None:

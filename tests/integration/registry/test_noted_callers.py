@@ -11,10 +11,10 @@ from contracts.registry.commands.people import NoteCaller
 from contracts.registry.queries.people import ListReveals, RevealPerson
 from contracts.registry.views.people import PersonRevealed, Revealable
 from contracts.vocabulary import Role
-from services.registry.callers.handlers import forget_old_callers
-from services.registry.people import queries
-from services.registry.people.errors import UnknownPerson
-from services.registry.people.settings import person_settings
+from services.registry.residents.people import queries
+from services.registry.residents.people.caller_handlers import forget_old_callers
+from services.registry.residents.people.errors import UnknownPerson
+from services.registry.residents.people.settings import person_settings
 from services.registry.service import COMMANDS
 from tests.integration.registry.test_imports import CLERK
 from tests.support.messages import a_command, answer_of, rows

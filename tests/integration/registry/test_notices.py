@@ -11,9 +11,9 @@ from contracts.notify.events import Notice, NoticesChosen, NoticesDue
 from contracts.registry.events import Reach, ReachChanged
 from contracts.registry.views.people import Relation
 from contracts.vocabulary import DeliveryChannel
-from services.registry.delivery import handlers as delivery
 from services.registry.demo_people import person_id_of
-from services.registry.notices import handlers as notices
+from services.registry.messaging import sender as delivery
+from services.registry.messaging.notices import handlers as notices
 from services.registry.service import COMMANDS, EVENTS
 from tests.integration.registry.delivering import configure, forget_settings
 from tests.integration.registry.test_codes import CLERK, HOME, PHONE

@@ -19,8 +19,8 @@ from contracts.registry.views.outlines import Coordinates
 from contracts.registry.views.reference import ReferenceChange, ReferenceChanges
 from contracts.vocabulary import Role
 from services.registry import seed
-from services.registry.outlines.queries import outlines
-from services.registry.reference import queries
+from services.registry.places.outlines.queries import outlines
+from services.registry.places.reference import queries
 from services.registry.service import COMMANDS
 
 OPERATOR = Principal(subject=str(uuid4()), roles=frozenset({Role.OPERATOR}))

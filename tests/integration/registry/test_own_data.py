@@ -15,7 +15,8 @@ from contracts.registry.queries.privacy import GetOwnRecord, HandOutRecord
 from contracts.registry.views.people import Revealable
 from contracts.registry.views.privacy import PersonRecord
 from contracts.vocabulary import Role
-from services.registry.people import own_data, queries
+from services.registry.privacy import own_data
+from services.registry.residents.people import queries
 from services.registry.service import COMMANDS
 from tests.support.messages import a_command
 from tests.unit.registry.neighbours import an_id_number, correcting, registering

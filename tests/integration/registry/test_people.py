@@ -15,10 +15,11 @@ from contracts.registry.queries.people import FindCaller, GetPerson, ListPersons
 from contracts.registry.queries.reference import FindGrid
 from contracts.registry.views.people import CallerFound, PersonRevealed, Relation, Revealable
 from contracts.vocabulary import Point, Role
-from services.registry.organisation import locating
-from services.registry.people import queries, resealing
-from services.registry.people.sealed import SEALED
-from services.registry.people.settings import person_settings
+from services.registry.places.organisation import locating
+from services.registry.privacy import key_rotation
+from services.registry.residents.people import queries
+from services.registry.residents.people.sealed import SEALED
+from services.registry.residents.people.settings import person_settings
 from services.registry.service import COMMANDS
 from tests.support.messages import a_command, answer_of, rows, sent
 from tests.unit.registry.neighbours import an_id_number, moving, registering
@@ -221,7 +222,7 @@ def test_everybody_is_sealed_again_under_a_new_key(estate: Database, monkeypatch
     monkeypatch.setenv("QIAOTOU_SEALING_KEYS", f"1:{'1' * 64},2:{'2' * 64}")
     person_settings.cache_clear()
     with estate.writing(Context(correlation_id="t")) as uow:
-        assert resealing.reseal(uow, limit=1) == 1
+        assert key_rotation.reseal(uow, limit=1) == 1
     assert [queries.reseal(estate), queries.reseal(estate)] == [1, 0]
     monkeypatch.setenv("QIAOTOU_SEALING_KEYS", f"2:{'2' * 64}")
     person_settings.cache_clear()
@@ -234,11 +235,11 @@ def test_everybody_is_sealed_again_under_a_new_key(estate: Database, monkeypatch
 
 
 def test_every_encrypted_column_is_sealed_again_since_its_key_is_destroyed(estate: Database) -> None:
-    """A new table with personal data belongs into `services.registry.people.resealing`."""
+    """A new table with personal data belongs into `services.registry.privacy.key_rotation`."""
     columns = "SELECT table_name, column_name FROM information_schema.columns WHERE data_type = 'bytea'"
     own = f"{columns} AND table_schema = 'public' AND table_name !~ '^(inbox|outbox|command|message)'"
     found = {(table, column) for table, column in rows(estate, own)}
-    resealed = {(each.table, column) for each in resealing._TABLES for column in each.columns}
+    resealed = {(each.table, column) for each in key_rotation._TABLES for column in each.columns}
     persons = {("person", column) for column in SEALED}
     hashes = {(table, column) for table, column in found if re.search("hash|index$", column)}
     # Encrypted for registry as a recipient, and deleted after a day.

@@ -37,11 +37,11 @@ from contracts.registry.queries.reference import (
 from contracts.registry.views.reference import CalendarView, EarlierName, ReferenceChanges, ReferenceKind
 from contracts.vocabulary import Kind, Role, Urgency
 from services.registry import seed
-from services.registry.calendar.queries import calendar_year
-from services.registry.organisation import queries as organisation
-from services.registry.organisation.repository import all_categories
-from services.registry.reference import handlers, queries
-from services.registry.reference.tables import text_of
+from services.registry.places.calendar.queries import calendar_year
+from services.registry.places.organisation import queries as organisation
+from services.registry.places.organisation.repository import all_categories
+from services.registry.places.reference import handlers, queries
+from services.registry.places.reference.tables import text_of
 from services.registry.service import COMMANDS
 from tests.support.messages import a_command, data_of, rows, sent
 

@@ -18,7 +18,7 @@ from contracts.registry.events import RollAnswered, RollEntry
 from contracts.registry.queries.people import ListRollChanges, ListRollEntries
 from contracts.registry.views.people import RollChanges
 from contracts.vocabulary import Role, RollKind
-from services.registry.roll.queries import roll_changes, roll_entries
+from services.registry.residents.roll.queries import roll_changes, roll_entries
 from services.registry.service import COMMANDS, EVENTS
 from tests.support.messages import a_command, an_event, answer_of, rows, sent
 from tests.unit.registry.neighbours import correcting, moving, registering

@@ -24,8 +24,8 @@ from contracts.registry.commands.rounds import (
 from contracts.registry.queries.rounds import GetRound, ListDoorsteps, ListEntries
 from contracts.registry.views.rounds import Errand, Met, Round
 from contracts.vocabulary import Role
-from services.registry.people.deletion import delete_person
-from services.registry.rounds import handlers, queries
+from services.registry.care.rounds import handlers, queries
+from services.registry.privacy.deletion import delete_person
 from tests.integration.registry.test_people import (
     CLERK,
     DISPATCHER,

@@ -22,22 +22,23 @@ from contracts.registry.queries.people import GetCommunity
 from contracts.registry.queries.reference import ListCategories, ListDepartments, ListPlaces
 from ops.errors import OperatorError
 from ops.program import run_module
-from services.registry import demo, reference_data, seed
+from services.registry import demo, seed
+from services.registry.accounts.codes.repository import metadata as code_tables
 from services.registry.accounts.first_administrator import administrator, open_first_administrator
 from services.registry.accounts.repository import metadata as account_tables
 from services.registry.amendments import Amendments
-from services.registry.calendar.repository import metadata as calendar_tables
-from services.registry.codes.repository import metadata as code_tables
-from services.registry.delivery.repository import metadata as delivery_tables
-from services.registry.organisation import queries
-from services.registry.organisation.department import Department
-from services.registry.organisation.models import metadata as organisation_tables
-from services.registry.outlines.repository import metadata as outline_tables
-from services.registry.people.models import metadata as people_tables
-from services.registry.property.repository import metadata as property_tables
-from services.registry.reference.repository import metadata as reference_tables
-from services.registry.reference_data import ReferenceData
-from services.registry.roll.repository import metadata as roll_tables
+from services.registry.messaging.delivery.repository import metadata as delivery_tables
+from services.registry.places import reference_data
+from services.registry.places.calendar.repository import metadata as calendar_tables
+from services.registry.places.organisation import queries
+from services.registry.places.organisation.department import Department
+from services.registry.places.organisation.models import metadata as organisation_tables
+from services.registry.places.organisation.version_repository import metadata as reference_tables
+from services.registry.places.outlines.repository import metadata as outline_tables
+from services.registry.places.reference_data import ReferenceData
+from services.registry.residents.people.models import metadata as people_tables
+from services.registry.residents.property.repository import metadata as property_tables
+from services.registry.residents.roll.repository import metadata as roll_tables
 from services.registry.seed import Seeded, WrongCellError
 from tests.support.messages import rows, sent
 

@@ -21,12 +21,12 @@ from contracts.registry.views.accounts import AccountView
 from contracts.registry.views.people import ImportKind
 from contracts.registry.views.sessions import SessionEnd, SessionStatus
 from contracts.vocabulary import RollKind
-from services.registry.delivery.message import Channel
-from services.registry.notices import contact_store
-from services.registry.people.corrections import correct_person
-from services.registry.people.deletion import delete_person
+from services.registry.accounts.sessions import handlers, queries
+from services.registry.messaging.delivery import contact_repository
+from services.registry.messaging.delivery.message import Channel
+from services.registry.privacy.deletion import delete_person
+from services.registry.residents.people.correction_handlers import correct_person
 from services.registry.service import COMMANDS, EVENTS
-from services.registry.sessions import handlers, queries
 from tests.e2e.district import eventually
 from tests.integration.registry import test_codes as codes
 from tests.integration.registry.test_codes import CLERK, HOME, NEXT_DOOR, PHONE, codes_file  # noqa: F401 - a fixture
@@ -56,7 +56,7 @@ class Resident:
         view = codes.sign_in_as(self.database, self.path, PERSON)
         assert isinstance(view, AccountView), view
         with self.database.engine.begin() as connection:
-            contact_store.keep(connection, contact_store.Contact(PERSON, Channel.WECHAT, "openid"))
+            contact_repository.keep(connection, contact_repository.Contact(PERSON, Channel.WECHAT, "openid"))
         return view
 
     def status(self, session: AccountView) -> SessionStatus | None:

@@ -5,9 +5,9 @@ import pytest
 from prometheus_client import REGISTRY
 
 from chassis.data.engine import Database
-from services.registry.delivery import handlers as delivery
-from services.registry.delivery import repository
-from services.registry.delivery.message import Channel, StaffMessage
+from services.registry.messaging import sender as delivery
+from services.registry.messaging.delivery import repository
+from services.registry.messaging.delivery.message import Channel, StaffMessage
 from tests.integration.registry.delivering import configure, forget_settings
 from tests.integration.registry.test_deliveries import let_time_pass, set_the_clock
 from tests.integration.registry.test_notices import a_notice, hear

@@ -17,8 +17,8 @@ from contracts.registry.commands.volunteers import (
 )
 from contracts.registry.queries.privacy import GetOwnRecord
 from contracts.registry.queries.rounds import GetCertificate, GetVolunteering
-from services.registry.people.own_data import own_record
-from services.registry.volunteers import queries
+from services.registry.care.volunteers import queries
+from services.registry.privacy.own_data import own_record
 from tests.integration.registry.test_people import (
     CLERK,
     FOREIGNER,

@@ -10,11 +10,11 @@ from contracts.registry.commands.watches import AgreeWatch, LeaveWatch, ReportAw
 from contracts.registry.queries.privacy import GetOwnRecord
 from contracts.registry.queries.rounds import GetHomeLedger, ListEntries, ListWatches
 from ops.runtime.delivery import problems
-from services.registry.people.deletion import delete_person
-from services.registry.people.own_data import own_record
-from services.registry.rounds.handlers import forget_left_homes
-from services.registry.rounds.queries import ledger, list_entries
-from services.registry.watches import handlers, queries
+from services.registry.care.rounds.handlers import forget_left_homes
+from services.registry.care.rounds.queries import ledger, list_entries
+from services.registry.care.watches import handlers, queries
+from services.registry.privacy.deletion import delete_person
+from services.registry.privacy.own_data import own_record
 from services.retention import delete_old
 from tests.integration.registry.test_codes import NOBODY
 from tests.integration.registry.test_people import (

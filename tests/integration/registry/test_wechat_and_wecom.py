@@ -9,10 +9,11 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.registry.queries.accounts import ListUndelivered
 from contracts.vocabulary import DeliveryChannel, Role
-from services.registry.delivery import handlers as delivery
-from services.registry.delivery.message import TemplateMessage
-from services.registry.notices import contact_store, linking
-from services.registry.notices.contact_store import Contact
+from services.registry.messaging import contact_queries
+from services.registry.messaging import sender as delivery
+from services.registry.messaging.delivery import contact_repository
+from services.registry.messaging.delivery.contact_repository import Contact
+from services.registry.messaging.delivery.message import TemplateMessage
 from tests.integration.registry.delivering import configure, forget_settings
 from tests.integration.registry.test_deliveries import let_time_pass, set_the_clock
 from tests.integration.registry.test_notices import NUMBER, a_notice, hear
@@ -42,7 +43,7 @@ def _by_day(database):
 
 def link(database: Database, channel: DeliveryChannel, address: str) -> None:
     with database.engine.begin() as connection:
-        contact_store.keep(connection, Contact(SOMEBODY, channel, address))
+        contact_repository.keep(connection, Contact(SOMEBODY, channel, address))
 
 
 def tell(database: Database, *channels: DeliveryChannel, mandatory: bool = False) -> None:
@@ -188,9 +189,9 @@ def test_operators_see_the_vendors_reason_how_often_and_the_latest_case(
     hear(database, a_notice(person_id=SOMEBODY, channels=(WECOM,), template="daily", number="3"))
     delivery.send_due(database, WECOM)
     asked = ListUndelivered()
-    found, daily = linking.undelivered(database, OPERATOR, asked).items
+    found, daily = contact_queries.undelivered(database, OPERATOR, asked).items
     assert (daily.channel, daily.case_number) == (WECOM, None)
     assert (found.channel, found.state, found.reason, found.count) == (WECHAT, "failed", "errcode_43004", 2)
     assert found.case_number == NUMBER
     with pytest.raises(Forbidden):
-        linking.undelivered(database, NOBODY, asked)
+        contact_queries.undelivered(database, NOBODY, asked)

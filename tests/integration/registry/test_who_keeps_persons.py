@@ -28,12 +28,13 @@ from contracts.registry.queries.sessions import ListSignOuts
 from contracts.registry.views.people import ImportKind, Revealable
 from contracts.vocabulary import Role
 from gateway.policy import POLICY
-from services.registry.importing import handlers as importing
-from services.registry.people import own_data, queries
-from services.registry.people.corrections import list_corrections
-from services.registry.property.queries import list_units
+from services.registry.accounts.sessions.queries import list_sign_outs
+from services.registry.privacy import own_data
+from services.registry.residents.imports import handlers as importing
+from services.registry.residents.people import queries
+from services.registry.residents.people.correction_handlers import list_corrections
+from services.registry.residents.property.queries import list_units
 from services.registry.service import COMMANDS
-from services.registry.sessions.queries import list_sign_outs
 from tests.support.messages import a_command, answer_of, rows
 from tests.unit.registry.neighbours import an_id_number, asking_for_deletion, correcting, moving, registering
 

@@ -22,7 +22,7 @@ from contracts.registry.queries.privacy import GetOwnRecord, HandOutRecord
 from contracts.registry.queries.rounds import GetCertificate
 from services import retention
 from services.registry.demo import account_id_of
-from services.registry.people.deletion import delete_person
+from services.registry.privacy.deletion import delete_person
 from tests.integration.registry.test_people import everything
 from tests.integration.reorganisation.town import grid, plan
 

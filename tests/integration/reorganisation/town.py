@@ -32,11 +32,12 @@ from contracts.registry.views.community import Premises, PremisesUse, Tenure
 from contracts.registry.views.people import Relation
 from contracts.streams import follows
 from contracts.vocabulary import Role
-from services.intake.case.moving import move_all
-from services.registry import reference_data, seed
+from services.intake.case.reorganisation_handlers import move_all
+from services.registry import seed
 from services.registry.demo import account_id_of, demo_accounts
-from services.registry.organisation.place import Place
-from services.registry.reorganisation.entering import enter_due
+from services.registry.places import reference_data
+from services.registry.places.organisation.place import Place
+from services.registry.reorganisation.enactment import enter_due
 from tests.support.messages import a_command, answer_of
 from tests.support.tables import empty
 

@@ -3,7 +3,7 @@
 from functools import cache
 
 from demo.plans.plan import Plan, half_year
-from services.registry import reference_data
+from services.registry.places import reference_data
 from tests.support.examples import examples
 
 DATA = reference_data.read()

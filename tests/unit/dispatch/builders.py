@@ -23,12 +23,12 @@ from contracts.intake.events import (
 )
 from contracts.vocabulary import DeadlineReason, Evidence, Kind, MediaKind, SuspensionReason, Urgency
 from services.dispatch.deadline.deadline import Clock
-from services.dispatch.work_order.asking import ask_extension, ask_suspension, grant_suspension
 from services.dispatch.work_order.callers import CENTRE, Caller
-from services.dispatch.work_order.decided import Decided
+from services.dispatch.work_order.decision import Decided
 from services.dispatch.work_order.handling import complete, return_order, sign
 from services.dispatch.work_order.lifecycle import By, Step
 from services.dispatch.work_order.offering import Handlers, Terms, offer, recall, remember
+from services.dispatch.work_order.requests import ask_extension, ask_suspension, grant_suspension
 from services.dispatch.work_order.result import Result, hand_in
 from services.dispatch.work_order.statement import NamedStatement, Statement
 from services.dispatch.work_order.statement import hand_in as hand_in_statement

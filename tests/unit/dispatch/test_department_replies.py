@@ -8,7 +8,7 @@ from contracts import envelope
 from contracts.department import FROM_DEPARTMENT, CompleteOrder, Reconcile, SignOrder
 from contracts.dispatch import commands
 from contracts.envelope import Payload
-from services.dispatch.work_order.senders import (
+from services.dispatch.work_order.replies.senders import (
     Sender,
     UnsignedSender,
     command_id_of,

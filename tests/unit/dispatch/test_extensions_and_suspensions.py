@@ -16,9 +16,9 @@ from contracts.dispatch.events import (
     WorkOrderSuspensionDenied,
 )
 from contracts.vocabulary import DeadlineReason, SuspensionReason, Urgency
-from services.dispatch.work_order import asking, errors
+from services.dispatch.work_order import errors, requests
 from services.dispatch.work_order.callers import CENTRE
-from services.dispatch.work_order.decided import Decided
+from services.dispatch.work_order.decision import Decided
 from services.dispatch.work_order.handling import complete
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.party import Request, RequestKind, Waiting
@@ -59,7 +59,7 @@ def asking_extension(
 ) -> Decided:
     stated = a_statement(order, kind=kind)
     given: dict[str, Any] = {"days": 2, "by": THE_LEAD, "now": NOW}
-    return asking.ask_extension(
+    return requests.ask_extension(
         order, NamedStatement(stated.id, stated.sha256, stated), **{**given, **changes}
     )
 
@@ -71,7 +71,7 @@ def asking_suspension(order: WorkOrder, named: NamedStatement = NOTHING, **chang
         "by": THE_LEAD,
         "clock": a_clock(),
     }
-    return asking.ask_suspension(order, named, **{**given, **changes})
+    return requests.ask_suspension(order, named, **{**given, **changes})
 
 
 def changes_of(decided: Decided) -> list[tuple[str, Change, datetime | None]]:
@@ -156,8 +156,8 @@ def test_while_something_is_asked_nothing_else_is() -> None:
 
 def test_an_extension_is_asked_for_once_whatever_the_answer() -> None:
     asked = extension_asked(SIGNED)
-    denied = asking.deny_extension(asked, reason=REASON, by=CENTRE, now=NOW).order
-    granted = asking.grant_extension(asked, by=CENTRE, clock=a_clock()).order
+    denied = requests.deny_extension(asked, reason=REASON, by=CENTRE, now=NOW).order
+    granted = requests.grant_extension(asked, by=CENTRE, clock=a_clock()).order
     for order in (denied, granted):
         with pytest.raises(errors.AskedBefore):
             asking_extension(order)
@@ -165,12 +165,12 @@ def test_an_extension_is_asked_for_once_whatever_the_answer() -> None:
 
 
 def test_a_suspension_may_be_asked_for_again() -> None:
-    denied = asking.deny_suspension(suspension_asked(SIGNED), reason=REASON, by=CENTRE, now=NOW).order
+    denied = requests.deny_suspension(suspension_asked(SIGNED), reason=REASON, by=CENTRE, now=NOW).order
     assert asking_suspension(denied).events
 
 
 def test_an_extension_is_granted_to_the_lead_alone_in_days_of_the_limits_own_kind() -> None:
-    decided = asking.grant_extension(extension_asked(SIGNED, days=3), by=CENTRE, clock=a_clock())
+    decided = requests.grant_extension(extension_asked(SIGNED, days=3), by=CENTRE, clock=a_clock())
     (event,), (row,) = decided.events, decided.deadlines
     # Five working days from Monday the 2nd end on the 9th, three more on the 12th.
     due_at = local("2026-03-12 18:00")
@@ -185,32 +185,32 @@ def test_an_extension_is_granted_to_the_lead_alone_in_days_of_the_limits_own_kin
 
 def test_an_extension_by_calendar_days_of_a_limit_on_the_wall_clock() -> None:
     order = extension_asked(a_signed_order(limit="30d"), days=7)
-    (row,) = asking.grant_extension(order, by=CENTRE, clock=a_clock()).deadlines
+    (row,) = requests.grant_extension(order, by=CENTRE, clock=a_clock()).deadlines
     assert row.due_at == NOW + timedelta(days=37)
 
 
 def test_a_denial_gives_its_reason_and_leaves_the_due_time() -> None:
     asked = extension_asked(SIGNED)
-    decided = asking.deny_extension(asked, reason=REASON, by=CENTRE, now=NOW)
+    decided = requests.deny_extension(asked, reason=REASON, by=CENTRE, now=NOW)
     assert decided.order.parties == SIGNED.parties
     assert (decided.order.denied_text, decided.order.request, decided.deadlines) == (REASON, None, ())
     assert [type(event) for event in decided.events] == [WorkOrderExtensionDenied]
     assert changes_of(decided) == [(LEAD, Change.EXTENSION_DENIED, SIGNED.parties[0].term.due_at)]
     with pytest.raises(TextTooShort):
-        asking.deny_extension(asked, reason=" ", by=CENTRE, now=NOW)
+        requests.deny_extension(asked, reason=" ", by=CENTRE, now=NOW)
 
 
 def test_what_nobody_asked_is_neither_granted_nor_denied() -> None:
     for order in (SIGNED, suspension_asked(SIGNED)):
         with pytest.raises(errors.NotAsked):
-            asking.grant_extension(order, by=CENTRE, clock=a_clock())
+            requests.grant_extension(order, by=CENTRE, clock=a_clock())
         with pytest.raises(errors.NotAsked):
-            asking.deny_extension(order, reason=REASON, by=CENTRE, now=NOW)
+            requests.deny_extension(order, reason=REASON, by=CENTRE, now=NOW)
     for order in (SIGNED, extension_asked(SIGNED)):
         with pytest.raises(errors.NotAsked):
-            asking.grant_suspension(order, review_on=REVIEW_ON, by=CENTRE, clock=a_clock())
+            requests.grant_suspension(order, review_on=REVIEW_ON, by=CENTRE, clock=a_clock())
         with pytest.raises(errors.NotAsked):
-            asking.deny_suspension(order, reason=REASON, by=CENTRE, now=NOW)
+            requests.deny_suspension(order, reason=REASON, by=CENTRE, now=NOW)
 
 
 def test_completing_clears_what_was_asked() -> None:
@@ -262,12 +262,12 @@ def test_the_review_is_from_tomorrow_to_thirty_days_ahead(
     asked = suspension_asked(SIGNED)
     if refusal is None:
         assert asking_suspension(SIGNED, review_on=review_on).events
-        assert asking.grant_suspension(asked, review_on=review_on, by=CENTRE, clock=a_clock()).events
+        assert requests.grant_suspension(asked, review_on=review_on, by=CENTRE, clock=a_clock()).events
         return
     with pytest.raises(refusal):
         asking_suspension(SIGNED, review_on=review_on)
     with pytest.raises(refusal):
-        asking.grant_suspension(asked, review_on=review_on, by=CENTRE, clock=a_clock())
+        requests.grant_suspension(asked, review_on=review_on, by=CENTRE, clock=a_clock())
 
 
 def test_a_day_begins_at_the_districts_midnight() -> None:
@@ -278,7 +278,7 @@ def test_a_day_begins_at_the_districts_midnight() -> None:
 
 
 def test_a_granted_suspension_stops_the_clock_of_everybody_whose_part_is_open() -> None:
-    decided = asking.grant_suspension(
+    decided = requests.grant_suspension(
         suspension_asked(SIGNED), review_on=REVIEW_ON, by=CENTRE, clock=a_clock()
     )
     (event,) = decided.events
@@ -293,7 +293,7 @@ def test_a_granted_suspension_stops_the_clock_of_everybody_whose_part_is_open() 
 
 
 def test_a_denied_suspension_leaves_the_clock_running() -> None:
-    decided = asking.deny_suspension(suspension_asked(SIGNED), reason=REASON, by=CENTRE, now=NOW)
+    decided = requests.deny_suspension(suspension_asked(SIGNED), reason=REASON, by=CENTRE, now=NOW)
     assert (decided.order.state, decided.order.parties) == (State.SIGNED, SIGNED.parties)
     assert [type(event) for event in decided.events] == [WorkOrderSuspensionDenied]
 
@@ -301,7 +301,7 @@ def test_a_denied_suspension_leaves_the_clock_running() -> None:
 def test_resuming_gives_what_was_left_and_a_row_of_the_ledger_to_each() -> None:
     order = a_suspended_order(co_handlers=(CO_HANDLER,))
     clock = a_clock(local("2026-03-11 10:00"))
-    decided = asking.resume(order, by=CENTRE, clock=clock)
+    decided = requests.resume(order, by=CENTRE, clock=clock)
     due_at = local("2026-03-18 18:00")
     (event,) = decided.events
     assert isinstance(event, WorkOrderResumed)
@@ -321,8 +321,8 @@ def test_resuming_gives_what_was_left_and_a_row_of_the_ledger_to_each() -> None:
 def test_a_suspension_ends_by_itself_when_the_day_of_review_has_begun() -> None:
     order = a_suspended_order()
     assert order.review_at is not None
-    assert asking.review(order, clock=a_clock(order.review_at)) is None
-    decided = asking.review(order, clock=a_clock(order.review_at + timedelta(seconds=1)))
+    assert requests.review(order, clock=a_clock(order.review_at)) is None
+    decided = requests.review(order, clock=a_clock(order.review_at + timedelta(seconds=1)))
     assert decided is not None
     assert decided.order.state is State.SIGNED
 
@@ -343,7 +343,7 @@ def test_a_suspension_over_the_national_day_holiday_of_2012_loses_no_day() -> No
     assert suspended.parties[0].term.left_s == 3 * 86400.0
     # Reviewed on Wednesday the 10th: the 11th, the 12th and Monday the 15th.
     assert suspended.review_at == local("2012-10-10 08:30")
-    decided = asking.review(suspended, clock=a_clock(local("2012-10-10 08:31"), CHINA))
+    decided = requests.review(suspended, clock=a_clock(local("2012-10-10 08:31"), CHINA))
     assert decided is not None
     assert decided.order.parties[0].term.due_at == local("2012-10-15 18:00")
     assert not decided.order.parties[0].term.provisional
@@ -360,12 +360,12 @@ def test_a_suspension_within_the_holiday_resumes_on_the_first_days_worked_after_
     )
     # Of Saturday the 29th, Monday the 8th and Tuesday the 9th the last two are left.
     assert suspended.parties[0].term.left_s == 2 * 86400.0
-    decided = asking.review(suspended, clock=a_clock(local("2012-10-03 08:31"), CHINA))
+    decided = requests.review(suspended, clock=a_clock(local("2012-10-03 08:31"), CHINA))
     assert decided is not None
     assert decided.order.parties[0].term.due_at == local("2012-10-09 18:00")
 
 
 def test_an_overdue_order_that_was_suspended_is_overdue_when_it_resumes() -> None:
     order = a_suspended_order(asked_at=local("2026-03-11 09:00"), limit="24h")
-    decided = asking.resume(order, by=CENTRE, clock=a_clock(local("2026-03-12 09:00")))
+    decided = requests.resume(order, by=CENTRE, clock=a_clock(local("2026-03-12 09:00")))
     assert decided.order.parties[0].term.due_at == local("2026-03-12 09:00")

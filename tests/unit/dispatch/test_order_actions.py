@@ -11,7 +11,7 @@ from chassis.principal import Principal
 from chassis.refusal import Refusal
 from contracts.dispatch.commands import StatementKind
 from contracts.vocabulary import SuspensionReason, Urgency
-from services.dispatch.work_order import asking, handling, offering
+from services.dispatch.work_order import handling, offering, requests
 from services.dispatch.work_order.actions import actions_of
 from services.dispatch.work_order.callers import CENTRE
 from services.dispatch.work_order.lifecycle import TABLE, Step
@@ -97,12 +97,12 @@ MOVES: dict[Step, Move] = {
         order, memory, to=STRANGER, is_known=True, by=CENTRE, clock=a_clock()
     ),
     Step.RECALL: lambda order, _: offering.recall(order, reason=REASON, by=CENTRE, now=NOW),
-    Step.ASK_EXTENSION: lambda order, _: asking.ask_extension(
+    Step.ASK_EXTENSION: lambda order, _: requests.ask_extension(
         order, stated(order, StatementKind.EXTENSION), days=1, by=THE_LEAD, now=NOW
     ),
-    Step.GRANT_EXTENSION: lambda order, _: asking.grant_extension(order, by=CENTRE, clock=a_clock()),
-    Step.DENY_EXTENSION: lambda order, _: asking.deny_extension(order, reason=REASON, by=CENTRE, now=NOW),
-    Step.ASK_SUSPENSION: lambda order, _: asking.ask_suspension(
+    Step.GRANT_EXTENSION: lambda order, _: requests.grant_extension(order, by=CENTRE, clock=a_clock()),
+    Step.DENY_EXTENSION: lambda order, _: requests.deny_extension(order, reason=REASON, by=CENTRE, now=NOW),
+    Step.ASK_SUSPENSION: lambda order, _: requests.ask_suspension(
         order,
         NamedStatement(None, "", None),
         reason=SuspensionReason.SEASON,
@@ -110,11 +110,11 @@ MOVES: dict[Step, Move] = {
         by=THE_LEAD,
         clock=a_clock(),
     ),
-    Step.GRANT_SUSPENSION: lambda order, _: asking.grant_suspension(
+    Step.GRANT_SUSPENSION: lambda order, _: requests.grant_suspension(
         order, review_on=REVIEW_ON, by=CENTRE, clock=a_clock()
     ),
-    Step.DENY_SUSPENSION: lambda order, _: asking.deny_suspension(order, reason=REASON, by=CENTRE, now=NOW),
-    Step.RESUME: lambda order, _: asking.resume(order, by=CENTRE, clock=a_clock()),
+    Step.DENY_SUSPENSION: lambda order, _: requests.deny_suspension(order, reason=REASON, by=CENTRE, now=NOW),
+    Step.RESUME: lambda order, _: requests.resume(order, by=CENTRE, clock=a_clock()),
     Step.COMPLETE_PART: complete_part,
     Step.EXCUSE_PART: lambda order, _: handling.excuse_part(
         order, department=CO_HANDLER, reason=REASON, by=CENTRE, now=NOW

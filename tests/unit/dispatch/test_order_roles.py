@@ -11,7 +11,7 @@ from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from contracts.dispatch import commands as asks
 from contracts.vocabulary import SuspensionReason
-from services.dispatch.work_order import asking, handlers, offering, routes
+from services.dispatch.work_order import handlers, offering, requests, routes
 from services.dispatch.work_order.lifecycle import ORDER, TABLE, State, Step
 from services.dispatch.work_order.repository import Cases, Orders
 from services.dispatch.work_order.work_order import WorkOrder
@@ -106,7 +106,7 @@ def test_the_table_says_who_takes_a_step(row: Any, monkeypatch: pytest.MonkeyPat
             assert order is not None
             later = a_clock(NOW + timedelta(days=60))
             resumed = row.step is Step.RESUME
-            assert asking.review(order, clock=later) if resumed else offering.offer_again(order, later)
+            assert requests.review(order, clock=later) if resumed else offering.offer_again(order, later)
         else:
             assert order is not None
             kind, fields = COMMANDS[row.step]

@@ -12,15 +12,15 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, pr
 from chassis.refusal import Refusal
 from contracts.dispatch.commands import StatementKind
 from contracts.vocabulary import Card, SuspensionReason
-from services.dispatch.deadline.cards import show_card
 from services.dispatch.deadline.deadline import Clock, Deadline
 from services.dispatch.deadline.timers import TimerKind, timers_of
-from services.dispatch.work_order import asking, handling, offering
+from services.dispatch.work_order import handling, offering, requests
 from services.dispatch.work_order.callers import CENTRE, Caller
-from services.dispatch.work_order.decided import Decided
+from services.dispatch.work_order.decision import Decided
 from services.dispatch.work_order.lifecycle import OPEN, By, State
 from services.dispatch.work_order.party import RequestKind, Waiting
 from services.dispatch.work_order.statement import NamedStatement
+from services.dispatch.work_order.timers import show_card
 from services.dispatch.work_order.work_order import WorkOrder
 from tests.support.examples import examples
 from tests.unit.chassis.calendars import CHINA
@@ -112,7 +112,7 @@ class OrderWalk(RuleBasedStateMachine):
                 return offering.offer_again(self.order, self.clock)
             case TimerKind.RESUME:
                 self.clock_runs()
-                return asking.review(self.order, clock=self.clock)
+                return requests.review(self.order, clock=self.clock)
             case _:
                 return show_card(self.order, party, now=self.now)
 
@@ -146,15 +146,15 @@ class OrderWalk(RuleBasedStateMachine):
     @rule(days=st.integers(1, 30))
     def ask_extension(self, days: int) -> None:
         named = self.stated(StatementKind.EXTENSION)
-        self.ask(lambda: asking.ask_extension(self.order, named, days=days, by=THE_LEAD, now=self.now))
+        self.ask(lambda: requests.ask_extension(self.order, named, days=days, by=THE_LEAD, now=self.now))
 
     @precondition(asks(RequestKind.EXTENSION))
     @rule(granted=st.booleans())
     def decide_extension(self, *, granted: bool) -> None:
         days = (self.order.request and self.order.request.days) or 0
         if not granted:
-            self.ask(lambda: asking.deny_extension(self.order, reason=REASON, by=CENTRE, now=self.now))
-        elif self.ask(lambda: asking.grant_extension(self.order, by=CENTRE, clock=self.clock)):
+            self.ask(lambda: requests.deny_extension(self.order, reason=REASON, by=CENTRE, now=self.now))
+        elif self.ask(lambda: requests.grant_extension(self.order, by=CENTRE, clock=self.clock)):
             self.extended += days
 
     @precondition(is_in(State.SIGNED))
@@ -162,7 +162,7 @@ class OrderWalk(RuleBasedStateMachine):
     def ask_suspension(self, days: int) -> None:
         given: dict[str, Any] = {"reason": SuspensionReason.COURT, "by": THE_LEAD, "clock": self.clock}
         review_on = self.clock.today + timedelta(days=days)
-        self.ask(lambda: asking.ask_suspension(self.order, NOBODY, review_on=review_on, **given))
+        self.ask(lambda: requests.ask_suspension(self.order, NOBODY, review_on=review_on, **given))
 
     @precondition(asks(RequestKind.SUSPENSION))
     @rule(days=st.integers(1, 30))
@@ -170,7 +170,7 @@ class OrderWalk(RuleBasedStateMachine):
         overdue = self.now > self.order.parties[0].term.due_at
         review_on = self.clock.today + timedelta(days=days)
         if self.ask(
-            lambda: asking.grant_suspension(self.order, review_on=review_on, by=CENTRE, clock=self.clock)
+            lambda: requests.grant_suspension(self.order, review_on=review_on, by=CENTRE, clock=self.clock)
         ):
             self.stopped_at = self.now
             self.was_overdue |= overdue
@@ -178,7 +178,7 @@ class OrderWalk(RuleBasedStateMachine):
     @precondition(is_in(State.SUSPENDED))
     @rule()
     def resume(self) -> None:
-        if self.ask(lambda: asking.resume(self.order, by=CENTRE, clock=self.clock)):
+        if self.ask(lambda: requests.resume(self.order, by=CENTRE, clock=self.clock)):
             self.clock_runs()
 
     def clock_runs(self) -> None:

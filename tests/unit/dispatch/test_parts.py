@@ -8,7 +8,7 @@ from contracts.dispatch.events import WorkOrderPartCompleted, WorkOrderPartExcus
 from contracts.vocabulary import Kind, MediaKind
 from services.dispatch.work_order import errors
 from services.dispatch.work_order.callers import CENTRE, Caller
-from services.dispatch.work_order.decided import Decided
+from services.dispatch.work_order.decision import Decided
 from services.dispatch.work_order.handling import (
     check_takes_result,
     check_takes_statement,

@@ -10,7 +10,7 @@ from contracts.dispatch.events import WorkOrderOffered, WorkOrderRecalled, WorkO
 from contracts.vocabulary import DeadlineReason
 from services.dispatch.work_order import errors
 from services.dispatch.work_order.callers import CENTRE
-from services.dispatch.work_order.decided import Decided
+from services.dispatch.work_order.decision import Decided
 from services.dispatch.work_order.handling import return_order
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.offering import Redirected, case_merged, recall, redirect

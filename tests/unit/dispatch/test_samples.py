@@ -1,6 +1,6 @@
 """How much is kept of messages that nobody can use."""
 
-from services.dispatch.work_order.replies import LONGEST_BYTES, MOST, WITHIN_S, Samples
+from services.dispatch.work_order.replies.handlers import LONGEST_BYTES, MOST, WITHIN_S, Samples
 
 
 def test_a_flood_leaves_a_hundred_an_hour_and_each_sender_has_its_own() -> None:

@@ -12,7 +12,7 @@ from chassis.lifecycle import Trigger
 from chassis.refusal import Forbidden, IllegalTransition, Refusal
 from contracts.dispatch.commands import StatementKind
 from services.dispatch.work_order.callers import SYSTEM, Caller
-from services.dispatch.work_order.decided import facts
+from services.dispatch.work_order.decision import facts
 from services.dispatch.work_order.guards import Facts
 from services.dispatch.work_order.lifecycle import OPEN, TABLE, By, Row, State, Step, transition
 from services.dispatch.work_order.party import PartState, RequestKind

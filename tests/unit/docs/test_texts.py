@@ -14,10 +14,10 @@ from contracts import details
 from contracts.errors import CODES
 from services.dispatch.work_order.lifecycle import State as OrderState
 from services.intake.case.lifecycle import State as CaseState
-from services.intake.case.waiting import LIMITS
-from services.notify.message.community_texts import COMMUNITY_TEXTS
-from services.notify.message.templates import CATALOGUE, Template
-from services.notify.message.vote_texts import VOTE_TEXTS
+from services.intake.case.time_limits import LIMITS
+from services.notify.texts.community import COMMUNITY_TEXTS
+from services.notify.texts.templates import CATALOGUE, Template
+from services.notify.texts.votes import VOTE_TEXTS
 
 ROOT = Path(__file__).parents[3]
 CHINESE = r"[\u4e00-\u9fff]"

@@ -9,7 +9,7 @@ import msgspec
 from contracts.governance.commands.topics import AdmitTopic, RaiseTopic
 from contracts.governance.views.topics import TopicState
 from contracts.vocabulary import Role
-from services.governance.standing import Actor
+from services.governance.authority import Actor
 from services.governance.topic.topic import Topic, raise_topic
 from tests.unit.governance.builders import an_id, somebody
 

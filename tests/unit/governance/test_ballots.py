@@ -11,14 +11,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from services.governance.vote.ballot import Ballot, leaf_of, receipt_of
-from services.governance.vote.bundle import (
-    MARK,
-    bundle,
-    digest_of,
-    root_of,
-    without_ballots,
-    written,
-)
+from services.governance.vote.bundle.format import MARK, bundle, digest_of, root_of, without_ballots, written
 from services.governance.vote.tally import Total, tally
 from tests.support.ballots import (
     DISTRICT,

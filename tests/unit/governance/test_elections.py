@@ -8,10 +8,10 @@ from contracts.governance.views.elections import NominatedBy, RunOff
 from contracts.governance.views.rules import Counts, Subject
 from services.governance.election import errors
 from services.governance.election.candidates import slate
-from services.governance.election.guards import seats_are_an_elections
 from services.governance.election.mandates import Mandate, give
 from services.governance.rule.rules import RULES, rule_of
 from services.governance.vote.electing import elect, run_off, run_off_rule
+from services.governance.vote.election_guards import seats_are_an_elections
 from services.governance.vote.facts import Facts
 from services.governance.vote.tally import Total
 from tests.unit.governance.builders import NOW

@@ -18,10 +18,10 @@ from contracts.governance.events import ResolutionAdopted, ResolutionDeclined
 from contracts.intake.commands.cases import PassCheck, RecordDissatisfied, RecordSatisfied, ReportCase
 from contracts.intake.views.cases import Channel
 from contracts.vocabulary import Evidence, Kind, MediaKind, Point, Urgency
-from services.intake.case import external_events, reporting
 from services.intake.case.case import Case, CaseId, Decided
 from services.intake.case.lifecycle import By, State
-from services.intake.case.reporting import ReportContext
+from services.intake.case.steps import external_events, reporting
+from services.intake.case.steps.reporting import ReportContext
 from services.intake.reference.values import Category, Grid
 
 NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)

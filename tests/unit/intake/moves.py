@@ -5,23 +5,22 @@ from datetime import datetime
 from typing import Protocol
 
 from contracts.dispatch.events import WorkOrderEvent, WorkOrderOffered
-from services.intake.case import (
-    adding,
+from services.intake.case import adding, supporting
+from services.intake.case.case import Case, Decided, Entry
+from services.intake.case.lifecycle import Step
+from services.intake.case.steps import (
     archiving,
     checking,
-    correcting,
+    corrections,
     danger,
     external_events,
     merging,
     return_visit,
     splitting,
-    supporting,
     triage,
 )
-from services.intake.case.case import Case, Decided, Entry
-from services.intake.case.lifecycle import Step
-from services.intake.case.merging import SupportedCase
-from services.intake.case.waiting import Wait
+from services.intake.case.steps.merging import SupportedCase
+from services.intake.case.time_limits import Wait
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.asked import (
     a_certification,
@@ -107,7 +106,7 @@ def added(life: Going) -> Decided:
 
 def corrected(life: Going) -> Decided:
     asked = a_correction(address=f"桥头街 {life.clock:%d%H%M%S} 号")
-    return correcting.correct_place(life.case, asked, DISPATCHER, None, now=life.clock)
+    return corrections.correct_place(life.case, asked, DISPATCHER, None, now=life.clock)
 
 
 def supported(life: Going) -> Decided | None:

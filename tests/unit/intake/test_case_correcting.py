@@ -7,9 +7,9 @@ from chassis.refusal import Forbidden, IllegalTransition, Refusal
 from contracts.intake.events import CasePlaceCorrected
 from contracts.vocabulary import Point
 from services.intake.case.case import Case, Decided
-from services.intake.case.correcting import correct_place
 from services.intake.case.errors import ForeignGrid
 from services.intake.case.lifecycle import State
+from services.intake.case.steps.corrections import correct_place
 from services.intake.reference.values import Grid
 from services.refusals import EvidenceMissing, TextTooShort, UnknownGrid
 from tests.unit.intake.asked import REASON, a_correction

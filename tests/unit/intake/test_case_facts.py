@@ -25,9 +25,9 @@ from contracts.intake.events import (
     Closure,
     ReopenCause,
 )
-from services.intake.case import external_events
 from services.intake.case.case import Case, Decided
 from services.intake.case.lifecycle import State
+from services.intake.case.steps import external_events
 from tests.unit.intake.builders import (
     HANDLER,
     NOW,

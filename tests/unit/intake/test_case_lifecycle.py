@@ -9,7 +9,6 @@ import pytest
 from chassis.lifecycle import Trigger
 from chassis.refusal import Forbidden, IllegalTransition, Refusal
 from contracts.intake.events import Closure
-from services.intake.case import external_events
 from services.intake.case.case import Case
 from services.intake.case.guards import REOPENING_PERIOD, Facts
 from services.intake.case.lifecycle import (
@@ -22,6 +21,7 @@ from services.intake.case.lifecycle import (
     roles_of,
     transition,
 )
+from services.intake.case.steps import external_events
 from tests.unit.intake.asked import a_certification
 from tests.unit.intake.builders import NOW, a_case, a_decline, a_fact, an_adoption
 

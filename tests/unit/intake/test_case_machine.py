@@ -13,11 +13,11 @@ from chassis.lifecycle import Trigger
 from chassis.refusal import IllegalTransition, Refusal
 from contracts.intake.events import CaseEvent
 from contracts.vocabulary import Card
-from services.intake.case import reporting
 from services.intake.case.case import Case, Decided, Entry
 from services.intake.case.lifecycle import SIX_STEPS, STILL_OPEN, TABLE, State, Step
-from services.intake.case.reporting import ReportContext
-from services.intake.case.waiting import LIMITS, Wait, card_due, remind, wait_of
+from services.intake.case.steps import reporting
+from services.intake.case.steps.reporting import ReportContext
+from services.intake.case.time_limits import LIMITS, Wait, card_due, remind, wait_of
 from tests.support.examples import examples
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.asked import (

@@ -5,7 +5,7 @@ from prometheus_client import REGISTRY
 from contracts.vocabulary import Card
 from services.intake import metrics
 from services.intake.case.lifecycle import State
-from services.intake.case.waiting import remind, wait_of
+from services.intake.case.time_limits import remind, wait_of
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.builders import NOW, a_case, reported
 

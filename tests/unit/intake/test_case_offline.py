@@ -8,10 +8,10 @@ import pytest
 from msgspec import UNSET
 
 from chassis.refusal import Invalid
-from services.intake.case import checking, return_visit
 from services.intake.case.case import Case, Decided
 from services.intake.case.lifecycle import State
-from services.intake.case.waiting import wait_of
+from services.intake.case.steps import checking, return_visit
+from services.intake.case.time_limits import wait_of
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.asked import a_failed_check
 from tests.unit.intake.builders import (

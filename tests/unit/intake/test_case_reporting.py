@@ -10,11 +10,11 @@ from chassis.refusal import Forbidden, IllegalTransition, Invalid, Refusal
 from contracts.intake.commands.cases import ClassifyCase
 from contracts.intake.events import CaseClassified, CaseReported, Classifier
 from contracts.vocabulary import Evidence, Kind, MediaKind, Point, Urgency
-from services.intake.case import reporting, triage
 from services.intake.case.case import Case, Decided
 from services.intake.case.errors import ForeignGrid, PlaceUnclear
 from services.intake.case.lifecycle import State
-from services.intake.case.reporting import ReportContext
+from services.intake.case.steps import reporting, triage
+from services.intake.case.steps.reporting import ReportContext
 from services.intake.case.validation import CLOCK_TOLERANCE
 from services.intake.reference.values import Category
 from services.refusals import (

@@ -10,24 +10,24 @@ from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from contracts.intake.events import Closure
 from contracts.intake.views.danger import DangerStatus
-from services.intake.case import (
-    adding,
+from services.intake.case import adding
+from services.intake.case.case import Case
+from services.intake.case.lifecycle import CASE, TABLE, State, Step
+from services.intake.case.steps import (
     archiving,
     checking,
-    correcting,
+    corrections,
     danger,
     external_events,
     reporting,
     return_visit,
     triage,
 )
-from services.intake.case.case import Case
-from services.intake.case.lifecycle import CASE, TABLE, State, Step
-from services.intake.case.merging import SupportedCase, merge
-from services.intake.case.reporting import ReportContext
-from services.intake.case.splitting import split
+from services.intake.case.steps.merging import SupportedCase, merge
+from services.intake.case.steps.reporting import ReportContext
+from services.intake.case.steps.splitting import split
 from services.intake.case.supporting import support
-from services.intake.case.waiting import wait_of
+from services.intake.case.time_limits import wait_of
 from tests.support.roles import check_roles_count
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake import asked
@@ -91,7 +91,7 @@ COMMANDS: dict[Step, tuple[Principal, Move]] = {
     ),
     Step.CORRECT_PLACE: (
         DISPATCHER,
-        lambda case, who: correcting.correct_place(case, asked.a_correction(), who, None, now=NOW),
+        lambda case, who: corrections.correct_place(case, asked.a_correction(), who, None, now=NOW),
     ),
     Step.MERGE: (
         DISPATCHER,

@@ -8,10 +8,10 @@ from hypothesis import assume, example, given
 from hypothesis import strategies as st
 
 from chassis.refusal import Invalid
-from services.intake.case import search
 from services.intake.case.case import Case
 from services.intake.case.lifecycle import State
-from services.intake.case.tags import stretches, tags_of_time
+from services.intake.case.search import terms
+from services.intake.case.search.tags import stretches, tags_of_time
 from tests.unit.intake.builders import NOW, NUMBER, RESIDENT, a_case
 
 TEXTS = st.text(
@@ -27,17 +27,17 @@ def a_case_of(text: str, address: str = "") -> Case:
     return a_case(text=text, address=address)
 
 
-def findable(case: Case) -> search.Findable:
-    return search.findable(search.told_of(case))
+def findable(case: Case) -> terms.Findable:
+    return terms.findable(terms.told_of(case))
 
 
 def alike(one: Case, other: Case) -> bool:
-    return search.found_alike(search.told_of(one), search.told_of(other))
+    return terms.found_alike(terms.told_of(one), terms.told_of(other))
 
 
 def leads_to(case: Case, typed: str) -> bool:
     """What the index does for somebody who may not know the place."""
-    return set(search.sought(typed).keys) <= set(findable(case).keys)
+    return set(terms.sought(typed).keys) <= set(findable(case).keys)
 
 
 @given(text=TEXTS)
@@ -46,34 +46,34 @@ def leads_to(case: Case, typed: str) -> bool:
 @example(text="İİ")
 def test_every_two_characters_that_stand_side_by_side_in_a_text_find_it(text: str) -> None:
     case = a_case_of(text)
-    plain = search.plain(text)
+    plain = terms.plain(text)
     for start in range(len(plain) - 1):
         pair = plain[start : start + 2]
         if " " not in pair:
-            assert search.sought(pair).words == (pair,)
+            assert terms.sought(pair).words == (pair,)
             assert leads_to(case, pair)
 
 
 @given(text=TEXTS, data=st.data())
 def test_whatever_is_cut_out_of_a_text_finds_it(text: str, data: st.DataObject) -> None:
-    plain = search.plain(text)
+    plain = terms.plain(text)
     assume(len(plain) >= 2)
     start = data.draw(st.integers(0, len(plain) - 2))
     typed = plain[start : data.draw(st.integers(start + 2, start + 40))]
     assume(any(len(word) >= 2 for word in typed.split()))
     assert leads_to(a_case_of(text), typed)
-    assert all(word in plain for word in search.sought(typed).words)
+    assert all(word in plain for word in terms.sought(typed).words)
 
 
 @given(text=TEXTS, pair=st.text(st.sampled_from("路灯坏了桥头街号楼ab"), min_size=2, max_size=2))
 def test_two_characters_that_stand_nowhere_side_by_side_do_not(text: str, pair: str) -> None:
-    assert leads_to(a_case_of(text), pair) == (pair in search.plain(text))
+    assert leads_to(a_case_of(text), pair) == (pair in terms.plain(text))
 
 
 @given(text=TEXTS)
 def test_a_plain_text_is_plain_already_and_has_no_upper_case_no_marks_no_blanks_in_a_row(text: str) -> None:
-    plain = search.plain(text)
-    assert search.plain(plain) == plain
+    plain = terms.plain(text)
+    assert terms.plain(plain) == plain
     assert plain == plain.lower() == unicodedata.normalize("NFKC", plain)
     assert re.fullmatch(r"(\w+( \w+)*)?", plain)
     assert "_" not in plain
@@ -94,7 +94,7 @@ def test_a_plain_text_is_plain_already_and_has_no_upper_case_no_marks_no_blanks_
 def test_several_words_are_all_looked_for_and_punctuation_is_a_blank(
     typed: str, words: tuple[str, ...]
 ) -> None:
-    assert search.sought(typed).words == words
+    assert terms.sought(typed).words == words
 
 
 @pytest.mark.parametrize(
@@ -113,22 +113,22 @@ def test_several_words_are_all_looked_for_and_punctuation_is_a_blank(
 )
 def test_what_is_no_search_is_refused_with_the_reason(typed: str, reason: str) -> None:
     with pytest.raises(Invalid) as refused:
-        search.sought(typed)
+        terms.sought(typed)
     assert refused.value.fields == {"field": "q", "reason": reason}
 
 
 def test_forty_characters_are_a_search() -> None:
-    assert search.sought("路灯" * 20 + "。").words == ("路灯" * 20,)
+    assert terms.sought("路灯" * 20 + "。").words == ("路灯" * 20,)
 
 
 def test_a_number_is_found_by_three_of_its_digits_in_a_row_and_not_by_two() -> None:
     case = a_case(number=NUMBER, text="街口的路灯不亮了，晚上很黑。")
     for typed in (NUMBER, "000001", "001", "20260302", "0303"):
         assert leads_to(case, typed)
-        assert all(map(search.in_numbers, search.sought(typed).words))
+        assert all(map(terms.in_numbers, terms.sought(typed).words))
     assert not leads_to(case, "00")
-    assert not search.in_numbers("00")
-    assert not search.in_numbers("12号")
+    assert not terms.in_numbers("00")
+    assert not terms.in_numbers("12号")
 
 
 def test_digits_in_a_text_are_found_by_any_two_of_them() -> None:
@@ -142,8 +142,8 @@ def test_an_address_is_under_keys_of_its_own() -> None:
     case = a_case_of("街口的路灯不亮了，晚上很黑。", address="桥头街 8 号路灯下")
     keys = set(findable(case).keys)
     assert not leads_to(case, "桥头")
-    assert {search.place_key("桥头"), search.place_key("头街")} <= keys
-    assert search.place_key("路灯") not in keys
+    assert {terms.place_key("桥头"), terms.place_key("头街")} <= keys
+    assert terms.place_key("路灯") not in keys
 
 
 def test_a_case_is_tagged_with_all_that_lists_are_filtered_by_and_no_text_makes_a_tag() -> None:
@@ -200,7 +200,7 @@ def test_a_step_that_changes_nothing_decisive_leaves_the_words_alone() -> None:
     ],
 )
 def test_a_word_is_covered_by_few_keys(word: str, keys: tuple[str, ...]) -> None:
-    assert search.sought(word).keys == keys
+    assert terms.sought(word).keys == keys
 
 
 # The parts of a list.

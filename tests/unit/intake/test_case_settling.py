@@ -11,11 +11,11 @@ from chassis.refusal import Forbidden, Invalid, Refusal
 from contracts.intake.events import CaseClassified, CaseReported, CaseSettled, Classifier, Closure
 from contracts.intake.views.cases import Channel
 from contracts.vocabulary import MediaKind, Urgency
-from services.intake.case import archiving, reporting
 from services.intake.case.case import Decided
 from services.intake.case.errors import ForeignGrid, NotConfirmed, NotSmall
 from services.intake.case.lifecycle import State
-from services.intake.case.reporting import ReportContext
+from services.intake.case.steps import archiving, reporting
+from services.intake.case.steps.reporting import ReportContext
 from services.refusals import EvidenceMissing, OccurredInFuture, TextTooShort, UnknownCategory, UnknownGrid
 from tests.unit.intake.asked import a_certification, a_settlement
 from tests.unit.intake.builders import (

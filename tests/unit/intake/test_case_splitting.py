@@ -6,10 +6,10 @@ import pytest
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, IllegalTransition, StaleVersion
 from contracts.intake.events import CaseReported, CaseSplit
-from services.intake.case import splitting
 from services.intake.case.case import Case, Stage
 from services.intake.case.lifecycle import State
-from services.intake.case.splitting import SplitOutcome
+from services.intake.case.steps import splitting
+from services.intake.case.steps.splitting import SplitOutcome
 from services.refusals import TextTooShort
 from tests.unit.intake.asked import a_split
 from tests.unit.intake.builders import (

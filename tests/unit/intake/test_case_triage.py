@@ -13,11 +13,11 @@ from contracts.intake.events import (
     CaseReporterAsked,
 )
 from contracts.vocabulary import LawfulChannel, RefusalReason
-from services.intake.case import triage
 from services.intake.case.case import Case, Decided
 from services.intake.case.errors import ReporterUnknown
 from services.intake.case.lifecycle import State
-from services.intake.case.waiting import Wait, wait_of
+from services.intake.case.steps import triage
+from services.intake.case.time_limits import Wait, wait_of
 from services.refusals import TextTooLong, TextTooShort
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.asked import (

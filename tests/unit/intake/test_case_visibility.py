@@ -6,14 +6,14 @@ import pytest
 from chassis.principal import Principal
 from contracts.intake.views.cases import Attempt, Channel
 from contracts.vocabulary import Card, MediaKind, Urgency
-from services.intake.case import return_visit, triage
 from services.intake.case.authority import department_of, knows_the_place, visibility_of
 from services.intake.case.case import Document, Stage
 from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Depth
 from services.intake.case.guards import REOPENING_PERIOD
 from services.intake.case.lifecycle import State
+from services.intake.case.steps import return_visit, triage
+from services.intake.case.time_limits import wait_of
 from services.intake.case.views import Around, entry_shown, excerpt_of, view_of
-from services.intake.case.waiting import wait_of
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.asked import ANSWER, QUESTION, a_question, a_refusal, a_withdrawal
 from tests.unit.intake.builders import (

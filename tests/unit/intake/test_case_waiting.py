@@ -7,7 +7,7 @@ from chassis.working_time import Limit
 from contracts.intake.events import CaseReminded
 from contracts.vocabulary import Card, Urgency
 from services.intake.case.lifecycle import TABLE, State
-from services.intake.case.waiting import LIMITS, Wait, card_due, due_of, limit_of, remind, wait_of
+from services.intake.case.time_limits import LIMITS, Wait, card_due, due_of, limit_of, remind, wait_of
 from tests.unit.chassis.calendars import CHINA, MONDAY_TO_FRIDAY
 from tests.unit.intake.builders import NOW, a_case
 

@@ -9,13 +9,13 @@ from chassis.refusal import Forbidden, IllegalTransition
 from contracts.intake.events import CaseClassified, CaseDangerConfirmed, CaseDangerDismissed
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import Kind, Urgency
-from services.intake.case import danger, merging, reporting, splitting, triage
-from services.intake.case.danger import Destinations
 from services.intake.case.disclosure import depth_of
 from services.intake.case.errors import DangerWouldBeLost
 from services.intake.case.lifecycle import By, State
-from services.intake.case.merging import SupportedCase
-from services.intake.case.reporting import ReportContext
+from services.intake.case.steps import danger, merging, reporting, splitting, triage
+from services.intake.case.steps.danger import Destinations
+from services.intake.case.steps.merging import SupportedCase
+from services.intake.case.steps.reporting import ReportContext
 from tests.unit.intake.asked import a_confirmation, a_dismissal, a_merging, a_split, an_answer
 from tests.unit.intake.builders import (
     DISPATCHER,

@@ -12,7 +12,7 @@ from services.intake.danger import resemblance, training
 from services.intake.danger.defaults import default_rules
 from services.intake.danger.recogniser import Recogniser, UnreadableRule
 from services.intake.danger.repository import default_recogniser
-from services.registry import reference_data
+from services.registry.places import reference_data
 
 DATA = Path(__file__).parent / "data"
 ADDRESS = "您好，我是城东区幸福大道阳光花园小区八号楼二单元的业主，去年搬来的，物业费一直按时交，"

@@ -5,8 +5,8 @@ import pytest
 from contracts.vocabulary import Point
 from services.distance import distance_m, square
 from services.intake.case.case import Case
-from services.intake.case.likeness import LATELY, Sketch, likely
-from services.intake.case.search import pairs_of
+from services.intake.case.search.similarity import LATELY, Sketch, likely
+from services.intake.case.search.terms import pairs_of
 from tests.unit.intake.builders import LAMP_POST, NOW, a_case, an_id
 
 SAME_WORDS = pairs_of("路灯不亮，晚上走路很黑")

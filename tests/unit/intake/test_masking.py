@@ -5,7 +5,7 @@ import re
 import pytest
 
 from services.intake.case.masking import INDEXED_NUMBER, masked
-from services.intake.case.search import plain
+from services.intake.case.search.terms import plain
 
 NUMBERS = [
     "13800000000",

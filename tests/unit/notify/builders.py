@@ -9,7 +9,7 @@ from contracts.dispatch.events import WorkOrderEvent
 from contracts.intake import events as intake
 from contracts.intake.events import CaseEvent
 from contracts.vocabulary import Card, Kind, LawfulChannel, RefusalReason, Role, SuspensionReason, Urgency
-from services.notify.message.circle import Circle
+from services.notify.message.followers import Circle
 from services.notify.message.message import Note, notes
 from services.notify.message.rules import RULES, Told
 from services.notify.reference.relations import Relation

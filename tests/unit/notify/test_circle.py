@@ -4,7 +4,7 @@ import pytest
 
 from contracts.dispatch import events as dispatch
 from contracts.intake import events as intake
-from services.notify.message.circle import Circle, begins
+from services.notify.message.followers import Circle, begins
 from services.notify.message.rules import asks_for_circle
 from tests.unit.notify.builders import REPORTER, an_event
 

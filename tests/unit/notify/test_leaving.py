@@ -6,14 +6,14 @@ import pytest
 from contracts.events import ALL
 from contracts.streams import follows
 from contracts.vocabulary import DeliveryChannel
-from services.notify.delivery.kinds import KINDS, STAYS, Kind
-from services.notify.delivery.timing import Preference, channels_for, sent_at
 from services.notify.message.community_handlers import EVENTS as COMMUNITY_EVENTS
-from services.notify.message.keys import TEMPLATES
+from services.notify.message.kinds import KINDS, STAYS, Kind
 from services.notify.message.rules import RULES, To
-from services.notify.message.templates import CATALOGUE
+from services.notify.message.timing import Preference, channels_for, sent_at
 from services.notify.message.vote_handlers import EVENTS as VOTE_EVENTS
 from services.notify.silent import SILENT
+from services.notify.texts.keys import TEMPLATES
+from services.notify.texts.templates import CATALOGUE
 
 SOMEBODY = Preference(person=UUID(int=1))
 SMS, EMAIL, WECHAT = DeliveryChannel.SMS, DeliveryChannel.EMAIL, DeliveryChannel.WECHAT

@@ -8,14 +8,14 @@ from contracts.intake import events as intake
 from contracts.notify.commands import MarkRead
 from contracts.registry.events import AccountOpened
 from contracts.vocabulary import Role
-from services.notify.message.keys import template_of
 from services.notify.message.message import NoSuchMessage, NotAPerson, Received, UnfitNumber, read, reader_of
 from services.notify.message.queries import view
 from services.notify.message.repository import Line
-from services.notify.message.templates import CATALOGUE, Template, Text, render
-from services.notify.message.vote_texts import VOTE_TEXTS, VoteTemplate
 from services.notify.reference.relations import Account, Relation
 from services.notify.reference.repository import Category
+from services.notify.texts.keys import template_of
+from services.notify.texts.templates import CATALOGUE, Template, Text, render
+from services.notify.texts.votes import VOTE_TEXTS, VoteTemplate
 from tests.unit.notify.builders import AT, CASE, CLERK, NUMBER, REPORTER, an_event, told
 
 LAMP = Text("路灯故障", "street lamp")

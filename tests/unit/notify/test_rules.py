@@ -8,7 +8,7 @@ from contracts.intake.events import CaseEvent
 from contracts.vocabulary import Card
 from services.notify.message.message import notes
 from services.notify.message.rules import RULES, To, Told, needed, relations
-from services.notify.message.templates import Template
+from services.notify.texts.templates import Template
 from tests.unit.notify.builders import (
     ARCHIVIST,
     CASE_EVENTS,

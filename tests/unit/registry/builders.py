@@ -11,9 +11,9 @@ from contracts.registry.commands.accounts import OpenAccount
 from contracts.registry.events import Tier
 from contracts.vocabulary import Kind, Role, Urgency
 from services.registry.accounts.account import Account, Posting
-from services.registry.organisation.category import Category
-from services.registry.organisation.department import Department
-from services.registry.organisation.place import Place
+from services.registry.places.organisation.category import Category
+from services.registry.places.organisation.department import Department
+from services.registry.places.organisation.place import Place
 
 SINCE = date(2012, 6, 1)
 TODAY = date(2012, 6, 18)

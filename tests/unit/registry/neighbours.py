@@ -9,7 +9,7 @@ from contracts.registry.commands.people import CorrectPerson, MovePerson, Regist
 from contracts.registry.commands.privacy import NoteDataRequest
 from contracts.registry.views.people import Relation
 from contracts.registry.views.privacy import DataWish
-from services.registry.people.id_number import check_digit
+from services.registry.residents.people.id_number import check_digit
 
 _numbers = count(1)
 

@@ -6,14 +6,14 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from chassis.working_calendar import Calendar, Year
-from services.registry.calendar.published import (
+from services.registry.places.calendar.published import (
     UnpublishedYearError,
     known_years,
     provisional_year,
     published_year,
     year_of_file,
 )
-from services.registry.organisation.errors import ReferenceDataError
+from services.registry.places.organisation.errors import ReferenceDataError
 
 CALENDAR = Calendar.of(known_years())
 FIRST, LAST = date(2004, 1, 1), date(2026, 12, 31)

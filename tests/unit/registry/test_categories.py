@@ -2,8 +2,8 @@ from typing import Any
 
 import pytest
 
-from services.registry.organisation.category import Category, check_categories
-from services.registry.organisation.errors import UnclassifiableError
+from services.registry.places.organisation.category import Category, check_categories
+from services.registry.places.organisation.errors import UnclassifiableError
 from tests.unit.registry.builders import a_category, a_heading
 
 DEPARTMENTS = {"CGJ"}

@@ -8,9 +8,9 @@ from contracts.registry.commands.rounds import TakeErrand
 from contracts.registry.views.rounds import CommitmentState, Met
 from contracts.vocabulary import Role
 from services.refusals import EvidenceMissing, TextTooShort
-from services.registry.rounds import commitment
-from services.registry.rounds.authority import Carer
-from services.registry.rounds.commitment import Commitment, Home
+from services.registry.care.rounds import commitment
+from services.registry.care.rounds.authority import Carer
+from services.registry.care.rounds.commitment import Commitment, Home
 from tests.contract.samples.common import AT, ORDER, WORKER
 
 TODAY = date(2026, 2, 2)

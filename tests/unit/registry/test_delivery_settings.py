@@ -3,10 +3,10 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from chassis.mail import is_address
-from services.registry.delivery import settings
-from services.registry.delivery.alibaba_cloud import canonical_query, signed_headers
-from services.registry.delivery.message import Outcome, State, Template, pause_before
-from services.registry.delivery.settings import SmsSettings, WrongDeliverySettingsError, read
+from services.registry.messaging.delivery import settings
+from services.registry.messaging.delivery.alibaba_cloud import canonical_query, signed_headers
+from services.registry.messaging.delivery.message import Outcome, State, Template, pause_before
+from services.registry.messaging.delivery.settings import SmsSettings, WrongDeliverySettingsError, read
 
 SMS = {
     "QIAOTOU_SMS_ACCESS_KEY_ID": "LTAI",

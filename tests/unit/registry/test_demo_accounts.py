@@ -4,10 +4,11 @@ from uuid import NAMESPACE_URL, uuid5
 import pytest
 
 from contracts.vocabulary import Role
-from services.registry import demo, reference_data
+from services.registry import demo
 from services.registry.accounts.account import SHORTEST_PASSWORD, check, is_login
 from services.registry.demo import DemoAccount
-from services.registry.organisation.place import Place
+from services.registry.places import reference_data
+from services.registry.places.organisation.place import Place
 from tests.unit.registry.builders import TODAY, a_posting
 
 

@@ -4,9 +4,10 @@ import pytest
 
 from contracts.registry.events import Tier
 from contracts.registry.views.people import Relation
-from services.registry import demo_people, reference_data
+from services.registry import demo_people
 from services.registry.demo_people import Home
-from services.registry.people.person import faults_of
+from services.registry.places import reference_data
+from services.registry.residents.people.person import faults_of
 
 TODAY = date(2012, 6, 18)
 

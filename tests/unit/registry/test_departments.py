@@ -1,7 +1,7 @@
 import pytest
 
-from services.registry.organisation.department import Department, check_departments
-from services.registry.organisation.errors import UnfitDepartmentError
+from services.registry.places.organisation.department import Department, check_departments
+from services.registry.places.organisation.errors import UnfitDepartmentError
 
 
 def a_department(**changes: str) -> Department:

@@ -8,11 +8,11 @@ import pytest
 
 from contracts.registry.views.people import ImportKind, Relation
 from contracts.row_faults import COLUMNS, REASONS, row_fault, row_faults
-from services.registry.importing.columns import Faults
-from services.registry.importing.layouts import LAYOUTS
-from services.registry.importing.merged import fill_households
-from services.registry.importing.newcomer import newcomer
-from services.registry.importing.relations import relation_of
+from services.registry.residents.imports.columns import Faults
+from services.registry.residents.imports.layouts import LAYOUTS
+from services.registry.residents.imports.merged import fill_households
+from services.registry.residents.imports.newcomer import newcomer
+from services.registry.residents.imports.relations import relation_of
 from services.registry.tables.errors import Unreadable
 from services.registry.tables.reader import Line, read
 from services.registry.tables.values import (

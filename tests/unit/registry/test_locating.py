@@ -5,9 +5,9 @@ import pytest
 from contracts.registry.events import Tier
 from contracts.vocabulary import Point
 from demo.plans.locations import grids_of, location_in
-from services.registry import reference_data
-from services.registry.organisation.locating import nearest_grid
-from services.registry.organisation.place import Place
+from services.registry.places import reference_data
+from services.registry.places.organisation.locating import nearest_grid
+from services.registry.places.organisation.place import Place
 from tests.support.examples import examples
 
 PLACES = reference_data.read().places

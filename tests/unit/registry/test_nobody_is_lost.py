@@ -9,11 +9,11 @@ import msgspec
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.registry.importing.columns import Faults
-from services.registry.importing.newcomer import newcomer
-from services.registry.importing.persons import OnRecord, check
-from services.registry.people.identity import Known, Register
-from services.registry.people.person import Household
+from services.registry.residents.imports.columns import Faults
+from services.registry.residents.imports.newcomer import newcomer
+from services.registry.residents.imports.persons import OnRecord, check
+from services.registry.residents.people.identity import Known, Register
+from services.registry.residents.people.person import Household
 from services.registry.tables.cells import Cell
 from services.registry.tables.reader import Line
 from tests.unit.registry.neighbours import an_id_number

@@ -5,9 +5,9 @@ import pytest
 from contracts.registry.views.outlines import Coordinates
 from contracts.vocabulary import Point
 from services.distance import distance_m
-from services.registry.organisation.errors import ReferenceDataError
-from services.registry.outlines.gcj02 import to_wgs84
-from services.registry.outlines.reading import outlines_of
+from services.registry.places.organisation.errors import ReferenceDataError
+from services.registry.places.outlines.gcj02 import to_wgs84
+from services.registry.places.outlines.reading import outlines_of
 
 SQUARE = [[113.567, 37.871], [113.567, 37.867], [113.572, 37.867], [113.572, 37.871], [113.567, 37.871]]
 

@@ -6,10 +6,10 @@ import msgspec
 import pytest
 
 from contracts.registry.views.people import Relation
-from services.registry.people import id_number, masking
-from services.registry.people.errors import MovedBefore, ReasonMissing
-from services.registry.people.person import Person, Residence, Resident, faults_of, fit_reason, move
-from services.registry.property.unit import area_of
+from services.registry.residents.people import id_number, masking
+from services.registry.residents.people.errors import MovedBefore, ReasonMissing
+from services.registry.residents.people.person import Person, Residence, Resident, faults_of, fit_reason, move
+from services.registry.residents.property.unit import area_of
 from tests.unit.registry.neighbours import an_id_number
 
 TODAY = date(2026, 3, 1)

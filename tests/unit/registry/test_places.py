@@ -4,8 +4,8 @@ from typing import Any
 import pytest
 
 from contracts.registry.events import Tier
-from services.registry.organisation.errors import MisplacedError
-from services.registry.organisation.place import ABOVE, Place, check_tree, is_code
+from services.registry.places.organisation.errors import MisplacedError
+from services.registry.places.organisation.place import ABOVE, Place, check_tree, is_code
 from tests.unit.registry.builders import SINCE, a_place, a_tree
 
 END = date(2020, 1, 1)

@@ -5,10 +5,10 @@ import pytest
 
 from contracts.registry.events import Tier
 from contracts.vocabulary import Urgency
-from services.intake.case.reporting import WATCH_CATEGORY
-from services.registry import reference_data
-from services.registry.organisation.errors import ReferenceDataError
-from services.registry.reference_data import ReferenceData
+from services.intake.case.steps.reporting import WATCH_CATEGORY
+from services.registry.places import reference_data
+from services.registry.places.organisation.errors import ReferenceDataError
+from services.registry.places.reference_data import ReferenceData
 
 NAMED_BY_THE_ARTICLE = {"桥头社区": "c01", "段南沟社区": "c02"}
 THE_DISTRICTS_OWN = ("小南坑", "菜市", "东四尺", "东山", "西山", "苹果园", "马家坪")

@@ -1,0 +1,1 @@
+"""Messages that departments send over the bus, and the answers to them."""

@@ -1,0 +1,40 @@
+"""Tells a department over HTTP what came of its message, without its queue."""
+
+from uuid import UUID
+
+import msgspec
+
+from chassis.data import direct
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from contracts.dispatch.queries import GetAnswer
+from contracts.dispatch.views import AnswerView
+from services.dispatch.work_order.callers import department_of
+from services.dispatch.work_order.replies.senders import Sender, command_id_of
+
+RECONCILED = "reconciled"
+_ANSWER = """
+SELECT (SELECT reply FROM command_log WHERE command_id = %(id)s),
+       (SELECT code FROM refused_reply WHERE command_id = %(id)s)
+"""
+
+
+class _Receipt(msgspec.Struct):
+    order_id: UUID | None = None
+    state: str = RECONCILED
+
+
+def answer_to(database: Database, principal: Principal, query: GetAnswer) -> AnswerView:
+    """Return the answer to a message of the caller's department. Raises: Forbidden."""
+    command_id = command_id_of(Sender(department_of(principal), query.message_id))
+    with database.reading() as connection:
+        ((reply, code),) = direct.rows(connection, _ANSWER, {"id": command_id})
+    given = AnswerView(in_reply_to=query.message_id, code=code)
+    if reply is None:
+        return given
+    receipt = msgspec.json.decode(bytes(reply), type=_Receipt)
+    return msgspec.structs.replace(given, order_id=receipt.order_id, state=receipt.state)
+
+
+QUERIES = (answer(GetAnswer, answer_to),)

@@ -1,0 +1,81 @@
+"""The ledger in PostgreSQL. Its rows never change."""
+
+from collections.abc import Iterable
+from uuid import UUID
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.data import direct
+from chassis.data.table_store import TableJournal
+from contracts.governance.views.funds import EntryKind, Fund
+from services.governance.ledger.ledger import Account, Balances, Transfer, after
+
+metadata = sa.MetaData()
+
+ledger = sa.Table(
+    "ledger",
+    metadata,
+    sa.Column("position", sa.BigInteger, sa.Identity(always=True), primary_key=True),
+    sa.Column("entry_id", sa.UUID, nullable=False),
+    sa.Column("day", sa.Date, nullable=False),
+    sa.Column("kind", sa.Text, nullable=False),
+    sa.Column("giver", sa.Text, nullable=False),
+    sa.Column("taker", sa.Text, nullable=False),
+    sa.Column("fund", sa.Text, nullable=False),
+    sa.Column("amount_fen", sa.BigInteger, nullable=False),
+    sa.Column("task_id", sa.UUID),
+    sa.Column("purpose", sa.Text),
+    sa.Column("payee", sa.Text),
+    sa.Column("to_person", sa.Boolean, nullable=False),
+    sa.Column("document", sa.Text),
+    sa.Column("reverses", sa.UUID),
+    sa.Column("made_by", sa.UUID),
+    *(sa.Index(f"ledger_by_{each}", each) for each in ("entry_id", "giver", "taker", "task_id", "reverses")),
+)
+
+_ALONE = "SELECT pg_advisory_xact_lock(20120602)"
+# `posting` has each transfer twice: as it is for its giver, and for its taker.
+_BALANCES = """
+SELECT holder, fund, task_id, sum(amount_fen)::bigint FROM posting WHERE holder = ANY(%(holders)s)
+AND position < ALL(SELECT position FROM ledger WHERE entry_id = %(before)s) GROUP BY 1, 2, 3
+"""
+_ABOUT = "WHERE %(id)s IN (entry_id, reverses, task_id) ORDER BY position"
+
+
+class Ledger(TableJournal[Transfer], table=ledger):
+    """The ledger as a command sees it, with the entries of the commands before it."""
+
+    def hold(self) -> None:
+        """Let one transaction at a time move money, tasks or communities."""
+        direct.execute(self.connection, _ALONE, {})
+
+    def balances(self, holders: Iterable[str]) -> Balances:
+        """Return the balances of these holders."""
+        wanted = set(holders)
+        now = after(balances_of(self.connection, wanted), (*self._kept, *self._staged))
+        return Balances({account: balance for account, balance in now.items() if account.holder in wanted})
+
+    def about(self, key: UUID) -> list[Transfer]:
+        """Return the transfers of an entry with those that reverse it, or those of a task."""
+        unwritten = (*self._kept, *self._staged)
+        new = (each for each in unwritten if key in (each.entry_id, each.reverses, each.task_id))
+        return [*about(self.connection, key), *new]
+
+    def arrived_fen(self, task_id: UUID) -> int:
+        """Return how much has arrived for a task."""
+        arrivals = (each for each in self.about(task_id) if each.kind is EntryKind.ARRIVAL)
+        return sum(-each.amount_fen if each.reverses else each.amount_fen for each in arrivals)
+
+
+def balances_of(connection: Connection, holders: Iterable[str], *, before: UUID | None = None) -> Balances:
+    """Return the stored balances of these holders, or those `before` an entry if it exists."""
+    rows = direct.rows(connection, _BALANCES, {"holders": list(holders), "before": before})
+    return Balances(
+        {Account(holder, Fund(fund), task_id): balance for holder, fund, task_id, balance in rows}
+    )
+
+
+def about(connection: Connection, key: UUID | None) -> list[Transfer]:
+    """Return the stored transfers of an entry with those that reverse it, or those of a task."""
+    return [] if key is None else Ledger.read(connection, _ABOUT, {"id": key})

@@ -1,0 +1,58 @@
+"""财随事走: the transfers of a reorganisation. Pure."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+
+from contracts.governance.views.funds import EntryKind, Fund
+from contracts.registry.events import ReorganisationInForce
+from services.governance.ledger.ledger import BUDGET, Account, Transfer, after, divided
+
+
+def transfers_of(
+    event: ReorganisationInForce, balances: Mapping[Account, int], *, undone: Sequence[Transfer] = ()
+) -> list[Transfer]:
+    """Return the transfers after which no unit that ends holds anything.
+
+    The `undone` transfers of an earlier reorganisation go back first, as far as the money is still there.
+    """
+    back = list(_back(event, balances, undone))
+    left, ended = after(balances, back), {each.community: each.heir for each in event.ended}
+    parts = defaultdict[str, dict[str, int]](dict)
+    for share in event.shares:
+        if event.undoes is None or share.giver in ended:
+            parts[share.giver][share.taker] = share.parts
+    shared = []
+    for account in sorted(left, key=str):
+        # The money of a task stays with the task, which goes to the heir.
+        heir = {ended[account.holder]: 1} if account.holder in ended else {}
+        takers = heir if account.fund is Fund.TASK else parts[account.holder] or heir
+        for taker, amount in divided(left[account], takers).items():
+            shared.append(_transfer(event, account, taker, amount))
+    return [each for each in (*back, *shared) if each.amount_fen and each.giver != each.taker]
+
+
+def _back(
+    event: ReorganisationInForce, balances: Mapping[Account, int], undone: Sequence[Transfer]
+) -> Iterator[Transfer]:
+    ended = {each.community for each in event.ended}
+    for account in sorted({Account(each.taker, each.fund) for each in undone if each.fund in BUDGET}):
+        given = defaultdict[str, int](int)
+        for each in undone:
+            if (each.taker, each.fund) == account[:2] and each.giver not in ended:
+                given[each.giver] += each.amount_fen
+        amount = min(sum(given.values()), balances.get(account, 0))
+        for giver, part in divided(amount, given).items():
+            yield _transfer(event, account, giver, part)
+
+
+def _transfer(event: ReorganisationInForce, account: Account, taker: str, amount_fen: int) -> Transfer:
+    return Transfer(
+        entry_id=event.reorganisation_id,
+        day=event.on,
+        kind=EntryKind.REORGANISATION,
+        giver=account.holder,
+        taker=taker,
+        fund=account.fund,
+        task_id=account.task_id,
+        amount_fen=amount_fen,
+    )

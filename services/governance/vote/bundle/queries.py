@@ -1,0 +1,60 @@
+"""Who is given a vote's bundle: the public once the result is published, of open ballots its electors."""
+
+from sqlalchemy import Connection
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.processing.queries import answer_in_context
+from chassis.refusal import Forbidden, NotFound
+from contracts.governance.queries import GetBundle, GetBundlePart
+from contracts.governance.views.votes import Audience, BundlePart, BundleView
+from contracts.vocabulary import Role
+from services.governance.authority import account_of
+from services.governance.vote import reads
+from services.governance.vote.bundle import repository
+from services.governance.vote.errors import UnknownVote
+from services.governance.vote.lifecycle import State
+from services.governance.vote.vote import Vote
+
+_EVERYWHERE = (Role.DISPATCHER, Role.INSPECTOR)
+
+
+def bundle(database: Database, context: Context, query: GetBundle) -> BundleView:
+    """Return what a vote's bundle is. Raises: UnknownVote, Forbidden, NotFound until it is published."""
+    with database.reading() as connection:
+        return _shown(connection, context, query)
+
+
+def part(database: Database, context: Context, query: GetBundlePart) -> BundlePart:
+    """Return a part of a bundle's file. Raises: UnknownVote, Forbidden, NotFound."""
+    with database.reading() as connection:
+        _shown(connection, context, query)
+        content = repository.part(connection, query.vote_id, query.audience, query.number)
+    if content is None:
+        raise NotFound
+    return BundlePart(content=content)
+
+
+def _shown(connection: Connection, context: Context, query: GetBundle | GetBundlePart) -> BundleView:
+    vote = reads.vote(connection, query.vote_id)
+    if vote is None:
+        raise UnknownVote
+    if query.audience is Audience.ELECTORS and not _may_see(connection, context.required(), vote):
+        raise Forbidden("only its electors can see the ballots of an open vote")
+    published = vote.published_at is not None or vote.state is State.FAILED_QUORUM
+    found = repository.view(connection, vote.id, query.audience) if published else None
+    if found is None:
+        raise NotFound("there is no bundle yet")
+    return found
+
+
+def _may_see(connection: Connection, principal: Principal, vote: Vote) -> bool:
+    account = account_of(principal)
+    at_home = principal.scope.get("community") == vote.community and principal.has(Role.COMMITTEE)
+    if at_home or principal.has(*_EVERYWHERE):
+        return True
+    return bool(reads.entitlements(connection, vote.id, of=account))
+
+
+QUERIES = (answer_in_context(GetBundle, bundle), answer_in_context(GetBundlePart, part))

@@ -1,0 +1,76 @@
+"""The timer that makes and signs the bundle of each count."""
+
+from collections.abc import Sequence
+from uuid import UUID
+
+import structlog
+
+from chassis.context import Context
+from chassis.crypto.signing import SigningKey
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.principal import the_system
+from chassis.processing.faults import is_infrastructure_error
+from contracts.envelope import uuid7
+from contracts.governance.views.votes import EarlierCount, VoteCorrection
+from services.governance.roll.repository import Entries
+from services.governance.vote import corrections, reads
+from services.governance.vote.ballot import Ballot
+from services.governance.vote.ballots import ballots_of
+from services.governance.vote.bundle import repository
+from services.governance.vote.bundle.content import File, closed, files
+from services.governance.vote.bundle.format import bundle, in_order, root_of
+from services.governance.vote.persistence import roll_of
+from services.governance.vote.repository import Votes
+from services.governance.vote.vote import Vote
+
+log = structlog.get_logger()
+
+
+def sign_all(database: Database, key: SigningKey) -> int:
+    """Make the bundle of every count that has none, each in a transaction of its own; return how many.
+
+    One that cannot be made, because somebody has changed ballots, does not hold up the others.
+    """
+    with database.reading() as connection:
+        waiting = repository.unsigned(connection)
+    return sum(_signed(database, key, vote_id) for vote_id in waiting)
+
+
+def _signed(database: Database, key: SigningKey, vote_id: UUID) -> bool:
+    try:
+        with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+            vote = uow.store(Votes).get(vote_id)
+            assert vote is not None, "a vote is never removed"
+            repository.keep(uow.connection, _files(vote, uow, key))
+    except Exception as error:
+        if is_infrastructure_error(error):
+            raise
+        log.exception("vote.bundle_failed", vote_id=str(vote_id))
+        return False
+    log.info("vote.bundle_signed", vote_id=str(vote_id))
+    return True
+
+
+def _files(vote: Vote, uow: UnitOfWork, key: SigningKey) -> list[File]:
+    roll, ballots = roll_of(vote, uow), ballots_of(uow.connection, vote)
+    content = closed(
+        vote,
+        roll,
+        uow.store(Entries).all_of(roll.id),
+        ballots,
+        participated=reads.participated(uow.connection, vote.id),
+        corrections=_corrections(vote, ballots, uow),
+    )
+    return files(vote, bundle(content, district=key.district, key=key.public, sign=key.sign))
+
+
+def _corrections(vote: Vote, ballots: Sequence[Ballot], uow: UnitOfWork) -> tuple[VoteCorrection, ...]:
+    """Return what was corrected, with other ballots than were signed before even if nobody decided that."""
+    found, before = corrections.of_vote(uow.connection, vote.id), repository.signed(uow.connection, vote.id)
+    known = {each.count.counted_at for each in found if each.count is not None}
+    if before is None or before.counted_at in known or root_of(in_order(ballots)) == before.ballots_root:
+        return found
+    replaced = EarlierCount(counted_at=before.counted_at, digest=before.digest)
+    uow.store(corrections.Corrections).append(corrections.Correction(vote_id=vote.id, count=replaced))
+    return (*found, VoteCorrection(count=replaced))

@@ -1,0 +1,1 @@
+"""Lists of cases: their filters, their SQL and their counts."""

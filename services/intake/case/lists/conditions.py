@@ -1,0 +1,286 @@
+"""The conditions of a list in SQL: on the case `c`, and on the words `w` that lead to it."""
+
+from collections.abc import Iterator
+from datetime import datetime
+from typing import Any, NamedTuple
+
+import msgspec
+
+from contracts.intake.views.cases import PageOrder
+from services.intake.case import guards
+from services.intake.case.authority import Visibility, own_part
+from services.intake.case.case import WRONGDOING
+from services.intake.case.cursor import Cursor
+from services.intake.case.lifecycle import STILL_OPEN, State
+from services.intake.case.lists.filters import Filters
+from services.intake.case.masking import INDEXED_NUMBER
+from services.intake.case.search.tags import tag
+from services.intake.case.search.terms import CONFIDENTIAL, SET_ASIDE, Sought, in_numbers, place_key
+
+# What is due first, as `waiting.due_of` says it; `wait` is the limit of the case's present state.
+BY_DUE = """(
+    NOT c.danger,
+    coalesce(CASE WHEN c.state = ANY(%(due_by_department)s) THEN c.due_at ELSE wait.due_at END, 'infinity'),
+    c.reported_at, c.case_id
+)"""
+_BEHIND_DUE = """(
+    NOT %(behind_danger)s::boolean, coalesce(%(behind_due)s::timestamptz, 'infinity'),
+    %(behind_at)s, %(behind_id)s
+)"""
+_UNFINISHED = "c.closed_at IS NULL AND c.aside_at IS NULL"
+# What the life cycle's table asks of a case that the archivist archives.
+_ARCHIVABLE = "(c.closure = ANY(%(settled)s) OR c.closed_at <= cell_now() - %(resting)s)"
+# The latest colleague to whom a case was handed over has it, until it is archived or set aside.
+_HANDED = """c.case_id = ANY(ARRAY(
+    SELECT n.case_id FROM case_note AS n WHERE n."to" = %(handed_to)s AND NOT EXISTS (
+        SELECT FROM case_note AS later
+        WHERE later.case_id = n.case_id AND later."to" IS NOT NULL AND later.at > n.at
+    )
+)) AND c.archived_at IS NULL AND c.aside_at IS NULL"""
+_EVER_IN = "(%(ever_in)s IN (c.community, c.grid) OR c.former_places ? %(ever_in)s)"
+# As `Case.confidential` says it.
+IS_CONFIDENTIAL = f"(c.confidential_by IS NOT NULL OR c.category IS NOT DISTINCT FROM '{WRONGDOING}')"
+_TO_REDACT = f"{IS_CONFIDENTIAL} AND c.redaction IS NULL AND c.lead IS NOT NULL AND {_UNFINISHED}"
+# What the caller may read of a text or an address, as in `disclosure.py`: a match would give the rest away.
+_READABLE = """CASE
+    WHEN w.keys && %(own_tags)s THEN w.{column}
+    WHEN NOT ({as_staff} OR {as_department}) THEN ''
+    WHEN w.keys && %(confidential_tags)s THEN {redacted}
+    WHEN {as_staff} THEN w.{column}
+    ELSE regexp_replace(w.{column}, %(indexed_number)s, ' ', 'g')
+END"""
+_FILTERED = ("state", "community", "grid", "category", "lead")
+_PERIOD = {"since": ">=", "until": "<"}
+_TAGGED = ("community", "grid", "category", "lead")
+# The column, and the key, that says whose a case is, by its name in `Visibility`.
+_WHOSE = {"community": "community", "reporter_id": "reporter_id", "department": "lead"}
+_SUPPORTED = "ARRAY(SELECT case_id FROM case_supporter WHERE account_id = %(visibility_reporter_id)s)"
+
+
+class _Named(NamedTuple):
+    """A relation that gives visibility: its parameter, its column and the value."""
+
+    name: str
+    column: str
+    value: Any
+
+
+class Listing(msgspec.Struct, frozen=True, kw_only=True):
+    """A list: whose cases, which of them, from which end; `places`: whose addresses are searched too."""
+
+    visibility: Visibility
+    places: Visibility
+    filters: Filters
+    order: PageOrder
+
+    @property
+    def seen(self) -> Visibility:
+        """Whose cases are listed: of what is seen only one's own, where that is asked."""
+        return own_part(self.visibility) if self.filters.mine else self.visibility
+
+    @property
+    def narrow(self) -> bool:
+        """Whether it is the list of a grid or of one reporter, of which even common words find few."""
+        seen = self.seen
+        wide = seen.district or seen.community is not None or seen.department is not None
+        return self.filters.grid is not None or not wide
+
+    @property
+    def short(self) -> bool:
+        """Whether it is a list of open or of lately closed cases, of which only the nearest are many."""
+        state = self.filters.state
+        return self.filters.unfinished or state in STILL_OPEN or state is State.CLOSED
+
+    @property
+    def sought(self) -> Sought:
+        """What is looked for, in a search."""
+        assert self.filters.sought is not None, "only a search looks for words"
+        return self.filters.sought
+
+
+def whose(listing: Listing) -> list[str]:
+    """Return the relations of which any gives visibility of a case."""
+    visibility = listing.seen
+    relations = _relations(visibility, "visibility")
+    if not visibility.district and visibility.reporter_id is not None:
+        relations.append(f"c.case_id = ANY({_SUPPORTED})")
+    return relations
+
+
+def passing(listing: Listing, behind: Cursor | None) -> str:
+    """Return what a case must be like, and that it lies behind a place in the list."""
+    terms = [f"c.{name} = %(filter_{name})s" for name in _filled(listing.filters)]
+    terms += [f"c.reported_at {_PERIOD[name]} %(filter_{name})s" for name in _period(listing.filters)]
+    if (state := listing.filters.state) is not None:
+        terms.append(_index_of(state))
+    # What was handed over is never much, and its new owner has it until it is archived.
+    if listing.filters.unfinished or (listing.order is PageOrder.DUE and listing.filters.handed_to is None):
+        terms.append(_UNFINISHED)
+    if listing.filters.archivable:
+        terms += ["c.state = 'closed'", _index_of(State.CLOSED), _ARCHIVABLE]
+    if listing.filters.handed_to is not None:
+        terms.append(_HANDED)
+    if listing.filters.ever_in is not None:
+        terms.append(_EVER_IN)
+    if listing.filters.confidential is not None:
+        terms.append(IS_CONFIDENTIAL if listing.filters.confidential else f"NOT {IS_CONFIDENTIAL}")
+    if listing.filters.to_redact:
+        terms.append(_TO_REDACT)
+    if behind is not None:
+        terms.append(beyond("c", listing))
+    return " AND ".join(terms) or "true"
+
+
+def beyond(table: str, listing: Listing) -> str:
+    """Return that something lies behind a place in the list."""
+    if listing.order is PageOrder.DUE:
+        return f"{BY_DUE} > {_BEHIND_DUE}"
+    further = ">" if listing.order is PageOrder.OLDEST else "<"
+    return f"({table}.reported_at, {table}.case_id) {further} (%(behind_at)s, %(behind_id)s)"
+
+
+def held(listing: Listing) -> str:
+    """Return that every word stands in the case: in its text, its number, or an address that may be known."""
+    known = "true" if listing.places.district else "w.keys && %(places)s"
+    text = _readable(listing.visibility, "text", redacted="w.redacted")
+    address = _readable(listing.visibility, "address", redacted="''")
+    terms = []
+    for number, word in enumerate(listing.sought.words):
+        where = [f"strpos({text}, %(word_{number})s) > 0"]
+        if in_numbers(word):
+            where.append(f"strpos(w.number, %(word_{number})s) > 0")
+        where.append(f"(strpos({address}, %(word_{number})s) > 0 AND {known})")
+        terms.append(f"({' OR '.join(where)})")
+    return " AND ".join(terms)
+
+
+def _readable(visibility: Visibility, column: str, *, redacted: str) -> str:
+    if visibility.confidential:
+        return f"w.{column}"
+    # A department's own search has its cases alone, also those that it co-handles.
+    handles_all = visibility.department is not None and visibility.reporter_id is None
+    return _READABLE.format(
+        column=column,
+        redacted=redacted,
+        as_staff="true" if visibility.district else "w.keys && %(staff_tags)s",
+        as_department="true" if handles_all else "w.keys && %(department_tags)s",
+    )
+
+
+def _readable_given(visibility: Visibility) -> dict[str, Any]:
+    def tags(*columns: str) -> list[str]:
+        return [tag(each.column, each.value) for each in _named(visibility) if each.column in columns]
+
+    return {
+        "own_tags": tags("reporter_id"),
+        "staff_tags": tags("community", "grid"),
+        "department_tags": tags("lead"),
+        "confidential_tags": [CONFIDENTIAL, tag("category", WRONGDOING)],
+        "indexed_number": INDEXED_NUMBER,
+    }
+
+
+def keyed(listing: Listing, *, within: bool) -> str:
+    """Return which keys lead to the cases: those of their text, or of an address that may be known.
+
+    `within` a stretch of the list, or from end to end.
+    """
+    always = [
+        *(["w.keys && %(stretch)s"] if within else []),
+        *(["w.keys @> %(tags)s"] if _tags_of(listing.filters) else []),
+    ]
+    said = [*always, "w.keys @> %(keys)s"]
+    there = [*always, *(f"w.keys && %(key_{number})s" for number in range(len(listing.sought.keys)))]
+    if not listing.places.district:
+        there.append("w.keys && %(places)s")
+    ways = [there, *([*said, *whose] for whose in _beside_known_places(listing))]
+    return " OR ".join(f"({' AND '.join(way)})" for way in ways)
+
+
+def place(behind: Cursor | None) -> dict[str, Any]:
+    """Return the parameters of a place in the list."""
+    if behind is None:
+        return {}
+    return {
+        "behind_at": behind.reported_at,
+        "behind_id": behind.case_id,
+        "behind_danger": behind.danger,
+        "behind_due": behind.due_at,
+    }
+
+
+def _beside_known_places(listing: Listing) -> Iterator[list[str]]:
+    """Yield whose texts are searched beside those of which the place is known."""
+    if listing.seen.district:
+        if not listing.places.district:
+            yield []
+        return
+    if listing.seen.reporter_id is not None:
+        yield [f"w.case_id = ANY({_SUPPORTED})"]
+    if not set(_tags(listing.seen)) <= set(_tags(listing.places)):
+        yield ["w.keys && %(visibility)s"]
+
+
+def given(listing: Listing) -> dict[str, Any]:
+    """Return the parameters of everything else."""
+    filters, visibility = listing.filters, listing.seen
+    parameters: dict[str, Any] = {f"filter_{name}": value for name, value in _filled(filters).items()}
+    parameters |= {f"filter_{name}": value for name, value in _period(filters).items()}
+    parameters |= {f"visibility_{each.name}": each.value for each in _named(visibility)}
+    parameters |= {f"place_{each.name}": each.value for each in _named(listing.places)}
+    if filters.archivable:
+        parameters |= {"settled": sorted(guards.NOTHING_TO_ADD), "resting": guards.REOPENING_PERIOD}
+    if filters.handed_to is not None:
+        parameters |= {"handed_to": filters.handed_to}
+    if filters.ever_in is not None:
+        parameters |= {"ever_in": filters.ever_in}
+    if (sought := filters.sought) is not None:
+        parameters |= {f"word_{number}": word for number, word in enumerate(sought.words)}
+        parameters |= {f"key_{number}": [key, place_key(key)] for number, key in enumerate(sought.keys)}
+        parameters |= {"keys": list(sought.keys), "tags": _tags_of(filters)}
+        parameters |= {"visibility": _tags(visibility), "places": _tags(listing.places)}
+        parameters |= _readable_given(listing.visibility)
+    return parameters
+
+
+def _index_of(state: State) -> str:
+    """Return what says nothing new, but lets the index of a state's few cases be used."""
+    if state in STILL_OPEN:
+        return _UNFINISHED
+    if state in SET_ASIDE:
+        return "c.aside_at IS NOT NULL"
+    return f"c.closed_at IS NOT NULL AND c.archived_at IS {'NULL' if state is State.CLOSED else 'NOT NULL'}"
+
+
+def _relations(visibility: Visibility, prefix: str) -> list[str]:
+    if visibility.district:
+        return ["true"]
+    return [f"c.{each.column} = %({prefix}_{each.name})s" for each in _named(visibility)] or ["false"]
+
+
+def _named(visibility: Visibility) -> list[_Named]:
+    """Return whose cases are seen; each grid is a relation of its own, with its own stretch of the index."""
+    named = [_Named(name, column, getattr(visibility, name)) for name, column in _WHOSE.items()]
+    grids = [_Named(f"grid_{number}", "grid", code) for number, code in enumerate(visibility.grids)]
+    ended = [_Named(f"ended_{number}", "community", code) for number, code in enumerate(visibility.inherited)]
+    return [each for each in (*named, *grids, *ended) if each.value is not None]
+
+
+def _tags(visibility: Visibility) -> list[str]:
+    return [tag(each.column, each.value) for each in _named(visibility)]
+
+
+def _filled(filters: Filters) -> dict[str, Any]:
+    filled = {name: getattr(filters, name) for name in _FILTERED}
+    return {name: value for name, value in filled.items() if value is not None}
+
+
+def _period(filters: Filters) -> dict[str, datetime]:
+    limits = {name: getattr(filters, name) for name in _PERIOD}
+    return {name: limit for name, limit in limits.items() if limit is not None}
+
+
+def _tags_of(filters: Filters) -> list[str]:
+    filled = _filled(filters)
+    tagged = [tag(name, value) for name, value in filled.items() if name in _TAGGED]
+    return [*tagged, tag("state", filters.state)] if filters.state in SET_ASIDE else tagged

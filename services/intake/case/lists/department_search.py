@@ -1,0 +1,54 @@
+"""Finding a department's cases by words, for its list of work orders."""
+
+from uuid import UUID
+
+import msgspec
+from sqlalchemy import Connection
+
+from chassis.data import direct
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.refusal import Forbidden
+from contracts.intake.queries import FindHandledCases
+from contracts.intake.views.cases import HandledCases, PageOrder
+from services.intake.case.authority import Visibility, department_of
+from services.intake.case.lists import conditions as terms
+from services.intake.case.lists import reads
+from services.intake.case.lists.conditions import Listing
+from services.intake.case.lists.filters import Filters
+from services.intake.case.search import terms as search
+
+MOST = 1_000
+
+# The condition on the empty list is that of the index, which has the few cases with co-handlers.
+_CO_HANDLED = """
+SELECT c.case_id FROM cases AS c JOIN case_words AS w ON w.case_id = c.case_id
+WHERE c.co_handlers <> '[]' AND c.co_handlers ? %(department)s AND {passing} AND {held}
+ORDER BY c.reported_at DESC, c.case_id DESC LIMIT %(limit)s
+"""
+
+
+def handled_cases(database: Database, principal: Principal, query: FindHandledCases) -> HandledCases:
+    """Return the newest cases with these words that a department leads, and those that it co-handles.
+
+    Raises: Forbidden for others than departments, Invalid for what is no search.
+    """
+    department = department_of(principal)
+    if department is None:
+        raise Forbidden
+    own = Visibility(district=False, community=None, grids=(), reporter_id=None, department=department)
+    filters = Filters(sought=search.sought(query.q), unfinished=query.unfinished)
+    # Who handles a case may know its address.
+    led = Listing(visibility=own, places=own, filters=filters, order=PageOrder.NEWEST)
+    with database.reading() as connection:
+        lines = reads.lines(connection, led, behind=None, limit=MOST)
+        co_handled = _co_handled(connection, led, department)
+    return HandledCases(case_ids=(*(line.summary.case_id for line in lines), *co_handled))
+
+
+def _co_handled(connection: Connection, led: Listing, department: str) -> list[UUID]:
+    everywhere = msgspec.structs.replace(led.places, district=True, department=None)
+    listing = msgspec.structs.replace(led, places=everywhere)
+    sql = _CO_HANDLED.format(passing=terms.passing(listing, None), held=terms.held(listing))
+    given = {**terms.given(listing), "department": department, "limit": MOST}
+    return [row[0] for row in direct.rows(connection, sql, given, prepare=False)]

@@ -1,0 +1,61 @@
+"""What somebody has reported and joined, for that person."""
+
+from datetime import datetime
+from typing import NamedTuple
+from uuid import UUID
+
+from chassis.cursors import Cursors
+from chassis.data import direct
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from contracts.intake.queries import ListOwnReports
+from contracts.intake.views.cases import JoinedReport, OwnReport, OwnReports
+from services.intake.case.authority import own_account
+from services.intake.case.case import Case, Stage
+from services.intake.case.lists.conditions import IS_CONFIDENTIAL
+from services.intake.case.repository import CaseStore
+
+_PAGE = 100
+_REPORTED = """
+WHERE reporter_id = %(account)s
+AND (%(reported_at)s::timestamptz IS NULL OR (reported_at, case_id) < (%(reported_at)s, %(case_id)s))
+ORDER BY reported_at DESC, case_id DESC LIMIT %(limit)s
+"""
+_JOINED = f"""
+SELECT s.case_id, joined.number, s.since, s.from_case <> s.case_id AND {IS_CONFIDENTIAL} AS confidential
+FROM case_supporter AS s JOIN cases AS joined USING (case_id) JOIN cases AS c ON c.case_id = s.from_case
+WHERE s.account_id = %(account)s ORDER BY s.since DESC, s.case_id
+"""  # noqa: S608 - our own words
+
+
+class _Cursor(NamedTuple):
+    reported_at: datetime
+    case_id: UUID
+
+
+_CURSORS = Cursors(_Cursor)
+_ALIKE = tuple(name for name in OwnReport.__struct_fields__ if name != "files")
+
+
+def own_reports(database: Database, principal: Principal, query: ListOwnReports) -> OwnReports:
+    """Return a page of the caller's reports. Raises: Forbidden, MalformedCursor."""
+    account, behind = own_account(principal), _CURSORS.decode(query.cursor)
+    reported_at, case_id = behind or (None, None)
+    given = {"account": account, "reported_at": reported_at, "case_id": case_id, "limit": _PAGE + 1}
+    with database.reading() as connection:
+        found = CaseStore.read(connection, _REPORTED, given)
+        joined = (
+            direct.values(connection, JoinedReport, _JOINED, {"account": account}) if behind is None else ()
+        )
+    cases, further = _CURSORS.page(found, _PAGE, lambda last: _Cursor(last.reported_at, last.case_id))
+    return OwnReports(items=tuple(map(_view, cases)), joined=tuple(joined), next_cursor=further)
+
+
+def _view(case: Case) -> OwnReport:
+    shown = {name: getattr(case, name) for name in _ALIKE}
+    files = (each.media_id for each in case.documents if each.stage is Stage.REPORT)
+    return OwnReport(**shown, files=tuple(files))
+
+
+QUERIES = (answer(ListOwnReports, own_reports),)

@@ -1,0 +1,1 @@
+"""Search in Chinese: the terms and tags of a case, and the similarity of two reports. Pure."""

@@ -1,0 +1,1 @@
+"""The steps of a case. Each returns the new case and its events. Pure."""

@@ -1,0 +1,267 @@
+"""上报: new cases. Pure: time, reference data and numbers are passed in."""
+
+from datetime import datetime
+from typing import NamedTuple
+from uuid import UUID
+
+import msgspec
+
+from chassis.lifecycle import Trigger
+from chassis.principal import Principal
+from chassis.refusal import Invalid
+from contracts.governance.events import ResolutionCertified
+from contracts.intake.commands.cases import ReportCase, SettleOnSpot
+from contracts.intake.events import Closure
+from contracts.intake.views.cases import Channel
+from contracts.intake.views.danger import DangerStatus
+from contracts.registry.events import WatchEscalated
+from contracts.vocabulary import Evidence
+from services.intake.case import validation
+from services.intake.case.authority import AccessScope, acting, own_account
+from services.intake.case.case import (
+    WRONGDOING,
+    Case,
+    Decided,
+    Mover,
+    Stage,
+    advance,
+    followed_by,
+    with_documents,
+)
+from services.intake.case.guards import Facts
+from services.intake.case.lifecycle import By, Row, State, Step, roles_of, transition
+from services.intake.case.steps import danger
+from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
+from services.intake.reference.values import Category, Grid
+
+_TEXT = "text"
+_FOR_OTHERS = frozenset({By.HOTLINE, By.CLERK})
+# The text of the resolution stays in governance; the case refers to it.
+_CERTIFIED = (
+    "会议决议交办：决议 {resolution_id} 中须由部门办理的事项，具体内容见决议。 "
+    "Work assigned by a meeting; see resolution {resolution_id} for the details."
+)
+WATCH_CATEGORY = "0890"
+# The address stays in registry, which shows it beside the case until the person is found.
+_NO_SIGN = (
+    "邻里守望：一位居民过了约定时间两小时仍未报平安，请立即上门。 "
+    "Neighbour watch: no sign of a resident two hours after the agreed time. Please go there now."
+)
+
+
+class ReportContext(NamedTuple):
+    """The number of a new case, and the grid and category that its report names.
+
+    If `recognised`, the words of the report speak of a danger to life.
+    """
+
+    number: str = ""
+    grid: Grid | None = None
+    category: Category | None = None
+    recognised: bool = False
+
+
+def report(asked: ReportCase, principal: Principal, named: ReportContext, *, now: datetime) -> Decided:
+    """上报, and 分类 by rule where the reporter names the category.
+
+    A danger to life or a confidential report is first read by a dispatcher, unless the category is urgent.
+    """
+    is_confidential = asked.confidential is True or asked.category == WRONGDOING
+    by = acting(principal, roles_of(Step.REPORT, None), _place_of(named.grid))
+    if asked.channel is Channel.MEETING:
+        raise Invalid(field="channel")
+    evidence = validation.checked_evidence(asked.evidence)
+    category = named.category
+    facts = Facts(
+        by=by,
+        now=now,
+        grid=named.grid,
+        place_named=bool(asked.grid_code or asked.building),
+        occurred_at=validation.checked_instant(asked.occurred_at, "occurred_at", now=now),
+        text=validation.cleaned(asked.text, _TEXT),
+        danger=asked.danger is True or named.recognised,
+        evidence=evidence,
+        kind=None if category is None else category.kind,
+        urgency=None if category is None else category.urgency,
+    )
+    row = transition(None, Step.REPORT, facts)
+    reporter_id = None if asked.anonymous else _reporter(asked, principal, by)
+    case = _new_case(asked, named, channel=asked.channel, by=by, reporter_id=reporter_id, now=now)
+    if is_confidential:
+        case = msgspec.structs.replace(case, confidential_by=By.REPORTER)
+    case = danger.of_report(case, ticked=asked.danger is True, recognised=named.recognised, now=now)
+    named_by_reporter = {} if category is None else {"category": category.code}
+    detail = {"channel": case.channel, **named_by_reporter}
+    account = None if asked.anonymous else own_account(principal)
+    decided = begun(case, row, account=account, evidence=evidence, detail=detail, now=now)
+    if asked.category is None or waits_for_dispatcher(case) or (case.danger and category is None):
+        return decided
+    return followed_by(decided, lambda reported: classify_by_rule(reported, category, now=now))
+
+
+def _reporter(asked: ReportCase, principal: Principal, by: By) -> UUID:
+    """Return the caller for whom the hotline or a clerk reports, else whoever reports. Raises: Invalid."""
+    account = own_account(principal)
+    if not asked.caller:
+        return account
+    if by not in _FOR_OTHERS:
+        raise Invalid(field="caller")
+    return asked.caller
+
+
+def settle_on_spot(
+    asked: SettleOnSpot, principal: Principal, named: ReportContext, *, now: datetime
+) -> Decided:
+    """当场解决: reported and closed in one step by the grid worker, as the resident confirms."""
+    by = acting(principal, roles_of(Step.SETTLE_ON_SPOT, None), _place_of(named.grid))
+    before, after = validation.checked_evidence(asked.before), validation.checked_evidence(asked.after)
+    evidence = validation.checked_evidence((*before, *after))
+    facts = Facts(
+        by=by,
+        now=now,
+        grid=named.grid,
+        category=named.category,
+        occurred_at=validation.checked_instant(asked.occurred_at, "occurred_at", now=now),
+        text=validation.cleaned(asked.text, _TEXT),
+        kind=None if named.category is None else named.category.kind,
+        before=before,
+        evidence=after,
+        confirmed=asked.confirmed,
+    )
+    row = transition(None, Step.SETTLE_ON_SPOT, facts)
+    account = own_account(principal)
+    case = _new_case(asked, named, channel=Channel.APP, by=by, reporter_id=account, now=now)
+    shown = with_documents(case, before, Stage.REPORT) + with_documents(case, after, Stage.RESULT)
+    return advance(
+        case,
+        row,
+        Mover(by, now, account),
+        changes={"documents": shown, "closure": Closure.SELF, "closed_at": now},
+        detail={"category": asked.category, "channel": case.channel},
+        event_fields={
+            "closure": Closure.SELF,
+            "channel": case.channel,
+            "reported_by": by,
+            "occurred_at": case.occurred_at,
+            "evidence": evidence,
+        },
+    )
+
+
+def certified(fact: ResolutionCertified, named: ReportContext, *, now: datetime) -> Decided:
+    """Make a case of what a meeting's resolution names, and classify it by rule."""
+    row = transition(None, Step.RESOLUTION_CERTIFIED, Facts(by=By.GOVERNANCE, now=now), kind=Trigger.FACT)
+    assert row is not None, "the case does not exist yet"
+    asked = ReportCase(
+        command_id=fact.resolution_id,
+        case_id=fact.case_id,
+        grid=fact.grid,
+        text=_CERTIFIED.format(resolution_id=fact.resolution_id),
+        occurred_at=fact.at,
+        channel=Channel.MEETING,
+    )
+    case = _new_case(
+        asked, named, channel=asked.channel, by=By.GOVERNANCE, reporter_id=fact.owner_id, now=now
+    )
+    detail = {
+        "resolution_id": str(fact.resolution_id),
+        "meeting_id": str(fact.meeting_id),
+        "category": fact.category,
+    }
+    decided = begun(case, row, account=fact.owner_id, evidence=(), detail=detail, now=now)
+    return followed_by(decided, lambda reported: classify_by_rule(reported, named.category, now=now))
+
+
+def of_watch(fact: WatchEscalated, named: ReportContext, *, now: datetime) -> Decided:
+    """Make a case of a watch without a sign. If its category was closed, a dispatcher reads it."""
+    asked = ReportCase(
+        command_id=fact.case_id,
+        case_id=fact.case_id,
+        text=_NO_SIGN,
+        occurred_at=min(fact.at, now),
+        channel=Channel.DOOR,
+    )
+    facts = Facts(
+        by=By.SYSTEM,
+        now=now,
+        grid=named.grid,
+        place_named=True,
+        occurred_at=asked.occurred_at,
+        text=asked.text,
+    )
+    row = transition(None, Step.REPORT, facts)
+    case = _new_case(asked, named, channel=asked.channel, by=By.SYSTEM, reporter_id=None, now=now)
+    detail = {"channel": case.channel, **({} if case.category is None else {"category": case.category})}
+    alerted = msgspec.structs.replace(case, danger=True, danger_status=DangerStatus.ALERTED)
+    decided = begun(alerted, row, account=None, evidence=(), detail=detail, now=now)
+    if named.category is None:
+        return decided
+    return followed_by(decided, lambda reported: classify_by_rule(reported, named.category, now=now))
+
+
+def _place_of(grid: Grid | None) -> AccessScope:
+    if grid is None:
+        return AccessScope(grid=None, community=None)
+    return AccessScope(grid=grid.code, community=grid.community)
+
+
+def _new_case(
+    asked: ReportCase | SettleOnSpot,
+    named: ReportContext,
+    *,
+    channel: Channel,
+    by: By,
+    reporter_id: UUID | None,
+    now: datetime,
+) -> Case:
+    grid, category = named.grid, named.category
+    assert grid is not None, "a report without a known grid is refused"
+    # Fields of the report that the case has as well are stored unchanged.
+    same = {name: getattr(asked, name) for name in asked.__struct_fields__ if name in Case.__struct_fields__}
+    checked = {
+        "number": named.number,
+        "state": State.REPORTED,
+        "grid": grid.code,
+        "community": grid.community,
+        "text": validation.cleaned(asked.text, _TEXT),
+        "address": validation.checked_address(asked.address),
+        "point": validation.checked_point(asked.point),
+        "occurred_at": validation.checked_instant(asked.occurred_at, "occurred_at", now=now),
+        "channel": channel,
+        "reported_by": by,
+        "reporter_id": reporter_id,
+        "reported_at": now,
+        "updated_at": now,
+        "state_since": now,
+        "danger": False,
+        "category": None if category is None else category.code,
+        "kind": None if category is None else category.kind,
+        "urgency": None if category is None else category.urgency,
+    }
+    return Case(**same | checked)
+
+
+def begun(
+    case: Case,
+    row: Row,
+    *,
+    account: UUID | None,
+    evidence: tuple[Evidence, ...],
+    detail: dict[str, str],
+    now: datetime,
+) -> Decided:
+    """Return a new case with its report."""
+    return advance(
+        case,
+        row,
+        Mover(case.reported_by, now, account),
+        changes={"documents": with_documents(case, evidence, Stage.REPORT)},
+        detail=detail,
+        event_fields={
+            "channel": case.channel,
+            "reported_by": case.reported_by,
+            "suspected": case.danger_status is DangerStatus.SUSPECTED,
+            "occurred_at": case.occurred_at,
+            "evidence": evidence,
+        },
+    )

@@ -1,0 +1,89 @@
+"""分件: a report that names two matters becomes two cases, which know of each other. Pure."""
+
+from datetime import datetime
+from typing import NamedTuple
+
+from chassis.principal import Principal
+from contracts.intake.commands.cases import SplitCase
+from contracts.vocabulary import Evidence
+from services.intake.case import validation
+from services.intake.case.case import Case, CaseId, Decided, Stage, advance, mover_of
+from services.intake.case.guards import Facts
+from services.intake.case.lifecycle import By, State, Step, transition
+from services.intake.case.steps import danger
+from services.intake.case.steps.reporting import begun
+from services.intake.reference.values import Grid
+
+# What both cases have from the one report.
+_SAME = (
+    "community",
+    "grid",
+    "address",
+    "point",
+    "occurred_at",
+    "channel",
+    "reported_by",
+    "reporter_id",
+    "reported_at",
+)
+
+
+class SplitOutcome(NamedTuple):
+    """The case that was there, and the second one."""
+
+    first: Decided
+    second: Decided
+
+
+def split(
+    case: Case,
+    asked: SplitCase,
+    principal: Principal,
+    grid: Grid,
+    number: str,
+    *,
+    recognised: bool = False,
+    now: datetime,
+) -> SplitOutcome:
+    """分件 by the dispatcher; the second case waits to be classified, as if it had been reported apart.
+
+    A danger stays with the first case. The second has one of its own if its words are `recognised`.
+    """
+    mover = mover_of(case, Step.SPLIT, principal, asked.expected_version, now=now)
+    text = validation.cleaned(asked.text, "text")
+    row = transition(case.state, Step.SPLIT, Facts(by=mover.by, now=now, text=text))
+    first = advance(
+        case,
+        row,
+        mover,
+        changes={"split_with": (*case.split_with, asked.second_id)},
+        detail={"other_id": str(asked.second_id), "other": number},
+        event_fields={"other_id": asked.second_id},
+    )
+    return SplitOutcome(
+        first, _reported_apart(case, asked, text, grid, number, recognised=recognised, now=now)
+    )
+
+
+def _reported_apart(
+    case: Case, asked: SplitCase, text: str, grid: Grid, number: str, *, recognised: bool, now: datetime
+) -> Decided:
+    """Return the second case as its reporter would have reported it."""
+    facts = Facts(by=case.reported_by, now=now, grid=grid, occurred_at=case.occurred_at, text=text)
+    row = transition(None, Step.REPORT, facts)
+    new = Case(
+        case_id=CaseId(asked.second_id),
+        number=number,
+        state=State.REPORTED,
+        text=text,
+        updated_at=case.reported_at,
+        state_since=case.reported_at,
+        split_with=(case.case_id,),
+        confidential_by=case.confidential_by or (By.DISPATCHER if case.confidential else None),
+        **{name: getattr(case, name) for name in _SAME},
+    )
+    new = danger.of_report(new, ticked=False, recognised=recognised, now=now)
+    shown = (each for each in case.documents if each.stage is Stage.REPORT)
+    evidence = tuple(Evidence(media_id=each.media_id, sha256=each.sha256, kind=each.kind) for each in shown)
+    detail = {"channel": case.channel.value, "other_id": str(case.case_id), "other": case.number}
+    return begun(new, row, account=None, evidence=evidence, detail=detail, now=case.reported_at)

@@ -1,0 +1,1 @@
+"""Aids for classifying a report: the dispatcher's desk, and possible duplicates."""

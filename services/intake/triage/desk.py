@@ -1,0 +1,153 @@
+"""The triage desk: the reports that wait to be classified, with what helps to decide."""
+
+from datetime import datetime
+from typing import Any, NamedTuple
+from uuid import UUID
+
+import msgspec
+from sqlalchemy import Connection
+
+from chassis.cursors import Cursors
+from chassis.data import direct
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.local_time import local_day
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from chassis.refusal import Forbidden, Invalid
+from contracts.intake.queries import ListCases, ListTriage
+from contracts.intake.views.cases import CaseSummary, PageOrder, TriageItem, TriagePage
+from services.intake.case import reads
+from services.intake.case.authority import places_known_to, visibility_of
+from services.intake.case.case import Case
+from services.intake.case.cursor import Cursor
+from services.intake.case.disclosure import Depth
+from services.intake.case.lifecycle import SIX_STEPS, State, Step, roles_of
+from services.intake.case.lists import conditions as terms
+from services.intake.case.lists import reads as list_reads
+from services.intake.case.lists.filters import asked_for
+from services.intake.case.queries import LIMIT_MAX
+from services.intake.case.repository import WaitStore
+from services.intake.case.time_limits import Wait, due_of
+from services.intake.case.views import excerpt_of
+from services.intake.suggestion.suggesting import suggester_of
+from services.intake.triage.duplicates import alike
+
+_WAITING = """
+SELECT c.case_id FROM cases AS c WHERE {passing} AND (
+    %(behind_id)s::uuid IS NULL
+    OR (NOT c.danger, c.reported_at, c.case_id)
+        > (NOT %(behind_danger)s::boolean, %(behind_at)s, %(behind_id)s)
+) ORDER BY NOT c.danger, c.reported_at, c.case_id LIMIT %(limit)s
+"""
+_ALIKE = tuple(name for name in CaseSummary.__struct_fields__ if hasattr(Case, name))
+
+
+class Place(NamedTuple):
+    """The last report of a page: those with a danger to life come first, then the oldest.
+
+    A list by due time has `due_at`.
+    """
+
+    danger: bool
+    reported_at: datetime
+    case_id: UUID
+    due_at: datetime | None = None
+
+
+CURSORS = Cursors(Place)
+
+
+def list_triage(database: Database, principal: Principal, query: ListTriage) -> TriagePage:
+    """Return a page of the reports that wait to be classified.
+
+    Raises: Forbidden, Invalid, MalformedCursor.
+    """
+    if not principal.has(*roles_of(Step.CLASSIFY, State.REPORTED)):
+        raise Forbidden
+    if not 1 <= query.limit <= LIMIT_MAX:
+        raise Invalid(field="limit")
+    behind = CURSORS.decode(query.cursor)
+    order = _order(query.order, behind)
+    suggester = suggester_of(database)
+    with database.reading() as connection:
+        ids = _waiting(connection, principal, query, order, behind)
+        now, found = cell_now(connection), reads.cases_of(connection, ids)
+        suggester.refresh(connection, local_day(now))
+        waits = WaitStore.find(connection, ids)
+        cases = [found[each] for each in ids if each in found]
+        page, further = CURSORS.page(
+            cases, query.limit, lambda last: _place_of(last, waits.get(last.case_id), order)
+        )
+        similar = alike(connection, page, now=now)
+    items = (
+        _item(case, principal, waits.get(case.case_id))
+        | {
+            "suggestions": suggester.suggestions(case.text, named=case.category),
+            "similar": similar[case.case_id],
+        }
+        for case in page
+    )
+    return TriagePage(items=tuple(TriageItem(**each) for each in items), next_cursor=further)
+
+
+def _order(asked: str | None, behind: Place | None) -> PageOrder:
+    """Return the order of the list; a further page keeps that of the first. Raises: Invalid."""
+    if asked not in (None, PageOrder.OLDEST, PageOrder.DUE):
+        raise Invalid(field="order")
+    if behind is None:
+        return PageOrder(asked or PageOrder.OLDEST)
+    begun = PageOrder.OLDEST if behind.due_at is None else PageOrder.DUE
+    if asked not in (None, begun):
+        raise Invalid(field="order")
+    return begun
+
+
+def _place_of(last: Case, wait: Wait | None, order: PageOrder) -> Place:
+    due_at = wait.due_at if wait is not None and order is PageOrder.DUE else None
+    return Place(last.danger, last.reported_at, last.case_id, due_at)
+
+
+def _waiting(
+    connection: Connection, principal: Principal, query: ListTriage, order: PageOrder, behind: Place | None
+) -> list[UUID]:
+    """Return the ids of a page and one more, in its order."""
+    asked = ListCases(
+        state=State.REPORTED,
+        community=query.community,
+        grid=query.grid,
+        since=query.since,
+        until=query.until,
+    )
+    listing = terms.Listing(
+        visibility=visibility_of(principal),
+        places=places_known_to(principal),
+        filters=asked_for(principal, asked),
+        order=order,
+    )
+    if order is PageOrder.DUE:
+        after = behind and Cursor(behind.reported_at, behind.case_id, order, behind.danger, behind.due_at)
+        found = list_reads.lines(connection, listing, behind=after, limit=query.limit + 1)
+        return [line.summary.case_id for line in found]
+    place = (None, None, None) if behind is None else behind[:3]
+    given = {**terms.given(listing), "limit": query.limit + 1}
+    given |= dict(zip(("behind_danger", "behind_at", "behind_id"), place, strict=True))
+    statement = _WAITING.format(passing=terms.passing(listing, None))
+    return [row[0] for row in direct.rows(connection, statement, given, prepare=False)]
+
+
+def _item(case: Case, principal: Principal, wait: Wait | None) -> dict[str, Any]:
+    """Return what every list shows of a case, and its whole text."""
+    due = due_of(case.state, wait, due_at=case.due_at, provisional=case.due_provisional)
+    return {
+        **{name: getattr(case, name) for name in _ALIKE},
+        **due._asdict(),
+        **msgspec.structs.asdict(excerpt_of(case, Depth(exactly=True))),
+        "text": case.text,
+        "step": SIX_STEPS[case.state],
+        "attempts": len(case.attempts),
+        "mine": case.reporter_id is not None and case.reporter_id == principal.account,
+    }
+
+
+QUERIES = (answer(ListTriage, list_triage),)

@@ -1,0 +1,93 @@
+"""Which open cases may be the same as reports that wait to be classified."""
+
+from collections import defaultdict
+from collections.abc import Iterable
+from datetime import datetime
+from typing import NamedTuple
+from uuid import UUID
+
+from sqlalchemy import Connection
+
+from chassis.data import direct
+from contracts.intake.views.cases import SimilarCase
+from contracts.vocabulary import Point
+from services.distance import square
+from services.intake.case.case import Case
+from services.intake.case.search.similarity import LATELY, NEAR_M, Likely, Sketch, likely
+from services.intake.case.search.terms import pairs_of
+from services.intake.case.views import EXCERPT_CHARACTERS
+
+_MOST = 3
+# Of the same community: its open cases have an index.
+_AROUND = """
+SELECT report.id, c.case_id, c.number, c.category, c.grid, c.longitude_deg, c.latitude_deg, c.text,
+    c.reported_at
+FROM unnest(
+    %(ids)s::uuid[], %(communities)s::text[], %(grids)s::text[],
+    %(wests)s::float8[], %(easts)s::float8[], %(souths)s::float8[], %(norths)s::float8[]
+) AS report (id, community, grid, west, east, south, north)
+CROSS JOIN LATERAL (
+    SELECT * FROM cases
+    WHERE closed_at IS NULL AND aside_at IS NULL AND community = report.community AND reported_at > %(since)s
+    AND case_id <> report.id AND (
+        grid = report.grid
+        OR (longitude_deg BETWEEN report.west AND report.east
+            AND latitude_deg BETWEEN report.south AND report.north)
+    ) ORDER BY reported_at DESC LIMIT 30
+) AS c
+"""
+
+
+class OpenCase(NamedTuple):
+    """What is compared and shown of an open case."""
+
+    case_id: UUID
+    number: str
+    category: str | None
+    grid: str
+    point: Point | None
+    text: str
+    reported_at: datetime
+
+
+def alike(
+    connection: Connection, reports: Iterable[Case], *, now: datetime
+) -> dict[UUID, tuple[SimilarCase, ...]]:
+    """Return at most three open cases for each report, the likeliest first."""
+    reports = list(reports)
+    around = _around(connection, reports, since=now - LATELY)
+    return {each.case_id: _likely(each, around[each.case_id], now) for each in reports}
+
+
+def _likely(report: Case, around: list[OpenCase], now: datetime) -> tuple[SimilarCase, ...]:
+    sketch = Sketch(None, report.point, report.grid, pairs_of(report.text))
+    return tuple(map(_shown, likely(around, sketch, now=now, most=_MOST)))
+
+
+def _shown(found: Likely[OpenCase]) -> SimilarCase:
+    return SimilarCase(
+        case_id=found.case.case_id,
+        number=found.case.number,
+        excerpt=found.case.text[:EXCERPT_CHARACTERS],
+        distance_m=None if found.distance_m is None else round(found.distance_m),
+    )
+
+
+def _around(connection: Connection, reports: list[Case], *, since: datetime) -> dict[UUID, list[OpenCase]]:
+    squares = [(None,) * 4 if each.point is None else square(each.point, NEAR_M) for each in reports]
+    given = {
+        "since": since,
+        "ids": [each.case_id for each in reports],
+        "communities": [each.community for each in reports],
+        "grids": [each.grid for each in reports],
+        **{
+            side: [each[n] for each in squares]
+            for n, side in enumerate(("wests", "easts", "souths", "norths"))
+        },
+    }
+    found: dict[UUID, list[OpenCase]] = defaultdict(list)
+    for report_id, *row in direct.rows(connection, _AROUND, given):
+        case_id, number, category, grid, longitude, latitude, text, at = row
+        point = None if longitude is None else Point(longitude_deg=longitude, latitude_deg=latitude)
+        found[report_id].append(OpenCase(case_id, number, category, grid, point, text, at))
+    return found

@@ -1,0 +1,90 @@
+"""The query for open cases near by, before somebody reports the same again."""
+
+import msgspec
+
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.local_time import local_day
+from chassis.principal import Principal
+from chassis.refusal import Forbidden
+from contracts.intake.queries import ListNearbyCases
+from contracts.intake.views.cases import NearbyCase, NearbyCases
+from contracts.vocabulary import Point
+from services.intake.case import reads, validation
+from services.intake.case.case import Case
+from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Depth, depth_of, disclosed
+from services.intake.case.lifecycle import Step, roles_of
+from services.intake.case.masking import masked
+from services.intake.case.reads import Support
+from services.intake.case.search.similarity import LATELY, Likely, Sketch, likely
+from services.intake.case.search.terms import pairs_of
+from services.intake.case.views import excerpt_of
+from services.intake.suggestion.suggesting import suggester_of
+
+MOST = 5
+# A thousandth of a degree is about 100 m: distances from a few places would give away the reporter's door.
+_ROUGH_DIGITS = 3
+_LEAST_SHARE = 0.2
+
+
+def nearby_cases(database: Database, principal: Principal, query: ListNearbyCases) -> NearbyCases:
+    """Return open cases that may be the same as a new report. Raises: Forbidden, Invalid.
+
+    Only what the caller may read is compared: a match would confirm a guessed name.
+    """
+    if not principal.has(*roles_of(Step.REPORT, None)):
+        raise Forbidden
+    sketch = Sketch(query.category, _point(query), query.grid, pairs_of(query.text or ""))
+    suggester = suggester_of(database)
+    with database.reading() as connection:
+        now = cell_now(connection)
+        if query.text:
+            suggester.refresh(connection, local_day(now))
+            # What was learned would lead from a guessed name to the category of that person's report.
+            suggested = (
+                code for code, share in suggester.by_sample_words(query.text) if share >= _LEAST_SHARE
+            )
+            sketch = sketch._replace(suggested=frozenset(suggested))
+        cases = (
+            _as_seen(each, principal)
+            for each in reads.open_near(connection, sketch, since=now - LATELY)
+            if not each.confidential or each.is_reported_by(principal.account)
+        )
+        found = likely(cases, sketch, now=now, most=MOST)
+        support = reads.support_of_each(connection, [each.case.case_id for each in found], principal.account)
+    return NearbyCases(items=tuple(_shown(each, support[each.case.case_id], principal) for each in found))
+
+
+def _as_seen(case: Case, principal: Principal) -> Case:
+    """Return what the caller may know of a case, with a rough point in place of one that is not for them."""
+    depth = depth_of(principal, case) or OF_OTHER_RESIDENTS
+    seen = disclosed(case, depth)
+    if depth.exactly or case.point is None:
+        return seen
+    rough = Point(
+        longitude_deg=round(case.point.longitude_deg, _ROUGH_DIGITS),
+        latitude_deg=round(case.point.latitude_deg, _ROUGH_DIGITS),
+    )
+    return msgspec.structs.replace(seen, point=rough)
+
+
+def _point(query: ListNearbyCases) -> Point | None:
+    if query.longitude_deg is None or query.latitude_deg is None:
+        return None
+    return validation.checked_point(Point(longitude_deg=query.longitude_deg, latitude_deg=query.latitude_deg))
+
+
+def _shown(found: Likely[Case], support: Support, principal: Principal) -> NearbyCase:
+    case, excerpt = found.case, excerpt_of(found.case, Depth())
+    return NearbyCase(
+        case_id=case.case_id,
+        category=case.category or "",
+        excerpt=masked(excerpt.excerpt),
+        distance_m=None if found.distance_m is None else round(found.distance_m),
+        reported_at=case.reported_at,
+        supporters=support.number,
+        mine=support.own or case.is_reported_by(principal.account),
+        picture=excerpt.picture,
+        grid=case.grid,
+        state=case.state,
+    )

@@ -1,0 +1,114 @@
+"""Which texts are also sent outside of the system, as data. Pure.
+
+Whoever has to act in time, or loses something by not knowing, is told in any case. Other texts can be
+declined. The rest stays in the list of messages.
+"""
+
+from enum import StrEnum
+
+from services.notify.texts.community import CommunityTemplate
+from services.notify.texts.keys import AnyTemplate
+from services.notify.texts.templates import Template
+from services.notify.texts.votes import VoteTemplate
+
+
+class Kind(StrEnum):
+    """How much a text matters to its recipient."""
+
+    URGENT = "urgent"  # mandatory, at once, and also at night
+    MANDATORY = "mandatory"
+    OPTIONAL = "optional"
+
+
+KINDS: dict[AnyTemplate, Kind] = {
+    Template.DANGER: Kind.URGENT,
+    Template.DANGER_ORDER: Kind.URGENT,
+    CommunityTemplate.WATCH_MISSED: Kind.URGENT,
+    CommunityTemplate.WATCH_WORKER: Kind.URGENT,
+    CommunityTemplate.WARNED: Kind.URGENT,
+    CommunityTemplate.DANGER_OVER: Kind.URGENT,
+    CommunityTemplate.ANNOUNCED: Kind.MANDATORY,
+    CommunityTemplate.OVER: Kind.MANDATORY,
+    CommunityTemplate.WATCH_ENDED: Kind.MANDATORY,
+    CommunityTemplate.WATCH_DELETED: Kind.MANDATORY,
+    CommunityTemplate.WATCH_ABSENCE: Kind.MANDATORY,
+    CommunityTemplate.WATCH_NEIGHBOUR_LEFT: Kind.MANDATORY,
+    CommunityTemplate.WATCH_OVER: Kind.MANDATORY,
+    Template.ASKED: Kind.MANDATORY,
+    Template.NOT_ANSWERED: Kind.MANDATORY,
+    Template.REFUSED: Kind.MANDATORY,
+    Template.ORDER_OFFERED: Kind.MANDATORY,
+    Template.PART_OFFERED: Kind.MANDATORY,
+    Template.ORDER_OFFERED_AGAIN: Kind.MANDATORY,
+    Template.ORDER_RECALLED: Kind.MANDATORY,
+    Template.ORDER_OVERDUE: Kind.MANDATORY,
+    VoteTemplate.ANNOUNCED: Kind.MANDATORY,
+    VoteTemplate.NOTICE_CORRECTED: Kind.MANDATORY,
+    VoteTemplate.NOTICE_VOIDED: Kind.MANDATORY,
+    VoteTemplate.VOIDED: Kind.MANDATORY,
+    VoteTemplate.ROLL_OBJECTION_UPHELD: Kind.MANDATORY,
+    VoteTemplate.ROLL_OBJECTION_DISMISSED: Kind.MANDATORY,
+    VoteTemplate.RESULT_OBJECTION_UPHELD: Kind.MANDATORY,
+    VoteTemplate.RESULT_OBJECTION_DISMISSED: Kind.MANDATORY,
+    Template.ANSWERED: Kind.OPTIONAL,
+    Template.CHECKED: Kind.OPTIONAL,
+    Template.CLOSED: Kind.OPTIONAL,
+    Template.REOPENED: Kind.OPTIONAL,
+    Template.ESCALATED: Kind.OPTIONAL,
+    Template.EXTENDED: Kind.OPTIONAL,
+    Template.SUSPENDED: Kind.OPTIONAL,
+    Template.MERGED: Kind.OPTIONAL,
+    Template.ORDER_DUE_SOON: Kind.OPTIONAL,
+    Template.ORDER_EXTENDED: Kind.OPTIONAL,
+    Template.EXTENSION_DENIED: Kind.OPTIONAL,
+    Template.ORDER_SUSPENDED: Kind.OPTIONAL,
+    Template.SUSPENSION_DENIED: Kind.OPTIONAL,
+    Template.ORDER_RESUMED: Kind.OPTIONAL,
+    Template.PART_EXCUSED: Kind.OPTIONAL,
+    CommunityTemplate.WEEK: Kind.OPTIONAL,
+    VoteTemplate.RESULT_PUBLISHED: Kind.OPTIONAL,
+}
+
+_BY_THEMSELVES = "the recipient has just done this"
+_AT_WORK = "the recipient finds it in the work list"
+_STEP = "a step on the way, and the next message says more"
+_JOINED = "the recipient has only joined somebody else's report"
+STAYS: dict[AnyTemplate, str] = {
+    Template.REPORTED: _BY_THEMSELVES,
+    Template.REPORTED_DANGER: _BY_THEMSELVES,
+    Template.NO_DANGER: _AT_WORK,
+    Template.WITHDRAWN: _BY_THEMSELVES,
+    Template.SETTLED: _BY_THEMSELVES,
+    Template.CLASSIFIED: _STEP,
+    Template.STARTED: _STEP,
+    Template.STOPPED: _STEP,
+    Template.RESUMED: _STEP,
+    Template.REWORKED: _STEP,
+    Template.ARCHIVED: "the case was closed before, and nothing changes for the reporter",
+    Template.SUPPORTED_MERGED: _JOINED,
+    Template.SUPPORTED_REOPENED: _JOINED,
+    Template.SUPPORTED_ANSWERED: _JOINED,
+    Template.SUPPORTED_ENDED: _JOINED,
+    Template.SUPPORTED_CLOSED: _JOINED,
+    Template.TO_CLASSIFY: _AT_WORK,
+    Template.TO_REDACT: _AT_WORK,
+    Template.TO_CHECK: _AT_WORK,
+    Template.TO_VISIT: _AT_WORK,
+    Template.TO_CONFERENCE: _AT_WORK,
+    Template.TO_ARCHIVE: _AT_WORK,
+    Template.REOPENED_IN_GRID: _AT_WORK,
+    Template.MOVED_TO_GRID: _AT_WORK,
+    Template.CLOSED_IN_GRID: _AT_WORK,
+    Template.HANDED_OVER: _AT_WORK,
+    Template.REPORTER_ANSWERED: _AT_WORK,
+    Template.DUE_SOON: _AT_WORK,
+    Template.OVERDUE: _AT_WORK,
+    Template.OVERDUE_ELSEWHERE: _AT_WORK,
+    Template.ORDER_RETURNED: _AT_WORK,
+    Template.ORDER_NOT_SIGNED: _AT_WORK,
+    Template.EXTENSION_ASKED: _AT_WORK,
+    Template.SUSPENSION_ASKED: _AT_WORK,
+    Template.PART_COMPLETED: _AT_WORK,
+    Template.ORDER_OVERDUE_ELSEWHERE: _AT_WORK,
+    VoteTemplate.NOT_COUNTED: _AT_WORK,
+}

@@ -1,0 +1,46 @@
+"""When a message leaves the system, and by which channels. Pure."""
+
+from datetime import datetime, time, timedelta
+from uuid import UUID
+
+import msgspec
+
+from contracts.vocabulary import DeliveryChannel
+from services.notify.message.kinds import Kind
+from services.quiet_hours import by_day, next_at
+
+# Whoever has the page open reads it meanwhile, and is not told again.
+PAUSE = timedelta(minutes=1)
+_EVENING = time(18, 0)
+# What costs nothing comes first.
+ORDER = tuple(DeliveryChannel)
+
+
+class Preference(msgspec.Struct, frozen=True, kw_only=True):
+    """What somebody has chosen. `channels` are in their order; those left out are not used."""
+
+    person: UUID
+    channels: tuple[DeliveryChannel, ...] = ORDER
+    optional: bool = True
+    daily: bool = False
+
+
+def channels_for(
+    kind: Kind, preference: Preference, reached_by: tuple[DeliveryChannel, ...]
+) -> tuple[DeliveryChannel, ...]:
+    """Return the channels to try in their order, none if this is not to be sent.
+
+    What is mandatory goes by the other channels if the chosen ones are exhausted.
+    """
+    chosen = [each for each in preference.channels if each in reached_by]
+    if kind is not Kind.OPTIONAL:
+        return (*chosen, *(each for each in ORDER if each in reached_by and each not in chosen))
+    return tuple(chosen) if preference.optional else ()
+
+
+def sent_at(kind: Kind, preference: Preference, due_at: datetime, *, now: datetime) -> datetime:
+    """Return when to send what is due at `due_at`: not at night, and perhaps with the day's other news."""
+    if kind is Kind.URGENT:
+        return now
+    daily = kind is Kind.OPTIONAL and preference.daily
+    return by_day(max(now, next_at(_EVENING, due_at) if daily else due_at))

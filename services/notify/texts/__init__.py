@@ -1,0 +1,1 @@
+"""The texts of messages in both languages, by template. Pure."""

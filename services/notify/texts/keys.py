@@ -1,0 +1,14 @@
+"""The keys of all texts. Pure."""
+
+from services.notify.texts.community import CommunityTemplate
+from services.notify.texts.templates import Template
+from services.notify.texts.votes import VoteTemplate
+
+AnyTemplate = Template | VoteTemplate | CommunityTemplate
+TEMPLATES: tuple[AnyTemplate, ...] = (*Template, *VoteTemplate, *CommunityTemplate)
+_BY_KEY = {each.value: each for each in TEMPLATES}
+
+
+def template_of(key: str) -> AnyTemplate:
+    """Return the text that a stored key names."""
+    return _BY_KEY[key]

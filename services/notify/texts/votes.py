@@ -1,0 +1,70 @@
+"""The texts about votes, Chinese first. They do not name the vote: its title stays in governance."""
+
+from enum import StrEnum
+
+from services.notify.texts.templates import Text
+
+
+class VoteTemplate(StrEnum):
+    """The key of a text about a vote."""
+
+    ROLL_OBJECTION_UPHELD = "vote.roll_objection_upheld"
+    ROLL_OBJECTION_DISMISSED = "vote.roll_objection_dismissed"
+    RESULT_OBJECTION_UPHELD = "vote.result_objection_upheld"
+    RESULT_OBJECTION_DISMISSED = "vote.result_objection_dismissed"
+    NOT_COUNTED = "vote.not_counted"
+    ANNOUNCED = "vote.announced"
+    NOTICE_CORRECTED = "vote.notice_corrected"
+    NOTICE_VOIDED = "vote.notice_voided"
+    VOIDED = "vote.voided"
+    RESULT_PUBLISHED = "vote.result_published"
+
+
+VOTE_TEXTS: dict[VoteTemplate, Text] = {
+    VoteTemplate.ROLL_OBJECTION_UPHELD: Text(
+        "您对投票名册提出的异议成立，将重新编制名册，或宣告该次投票无效。",
+        "Your objection to the roll of a vote was upheld. "
+        "A new roll will be made, or the vote declared void.",
+    ),
+    VoteTemplate.ROLL_OBJECTION_DISMISSED: Text(
+        "您对投票名册提出的异议不成立，理由已随该次投票公布。",
+        "Your objection to the roll of a vote was not upheld. The reason is published with the vote.",
+    ),
+    VoteTemplate.RESULT_OBJECTION_UPHELD: Text(
+        "您对投票结果提出的异议成立，将重新计票，或宣告该次投票无效。",
+        "Your objection to the result of a vote was upheld. "
+        "The votes will be counted again, or the vote declared void.",
+    ),
+    VoteTemplate.RESULT_OBJECTION_DISMISSED: Text(
+        "您对投票结果提出的异议不成立，理由已随该次投票公布。",
+        "Your objection to the result of a vote was not upheld. The reason is published with the vote.",
+    ),
+    VoteTemplate.NOT_COUNTED: Text(
+        "本社区有一次投票已结束一天，还没有开始计票。请开始计票，之后才能公示结果。",
+        "A vote in your community ended a day ago, and nobody has begun the count. "
+        "Please begin it, so that the result can be published.",
+    ),
+    VoteTemplate.ANNOUNCED: Text(
+        "您可以参加的一次投票已公告，请查看起止时间，按时投票。",
+        "A vote that you may take part in was announced. Please see when it opens and ends.",
+    ),
+    VoteTemplate.NOTICE_CORRECTED: Text(
+        "您可以参加的一次投票更正了公告，请重新查看内容和起止时间。",
+        "The notice of a vote that you may take part in was corrected. "
+        "Please read again what it is about, and when it opens and ends.",
+    ),
+    VoteTemplate.NOTICE_VOIDED: Text(
+        "您可以参加的一次投票因名册需要更正，原公告作废。名册编好后会重新公告。",
+        "The notice of a vote that you may take part in is void, because its roll has to be corrected. "
+        "The vote will be announced again.",
+    ),
+    VoteTemplate.VOIDED: Text(
+        "您可以参加的一次投票已宣告无效，原因已公布。",
+        "A vote that you may take part in was declared void. The reason is published.",
+    ),
+    VoteTemplate.RESULT_PUBLISHED: Text(
+        "您可以参加的一次投票正在公示结果。如有异议，请在公示期内提出。",
+        "The result of a vote on whose roll you are is published. "
+        "If you object to it, please do so during the days of publication.",
+    ),
+}

@@ -1,0 +1,178 @@
+"""Asking for a code, and signing in by one: the account is opened when its person comes first."""
+
+import hmac
+import secrets
+from datetime import timedelta
+from math import ceil
+from uuid import UUID, uuid4
+
+import msgspec
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
+from chassis.principal import the_system
+from chassis.processing.queries import answer_in_context
+from chassis.refusal import Invalid, Refusal, Unavailable
+from contracts.envelope import uuid7
+from contracts.registry.queries.sessions import ListPhoneHolders, RequestCode, SignInByCode
+from contracts.registry.views.accounts import AccountView
+from contracts.registry.views.people import CodeRequested, PhoneHolder, PhoneHolders
+from contracts.retention import period_of
+from services.registry import metrics
+from services.registry.accounts.account import check
+from services.registry.accounts.codes import repository
+from services.registry.accounts.codes.errors import (
+    ProofNeeded,
+    SeveralPersons,
+    TooManyCodes,
+    WrongCode,
+    WrongProof,
+)
+from services.registry.accounts.codes.sink import sink
+from services.registry.accounts.handlers import define_account, posting_of
+from services.registry.accounts.repository import AccountStore
+from services.registry.accounts.sessions import repository as sessions
+from services.registry.accounts.sessions.handlers import account_for
+from services.registry.messaging.delivery.message import Channel, Delivery, Template, TextMessage
+from services.registry.messaging.delivery.repository import Deliveries
+from services.registry.messaging.delivery.settings import configured
+from services.registry.residents.people import masking
+from services.registry.residents.people.person import Person, is_phone
+from services.registry.residents.people.repository import PersonStore
+from services.registry.residents.people.settings import person_settings
+
+DIGITS, TRIES, CODES_A_DAY = 6, 5, 10
+# The characters at the end of an identity number that prove who signs in.
+PROOF = 4
+LIFETIME, DAY = timedelta(minutes=10), timedelta(days=1)
+
+
+def request_code(database: Database, context: Context, query: RequestCode) -> CodeRequested:
+    """Send a code to a phone; whether it is anybody's is not told.
+
+    Raises: Invalid, TooManyCodes, Unavailable.
+    """
+    if not is_phone(query.phone, demo=True):
+        raise Invalid("enter a phone number, digits only", field="phone")
+    by_sms, outlet = configured(Channel.SMS), sink()
+    if not by_sms and outlet is None:
+        raise Unavailable("codes cannot be sent here; please go to the community service centre")
+    request_id, code = uuid4(), f"{secrets.randbelow(10**DIGITS):0{DIGITS}d}"
+    phone_index = b"".join(person_settings().vault.person_indexes(query.phone, column="phone"))
+    with database.writing(context) as uow:
+        repository.lock(uow.connection, phone_index)
+        asked = repository.asked(uow.connection, phone_index, window=DAY)
+        if asked.number >= CODES_A_DAY:
+            raise TooManyCodes(retry_after_s=max(1, ceil(asked.oldest_counts_for_s)))
+        holders = repository.holders(uow.connection, phone_index, on=local_day(uow.now))
+        made = repository.add(
+            uow.connection,
+            request_id,
+            phone_index=phone_index,
+            # Read by the release before this one alone, which cannot ask who of several signs in.
+            person_id=next(iter(holders)) if len(holders) == 1 else None,
+            code_hash=_hash(request_id, code),
+        )
+        if by_sms and holders:
+            uow.store(Deliveries).append(_text_message(request_id, phone=query.phone, code=code))
+    if not by_sms and outlet is not None and holders:
+        outlet.send(request_id, code)
+    return CodeRequested(request_id=request_id, expires_at=made + LIFETIME)
+
+
+def sign_in(database: Database, context: Context, query: SignInByCode) -> AccountView:
+    """Return who signs in by a code. Raises: WrongCode, SeveralPersons, ProofNeeded, WrongProof."""
+    with database.writing(context) as uow:
+        found = _sign_in(query, uow)
+    # Every try counts, also one that is refused: nothing is raised before it is committed.
+    metrics.SIGN_INS.labels(found.code if isinstance(found, Refusal) else "ok").inc()
+    if isinstance(found, Refusal):
+        raise found
+    return found
+
+
+def _sign_in(query: SignInByCode, uow: UnitOfWork) -> AccountView | Refusal:
+    holders = _holders(query.request_id, query.code, uow)
+    if len(holders) > 1 and query.person_id is None:
+        return SeveralPersons()
+    person_id = query.person_id or next(iter(holders), None)
+    person = uow.store(PersonStore).get(person_id) if person_id in holders else None
+    # A correction may have been committed while this waited for the person's row.
+    if person is None or not _still_holds(person, query.request_id, uow):
+        return WrongCode()
+    end = (query.id_number_end or "").upper()
+    if not end and len(set(holders.values())) > 1:
+        # The number may have been passed on to a stranger.
+        return ProofNeeded()
+    repository.use(uow.connection, query.request_id)
+    if len(holders) == 1:
+        return _admit(person, uow)
+    if end and (len(end) != PROOF or not (person.id_number or "").endswith(end)):
+        return WrongProof()
+    return msgspec.structs.replace(_admit(person, uow), shared_phone=not end)
+
+
+def _still_holds(person: Person, request_id: UUID, uow: UnitOfWork) -> bool:
+    phone_index = repository.phone_of(uow.connection, request_id)
+    return person.person_id in repository.holders(uow.connection, phone_index, on=local_day(uow.now))
+
+
+def phone_holders(database: Database, context: Context, query: ListPhoneHolders) -> PhoneHolders:
+    """Return who can sign in by a code. Raises: WrongCode."""
+    with database.writing(context) as uow:
+        persons = uow.store(PersonStore)
+        found = [persons.get(each) for each in _holders(query.request_id, query.code, uow)]
+    if not found:
+        raise WrongCode
+    return PhoneHolders(
+        items=tuple(
+            PhoneHolder(person_id=each.person_id, name=masking.name(each.name), born_in=each.birthday.year)
+            for each in found
+            if each is not None
+        )
+    )
+
+
+def _holders(request_id: UUID, code: str, uow: UnitOfWork) -> dict[UUID, str | None]:
+    """Try a code, and return who has its phone, with their households; nobody if it is wrong."""
+    tried = repository.try_code(uow.connection, request_id, tries=TRIES, lifetime=LIFETIME)
+    if tried is None or not hmac.compare_digest(tried.code_hash, _hash(request_id, code)):
+        return {}
+    return repository.holders(uow.connection, tried.phone_index, on=local_day(uow.now))
+
+
+def forget_old_codes(database: Database) -> None:
+    """Drop the codes that no longer count."""
+    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+        repository.forget_old(uow.connection, window=period_of("registry", "login_code"))
+
+
+def _text_message(request_id: UUID, *, phone: str, code: str) -> Delivery:
+    content = TextMessage(phone=phone, template=Template.CODE, values={"code": code})
+    return Delivery(delivery_id=request_id, content=content, lifetime=LIFETIME)
+
+
+def _admit(person: Person, uow: UnitOfWork) -> AccountView:
+    """Return a person's account as of today: a resident's, of the community where they live or own."""
+    revision = sessions.revision(uow.connection)
+    known = uow.store(AccountStore).get(person.person_id)
+    (standing,) = sessions.standings(uow.connection, [person.person_id], on=local_day(uow.now))
+    account = account_for(person, standing)
+    check(account, posting_of(account, uow))
+    if define_account(account, uow) and known is not None:
+        uow.store(sessions.ChangedAccounts).append(account.account_id)
+    last_sign_out = sessions.last_sign_out(uow.connection, person.person_id)
+    return msgspec.structs.replace(account.view(""), revision=revision, last_sign_out=last_sign_out)
+
+
+def _hash(request_id: UUID, code: str) -> bytes:
+    return person_settings().vault.index(code, column=f"login_code {request_id}")
+
+
+QUERIES = (
+    answer_in_context(RequestCode, request_code),
+    answer_in_context(SignInByCode, sign_in),
+    answer_in_context(ListPhoneHolders, phone_holders),
+)

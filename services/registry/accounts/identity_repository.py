@@ -1,0 +1,55 @@
+"""Which account belongs to which subject of the identity provider, in PostgreSQL.
+
+Subjects are only kept as keyed hashes: some providers use staff numbers or identity numbers.
+"""
+
+from uuid import UUID
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import BYTEA
+
+from services.registry.residents.people.settings import person_settings
+
+metadata = sa.MetaData()
+
+identities = sa.Table(
+    "identity",
+    metadata,
+    sa.Column("account_id", sa.UUID, primary_key=True),
+    sa.Column("issuer", sa.Text, nullable=False),
+    sa.Column("subject_hash", BYTEA, nullable=False, unique=True),
+)
+
+_FIND = sa.text("SELECT account_id FROM identity WHERE subject_hash = :subject_hash")
+# An identity of an earlier provider is replaced; another one of the same provider is not.
+_LINK = sa.text(
+    "INSERT INTO identity (account_id, issuer, subject_hash) VALUES (:account_id, :issuer, :subject_hash) "
+    "ON CONFLICT (account_id) DO UPDATE "
+    "SET issuer = EXCLUDED.issuer, subject_hash = EXCLUDED.subject_hash "
+    "WHERE identity.issuer <> EXCLUDED.issuer OR identity.subject_hash = EXCLUDED.subject_hash "
+    "RETURNING true"
+)
+_REMOVE = sa.text("DELETE FROM identity WHERE account_id = :account_id RETURNING true")
+
+
+def account_of(connection: Connection, *, issuer: str, subject: str) -> UUID | None:
+    """Return the account that a subject is linked to."""
+    given = {"subject_hash": _hash(issuer, subject)}
+    found: UUID | None = connection.execute(_FIND, given).scalar_one_or_none()
+    return found
+
+
+def link(connection: Connection, account_id: UUID, *, issuer: str, subject: str) -> bool:
+    """Link an account to a subject; return False if it is linked to another subject of this provider."""
+    given = {"account_id": account_id, "issuer": issuer, "subject_hash": _hash(issuer, subject)}
+    return connection.execute(_LINK, given).one_or_none() is not None
+
+
+def remove(connection: Connection, account_id: UUID) -> bool:
+    """Remove the link of an account; return whether there was one."""
+    return connection.execute(_REMOVE, {"account_id": account_id}).one_or_none() is not None
+
+
+def _hash(issuer: str, subject: str) -> bytes:
+    return person_settings().vault.index(f"{issuer}\0{subject}", column="identity")

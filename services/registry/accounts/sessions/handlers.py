@@ -1,0 +1,116 @@
+"""Signing residents out, and keeping their accounts as the register has them."""
+
+from uuid import UUID
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
+from chassis.principal import the_system
+from chassis.processing.commands import CommandRoute, command
+from contracts.envelope import uuid7
+from contracts.registry.commands.sessions import SignOutPerson
+from contracts.registry.events import AccountSignedOut
+from contracts.registry.views.sessions import SignedOut, SignOutCause
+from contracts.vocabulary import Role
+from services.registry.accounts.account import Account
+from services.registry.accounts.handlers import define_account
+from services.registry.accounts.repository import AccountStore
+from services.registry.accounts.sessions import repository
+from services.registry.accounts.sessions.repository import ChangedAccounts, RegisterChanges, Review, Standing
+from services.registry.messaging.delivery import contact_repository
+from services.registry.messaging.delivery.message import Channel
+from services.registry.residents.people import masking, reads
+from services.registry.residents.people.authority import kept_community
+from services.registry.residents.people.errors import UnknownPerson
+from services.registry.residents.people.person import Person
+from services.registry.residents.people.register_change import RegisterChange, cause_of
+from services.registry.residents.people.repository import PersonStore, corrections_of
+
+REVIEWS_AT_ONCE = 200
+_MOST_CORRECTIONS = 100
+
+
+def save_person(person: Person, uow: UnitOfWork) -> None:
+    """Store a person. Another phone or a death signs them out."""
+    persons = uow.store(PersonStore)
+    before = persons.get(person.person_id)
+    persons.put(person.person_id, person)
+    if before is not None:
+        note_change(person.person_id, uow, cause=cause_of(before, person))
+
+
+def note_change(person_id: UUID, uow: UnitOfWork, *, cause: SignOutCause | None = None) -> None:
+    """Let a person's account follow the register; with a `cause`, end their sessions and WeChat link."""
+    uow.store(RegisterChanges).append(RegisterChange(person_id, cause, uow.principal.subject))
+
+
+def sign_out_person(message: SignOutPerson, uow: UnitOfWork) -> SignedOut:
+    """Sign somebody out on every device. Raises: Forbidden, UnknownPerson."""
+    community = kept_community(uow.principal)
+    person = uow.store(PersonStore).get(message.person_id)
+    if person is None or reads.community_of(uow.connection, message.person_id) != community:
+        raise UnknownPerson
+    note_change(message.person_id, uow, cause=SignOutCause.REQUESTED)
+    return SignedOut(person_id=message.person_id)
+
+
+def account_for(person: Person, standing: Standing) -> Account:
+    """Return a person's account. It has no role while they may not sign in."""
+    return Account(
+        account_id=person.person_id,
+        display_name=masking.name(person.name),
+        roles=(Role.RESIDENT,) if standing.may_sign_in else (),
+        community=standing.community if standing.may_sign_in else None,
+    )
+
+
+def review_accounts(database: Database) -> None:
+    """Bring the accounts up to date whose persons have changed."""
+    while True:
+        with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+            reviews = repository.take_reviews(uow.connection, limit=REVIEWS_AT_ONCE)
+            if not reviews:
+                return
+            _review(reviews, uow)
+
+
+def review_absent(database: Database) -> None:
+    """Have those reviewed who live elsewhere: a roll lets them sign in for a limited time."""
+    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+        repository.review_absent(uow.connection)
+
+
+def _review(reviews: dict[UUID, Review], uow: UnitOfWork) -> None:
+    accounts = uow.store(AccountStore)
+    # The register is read after the accounts are locked, so that no older state overwrites a newer one.
+    accounts.prefetch(reviews)
+    known = [key for key in reviews if accounts.get(key) is not None]
+    persons = PersonStore.find(uow.connection, known)
+    for standing in repository.standings(uow.connection, list(persons), on=local_day(uow.now)):
+        _update(account_for(persons[standing.person_id], standing), uow)
+        if reviews[standing.person_id].is_first:
+            _sign_out_if_corrected(standing.person_id, uow)
+        if reviews[standing.person_id].signed_out:
+            subject = f"sign-out:{uuid7()}"
+            event = AccountSignedOut(account_id=standing.person_id)
+            uow.outbox.event(event, subject=subject, sequence=1, ordering_key=subject)
+
+
+def _sign_out_if_corrected(person_id: UUID, uow: UnitOfWork) -> None:
+    """End the sessions that version 0.2.0 has left open after a phone was corrected."""
+    found = corrections_of(uow.connection, person_id, limit=_MOST_CORRECTIONS)
+    if corrected_by := next((row.corrected_by for row, earlier in found if earlier.get("phone")), None):
+        uow.store(RegisterChanges).append(RegisterChange(person_id, SignOutCause.PHONE_CHANGED, corrected_by))
+
+
+def _update(account: Account, uow: UnitOfWork) -> None:
+    if define_account(account, uow):
+        uow.store(ChangedAccounts).append(account.account_id)
+    if not account.roles:
+        contact_repository.forget(uow.connection, account.account_id, Channel.WECHAT)
+
+
+COMMANDS: tuple[CommandRoute, ...] = (
+    command(SignOutPerson, sign_out_person, loads=((PersonStore, lambda message: message.person_id),)),
+)

@@ -1,0 +1,149 @@
+"""Sign-outs, the accounts that have to be compared with the register, and the revision of all accounts."""
+
+from datetime import date
+from typing import ClassVar
+from uuid import UUID
+
+import msgspec
+from sqlalchemy import Connection
+
+from chassis.data import direct
+from chassis.data.store import Journal
+from contracts.registry.views.sessions import SignOutView
+from services.registry.accounts.codes.repository import VOTE_LASTS
+from services.registry.residents.people.register_change import RegisterChange
+
+_CHANGES = "json_to_recordset(%(rows)s::json) AS change (person_id uuid, cause text, changed_by text)"
+_REVIEW = f"""
+INSERT INTO account_review (person_id, signed_out) SELECT person_id, cause IS NOT NULL FROM {_CHANGES}
+"""  # noqa: S608 - our own words
+_SIGN_OUT = (
+    # Whoever has never signed in has no session to end.
+    f"""INSERT INTO sign_out (person_id, cause, signed_out_by)
+        SELECT person_id, cause, changed_by FROM {_CHANGES} JOIN person USING (person_id)
+        WHERE cause = 'requested' OR EXISTS (SELECT FROM account WHERE account_id = person_id)""",  # noqa: S608
+    f"DELETE FROM contact USING {_CHANGES} WHERE account_id = person_id AND channel = 'wechat'",  # noqa: S608
+    # A message that waits for its vendor has the earlier address in it. An urgent one stays unsettled, so
+    # that it goes to the next channel.
+    f"""UPDATE delivery SET state = CASE WHEN fallback_at IS NULL THEN 'expired' ELSE 'unknown' END,
+        reason = '', sealed = NULL, next_at = NULL FROM {_CHANGES}
+        WHERE state = 'waiting' AND next_at IS NOT NULL AND notice->>'person_id' = person_id::text
+        AND (channel = 'wechat' OR cause IN ('phone_changed', 'died'))""",  # noqa: S608
+    # A locked code is being used: that sign-in waits for the person's row, and then reads the register again.
+    f"""UPDATE login_code SET used_at = clock_timestamp() WHERE request_id IN (
+        SELECT request_id FROM {_CHANGES} JOIN person p USING (person_id)
+        JOIN login_code c ON position(p.phone_index IN c.phone_index) > 0
+        WHERE used_at IS NULL FOR UPDATE OF c SKIP LOCKED)""",  # noqa: S608
+)
+_REVISE = """
+INSERT INTO account_revision (revision) VALUES (1)
+ON CONFLICT (is_only) DO UPDATE SET revision = account_revision.revision + 1
+"""
+_REVISION = "SELECT coalesce(max(revision), 0) FROM account_revision"
+_LAST = "SELECT coalesce(max(position), 0) FROM sign_out WHERE person_id = %(person_id)s"
+_SIGN_OUTS = """
+SELECT at, cause, signed_out_by, display_name AS name FROM sign_out
+LEFT JOIN account ON account_id = CASE WHEN signed_out_by ~ '^[0-9a-f-]{36}$' THEN signed_out_by::uuid END
+WHERE person_id = %(person_id)s ORDER BY position DESC LIMIT %(limit)s
+"""
+_TAKE = """
+WITH taken AS (
+    DELETE FROM account_review WHERE position IN (
+        SELECT position FROM account_review ORDER BY position LIMIT %(limit)s FOR UPDATE SKIP LOCKED
+    ) RETURNING person_id, signed_out, is_first
+) SELECT person_id, bool_or(signed_out) AS signed_out, bool_or(is_first) AS is_first
+FROM taken GROUP BY person_id
+"""
+_REVIEW_ABSENT = """
+INSERT INTO account_review (person_id) SELECT person_id FROM account JOIN person p ON person_id = account_id
+WHERE roles <> '[]' AND NOT EXISTS (SELECT FROM residence WHERE person_id = p.person_id AND valid_to IS NULL)
+"""
+_STANDINGS = """
+SELECT person_id, place_above(place, 'community') AS community, died_on IS NULL AND (
+    place IS NOT NULL OR EXISTS (
+        SELECT FROM roll_elector e JOIN roll USING (roll_id)
+        WHERE e.person_id = p.person_id AND roll.as_of > %(voted_after)s
+    )
+) AS may_sign_in
+FROM person p LEFT JOIN LATERAL (
+    SELECT 1 AS rank, household AS place, valid_from FROM residence
+    WHERE person_id = p.person_id AND valid_to IS NULL
+    UNION ALL SELECT 2, u.place, o.valid_from FROM ownership o JOIN property_unit u USING (unit_id)
+    WHERE o.person_id = p.person_id AND o.valid_to IS NULL
+    ORDER BY rank, valid_from DESC, place LIMIT 1
+) AS places ON true WHERE person_id = ANY(%(ids)s)
+"""
+
+
+class Review(msgspec.Struct, frozen=True):
+    """A person whose account may be out of date. `is_first`: it has never followed the register before."""
+
+    person_id: UUID
+    signed_out: bool
+    is_first: bool
+
+
+class Standing(msgspec.Struct, frozen=True):
+    """Whether somebody may sign in, and the community where they live or else own property."""
+
+    person_id: UUID
+    community: str | None
+    may_sign_in: bool
+
+
+class RegisterChanges(Journal[RegisterChange]):
+    """Changes of persons, applied after everything else about them has been written."""
+
+    flush_order: ClassVar[int] = 20
+
+    def write_many(self, rows: list[RegisterChange]) -> None:
+        """Have their accounts reviewed, and sign out those with a cause."""
+        direct.execute(self.connection, _REVIEW, {"rows": msgspec.json.encode(rows).decode()})
+        if signed_out := [each for each in rows if each.cause is not None]:
+            given = {"rows": msgspec.json.encode(signed_out).decode()}
+            for statement in _SIGN_OUT:
+                direct.execute(self.connection, statement, given)
+            direct.execute(self.connection, _REVISE, {})
+
+
+class ChangedAccounts(Journal[UUID]):
+    """Accounts of residents whose sessions have to be checked again."""
+
+    # All transactions share the revision's row, so they lock it last.
+    flush_order: ClassVar[int] = 21
+
+    def write_many(self, rows: list[UUID]) -> None:  # noqa: ARG002 - one revision serves all
+        """Begin a new revision."""
+        direct.execute(self.connection, _REVISE, {})
+
+
+def revision(connection: Connection) -> int:
+    """Return a number that grows whenever the session of some resident has to change or to end."""
+    return int(direct.rows(connection, _REVISION, {})[0][0])
+
+
+def last_sign_out(connection: Connection, person_id: UUID) -> int:
+    """Return the position of a person's last sign-out, 0 if there was none."""
+    return int(direct.rows(connection, _LAST, {"person_id": person_id})[0][0])
+
+
+def sign_outs(connection: Connection, person_id: UUID, *, limit: int) -> list[SignOutView]:
+    """Return the sign-outs of a person, newest first."""
+    return direct.values(connection, SignOutView, _SIGN_OUTS, {"person_id": person_id, "limit": limit})
+
+
+def take_reviews(connection: Connection, *, limit: int) -> dict[UUID, Review]:
+    """Remove the oldest reviews, and return them by person."""
+    return {each.person_id: each for each in direct.values(connection, Review, _TAKE, {"limit": limit})}
+
+
+def review_absent(connection: Connection) -> None:
+    """Have the accounts reviewed of all who do not live in the district."""
+    direct.execute(connection, _REVIEW_ABSENT, {})
+
+
+def standings(connection: Connection, person_ids: list[UUID], *, on: date) -> list[Standing]:
+    """Return the standings of those who are on record."""
+    return direct.values(
+        connection, Standing, _STANDINGS, {"ids": person_ids, "voted_after": on - VOTE_LASTS}
+    )

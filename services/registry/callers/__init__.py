@@ -1,1 +1,0 @@
-"""Callers who are not on record 来电人: whom the return visit calls."""

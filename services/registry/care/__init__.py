@@ -1,0 +1,1 @@
+"""Care for residents: rounds, watches, volunteers, facilities, agreements and Party work."""

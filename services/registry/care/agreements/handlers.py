@@ -1,0 +1,125 @@
+"""The commands of a service centre about its agreements."""
+
+from uuid import UUID, uuid5
+
+from msgspec.structs import replace
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
+from chassis.processing.commands import CommandRoute, command
+from chassis.refusal import Invalid, NotFound
+from contracts.registry.commands import agreements as asks
+from contracts.registry.views.agreements import AgreementReceipt, AgreementState
+from contracts.registry.views.rounds import CommitmentKind
+from contracts.vocabulary import Role
+from services.registry.care.agreements import repository
+from services.registry.care.agreements.lifecycle import Facts, Step, transition
+from services.registry.care.agreements.repository import Agreement, Agreements
+from services.registry.care.community.authority import own_community
+from services.registry.care.rounds import commitment, lifecycle
+from services.registry.care.rounds.authority import Carer
+from services.registry.care.rounds.commitment import LONGEST_ABOUT, SHORTEST_ABOUT, Commitment, Home
+from services.registry.care.rounds.repository import Commitments
+from services.wording import fit_text
+
+_CLERK = Facts(by=Role.CLERK)
+_LONGEST_NAME = 100
+
+
+def draft(asked: asks.DraftAgreement, uow: UnitOfWork) -> AgreementReceipt:
+    """起草. Raises: Forbidden, NotFound, IllegalTransition, Invalid, a text's length."""
+    community = own_community(uow.principal)
+    if asked.ends_on < max(asked.starts_on, local_day(uow.now)):
+        raise Invalid(field="ends_on")
+    in_term = all(asked.starts_on <= each.due_on <= asked.ends_on for each in asked.pledges)
+    if not in_term or not 1 <= len(asked.pledges) <= asks.MOST_PLEDGES:
+        raise Invalid("each promise is due within the term", field="pledges")
+    if asked.renews is not None:
+        _after(Step.RENEW, asked.renews, uow)
+    drafted = Agreement(
+        agreement_id=asked.agreement_id,
+        community=community,
+        state=transition(None, Step.DRAFT, _CLERK).target,
+        unit=fit_text(asked.unit, "unit", SHORTEST_ABOUT, _LONGEST_NAME),
+        contact=fit_text(asked.contact, "contact", SHORTEST_ABOUT, _LONGEST_NAME),
+        starts_on=asked.starts_on,
+        ends_on=asked.ends_on,
+        part_time_seat=asked.part_time_seat,
+        renews=asked.renews,
+    )
+    for number, each in enumerate(asked.pledges):
+        _keep(_pledge(uuid5(drafted.agreement_id, str(number)), each, drafted, uow), uow)
+    return _save(drafted, uow)
+
+
+def _pledge(commitment_id: UUID, asked: asks.Pledge, of: Agreement, uow: UnitOfWork) -> Commitment:
+    facts = lifecycle.Facts(by=Role.CLERK, kind=CommitmentKind.PLEDGE)
+    return commitment.made(
+        commitment_id,
+        Home(community=of.community, grid=""),
+        lifecycle.transition(None, lifecycle.Step.PLEDGE, facts),
+        kind=CommitmentKind.PLEDGE,
+        about=fit_text(asked.about, "about", SHORTEST_ABOUT, LONGEST_ABOUT),
+        due_on=asked.due_on,
+        by=Carer(UUID(uow.principal.subject), Role.CLERK),
+        now=uow.now,
+        agreement_id=of.agreement_id,
+    )
+
+
+def sign(asked: asks.SignAgreement, uow: UnitOfWork) -> AgreementReceipt:
+    """双方签署. Raises: Forbidden, NotFound, IllegalTransition."""
+    signed = replace(_after(Step.SIGN, asked.agreement_id, uow), signed_on=local_day(uow.now))
+    earlier = signed.renews and uow.store(Agreements).get(signed.renews)
+    if earlier and earlier.state is AgreementState.RUNNING:
+        _save(_after(Step.RENEW, earlier.agreement_id, uow), uow)
+    return _save(signed, uow)
+
+
+def end(asked: asks.EndAgreement, uow: UnitOfWork) -> AgreementReceipt:
+    """终止. Raises: Forbidden, NotFound, IllegalTransition, a text's length."""
+    ended = _after(Step.END, asked.agreement_id, uow)
+    reason = fit_text(asked.reason, "reason", SHORTEST_ABOUT, LONGEST_ABOUT)
+    for each in repository.pledges(uow.connection, [ended.agreement_id])[ended.agreement_id]:
+        owed = uow.store(Commitments).get(each.commitment_id)
+        if owed is not None and owed.ended_at is None:
+            _keep(commitment.end(owed, reason=reason, by=Role.CLERK, at=uow.now), uow)
+    return _save(replace(ended, reason=reason, ends_on=min(ended.ends_on, local_day(uow.now))), uow)
+
+
+def settle_pledge(asked: asks.SettlePledge, uow: UnitOfWork) -> AgreementReceipt:
+    """登记事项. Raises: Forbidden, NotFound, IllegalTransition, a text's length."""
+    found = _after(Step.SETTLE_PLEDGE, asked.agreement_id, uow)
+    owed = uow.store(Commitments).get(asked.commitment_id)
+    if owed is None or owed.agreement_id != found.agreement_id:
+        raise NotFound
+    if asked.reason is None:
+        _keep(commitment.keep(owed, by=Role.CLERK, at=uow.now), uow)
+    else:
+        _keep(commitment.end(owed, reason=asked.reason, by=Role.CLERK, at=uow.now), uow)
+    return _save(found, uow)
+
+
+def _after(step: Step, agreement_id: UUID, uow: UnitOfWork) -> Agreement:
+    """Return an agreement of the caller's community in the state that a step leads to."""
+    community, found = own_community(uow.principal), uow.store(Agreements).get(agreement_id)
+    if found is None or found.community != community:
+        raise NotFound
+    return replace(found, state=transition(found.state, step, _CLERK).target)
+
+
+def _keep(pledge: Commitment, uow: UnitOfWork) -> None:
+    uow.store(Commitments).put(pledge.commitment_id, pledge)
+
+
+def _save(agreement: Agreement, uow: UnitOfWork) -> AgreementReceipt:
+    uow.store(Agreements).put(agreement.agreement_id, agreement)
+    return AgreementReceipt(agreement_id=agreement.agreement_id, state=agreement.state)
+
+
+COMMANDS: tuple[CommandRoute, ...] = (
+    command(asks.DraftAgreement, draft),
+    command(asks.SignAgreement, sign),
+    command(asks.EndAgreement, end),
+    command(asks.SettlePledge, settle_pledge),
+)

@@ -1,0 +1,84 @@
+"""The commands of a community's service centre about its directory and its window."""
+
+from uuid import UUID
+
+from msgspec.structs import replace
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
+from chassis.processing.commands import CommandRoute, command
+from chassis.refusal import Invalid, NotFound
+from contracts.registry.commands.community import CountContact, RemoveListing, SaveListing
+from contracts.registry.views.community import ContactCounted, ListingReceipt
+from services.registry.care.community.authority import own_community
+from services.registry.care.community.counts import Count, Counts
+from services.registry.care.community.listing import Listed
+from services.registry.care.community.repository import Listings
+from services.registry.care.rounds.commitment import LONGEST_ABOUT, SHORTEST_ABOUT
+from services.wording import fit_text
+
+# The characters of a 统一社会信用代码 by their values (GB 32100-2015).
+_CHARACTERS = "0123456789ABCDEFGHJKLMNPQRTUWXY"
+_LONGEST_NAME = 60
+
+
+def save_listing(asked: SaveListing, uow: UnitOfWork) -> ListingReceipt:
+    """Enter or correct something. Raises: Forbidden, NotFound, Invalid, a text's length."""
+    community = own_community(uow.principal)
+    if sum(each is not None for each in (asked.facility, asked.premises, asked.provider)) != 1:
+        raise Invalid(field="facility")
+    entry = Listed(
+        listing_id=asked.listing_id if asked.replaces is None else _own(asked.replaces, uow).listing_id,
+        community=community,
+        name=fit_text(asked.name, "name", SHORTEST_ABOUT, _LONGEST_NAME),
+        checked_on=local_day(uow.now),
+        facility=asked.facility,
+        premises=asked.premises,
+        provider=asked.provider
+        and replace(asked.provider, credit_code=_credit_code(asked.provider.credit_code)),
+    )
+    uow.store(Listings).put(entry.listing_id, entry)
+    return ListingReceipt(listing_id=entry.listing_id)
+
+
+def _credit_code(typed: str) -> str:
+    """Return a code whose last character agrees with the others. Raises: Invalid."""
+    code = typed.upper()
+    *values, check = (_CHARACTERS.find(each) for each in code or "?")
+    if -1 in (*values, check) or (sum(value * 3**at for at, value in enumerate(values)) + check) % len(
+        _CHARACTERS
+    ):
+        raise Invalid(field="credit_code")
+    return code
+
+
+def remove_listing(asked: RemoveListing, uow: UnitOfWork) -> ListingReceipt:
+    """Take something out. Raises: Forbidden, NotFound, a text's length."""
+    entry, why = _own(asked.listing_id, uow), fit_text(asked.reason, "reason", SHORTEST_ABOUT, LONGEST_ABOUT)
+    uow.store(Listings).put(
+        entry.listing_id, replace(entry, removed_because=why, checked_on=local_day(uow.now))
+    )
+    return ListingReceipt(listing_id=entry.listing_id)
+
+
+def _own(listing_id: UUID, uow: UnitOfWork) -> Listed:
+    community, entry = own_community(uow.principal), uow.store(Listings).get(listing_id)
+    if entry is None or entry.community != community or entry.removed_because is not None:
+        raise NotFound
+    return entry
+
+
+def count_contact(asked: CountContact, uow: UnitOfWork) -> ContactCounted:
+    """一口受理. Raises: Forbidden."""
+    today = local_day(uow.now)
+    uow.store(Counts).append(
+        Count(own_community(uow.principal), today, "settled_at_once", int(asked.settled))
+    )
+    return ContactCounted(day=today)
+
+
+COMMANDS: tuple[CommandRoute, ...] = (
+    command(SaveListing, save_listing),
+    command(RemoveListing, remove_listing),
+    command(CountContact, count_contact),
+)

@@ -1,0 +1,76 @@
+"""The directory for everybody, and a community for those who plan it."""
+
+from datetime import date, timedelta
+
+from sqlalchemy import Connection
+
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.local_time import local_day
+from chassis.principal import Principal
+from chassis.processing.queries import answer, answer_anyone
+from chassis.refusal import Forbidden, NotFound
+from contracts.registry.events import Tier
+from contracts.registry.queries.rounds import GetCommunityLife, GetDirectory
+from contracts.registry.views.community import CommunityFigure, CommunityLife, Directory, PremisesUse
+from contracts.vocabulary import Role
+from services.registry.accounts import staff_reads
+from services.registry.accounts.grids import in_charge
+from services.registry.care.community import repository
+from services.registry.care.community.coverage import coverage
+from services.registry.care.community.listing import is_in_use
+from services.registry.places.organisation.repository import places_on
+
+_HALF_A_YEAR, _DAYS_AHEAD = timedelta(days=183), 14
+
+
+def directory(database: Database, _query: GetDirectory) -> Directory:
+    """Return what is open or in use."""
+    with database.reading() as connection:
+        today = local_day(cell_now(connection))
+        return Directory(
+            items=tuple(each for each in repository.listed(connection) if is_in_use(each, today))
+        )
+
+
+def community(database: Database, principal: Principal, query: GetCommunityLife) -> CommunityLife:
+    """Return a community; the facilities of others count for it too. Raises: Forbidden, NotFound."""
+    is_own = principal.has(Role.CLERK, Role.COMMITTEE) and principal.scope.get("community") == query.code
+    if not is_own and not principal.has(Role.DISPATCHER, Role.INSPECTOR):
+        raise Forbidden
+    with database.reading() as connection:
+        today = local_day(cell_now(connection))
+        rota, listed = _rota(connection, query.code, today), repository.listed(connection)
+        buildings = repository.buildings(connection, query.code, today=today)
+        figures = repository.figures(connection, query.code, since=today - _HALF_A_YEAR, today=today)
+    own = tuple(each for each in listed if each.community == query.code)
+    covered = tuple(coverage(buildings, [each.facility for each in listed if each.facility]))
+    lacking = {code for each in covered for code in each.too_far}
+    households = sum(each.households for each in buildings)
+    rooms = [each.premises for each in own if each.premises and is_in_use(each, today)]
+    by_households = {
+        "all_in_reach": sum(each.households for each in buildings if each.code not in lacking),
+        # Hundredths of a square metre for each household are square metres for a hundred.
+        "activity_area": sum(each.area_hundredths_m2 for each in rooms if each.use is PremisesUse.ACTIVITY),
+    }
+    figures += [
+        CommunityFigure(name=name, numerator=n, denominator=households) for name, n in by_households.items()
+    ]
+    return CommunityLife(households=households, listings=own, coverage=covered, figures=(*figures, rota))
+
+
+def _rota(connection: Connection, code: str, today: date) -> CommunityFigure:
+    """Return on how many of the next days the grids have somebody. Raises: NotFound."""
+    grids = places_on(connection, today, parent=code, tier=Tier.GRID, ended=False)
+    if not grids:
+        raise NotFound
+    charges = in_charge(staff_reads.open_accounts(connection), today)
+    staffed = [
+        any((each.first_day or day) <= day <= (each.last_day or day) for each in charges.get(grid.code, ()))
+        for grid in grids
+        for day in (today + timedelta(days=ahead) for ahead in range(_DAYS_AHEAD))
+    ]
+    return CommunityFigure(name="grid_days_staffed", numerator=sum(staffed), denominator=len(staffed))
+
+
+QUERIES = (answer_anyone(GetDirectory, directory), answer(GetCommunityLife, community))

@@ -1,0 +1,69 @@
+"""What a member, and what a secretary sees."""
+
+from collections.abc import Sequence
+
+import msgspec
+from sqlalchemy import Connection
+
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from chassis.refusal import Forbidden
+from contracts.registry.events import Tier
+from contracts.registry.queries.organisation import GetPartyWork, ListOwnOffers
+from contracts.registry.views.party import Offers, OfferView, PartyWork
+from services.registry.care.party import repository
+from services.registry.care.party.authority import led_by, member
+from services.registry.care.party.repository import Offer
+from services.registry.places.organisation.repository import all_departments
+from services.registry.residents.people.repository import PersonStore
+
+
+def own_offers(database: Database, principal: Principal, _query: ListOwnOffers) -> Offers:
+    """Return the caller's offers. Raises: Forbidden, ProofNeeded."""
+    person_id = member(principal)
+    with database.reading() as connection:
+        named = repository.secretaries(connection)
+        return Offers(
+            homes=tuple(each.code for each in all_departments(connection) if each.code in named),
+            items=views(connection, repository.offers_of(connection, person_id)),
+        )
+
+
+def party_work(database: Database, principal: Principal, _query: GetPartyWork) -> PartyWork:
+    """Return what a secretary leads. Raises: Forbidden."""
+    with database.reading() as connection:
+        led = led_by(connection, principal)
+        organisation = led.community or led.department
+        if organisation is None:
+            raise Forbidden
+        offers = repository.offers_to(connection, **led._asdict())
+        return PartyWork(
+            organisation=organisation,
+            is_community=led.community is not None,
+            branches=tuple(repository.units(connection, Tier.GRID)[led.community or ""]),
+            groups=tuple(repository.units(connection, Tier.BUILDING)[led.community or ""]),
+            used=sum(bool(each.services) for each in offers),
+            offers=views(connection, offers),
+        )
+
+
+def views(connection: Connection, offers: Sequence[Offer]) -> tuple[OfferView, ...]:
+    """Return offers with the names of their members."""
+    persons = PersonStore.find(connection, {each.person_id for each in offers})
+    return tuple(
+        OfferView(
+            offer_id=each.offer_id,
+            name=persons[each.person_id].name,
+            state=each.state,
+            community=each.community,
+            home=each.home,
+            services=each.services,
+            **msgspec.structs.asdict(each.terms),
+        )
+        for each in offers
+        if each.person_id in persons
+    )
+
+
+QUERIES = (answer(ListOwnOffers, own_offers), answer(GetPartyWork, party_work))

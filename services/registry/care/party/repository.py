@@ -1,0 +1,180 @@
+"""Party work in PostgreSQL. What members have offered and done is encrypted."""
+
+from collections import defaultdict
+from datetime import date, datetime
+from typing import NamedTuple
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import BYTEA, TIMESTAMP
+
+from chassis.data import direct
+from chassis.data.store import Change, Journal
+from chassis.data.table_store import TableStore
+from contracts.registry.events import Tier
+from contracts.registry.views.organisation import BranchView
+from contracts.registry.views.party import OfferState, PartyService
+from services.registry.residents.sealed_store import SealedStore
+
+metadata = sa.MetaData()
+
+party_secretaries = sa.Table(
+    "party_secretary",
+    metadata,
+    sa.Column("organisation", sa.Text, primary_key=True),
+    sa.Column("account_id", sa.UUID, nullable=False),
+)
+
+party_offers = sa.Table(
+    "party_offer",
+    metadata,
+    sa.Column("offer_id", sa.UUID, primary_key=True),
+    sa.Column("person_id", sa.UUID, nullable=False),
+    sa.Column("state", sa.Text, nullable=False),
+    sa.Column("community", sa.Text, nullable=False),
+    sa.Column("home", sa.Text),
+    sa.Column("terms", BYTEA, nullable=False),
+    sa.Column("services", BYTEA, nullable=False),
+    sa.Column("ended_at", TIMESTAMP(timezone=True)),
+)
+
+# A branch belongs to the community of its grids, so it goes with them.
+_UNITS = """
+SELECT place_above(place, 'community'), unit_id, name, array_agg(place ORDER BY place)
+FROM party_link JOIN party_unit USING (unit_id) JOIN place ON code = place
+WHERE until IS NULL AND tier = %(tier)s AND valid_to IS NULL GROUP BY 1, 2, 3 ORDER BY 4
+"""
+_SAVE_UNIT = (
+    """INSERT INTO party_unit VALUES (%(unit_id)s, %(name)s)
+       ON CONFLICT (unit_id) DO UPDATE SET name = %(name)s""",
+    """UPDATE party_link SET until = %(today)s WHERE until IS NULL
+       AND (unit_id = %(unit_id)s) <> (place = ANY(%(places)s))
+       AND place_above(place, 'community') = %(community)s""",
+    """INSERT INTO party_link (place, unit_id, since)
+       SELECT unnest(%(places)s::text[]), %(unit_id)s, %(today)s ON CONFLICT DO NOTHING""",
+)
+_TIERS = """
+SELECT code, tier FROM place
+WHERE code = ANY(%(codes)s) AND valid_to IS NULL AND place_above(code, 'community') = %(community)s
+"""
+# The member has died, or lives there no more.
+_LEFT = """
+ended_at IS NULL AND NOT EXISTS (
+    SELECT FROM residence r JOIN person p USING (person_id) WHERE r.person_id = party_offer.person_id
+    AND r.valid_to IS NULL AND p.died_on IS NULL
+    AND place_above(r.household, 'community') = party_offer.community
+)
+"""
+_END_LEFT = (
+    f"DELETE FROM party_offer WHERE state = 'offered' AND {_LEFT}",  # noqa: S608 - a constant
+    f"UPDATE party_offer SET state = 'ended', ended_at = cell_now() WHERE {_LEFT}",  # noqa: S608
+)
+_FOLLOWED = f"""
+WHERE ended_at IS NULL AND NOT ({_LEFT})
+AND (community = %(community)s OR home = %(department)s AND state = 'active') ORDER BY state DESC, offer_id
+"""
+
+
+class Secretary(msgspec.Struct, frozen=True, kw_only=True):
+    """The Party secretary of a community or a department, as long as they work there."""
+
+    organisation: str
+    account_id: UUID
+
+
+class Terms(msgspec.Struct, frozen=True, kw_only=True):
+    """What a member has said."""
+
+    offer: str
+    reach: str
+    certificate: str | None
+    as_volunteer: bool
+
+
+class Offer(msgspec.Struct, frozen=True, kw_only=True):
+    """A member's offer to their community; `home` is the department of their own organisation."""
+
+    offer_id: UUID
+    person_id: UUID
+    state: OfferState
+    community: str
+    home: str | None
+    terms: Terms
+    services: tuple[PartyService, ...] = ()
+    ended_at: datetime | None = None
+
+
+class PartyUnit(NamedTuple):
+    """A branch or a group with the places that it has in a community from today on."""
+
+    unit_id: UUID
+    name: str
+    community: str
+    places: list[str]
+    today: date
+
+
+class Secretaries(TableStore[str, Secretary], table=party_secretaries, upsert=True):
+    """Secretaries by their community or department."""
+
+
+class Offers(SealedStore[UUID, Offer | None], table=party_offers, lock="UPDATE", upsert=True):
+    """Offers by id, locked; None deletes one."""
+
+    sealed = as_json = ("terms", "services")
+
+    def save_many(self, changes: list[Change[UUID, Offer | None]]) -> None:
+        """Write and delete offers."""
+        super().save_many([each for each in changes if each.new is not None])
+        gone = [each.key for each in changes if each.new is None]
+        direct.execute(
+            self.connection, "DELETE FROM party_offer WHERE offer_id = ANY(%(ids)s)", {"ids": gone}
+        )
+
+
+class PartyUnits(Journal[PartyUnit]):
+    """Changes of branches and groups. A place has one at a time, and earlier links stay on record."""
+
+    def write_many(self, rows: list[PartyUnit]) -> None:
+        """End the links that hold no more, and begin the new ones."""
+        for each in rows:
+            for statement in _SAVE_UNIT:
+                direct.execute(self.connection, statement, each._asdict())
+
+
+def secretaries(connection: Connection) -> dict[str, UUID]:
+    """Return who was named secretary of each community and department."""
+    return {each.organisation: each.account_id for each in Secretaries.read(connection, "ORDER BY 1", {})}
+
+
+def units(connection: Connection, tier: Tier) -> defaultdict[str, list[BranchView]]:
+    """Return by community the branches, which are on grids, or the groups, which are on buildings."""
+    found = defaultdict[str, list[BranchView]](list)
+    for community, unit_id, name, places in direct.rows(connection, _UNITS, {"tier": tier.value}):
+        found[community].append(BranchView(unit_id=unit_id, name=name, places=tuple(places)))
+    return found
+
+
+def tiers(connection: Connection, community: str, codes: list[str]) -> dict[str, str]:
+    """Return the tier of those of these places that lie in a community."""
+    return dict(direct.rows(connection, _TIERS, {"community": community, "codes": codes}))
+
+
+def offers_of(connection: Connection, person_id: UUID) -> list[Offer]:
+    """Return a member's offers, those that have ended last."""
+    order = "WHERE person_id = %(id)s ORDER BY ended_at DESC NULLS FIRST"
+    return [each for each in Offers.read(connection, order, {"id": person_id}) if each]
+
+
+def offers_to(connection: Connection, *, community: str | None, department: str | None) -> list[Offer]:
+    """Return the offers to a community, or those of a department's members that were taken up."""
+    given = {"community": community, "department": department}
+    return [each for each in Offers.read(connection, _FOLLOWED, given) if each]
+
+
+def end_left(connection: Connection) -> None:
+    """End the offers of members who have died or moved away."""
+    for statement in _END_LEFT:
+        direct.execute(connection, statement, {})

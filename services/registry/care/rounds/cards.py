@@ -1,0 +1,70 @@
+"""Service cards 服务卡: a random code at each doorway, which leads to today's grid worker."""
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.local_time import local_day
+from chassis.principal import Principal
+from chassis.processing.queries import answer, answer_anyone
+from chassis.refusal import NotFound
+from contracts.registry.queries.rounds import GetServiceCard, ListServiceCards
+from contracts.registry.views.rounds import ServiceCard, ServiceCards
+from contracts.vocabulary import Name
+from services.registry.accounts import staff_reads
+from services.registry.accounts.grids import in_charge
+from services.registry.care.rounds.authority import some_carer
+from services.registry.care.rounds.queries import grids_in_care
+
+_DOORWAYS = "place d JOIN place b ON b.code = d.parent AND d.tier = 'doorway' AND d.valid_to IS NULL"
+_MAKE = sa.text(f"""
+INSERT INTO service_card (code, doorway) SELECT left(md5(CAST(gen_random_uuid() AS text)), 16), d.code
+FROM {_DOORWAYS} WHERE b.parent = ANY(:grids) ORDER BY d.code ON CONFLICT DO NOTHING
+""")  # noqa: S608 - a constant
+_CARDS = sa.text(f"""
+SELECT card.code, d.name_zh, d.name_en, b.code AS building, b.parent AS grid
+FROM {_DOORWAYS} JOIN service_card card ON card.doorway = d.code
+WHERE b.parent = ANY(:grids) OR card.code = :code ORDER BY d.code
+""")  # noqa: S608 - a constant
+
+
+def cards(database: Database, principal: Principal, _query: ListServiceCards) -> ServiceCards:
+    """Return the cards of the caller's grids, and make the missing ones. Raises: Forbidden."""
+    some_carer(principal)
+    with database.engine.begin() as connection:
+        grids = list(grids_in_care(connection, principal))
+        connection.execute(_MAKE, {"grids": grids})
+        return ServiceCards(items=_read(connection, grids=grids, code=""))
+
+
+def card(database: Database, query: GetServiceCard) -> ServiceCard:
+    """Return a card to whoever stands before it. Raises: NotFound."""
+    with database.reading() as connection:
+        found = _read(connection, grids=[], code=query.code)
+    if not found:
+        raise NotFound
+    return found[0]
+
+
+def _read(connection: Connection, *, grids: list[str], code: str) -> tuple[ServiceCard, ...]:
+    rows = connection.execute(_CARDS, {"grids": grids, "code": code}).all()
+    today = local_day(cell_now(connection))
+    charges = in_charge(staff_reads.open_accounts(connection), today) if rows else {}
+
+    def workers(grid: str) -> tuple[str, ...]:
+        present = [each for each in charges.get(grid, ()) if (each.first_day or today) <= today]
+        return tuple(each.name for each in [each for each in present if each.stands_in] or present)
+
+    return tuple(
+        ServiceCard(
+            code=row.code,
+            doorway=Name(zh=row.name_zh, en=row.name_en),
+            building=row.building,
+            workers=workers(row.grid),
+        )
+        for row in rows
+    )
+
+
+QUERIES = (answer(ListServiceCards, cards), answer_anyone(GetServiceCard, card))

@@ -1,0 +1,256 @@
+"""One function a command of the round: load, decide, save."""
+
+from uuid import UUID, uuid5
+
+import structlog
+from msgspec.structs import replace
+
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
+from chassis.processing.commands import CommandRoute, command
+from chassis.refusal import IllegalTransition, Invalid
+from contracts.registry.commands.rounds import (
+    CorrectEntry,
+    EndCommitment,
+    FinishErrand,
+    HandInErrand,
+    PlanVisits,
+    TakeErrand,
+    WriteEntry,
+    WriteEntryOfCase,
+)
+from contracts.registry.views.rounds import CommitmentKind as Kind
+from contracts.registry.views.rounds import CommitmentReceipt, CommitmentState, DiaryReceipt
+from contracts.registry.views.watches import WatchEnding
+from services.offline import LONGEST_AGO, counted_at
+from services.registry.care.rounds import commitment as decisions
+from services.registry.care.rounds import entry as diary
+from services.registry.care.rounds import repository, residents
+from services.registry.care.rounds.authority import Carer, carer, is_confidant, may_correct, some_carer
+from services.registry.care.rounds.commitment import Commitment, Home
+from services.registry.care.rounds.entry import Entry
+from services.registry.care.rounds.errors import UnknownCommitment, UnknownEntry, VisitedAlready
+from services.registry.care.rounds.lifecycle import Step
+from services.registry.care.rounds.queries import grids_in_care
+from services.registry.care.rounds.repository import Commitments, Entries, Versions
+from services.registry.care.rounds.watch import with_ending
+from services.registry.care.rounds.watch_events import report_end
+from services.registry.residents.people.errors import UnknownHousehold, UnknownPerson
+
+log = structlog.get_logger()
+
+
+def plan_visits(asked: PlanVisits, uow: UnitOfWork) -> CommitmentReceipt:
+    """约定走访. Raises: Forbidden, UnknownHousehold, VisitedAlready, Invalid, a text's length."""
+    home, by = place_in_care(asked.household, uow)
+    if home.household is None:
+        raise UnknownHousehold(household=asked.household)
+    store = uow.store(Commitments)
+    if store.visits_of(home.household):
+        raise VisitedAlready
+    planned = decisions.plan_visits(
+        asked.commitment_id,
+        home,
+        every_days=asked.every_days,
+        about=asked.about,
+        first_on=asked.first_on,
+        by=by,
+        now=uow.now,
+    )
+    return save(planned, uow)
+
+
+def take_errand(asked: TakeErrand, uow: UnitOfWork) -> CommitmentReceipt:
+    """接受委托. Raises: Forbidden, UnknownHousehold, EvidenceMissing, Invalid, a text's length."""
+    home, by = place_in_care(asked.household, uow)
+    if home.household is None:
+        raise UnknownHousehold(household=asked.household)
+    if asked.person_id is not None and residents.home_of(uow.connection, asked.person_id) != home:
+        raise Invalid(field="person_id")
+    return save(decisions.take_errand(asked, home, by=by, now=uow.now), uow)
+
+
+def hand_in_errand(asked: HandInErrand, uow: UnitOfWork) -> CommitmentReceipt:
+    """递交. Raises: Forbidden, UnknownCommitment, IllegalTransition, a text's length."""
+    found, by = commitment_in_care(asked.commitment_id, uow)
+    if repository.lapsed(uow.connection, [found]):
+        raise IllegalTransition(CommitmentState.ENDED, Step.HAND_IN)
+    return save(decisions.hand_in(found, office=asked.office, by=by.role), uow)
+
+
+def finish_errand(asked: FinishErrand, uow: UnitOfWork) -> CommitmentReceipt:
+    """办结退还. Raises: Forbidden, UnknownCommitment, IllegalTransition, EvidenceMissing."""
+    found, by = commitment_in_care(asked.commitment_id, uow)
+    return save(decisions.finish(found, signed=asked.signed, by=by.role, at=uow.now), uow)
+
+
+def end_commitment(asked: EndCommitment, uow: UnitOfWork) -> CommitmentReceipt:
+    """结束. Raises: Forbidden, UnknownCommitment, IllegalTransition, a text's length."""
+    found, by = commitment_in_care(asked.commitment_id, uow)
+    ended = decisions.end(found, reason=asked.reason, by=by.role, at=uow.now)
+    if ended.watch is not None:
+        ended = with_ending(ended, WatchEnding.BY_STAFF)
+        report_end(ended, uow)
+    return save(ended, uow)
+
+
+def write_entry(asked: WriteEntry, uow: UnitOfWork) -> DiaryReceipt:
+    """记日志, and settle what it says was done.
+
+    Raises: Forbidden, UnknownHousehold, UnknownCommitment, IllegalTransition, NothingWritten, Invalid, a
+    text's length.
+    """
+    some_carer(uow.principal)
+    home, by = place_in_care(asked.household or _own_grid(uow), uow)
+    heard = diary.check(
+        heard=asked.heard,
+        met=asked.met,
+        household=home.household,
+        promise=asked.promise,
+        promise_by=asked.promise_by,
+    )
+    _check_speaker(asked.person_id or None, home.household, uow)
+    kept = None if asked.keeps is None else commitment_in_care(asked.keeps, uow)[0]
+    at = counted_at(asked.done_at, after=uow.now - LONGEST_AGO, now=uow.now) or uow.now
+    entry = Entry(
+        entry_id=asked.entry_id,
+        at=at,
+        written_by=by.account_id,
+        community=home.community,
+        grid=home.grid,
+        household=home.household,
+        met=asked.met,
+        heard=heard,
+        promise=asked.promise,
+        promise_by=asked.promise_by,
+        keeps=asked.keeps,
+        case_id=asked.case_id if isinstance(asked, WriteEntryOfCase) else None,
+        person_id=asked.person_id or None,
+        # How a confidential promise was kept tells what it was.
+        confidential=bool(asked.confidential) or (kept is not None and kept.confidential),
+    )
+    _settle(entry, kept, by, uow)
+    if asked.promise is not None and asked.promise_by is not None:
+        promised = decisions.promise(
+            uuid5(entry.entry_id, Kind.PROMISE),
+            home,
+            about=asked.promise,
+            due_on=max(asked.promise_by, local_day(uow.now)),
+            entry_id=entry.entry_id,
+            by=by,
+            now=uow.now,
+        )
+        _save_promise(promised, entry, uow)
+    uow.store(Entries).put(entry.entry_id, entry)
+    return DiaryReceipt(entry_id=entry.entry_id)
+
+
+def forget_left_homes(database: Database) -> None:
+    """Delete the visits to homes that everybody has left."""
+    with database.engine.begin() as connection:
+        number = len(repository.forget_left(connection))
+    if number:
+        log.info("visits.forgotten", visits=number)
+
+
+def correct_entry(command: CorrectEntry, uow: UnitOfWork) -> DiaryReceipt:
+    """更正日志, and keep the earlier version. Raises: UnknownEntry, Invalid, a text's length."""
+    found, principal = uow.store(Entries).get(command.entry_id), uow.principal
+    if found is None or principal.account is None:
+        raise UnknownEntry
+    if found.grid not in grids_in_care(uow.connection, principal) or not may_correct(principal, found):
+        raise UnknownEntry
+    corrected, earlier = diary.correct(found, command, by=principal.account, now=uow.now)
+    if corrected.person_id != found.person_id:
+        _check_speaker(corrected.person_id, found.household, uow)
+    if earlier is not None:
+        uow.store(Entries).put(corrected.entry_id, corrected)
+        uow.store(Versions).put(earlier.version_id, earlier)
+        if promised := uow.store(Commitments).get(uuid5(corrected.entry_id, Kind.PROMISE)):
+            _save_promise(promised, corrected, uow)
+    return DiaryReceipt(entry_id=corrected.entry_id)
+
+
+def _check_speaker(person_id: UUID | None, household: str | None, uow: UnitOfWork) -> None:
+    """Check who spoke, who may have moved or died while the entry waited for a network. Raises: Invalid."""
+    if person_id is not None and not residents.has_lived_in(uow.connection, person_id, household):
+        raise Invalid("choose somebody who is registered in this household", field="person_id")
+
+
+def _save_promise(promised: Commitment, entry: Entry, uow: UnitOfWork) -> None:
+    """Store a promise, which is made to whoever spoke and is as confidential as its entry."""
+    promised = replace(promised, person_id=entry.person_id, confidential=entry.confidential)
+    uow.store(Commitments).put(promised.commitment_id, promised)
+
+
+def _settle(entry: Entry, promised: Commitment | None, by: Carer, uow: UnitOfWork) -> None:
+    """Note a visit with the household's regular ones, and a promise as kept."""
+    store = uow.store(Commitments)
+    if entry.met is not None and entry.household is not None:
+        for visits in store.visits_of(entry.household):
+            seen = decisions.visit(visits, entry.met, by=by.role, on=local_day(entry.at))
+            store.put(seen.commitment_id, seen)
+    # A colleague may have kept it while the entry waited for a network.
+    if promised is not None and promised.state is not CommitmentState.KEPT:
+        store.put(promised.commitment_id, decisions.keep(promised, by=by.role, at=entry.at))
+
+
+def _own_grid(uow: UnitOfWork) -> str:
+    """Return the grid of an entry that names no household. Raises: UnknownHousehold."""
+    grids = uow.principal.grids
+    if not grids:
+        raise UnknownHousehold("name the household", field="household")
+    return grids[0]
+
+
+def place_in_care(code: str, uow: UnitOfWork) -> tuple[Home, Carer]:
+    """Return a household or grid that the caller looks after. Raises: Forbidden, UnknownHousehold."""
+    some_carer(uow.principal)
+    home = repository.home(uow.connection, code)
+    by = None if home is None else carer(uow.principal, community=home.community, grid=home.grid)
+    if home is None or by is None:
+        raise UnknownHousehold(household=code)
+    return home, by
+
+
+def looked_after(person_id: UUID, uow: UnitOfWork) -> tuple[Home, Carer]:
+    """Return the home of somebody whom the caller looks after. Raises: Forbidden, UnknownPerson."""
+    some_carer(uow.principal)
+    home = residents.home_of(uow.connection, person_id)
+    by = None if home is None else carer(uow.principal, community=home.community, grid=home.grid)
+    if home is None or by is None:
+        raise UnknownPerson
+    return home, by
+
+
+def commitment_in_care(commitment_id: UUID, uow: UnitOfWork) -> tuple[Commitment, Carer]:
+    """Return a commitment to those whom the caller looks after. Raises: Forbidden, UnknownCommitment."""
+    some_carer(uow.principal)
+    found = uow.store(Commitments).get(commitment_id)
+    by = None if found is None else carer(uow.principal, community=found.community, grid=found.grid)
+    if found is None or by is None or found.agreement_id is not None:
+        raise UnknownCommitment
+    if found.confidential and not is_confidant(uow.principal, grid=found.grid, author=found.made_by):
+        raise UnknownCommitment
+    return found, by
+
+
+def save(commitment: Commitment, uow: UnitOfWork) -> CommitmentReceipt:
+    """Store a commitment, and return its receipt."""
+    uow.store(Commitments).put(commitment.commitment_id, commitment)
+    return CommitmentReceipt(
+        commitment_id=commitment.commitment_id, state=commitment.state, due_on=commitment.due_on
+    )
+
+
+COMMANDS: tuple[CommandRoute, ...] = (
+    command(PlanVisits, plan_visits),
+    command(TakeErrand, take_errand),
+    command(HandInErrand, hand_in_errand),
+    command(FinishErrand, finish_errand),
+    command(EndCommitment, end_commitment),
+    command(WriteEntry, write_entry),
+    command(WriteEntryOfCase, write_entry),
+    command(CorrectEntry, correct_entry),
+)

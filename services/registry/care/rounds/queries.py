@@ -1,0 +1,210 @@
+"""What those who look after households ask: what is due, and what was written."""
+
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+from typing import NamedTuple
+from uuid import UUID
+
+from sqlalchemy import Connection
+
+from chassis.cursors import Cursors
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.local_time import first_moment, local_day
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from chassis.refusal import Invalid, NotFound
+from contracts.registry.queries.rounds import (
+    GetGridLedger,
+    GetHomeLedger,
+    GetRound,
+    ListDoorsteps,
+    ListEntries,
+)
+from contracts.registry.views.rounds import (
+    CommitmentView,
+    DayWritten,
+    DiaryEntryView,
+    DiaryPage,
+    Doorsteps,
+    EntryVersionView,
+    GridLedger,
+    HomeLedger,
+    Round,
+)
+from contracts.vocabulary import Role
+from services.registry.care.rounds import repository, residents
+from services.registry.care.rounds.authority import carer, is_confidant, may_correct, some_carer, worked_grids
+from services.registry.care.rounds.entry import Entry
+from services.registry.care.rounds.repository import Reader
+
+LARGEST_PAGE, MOST_DUE = 100, 200
+# Today, tomorrow and the day after: what can be done on the way.
+_AHEAD = timedelta(days=2)
+
+
+class Cursor(NamedTuple):
+    """The last entry of a page."""
+
+    at: datetime
+    entry_id: UUID
+
+
+CURSORS = Cursors(Cursor)
+
+
+def get_round(database: Database, principal: Principal, _query: GetRound) -> Round:
+    """Return what is due in the caller's grids, and what they have written today. Raises: Forbidden."""
+    some_carer(principal)
+    assert principal.account is not None, "only accounts look after households"
+    with database.reading() as connection:
+        today = local_day(cell_now(connection))
+        found = repository.due(
+            connection, _reader(connection, principal), until=today + _AHEAD, limit=MOST_DUE
+        )
+        addresses = repository.addresses(connection, {each.household for each in found})
+        done = repository.written(connection, principal.account, since=first_moment(today))
+        lapsed = repository.lapsed(connection, found)
+    residents.note_reading(database, principal, found)
+    return Round(
+        today=today,
+        items=tuple(
+            CommitmentView(
+                commitment_id=each.commitment_id,
+                kind=each.kind,
+                state=each.state,
+                household=each.household,
+                address=addresses.get(each.household),
+                about=each.about,
+                due_on=each.due_on,
+                every_days=each.every_days,
+                seen_on=each.seen_on,
+                errand=each.errand,
+                lapsed=each.commitment_id in lapsed,
+                confidential=each.confidential,
+            )
+            for each in found
+        ),
+        written=DayWritten(**done._asdict()),
+    )
+
+
+def list_doorsteps(database: Database, principal: Principal, _query: ListDoorsteps) -> Doorsteps:
+    """Return the households of the caller's grids. Raises: Forbidden."""
+    some_carer(principal)
+    with database.reading() as connection:
+        found = repository.doorsteps(connection, grids_in_care(connection, principal))
+    residents.note_looks(database, principal, (each.code for each in found if each.visits))
+    return Doorsteps(items=found)
+
+
+def ledger(database: Database, principal: Principal, query: GetHomeLedger) -> HomeLedger:
+    """Return who lives in a household. Raises: Forbidden, NotFound."""
+    some_carer(principal)
+    with database.reading() as connection:
+        home = repository.home(connection, query.household)
+        if home is None or not carer(principal, community=home.community, grid=home.grid):
+            raise NotFound
+        found = residents.living_in(connection, [query.household], today=local_day(cell_now(connection)))
+    residents.note_looks(database, principal, [home.household])
+    return HomeLedger(items=found.get(query.household, ()))
+
+
+def grid_ledger(database: Database, principal: Principal, _query: GetGridLedger) -> GridLedger:
+    """Return who lives in the grids whose worker the caller is. Raises: Forbidden."""
+    some_carer(principal)
+    with database.reading() as connection:
+        homes = [each.code for each in repository.doorsteps(connection, worked_grids(principal))]
+        found = residents.living_in(connection, homes, today=local_day(cell_now(connection)))
+    return GridLedger(households=found)
+
+
+def list_entries(database: Database, principal: Principal, query: ListEntries) -> DiaryPage:
+    """Return the diary of the caller's grids, newest first. Raises: Forbidden, Invalid, MalformedCursor."""
+    some_carer(principal)
+    if not 1 <= query.limit <= LARGEST_PAGE:
+        raise Invalid(f"1 to {LARGEST_PAGE}", field="limit")
+    with database.reading() as connection:
+        found = repository.page(
+            connection,
+            _reader(connection, principal),
+            household=query.household,
+            case_id=query.case_id,
+            since=None if query.since is None else first_moment(query.since),
+            behind=CURSORS.decode(query.cursor),
+            limit=query.limit + 1,
+        )
+        entries, further = CURSORS.page(found, query.limit, lambda last: Cursor(last.at, last.entry_id))
+        items = _entry_views(connection, principal, entries)
+    residents.note_reading(database, principal, entries)
+    return DiaryPage(items=items, next_cursor=further)
+
+
+def _entry_views(
+    connection: Connection, principal: Principal, entries: Sequence[Entry]
+) -> tuple[DiaryEntryView, ...]:
+    versions = repository.versions_of(connection, entries)
+    addresses = repository.addresses(connection, {each.household for each in entries})
+    staff = {each.written_by for each in entries} | {each.corrected_by for each in versions}
+    named = {each.person_id for each in entries} | {each.person_id for each in versions}
+    names = repository.names(connection, staff)
+    speakers = residents.speakers(connection, named, today=local_day(cell_now(connection)))
+    return tuple(
+        DiaryEntryView(
+            entry_id=each.entry_id,
+            at=each.at,
+            by=names.get(each.written_by, ""),
+            household=each.household,
+            address=addresses.get(each.household),
+            met=each.met,
+            heard=each.heard,
+            promise=each.promise,
+            promise_by=each.promise_by,
+            case_id=each.case_id,
+            corrected_at=each.corrected_at,
+            mine=each.written_by == principal.account,
+            speaker=speakers.get(each.person_id),
+            confidential=each.confidential,
+            correctable=may_correct(principal, each),
+            earlier=tuple(
+                EntryVersionView(
+                    heard=version.heard,
+                    speaker=speakers.get(version.person_id),
+                    confidential=version.confidential,
+                    corrected_at=version.corrected_at,
+                    corrected_by=names.get(version.corrected_by, ""),
+                )
+                for version in versions
+                if version.entry_id == each.entry_id
+                and (
+                    not version.confidential
+                    or is_confidant(principal, grid=each.grid, author=each.written_by)
+                )
+            ),
+        )
+        for each in entries
+    )
+
+
+def _reader(connection: Connection, principal: Principal) -> Reader:
+    return Reader(
+        principal.account, list(grids_in_care(connection, principal)), list(worked_grids(principal))
+    )
+
+
+def grids_in_care(connection: Connection, principal: Principal) -> tuple[str, ...]:
+    """Return the grids that the caller looks after."""
+    own = worked_grids(principal)
+    community = principal.scope.get("community")
+    if not principal.has(Role.CLERK) or community is None:
+        return own
+    return (*own, *repository.grids_of(connection, community))
+
+
+QUERIES = (
+    answer(GetHomeLedger, ledger),
+    answer(GetGridLedger, grid_ledger),
+    answer(GetRound, get_round),
+    answer(ListDoorsteps, list_doorsteps),
+    answer(ListEntries, list_entries),
+)

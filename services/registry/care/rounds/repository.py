@@ -1,0 +1,283 @@
+"""Commitments and the diary in PostgreSQL. What people have said is encrypted."""
+
+from collections.abc import Sequence
+from datetime import date, datetime
+from typing import ClassVar, NamedTuple
+from uuid import UUID
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
+
+from contracts.registry.views.privacy import HomeNote
+from contracts.registry.views.rounds import Doorstep
+from contracts.vocabulary import Name
+from services.registry.care.rounds.commitment import Commitment, Home
+from services.registry.care.rounds.entry import Entry, Version
+from services.registry.residents.sealed_store import SealedStore
+
+metadata = sa.MetaData()
+_TIME = TIMESTAMP(timezone=True)
+
+commitments = sa.Table(
+    "commitment",
+    metadata,
+    sa.Column("commitment_id", sa.UUID, primary_key=True),
+    sa.Column("kind", sa.Text, nullable=False),
+    sa.Column("state", sa.Text, nullable=False),
+    sa.Column("community", sa.Text, nullable=False),
+    sa.Column("grid", sa.Text, nullable=False),
+    sa.Column("household", sa.Text),
+    sa.Column("about", BYTEA, nullable=False),
+    sa.Column("due_on", sa.Date, nullable=False),
+    sa.Column("made_by", sa.UUID, nullable=False),
+    sa.Column("made_at", _TIME, nullable=False),
+    sa.Column("every_days", sa.Integer),
+    sa.Column("entry_id", sa.UUID),
+    sa.Column("seen_on", sa.Date),
+    sa.Column("reason", BYTEA),
+    sa.Column("ended_at", _TIME),
+    sa.Column("errand", BYTEA),
+    sa.Column("person_id", sa.UUID),
+    sa.Column("helpers", JSONB, nullable=False),
+    sa.Column("watch", BYTEA),
+    sa.Column("alarm_at", _TIME),
+    sa.Column("case_id", sa.UUID),
+    sa.Column("team_id", sa.UUID),
+    sa.Column("task", sa.Text),
+    sa.Column("organiser", sa.UUID),
+    sa.Column("agreement_id", sa.UUID),
+    sa.Column("confidential", sa.Boolean, nullable=False),
+)
+
+entries = sa.Table(
+    "diary_entry",
+    metadata,
+    sa.Column("entry_id", sa.UUID, primary_key=True),
+    sa.Column("at", _TIME, nullable=False),
+    sa.Column("written_by", sa.UUID, nullable=False),
+    sa.Column("community", sa.Text, nullable=False),
+    sa.Column("grid", sa.Text, nullable=False),
+    sa.Column("household", sa.Text),
+    sa.Column("met", sa.Text),
+    sa.Column("heard", BYTEA, nullable=False),
+    sa.Column("promise", BYTEA),
+    sa.Column("promise_by", sa.Date),
+    sa.Column("keeps", sa.UUID),
+    sa.Column("case_id", sa.UUID),
+    sa.Column("corrected_at", _TIME),
+    sa.Column("person_id", sa.UUID),
+    sa.Column("confidential", sa.Boolean, nullable=False),
+)
+
+versions = sa.Table(
+    "diary_version",
+    metadata,
+    sa.Column("version_id", sa.UUID, primary_key=True),
+    sa.Column("entry_id", sa.UUID, nullable=False),
+    sa.Column("heard", BYTEA, nullable=False),
+    sa.Column("person_id", sa.UUID),
+    sa.Column("confidential", sa.Boolean, nullable=False),
+    sa.Column("corrected_at", _TIME, nullable=False),
+    sa.Column("corrected_by", sa.UUID, nullable=False),
+)
+
+_HOME = sa.text("""
+SELECT place_above(code, 'community') AS community, place_above(code, 'grid') AS grid FROM place
+WHERE code = :code AND (tier = 'household' OR tier = 'grid')
+""")
+_VISITS = (
+    "WHERE household = %(household)s AND kind = 'visit' AND state = 'open' ORDER BY commitment_id FOR UPDATE"
+)
+# Those whom it is owed to: the person, or else all who lived there when it was agreed.
+_OWED_TO = """
+SELECT FROM residence r JOIN person p USING (person_id) WHERE r.household = commitment.household
+AND coalesce(r.person_id = commitment.person_id, r.valid_from <= timezone('Asia/Shanghai', made_at)::date
+    AND (r.valid_to IS NULL OR timezone('Asia/Shanghai', made_at)::date <= r.valid_to))
+"""
+# They have all died or moved away.
+LEFT = f"""
+kind IN ('visit', 'watch', 'help') AND EXISTS ({_OWED_TO})
+AND NOT EXISTS ({_OWED_TO} AND r.valid_to IS NULL AND p.died_on IS NULL)
+"""
+# A watch is ended instead, and its grid worker is told.
+_FORGET_LEFT = sa.text(f"""
+DELETE FROM commitment WHERE ended_at IS NULL AND kind <> 'watch' AND {LEFT} RETURNING commitment_id
+""")  # noqa: S608 - a constant
+_LAPSED = sa.text(f"""
+SELECT commitment_id FROM commitment WHERE commitment_id = ANY(:ids)
+AND EXISTS ({_OWED_TO}) AND NOT EXISTS ({_OWED_TO} AND p.died_on IS NULL)
+""")  # noqa: S608 - a constant
+# What a `Reader` reads; `authority.is_confidant` says the same of one row.
+_READABLE = "grid = ANY(%(grids)s) AND (NOT confidential OR grid = ANY(%(worked)s) OR {author} = %(account)s)"
+_DUE = f"""
+WHERE ended_at IS NULL AND {_READABLE.format(author="made_by")}
+AND (kind = 'errand' OR kind IN ('visit', 'promise') AND due_on <= %(until)s)
+AND NOT ({LEFT}) ORDER BY due_on, household, commitment_id LIMIT %(limit)s
+"""
+_GRIDS_OF = sa.text("SELECT code FROM place WHERE parent = :community AND tier = 'grid'")
+_DOORSTEPS = sa.text("""
+WITH RECURSIVE below AS (
+    SELECT code, tier, name_zh, name_en, valid_to FROM place WHERE code = ANY(:grids)
+    UNION ALL SELECT p.code, p.tier, p.name_zh, p.name_en, p.valid_to
+    FROM place p JOIN below ON p.parent = below.code
+)
+SELECT below.code, name_zh, name_en, place_above(below.code, 'grid'), c.commitment_id FROM below
+LEFT JOIN commitment c ON c.household = below.code AND c.kind = 'visit' AND c.state = 'open'
+WHERE tier = 'household' AND valid_to IS NULL ORDER BY code
+""")
+_OF_PERSON = """
+WHERE person_id = %(person_id)s AND NOT confidential AND (%(grids)s::text[] IS NULL OR grid = ANY(%(grids)s))
+"""
+_VERSIONS = "WHERE entry_id = ANY(%(ids)s) ORDER BY corrected_at DESC"
+_WRITTEN = sa.text("""
+SELECT count(*) AS entries, count(met) AS visits, count(keeps) AS kept, count(case_id) AS cases
+FROM diary_entry WHERE written_by = :by AND at >= :since
+""")
+_PAGE = f"""
+WHERE {_READABLE.format(author="written_by")} AND (%(household)s::text IS NULL OR household = %(household)s)
+AND (%(since)s::timestamptz IS NULL OR at >= %(since)s)
+AND (%(case_id)s::uuid IS NULL OR case_id = %(case_id)s)
+AND (%(at)s::timestamptz IS NULL OR (at, entry_id) < (%(at)s, %(last)s))
+ORDER BY at DESC, entry_id DESC LIMIT %(limit)s
+"""
+_ADDRESSES = sa.text("SELECT code, name_zh, name_en FROM place WHERE code = ANY(:codes)")
+_NAMES = sa.text("SELECT account_id, display_name FROM account WHERE account_id = ANY(:ids)")
+
+
+class Commitments(SealedStore[UUID, Commitment], table=commitments, lock="UPDATE", upsert=True):
+    """Commitments by id, locked."""
+
+    sealed = ("about", "reason", "errand", "watch")
+    as_json = ("errand", "watch")
+
+    def visits_of(self, household: str) -> list[Commitment]:
+        """Return the regular visits of a household, locked."""
+        return self.lock_where(_VISITS, {"household": household})
+
+
+class Entries(SealedStore[UUID, Entry], table=entries, lock="UPDATE", upsert=True):
+    """Entries of the diary by id, locked."""
+
+    sealed = ("heard", "promise")
+
+
+class Versions(SealedStore[UUID, Version], table=versions, upsert=True):
+    """Earlier versions of entries. They are written after their entries, and deleted with them."""
+
+    flush_order: ClassVar[int] = 1
+    sealed = ("heard",)
+
+
+class Reader(NamedTuple):
+    """Somebody who looks after `grids`, and is the grid worker of those that are `worked`."""
+
+    account: UUID | None
+    grids: list[str]
+    worked: list[str]
+
+
+class Written(NamedTuple):
+    """How much somebody has written since a time."""
+
+    entries: int
+    visits: int
+    kept: int
+    cases: int
+
+
+def home(connection: Connection, code: str) -> Home | None:
+    """Return where a household or a grid is, None if there is no such place."""
+    row = connection.execute(_HOME, {"code": code}).one_or_none()
+    if row is None or row.grid is None:
+        return None
+    return Home(community=row.community, grid=row.grid, household=None if code == row.grid else code)
+
+
+def grids_of(connection: Connection, community: str) -> tuple[str, ...]:
+    """Return the grids of a community."""
+    return tuple(connection.execute(_GRIDS_OF, {"community": community}).scalars())
+
+
+def doorsteps(connection: Connection, grids: Sequence[str]) -> tuple[Doorstep, ...]:
+    """Return the households of these grids."""
+    rows = connection.execute(_DOORSTEPS, {"grids": list(grids)})
+    return tuple(
+        Doorstep(code=row[0], name_zh=row[1], name_en=row[2], grid=row[3], visits=row[4]) for row in rows
+    )
+
+
+def due(connection: Connection, reader: Reader, *, until: date, limit: int) -> list[Commitment]:
+    """Return what is due in a reader's grids by a day, the earliest first."""
+    return Commitments.read(connection, _DUE, {**reader._asdict(), "until": until, "limit": limit})
+
+
+def forget_left(connection: Connection) -> set[UUID]:
+    """Delete the visits and requests of people who have died or moved away; return their ids."""
+    return set(connection.scalars(_FORGET_LEFT))
+
+
+def lapsed(connection: Connection, found: Sequence[Commitment]) -> set[UUID]:
+    """Return the errands among these whose authorisation has ended by death (Civil Code, article 173)."""
+    return set(connection.scalars(_LAPSED, {"ids": [each.commitment_id for each in found if each.errand]}))
+
+
+def notes_of(connection: Connection, person_id: UUID, *, grids: list[str] | None) -> tuple[HomeNote, ...]:
+    """Return what is noted in a person's name and not confidential, newest first; in all `grids` if None."""
+    given = {"person_id": person_id, "grids": grids}
+    diary, agreed = (
+        Entries.read(connection, _OF_PERSON, given),
+        Commitments.read(connection, _OF_PERSON, given),
+    )
+    notes = [
+        *(HomeNote(at=each.at, text=each.heard) for each in diary if each.heard),
+        *(HomeNote(at=each.made_at, text=_in_words(each)) for each in agreed),
+    ]
+    return tuple(sorted(notes, key=lambda note: note.at, reverse=True))
+
+
+def _in_words(agreed: Commitment) -> str:
+    errand = agreed.errand
+    more = (
+        ()
+        if errand is None
+        else (errand.scope, errand.deputy, *errand.originals, *errand.copies, errand.office)
+    )
+    return " · ".join(each for each in (agreed.about, *more, agreed.reason) if each)
+
+
+def written(connection: Connection, by: UUID, *, since: datetime) -> Written:
+    """Return how much somebody has written since a time."""
+    return Written(*connection.execute(_WRITTEN, {"by": by, "since": since}).one())
+
+
+def page(
+    connection: Connection,
+    reader: Reader,
+    *,
+    household: str | None,
+    case_id: UUID | None,
+    since: datetime | None,
+    behind: tuple[datetime, UUID] | None,
+    limit: int,
+) -> list[Entry]:
+    """Return entries of the diary, newest first."""
+    at, last = behind or (None, None)
+    given = {**reader._asdict(), "household": household, "case_id": case_id, "at": at, "last": last}
+    return Entries.read(connection, _PAGE, {**given, "since": since, "limit": limit})
+
+
+def versions_of(connection: Connection, found: Sequence[Entry]) -> list[Version]:
+    """Return the earlier versions of entries, the latest first."""
+    return Versions.read(connection, _VERSIONS, {"ids": [each.entry_id for each in found]})
+
+
+def addresses(connection: Connection, codes: set[str | None]) -> dict[str | None, Name]:
+    """Return what places are called."""
+    rows = connection.execute(_ADDRESSES, {"codes": [each for each in codes if each is not None]})
+    return {row.code: Name(zh=row.name_zh, en=row.name_en) for row in rows}
+
+
+def names(connection: Connection, accounts: set[UUID]) -> dict[UUID, str]:
+    """Return what accounts are called."""
+    return {row[0]: row[1] for row in connection.execute(_NAMES, {"ids": list(accounts)})}

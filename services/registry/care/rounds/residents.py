@@ -1,0 +1,113 @@
+"""What the round reads of the register, and the record of who has looked."""
+
+from collections.abc import Iterable
+from datetime import date
+from uuid import UUID
+
+import sqlalchemy as sa
+from msgspec.structs import replace
+from sqlalchemy import Connection
+
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from contracts.registry.views.people import Relation
+from contracts.registry.views.rounds import Dweller
+from services.registry.care.rounds.commitment import Commitment, Home
+from services.registry.care.rounds.entry import Entry
+from services.registry.care.rounds.repository import home
+from services.registry.residents.people import masking
+from services.registry.residents.people.person import Person
+from services.registry.residents.people.repository import PersonStore
+
+_LIVING = "FROM residence JOIN person USING (person_id) WHERE valid_to IS NULL AND died_on IS NULL"
+_HOUSEHOLD = sa.text(f"SELECT household {_LIVING} AND person_id = :person_id")
+_LIVING_IN = sa.text(f"SELECT person_id, household, relation {_LIVING} AND household = ANY(:households)")
+_HAS_LIVED = sa.text(
+    "SELECT EXISTS (SELECT FROM residence WHERE person_id = :person_id AND household = :household)"
+)
+_STILL = sa.text(f"SELECT person_id {_LIVING} AND person_id = ANY(:ids) AND valid_from <= :since ORDER BY 1")
+# An open page asks again with every change, so the looks of a day are one entry.
+_LOOK = sa.text("""
+INSERT INTO reveal (person_id, revealed_to, fields, reason)
+SELECT person_id, :by, '{home_notes}', '走访和关怀 visits and care' FROM residence r
+WHERE (valid_to IS NULL AND household = ANY(:households) OR person_id = ANY(:persons))
+AND CAST(person_id AS text) <> :by AND NOT EXISTS (
+    SELECT FROM reveal seen WHERE seen.person_id = r.person_id AND revealed_to = :by
+    AND fields = '{home_notes}' AND at >= date_trunc('day', clock_timestamp(), 'Asia/Shanghai')
+) GROUP BY person_id
+""")
+
+
+def home_of(connection: Connection, person_id: UUID | None) -> Home | None:
+    """Return where somebody lives; None if they have died, or are not on the register."""
+    household = connection.scalar(_HOUSEHOLD, {"person_id": person_id})
+    return None if household is None else home(connection, household)
+
+
+def living_in(
+    connection: Connection, households: list[str], *, today: date
+) -> dict[str, tuple[Dweller, ...]]:
+    """Return who lives in each of these households, the oldest first; empty ones are left out."""
+    rows = {row.person_id: row for row in connection.execute(_LIVING_IN, {"households": households})}
+    found: dict[str, tuple[Dweller, ...]] = {}
+    for each in dwellers(connection, rows, today=today):
+        _, household, relation = rows[each.person_id]
+        found[household] = (*found.get(household, ()), replace(each, relation=Relation(relation)))
+    return found
+
+
+def has_lived_in(connection: Connection, person_id: UUID, household: str | None) -> bool:
+    """Return whether somebody is or was registered in a household."""
+    return bool(connection.scalar(_HAS_LIVED, {"person_id": person_id, "household": household}))
+
+
+def still_at_home(connection: Connection, person_ids: Iterable[UUID], *, since: date) -> tuple[UUID, ...]:
+    """Return those who live where they lived on a day."""
+    return tuple(connection.scalars(_STILL, {"ids": list(person_ids), "since": since}))
+
+
+def dwellers(connection: Connection, person_ids: Iterable[UUID], *, today: date) -> tuple[Dweller, ...]:
+    """Return people with masked names, as far as they live; the oldest first."""
+    found = sorted(PersonStore.find(connection, person_ids).values(), key=lambda each: each.birthday)
+    return tuple(_masked(each, today) for each in found if each.died_on is None)
+
+
+def speakers(
+    connection: Connection, person_ids: Iterable[UUID | None], *, today: date
+) -> dict[UUID | None, Dweller]:
+    """Return people with masked names by their ids, also those who have died."""
+    found = PersonStore.find(connection, {each for each in person_ids if each is not None})
+    return {person_id: _masked(each, today) for person_id, each in found.items()}
+
+
+def _masked(person: Person, today: date) -> Dweller:
+    age = _age(person.birthday, person.died_on or today)
+    return Dweller(person_id=person.person_id, name=masking.name(person.name), age=age)
+
+
+def _age(born: date, today: date) -> int:
+    return today.year - born.year - ((today.month, today.day) < (born.month, born.day))
+
+
+def note_looks(
+    database: Database,
+    principal: Principal,
+    households: Iterable[str | None],
+    *,
+    persons: Iterable[UUID] = (),
+) -> None:
+    """Record for `persons` and everybody in `households` that the caller is shown what stands about them."""
+    seen = {"households": sorted({each for each in households if each is not None}), "persons": list(persons)}
+    if any(seen.values()):
+        with database.engine.begin() as connection:
+            connection.execute(_LOOK, {"by": principal.subject, **seen})
+
+
+def note_reading(database: Database, principal: Principal, found: Iterable[Entry | Commitment]) -> None:
+    """Record a look for the person whom each note names, or else for its household.
+
+    Residents read this record, so a confidential note leaves none: it would tell that there is one.
+    """
+    notes = [each for each in found if not each.confidential]
+    households = (each.household for each in notes if each.person_id is None)
+    note_looks(database, principal, households, persons=(each.person_id for each in notes if each.person_id))

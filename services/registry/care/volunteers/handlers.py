@@ -1,0 +1,201 @@
+"""The commands of volunteers and of those who organise them."""
+
+from uuid import UUID
+
+from msgspec.structs import replace
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
+from chassis.processing.commands import CommandRoute, command
+from chassis.refusal import Forbidden, Invalid, NotFound
+from contracts.registry.commands.volunteers import (
+    AcceptMember,
+    AskForHelp,
+    FoundTeam,
+    JoinTask,
+    JoinTeam,
+    NameLeader,
+    OfferTask,
+    RecordHours,
+)
+from contracts.registry.views.rounds import CommitmentKind as Kind
+from contracts.registry.views.rounds import CommitmentReceipt
+from contracts.registry.views.volunteers import TeamReceipt
+from contracts.vocabulary import Role
+from services.registry.accounts.codes.errors import ProofNeeded
+from services.registry.care.community.authority import own_community
+from services.registry.care.rounds import residents
+from services.registry.care.rounds.authority import Carer
+from services.registry.care.rounds.commitment import (
+    LONGEST_ABOUT,
+    SHORTEST_ABOUT,
+    Home,
+    coming_day,
+    made,
+    row_for,
+)
+from services.registry.care.rounds.errors import UnknownCommitment
+from services.registry.care.rounds.handlers import commitment_in_care, looked_after, place_in_care, save
+from services.registry.care.rounds.lifecycle import Facts, Step, transition
+from services.registry.care.rounds.repository import Commitments
+from services.registry.care.volunteers.repository import (
+    Acceptance,
+    Acceptances,
+    Member,
+    Membership,
+    Memberships,
+    Service,
+    Services,
+    Team,
+    Teams,
+    members_of,
+)
+from services.registry.residents.people.errors import UnknownPerson
+from services.wording import fit_text
+
+_LONGEST_NAME, _LONGEST_TASK = 40, 100
+
+
+def found_team(asked: FoundTeam, uow: UnitOfWork) -> TeamReceipt:
+    """成立服务队. Raises: Forbidden, a text's length."""
+    community, name = (
+        own_community(uow.principal),
+        fit_text(asked.name, "name", SHORTEST_ABOUT, _LONGEST_NAME),
+    )
+    uow.store(Teams).put(asked.team_id, Team(team_id=asked.team_id, community=community, name=name))
+    return TeamReceipt(team_id=asked.team_id)
+
+
+def join_team(asked: JoinTeam, uow: UnitOfWork) -> TeamReceipt:
+    """加入 or 退出. Raises: Forbidden, UnknownPerson, NotFound."""
+    home, by = _resident(uow) if asked.person_id is None else looked_after(asked.person_id, uow)
+    _check_team(asked.team_id, home.community, uow)
+    uow.store(Memberships).append(Membership(asked.team_id, asked.person_id or by.account_id, asked.joins))
+    return TeamReceipt(team_id=asked.team_id)
+
+
+def accept_member(command: AcceptMember, uow: UnitOfWork) -> TeamReceipt:
+    """接收队员, or take somebody off the team. Raises: Forbidden, ProofNeeded, NotFound, UnknownPerson."""
+    principal, team = uow.principal, uow.store(Teams).get(command.team_id)
+    if team is None:
+        raise NotFound
+    members = _members(team.team_id, team.community, uow)
+    if not (principal.has(Role.CLERK) and principal.scope.get("community") == team.community):
+        if not any(each.leads and each.person_id == principal.account for each in members.values()):
+            raise Forbidden
+        if not principal.is_proven:
+            raise ProofNeeded
+    if command.person_id not in members:
+        raise UnknownPerson
+    if command.accepts:
+        uow.store(Acceptances).append(Acceptance(team.team_id, command.person_id, principal.account, uow.now))
+    else:
+        uow.store(Memberships).append(Membership(team.team_id, command.person_id, joins=False))
+    return TeamReceipt(team_id=team.team_id)
+
+
+def name_leader(command: NameLeader, uow: UnitOfWork) -> TeamReceipt:
+    """指定队长, who is accepted by that. Raises: Forbidden, UnknownPerson."""
+    if command.person_id not in _members(command.team_id, own_community(uow.principal), uow):
+        raise UnknownPerson
+    uow.store(Acceptances).append(
+        Acceptance(command.team_id, command.person_id, uow.principal.account, uow.now, as_leader=True)
+    )
+    return TeamReceipt(team_id=command.team_id)
+
+
+def ask(asked: AskForHelp, uow: UnitOfWork) -> CommitmentReceipt:
+    """求助. Raises: Forbidden, UnknownPerson, UnknownHousehold, Invalid, a text's length."""
+    home, by = _resident(uow) if asked.place is None else place_in_care(asked.place, uow)
+    wanted = made(
+        asked.commitment_id,
+        home,
+        transition(None, Step.ASK, Facts(by=by.role, kind=Kind.HELP)),
+        kind=Kind.HELP,
+        about=fit_text(asked.about, "about", SHORTEST_ABOUT, LONGEST_ABOUT),
+        due_on=coming_day(asked.on, "on", now=uow.now),
+        by=by,
+        now=uow.now,
+        person_id=by.account_id if asked.place is None else None,
+    )
+    return save(wanted, uow)
+
+
+def offer(asked: OfferTask, uow: UnitOfWork) -> CommitmentReceipt:
+    """招募. Raises: Forbidden, UnknownCommitment, NotFound, IllegalTransition, a text's length."""
+    wanted, by = commitment_in_care(asked.commitment_id, uow)
+    row = row_for(wanted, Step.OFFER, by.role)
+    _check_team(asked.team_id, wanted.community, uow)
+    task = fit_text(asked.task, "task", SHORTEST_ABOUT, _LONGEST_TASK)
+    return save(
+        replace(wanted, state=row.target, team_id=asked.team_id, task=task, organiser=by.account_id), uow
+    )
+
+
+def join_task(asked: JoinTask, uow: UnitOfWork) -> CommitmentReceipt:
+    """报名, for members. Raises: Forbidden, UnknownPerson, UnknownCommitment, IllegalTransition."""
+    home, by = _resident(uow) if asked.person_id is None else looked_after(asked.person_id, uow)
+    volunteer, task = asked.person_id or by.account_id, uow.store(Commitments).get(asked.commitment_id)
+    joined = {
+        each.team_id for each in members_of(uow.connection, home.community) if each.person_id == volunteer
+    }
+    if task is None or (task.team_id not in joined and volunteer not in task.helpers):
+        raise UnknownCommitment
+    row_for(task, Step.JOIN, by.role)
+    others = tuple(each for each in task.helpers if each != volunteer)
+    return save(replace(task, helpers=(*others, volunteer) if asked.joins else others), uow)
+
+
+def record(asked: RecordHours, uow: UnitOfWork) -> CommitmentReceipt:
+    """记录时长. Raises: Forbidden, UnknownCommitment, IllegalTransition, Invalid."""
+    task, by = commitment_in_care(asked.commitment_id, uow)
+    row, done_at = row_for(task, Step.RECORD, by.role), task.ended_at or uow.now
+    if by.role is not Role.CLERK and by.account_id != task.organiser:
+        raise Forbidden
+    if any(each.person_id not in task.helpers for each in asked.given):
+        raise Invalid(field="given")
+    day = min(task.due_on, local_day(done_at))
+    for each in asked.given:
+        uow.store(Services).append(
+            Service(
+                each.person_id,
+                task.commitment_id,
+                task.community,
+                day,
+                task.task or "",
+                each.minutes,
+                by.account_id,
+            )
+        )
+    return save(replace(task, state=row.target, ended_at=done_at), uow)
+
+
+def _resident(uow: UnitOfWork) -> tuple[Home, Carer]:
+    """Return the caller's own home. Raises: UnknownPerson."""
+    account = uow.principal.account
+    home = residents.home_of(uow.connection, account)
+    if account is None or home is None:
+        raise UnknownPerson
+    return home, Carer(account, Role.RESIDENT)
+
+
+def _members(team_id: UUID, community: str, uow: UnitOfWork) -> dict[UUID, Member]:
+    return {each.person_id: each for each in members_of(uow.connection, community) if each.team_id == team_id}
+
+
+def _check_team(team_id: UUID, community: str, uow: UnitOfWork) -> None:
+    team = uow.store(Teams).get(team_id)
+    if team is None or team.community != community:
+        raise NotFound
+
+
+COMMANDS: tuple[CommandRoute, ...] = (
+    command(FoundTeam, found_team),
+    command(JoinTeam, join_team),
+    command(AcceptMember, accept_member),
+    command(NameLeader, name_leader),
+    command(AskForHelp, ask),
+    command(OfferTask, offer),
+    command(JoinTask, join_task),
+    command(RecordHours, record),
+)

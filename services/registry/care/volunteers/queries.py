@@ -1,0 +1,149 @@
+"""What volunteers and organisers see, and a volunteer's certificate."""
+
+from collections.abc import Iterable, Sequence
+from hashlib import sha256
+from uuid import UUID
+
+import msgspec
+
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.local_time import local_day
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from contracts.registry.queries.rounds import GetCertificate, GetVolunteering
+from contracts.registry.views.rounds import Dweller
+from contracts.registry.views.volunteers import Certificate, HelpView, MemberView, TeamView, Volunteering
+from contracts.vocabulary import Name, Role
+from services.registry.accounts.codes.errors import ProofNeeded
+from services.registry.care.community.authority import own_community
+from services.registry.care.rounds import repository as rounds
+from services.registry.care.rounds import residents
+from services.registry.care.rounds.commitment import Commitment
+from services.registry.care.rounds.queries import grids_in_care
+from services.registry.care.rounds.repository import Commitments
+from services.registry.care.volunteers import repository
+from services.registry.care.volunteers.repository import Member, Team
+from services.registry.residents.people.errors import UnknownPerson
+from services.registry.residents.people.repository import PersonStore, note_reveal
+
+_TASKS = f"""
+WHERE kind = 'help' AND (ended_at IS NULL OR ended_at > cell_now() - interval '14 days') AND (
+    grid = ANY(%(grids)s) OR person_id = %(account)s
+    OR state = 'offered' AND (team_id = ANY(%(teams)s) OR helpers ? %(account)s::text)
+) AND NOT ({rounds.LEFT}) ORDER BY ended_at DESC NULLS FIRST, due_on, commitment_id LIMIT 100
+"""
+
+
+def volunteering(database: Database, principal: Principal, _query: GetVolunteering) -> Volunteering:
+    """Return the teams of the caller's community, and the tasks that concern them."""
+    with database.reading() as connection:
+        home, today = residents.home_of(connection, principal.account), local_day(cell_now(connection))
+        community = principal.scope.get("community") if home is None else home.community
+        teams, members = (
+            repository.teams_of(connection, community),
+            repository.members_of(connection, community),
+        )
+        grids = grids_in_care(connection, principal)
+        joined = [each.team_id for each in members if each.person_id == principal.account]
+        given = {"grids": list(grids), "account": principal.account, "teams": joined}
+        found = Commitments.read(connection, _TASKS, given)
+        addresses = rounds.addresses(connection, {each.household or each.grid for each in found})
+        named = {one for each in found for one in each.helpers} | {each.person_id for each in members}
+        people = residents.dwellers(connection, named, today=today)
+    tasks = tuple(
+        _task_view(
+            each,
+            principal,
+            addresses[each.household or each.grid],
+            people=people if each.grid in grids else None,
+            accepted={one.person_id for one in members if one.team_id == each.team_id and one.accepted},
+        )
+        for each in found
+    )
+    residents.note_reading(
+        database, principal, (each for each, shown in zip(found, tasks, strict=True) if shown.address)
+    )
+    return Volunteering(
+        teams=tuple(_team_view(each, principal, members, people) for each in teams), tasks=tasks
+    )
+
+
+def _team_view(
+    team: Team, principal: Principal, members: Iterable[Member], people: Sequence[Dweller]
+) -> TeamView:
+    """Return a team; `members` and `people` include those of other teams."""
+    ours = {each.person_id: each for each in members if each.team_id == team.team_id}
+    own = None if principal.account is None else ours.get(principal.account)
+    leads = own is not None and own.leads
+    is_clerk = principal.has(Role.CLERK) and principal.scope.get("community") == team.community
+    roster = [
+        MemberView(person=each, accepted=ours[each.person_id].accepted)
+        for each in people
+        if each.person_id in ours
+    ]
+    leader = next((each.person for each in roster if ours[each.person.person_id].leads), None)
+    return TeamView(
+        team_id=team.team_id,
+        name=team.name,
+        members=len(ours),
+        joined=own is not None,
+        accepted=own is not None and own.accepted,
+        leads=leads,
+        leader=leader if own or is_clerk else None,
+        roster=tuple(sorted(roster, key=lambda each: each.accepted)) if leads or is_clerk else (),
+    )
+
+
+def _task_view(
+    task: Commitment,
+    principal: Principal,
+    address: Name,
+    *,
+    people: Iterable[Dweller] | None,
+    accepted: set[UUID],
+) -> HelpView:
+    """Return a task; `people` are given for whoever looks after its place, `accepted` are of its team."""
+    own, joined = task.person_id == principal.account, principal.account in task.helpers
+    reads_all, goes_there = own or people is not None, joined and principal.account in accepted
+    volunteers = tuple(each for each in people or () if each.person_id in task.helpers)
+    return HelpView(
+        commitment_id=task.commitment_id,
+        state=task.state,
+        about=task.about if reads_all else task.task or "",
+        on=task.due_on,
+        address=address if reads_all or goes_there or task.household is None else None,
+        team_id=task.team_id,
+        own=own,
+        joined=joined,
+        volunteers=volunteers,
+        unaccepted=tuple(each.person_id for each in volunteers if each.person_id not in accepted),
+    )
+
+
+def certificate(database: Database, principal: Principal, query: GetCertificate) -> Certificate:
+    """Return a volunteer's certificate. Raises: Forbidden, ProofNeeded, UnknownPerson."""
+    person_id = query.person_id or principal.account
+    if not principal.is_proven:
+        raise ProofNeeded
+    with database.engine.begin() as connection:
+        person = None if person_id is None else PersonStore.find(connection, [person_id]).get(person_id)
+        if person is None:
+            raise UnknownPerson
+        if person_id != principal.account:
+            home = residents.home_of(connection, person_id)
+            if own_community(principal) != (home and home.community):
+                raise UnknownPerson
+            note_reveal(
+                connection,
+                person_id=person.person_id,
+                revealed_to=principal.subject,
+                fields=["name"],
+                reason="志愿服务记录证明 certificate",
+            )
+        lines, today = repository.services_of(connection, person.person_id), local_day(cell_now(connection))
+    number = sha256(msgspec.json.encode((person_id, lines))).hexdigest()[:12].upper()
+    return Certificate(number=number, name=person.name, issued_on=today, lines=lines)
+
+
+QUERIES = (answer(GetVolunteering, volunteering), answer(GetCertificate, certificate))

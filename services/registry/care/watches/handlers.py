@@ -1,0 +1,169 @@
+"""The commands of a watch, and what happens when nobody gives a sign."""
+
+from collections.abc import Collection
+from datetime import timedelta
+from uuid import UUID, uuid4
+
+import sqlalchemy as sa
+from msgspec.structs import replace
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
+from chassis.principal import the_system
+from chassis.processing.commands import CommandRoute, command
+from chassis.refusal import Invalid
+from contracts.envelope import uuid7
+from contracts.registry.commands.watches import AgreeWatch, LeaveWatch, ReportAway, SeeWell
+from contracts.registry.events import WatchChange
+from contracts.registry.views.rounds import CommitmentKind as Kind
+from contracts.registry.views.rounds import CommitmentReceipt
+from contracts.registry.views.watches import WatchEnding, WatchRole
+from contracts.vocabulary import Role
+from services.registry.accounts.codes.errors import ProofNeeded
+from services.registry.accounts.codes.repository import holders
+from services.registry.care.community.counts import Count, Counts
+from services.registry.care.rounds import repository, residents, watch
+from services.registry.care.rounds.authority import Carer, carer
+from services.registry.care.rounds.commitment import Commitment, row_for
+from services.registry.care.rounds.errors import UnknownCommitment
+from services.registry.care.rounds.handlers import looked_after, save
+from services.registry.care.rounds.lifecycle import Step
+from services.registry.care.rounds.repository import Commitments
+from services.registry.care.rounds.watch_events import report_alarm, report_change, report_end
+from services.registry.care.rounds.watch_participants import neighbours_of, takes_part
+from services.registry.residents.people.caller import typed_phone
+from services.registry.residents.people.errors import UnknownPerson
+from services.registry.residents.people.settings import person_settings
+
+_DUE = f"""
+WHERE alarm_at <= %(now)s AND NOT ({repository.LEFT}) ORDER BY alarm_at LIMIT 200 FOR UPDATE SKIP LOCKED
+"""
+_PERSON_GONE = f"WHERE alarm_at IS NOT NULL AND {repository.LEFT} FOR UPDATE SKIP LOCKED"
+# Which helpers are neighbours is encrypted, so this also finds relatives who have moved.
+_HELPER_GONE = f"""
+WHERE alarm_at IS NOT NULL AND EXISTS (
+    SELECT FROM jsonb_array_elements_text(helpers) AS helper WHERE NOT EXISTS (
+        SELECT FROM residence r JOIN person p USING (person_id)
+        WHERE r.person_id = helper::uuid AND r.valid_to IS NULL AND p.died_on IS NULL
+        AND r.valid_from <= timezone('Asia/Shanghai', made_at)::date
+    )
+) AND NOT ({repository.LEFT}) FOR UPDATE SKIP LOCKED
+"""  # noqa: S608 - a constant
+_HAS_DIED = sa.text("SELECT died_on IS NOT NULL FROM person WHERE person_id = :person_id")
+_OF_PERSON = "WHERE person_id = %(person_id)s AND alarm_at IS NOT NULL FOR UPDATE"
+
+
+def agree(asked: AgreeWatch, uow: UnitOfWork) -> CommitmentReceipt:
+    """结对, instead of an earlier watch. Raises: Forbidden, UnknownPerson, Invalid, EvidenceMissing."""
+    home, by = looked_after(asked.person_id, uow)
+    if not all(residents.home_of(uow.connection, each) for each in asked.neighbours):
+        raise UnknownPerson
+    agreed = watch.agree(asked, home, kin=_kin(asked.kin_phone, uow), by=by, now=uow.now)
+    for earlier in uow.store(Commitments).lock_where(_OF_PERSON, {"person_id": asked.person_id}):
+        agreed = watch.take_over(agreed, earlier)
+        save(
+            replace(
+                earlier, state=row_for(earlier, Step.END, by.role).target, ended_at=uow.now, alarm_at=None
+            ),
+            uow,
+        )
+    return save(agreed, uow)
+
+
+def _kin(phone: str | None, uow: UnitOfWork) -> Collection[UUID]:
+    if not phone:
+        return ()
+    indexes = person_settings().vault.person_indexes(typed_phone(phone, demo=True), column="phone")
+    found = holders(uow.connection, b"".join(indexes))
+    if not found:
+        raise Invalid(field="kin_phone")
+    return found
+
+
+def see_well(asked: SeeWell, uow: UnitOfWork) -> CommitmentReceipt:
+    """报平安. Raises: UnknownCommitment, IllegalTransition."""
+    kept, by = _watch(asked.commitment_id, uow)
+    at = min(asked.done_at or uow.now, uow.now)
+    seen = watch.see_well(kept, by=by.role, at=max(at, kept.made_at))
+    if seen.state is not kept.state and (late := at - watch.terms(kept).expected_at) > timedelta():
+        uow.store(Counts).append(
+            Count(kept.community, local_day(at), "minutes_to_door", late // timedelta(minutes=1))
+        )
+    return save(seen, uow)
+
+
+def away(asked: ReportAway, uow: UnitOfWork) -> CommitmentReceipt:
+    """外出. Raises: UnknownCommitment, IllegalTransition, Invalid, ProofNeeded."""
+    kept, by = _watch(asked.commitment_id, uow)
+    at = max(min(asked.done_at or uow.now, uow.now), kept.made_at)
+    paused = watch.away(kept, until=asked.until, by=by, at=at)
+    if asked.until > watch.short_absence_until(at):
+        if not uow.principal.is_proven:
+            raise ProofNeeded
+        if watch.terms(paused).away_until != watch.terms(kept).away_until:
+            report_change(paused, WatchChange.LONG_ABSENCE, uow)
+    return save(paused, uow)
+
+
+def leave(asked: LeaveWatch, uow: UnitOfWork) -> CommitmentReceipt:
+    """退出. Raises: Forbidden, UnknownCommitment, IllegalTransition, ProofNeeded."""
+    kept, by = _watch(asked.commitment_id, uow)
+    if not uow.principal.is_proven:
+        raise ProofNeeded
+    left, role = watch.leave(kept, by=by, now=uow.now), watch.role_in(kept, by.account_id)
+    if role is WatchRole.PERSON:
+        report_end(left, uow)
+    elif role is WatchRole.NEIGHBOUR:
+        report_change(left, WatchChange.NEIGHBOUR_LEFT, uow)
+    return save(left, uow)
+
+
+def _watch(commitment_id: UUID, uow: UnitOfWork) -> tuple[Commitment, Carer]:
+    """Return a watch to those who take part in it or look after the household. Raises: UnknownCommitment."""
+    kept, account = uow.store(Commitments).get(commitment_id), uow.principal.account
+    if kept is None or kept.kind is not Kind.WATCH or account is None:
+        raise UnknownCommitment
+    if takes_part(uow.connection, kept, account):
+        return kept, Carer(account, Role.RESIDENT)
+    by = carer(uow.principal, community=kept.community, grid=kept.grid)
+    if by is None:
+        raise UnknownCommitment
+    return kept, by
+
+
+def raise_alarms(database: Database) -> None:
+    """Take the next step of every watch whose time has come."""
+    with database.writing(_context()) as uow:
+        for kept in uow.store(Commitments).lock_where(_DUE, {"now": uow.now}):
+            moved = watch.alarm(kept, now=uow.now, case_id=uuid4())
+            save(moved, uow)
+            report_alarm(moved, uow)
+
+
+def follow_register(database: Database) -> None:
+    """End the watches over people who have died or moved, and take such neighbours out of the others."""
+    with database.writing(_context()) as uow:
+        store = uow.store(Commitments)
+        for kept in store.lock_where(_PERSON_GONE, {}):
+            has_died = uow.connection.scalar(_HAS_DIED, {"person_id": kept.person_id})
+            ended = watch.lapse(kept, WatchEnding.DIED if has_died else WatchEnding.MOVED, now=uow.now)
+            save(ended, uow)
+            report_end(ended, uow)
+        for kept in store.lock_where(_HELPER_GONE, {}):
+            if gone := {*watch.terms(kept).neighbours} - {*neighbours_of(uow.connection, kept)}:
+                save(watch.without(kept, gone), uow)
+                report_change(kept, WatchChange.NEIGHBOUR_LEFT, uow)
+
+
+def _context() -> Context:
+    return Context(principal=the_system(), correlation_id=str(uuid7()))
+
+
+COMMANDS: tuple[CommandRoute, ...] = (
+    command(AgreeWatch, agree),
+    command(SeeWell, see_well),
+    command(ReportAway, away),
+    command(LeaveWatch, leave),
+)

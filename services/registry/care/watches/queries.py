@@ -1,0 +1,131 @@
+"""The watches that concern somebody."""
+
+from collections.abc import Collection
+from datetime import datetime
+from uuid import UUID
+
+from sqlalchemy import Connection
+
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.local_time import local_day
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from contracts.registry.queries.rounds import ListWatches
+from contracts.registry.views.rounds import CommitmentState as State
+from contracts.registry.views.watches import EndedWatch, WatchEnding, Watches, WatchView
+from contracts.vocabulary import Name, Role
+from services.registry.care.rounds import repository, residents
+from services.registry.care.rounds.commitment import Commitment
+from services.registry.care.rounds.queries import grids_in_care
+from services.registry.care.rounds.repository import Commitments
+from services.registry.care.rounds.watch import role_in, short_absence_until, terms
+from services.registry.care.rounds.watch_participants import neighbours_of, takes_part
+
+_PAIR = 2
+# The department that gets the case.
+_COMMUNITY = "COM"
+_CONCERNING = f"""
+WHERE alarm_at IS NOT NULL AND (
+    person_id = %(account)s OR helpers ? %(subject)s OR grid = ANY(%(grids)s)
+    OR %(any_case)s AND case_id IS NOT NULL
+) AND NOT ({repository.LEFT}) ORDER BY due_on, alarm_at
+"""
+_ENDED = """
+WHERE kind = 'watch' AND ended_at > %(now)s - interval '7 days'
+AND (person_id = %(account)s OR helpers ? %(subject)s OR grid = ANY(%(grids)s))
+AND (%(household)s::text IS NULL OR household = %(household)s)
+AND NOT EXISTS (
+    SELECT FROM commitment running
+    WHERE running.alarm_at IS NOT NULL AND running.person_id = commitment.person_id
+) ORDER BY ended_at DESC
+"""
+
+
+def watches(database: Database, principal: Principal, query: ListWatches) -> Watches:
+    """Return the caller's watches. Whoever handles the case of one sees it until the person is found."""
+    handles = principal.has(Role.DISPATCHER) or (
+        principal.has(Role.DEPARTMENT) and principal.scope.get("department") == _COMMUNITY
+    )
+    with database.reading() as connection:
+        grids, any_case = list(grids_in_care(connection, principal)), handles and query.case_id is not None
+        now, account = cell_now(connection), principal.account
+        given = {
+            "account": account,
+            "subject": principal.subject,
+            "grids": grids,
+            "any_case": any_case,
+            "household": query.household,
+            "now": now,
+        }
+        found = []
+        for each in Commitments.read(connection, _CONCERNING, given):
+            is_own = takes_part(connection, each, account)
+            if (is_own or any_case or each.grid in grids) and _is_wanted(
+                connection, each, query, is_own=is_own, now=now
+            ):
+                found.append(each)
+        recent = [] if query.case_id else Commitments.read(connection, _ENDED, given)
+        ended = [each for each in recent if _may_know_of_end(connection, each, account, grids)]
+        addresses = repository.addresses(connection, {each.household for each in (*found, *ended)})
+        items = tuple(
+            _view(connection, each, addresses[each.household], account=account, now=now) for each in found
+        )
+    residents.note_looks(database, principal, addresses)
+    return Watches(
+        items=items,
+        ended=tuple(_ended(each, addresses[each.household], is_carer=each.grid in grids) for each in ended),
+    )
+
+
+def _is_wanted(
+    connection: Connection, kept: Commitment, query: ListWatches, *, is_own: bool, now: datetime
+) -> bool:
+    if query.case_id is not None:
+        return query.case_id in terms(kept).cases
+    if query.household is not None:
+        return kept.household == query.household
+    is_away = (until := terms(kept).away_until) is not None and local_day(now) <= until
+    return is_own or is_away or kept.state is not State.OPEN or len(neighbours_of(connection, kept)) < _PAIR
+
+
+def _may_know_of_end(
+    connection: Connection, ended: Commitment, account: UUID | None, grids: Collection[str]
+) -> bool:
+    """Return whether an end is shown. A watch that a new one has replaced has no `ending`."""
+    ending = terms(ended).ending
+    return ending is not None and (
+        ended.grid in grids or (ending is not WatchEnding.DIED and takes_part(connection, ended, account))
+    )
+
+
+def _view(
+    connection: Connection, kept: Commitment, address: Name, *, account: UUID | None, now: datetime
+) -> WatchView:
+    return WatchView(
+        commitment_id=kept.commitment_id,
+        state=kept.state,
+        address=address,
+        about=kept.about,
+        expected_at=terms(kept).expected_at,
+        away_until=terms(kept).away_until,
+        neighbours=len(neighbours_of(connection, kept)),
+        case_id=kept.case_id,
+        role=role_in(kept, account),
+        away_reported_by=terms(kept).away_reported_by,
+        short_absence_until=short_absence_until(now),
+    )
+
+
+def _ended(ended: Commitment, address: Name, *, is_carer: bool) -> EndedWatch:
+    assert ended.ended_at is not None, "it has ended"
+    return EndedWatch(
+        commitment_id=ended.commitment_id,
+        address=address,
+        ended_at=ended.ended_at,
+        ending=terms(ended).ending if is_carer else None,
+        reason=ended.reason if is_carer else None,
+    )
+
+
+QUERIES = (answer(ListWatches, watches),)

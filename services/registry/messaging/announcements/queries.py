@@ -1,0 +1,51 @@
+"""What was announced, and what an announcement would do."""
+
+import msgspec
+
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.local_time import local_day
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from chassis.refusal import Forbidden
+from contracts.registry.queries.announcements import ListAnnouncements, PreviewAnnouncement
+from contracts.registry.views.announcements import AnnouncementPreview, Announcements, AnnouncementView
+from contracts.vocabulary import Role
+from services.quiet_hours import by_day, is_day
+from services.registry.messaging.announcements import repository
+from services.registry.messaging.announcements.handlers import dispatcher
+from services.registry.messaging.delivery.message import Channel
+from services.registry.messaging.delivery.settings import delivery_settings
+from services.registry.messaging.notices.composing import ANNOUNCED, WARNED, variable
+
+
+def announcements(database: Database, principal: Principal, _query: ListAnnouncements) -> Announcements:
+    """Return the announcements that concern the caller. Raises: Forbidden."""
+    if principal.account is None:
+        raise Forbidden
+    is_staff = bool(principal.roles - {Role.RESIDENT})
+    with database.reading() as connection:
+        found = repository.latest(connection, told_to=None if is_staff else principal.account)
+    return Announcements(items=msgspec.convert(found, tuple[AnnouncementView, ...], from_attributes=True))
+
+
+def preview(database: Database, principal: Principal, query: PreviewAnnouncement) -> AnnouncementPreview:
+    """Return whom an announcement would reach, how and when. Raises: Forbidden, UnknownPlace."""
+    dispatcher(principal)
+    settings, template = delivery_settings(), WARNED if query.danger else ANNOUNCED
+    channels = [each for each in settings.channels if template in settings.approved.get(each, (template,))]
+    with database.reading() as connection:
+        now = cell_now(connection)
+        repository.names(connection, query.places, on=local_day(now))
+        audience = repository.audience(connection, query.places, on=local_day(now), channels=channels)
+    return AnnouncementPreview(
+        households=audience.households,
+        persons=audience.persons,
+        unreached=audience.households - audience.reached,
+        sms=variable(query.text, Channel.SMS) if Channel.SMS in channels else None,
+        wechat=variable(query.text, Channel.WECHAT) if Channel.WECHAT in channels else None,
+        not_before=None if query.danger or is_day(now) else by_day(now),
+    )
+
+
+QUERIES = (answer(ListAnnouncements, announcements), answer(PreviewAnnouncement, preview))

@@ -1,0 +1,157 @@
+"""Linking an account with WeChat or WeCom by its owner, who is signed in to both."""
+
+import hmac
+from datetime import datetime, timedelta
+from urllib.parse import urlencode
+from uuid import UUID
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.processing.queries import answer, answer_in_context
+from chassis.refusal import Forbidden, Invalid, NotFound, Unavailable
+from contracts.registry.queries.accounts import (
+    AcceptLink,
+    BeginLink,
+    ListOwnContacts,
+    ListUndelivered,
+    RemoveLink,
+)
+from contracts.registry.views.accounts import ContactView, LinkBegun, OwnContacts, UndeliveredList
+from contracts.vocabulary import Role
+from services.registry.accounts.codes.errors import ProofNeeded
+from services.registry.messaging.delivery import contact_repository, repository
+from services.registry.messaging.delivery.contact_repository import Contact
+from services.registry.messaging.delivery.message import Channel, Outcome
+from services.registry.messaging.delivery.settings import configured
+from services.registry.messaging.delivery.wechat import Wechat
+from services.registry.messaging.delivery.wecom import Wecom
+from services.registry.messaging.notices.contacts import contacts_of
+from services.registry.messaging.notices.handlers import tell_reach
+from services.registry.messaging.sender import clients
+from services.registry.residents.people import masking
+from services.registry.residents.people.settings import person_settings
+
+LIFETIME = timedelta(minutes=10)
+_AUTHORIZE = "https://open.weixin.qq.com/connect/oauth2/authorize"
+
+
+def own_contacts(database: Database, principal: Principal, _query: ListOwnContacts) -> OwnContacts:
+    """Return how the caller is reached. Raises: Forbidden."""
+    account_id = _account(principal)
+    with database.reading() as connection:
+        found = contacts_of(connection, [account_id]).get(account_id, {})
+    items = tuple(
+        ContactView(channel=channel, address=_shown(channel, found[channel]))
+        for channel in Channel
+        if channel in found and configured(channel)
+    )
+    return OwnContacts(items=items, linkable=tuple(_linkable(principal)))
+
+
+def undelivered(database: Database, principal: Principal, _query: ListUndelivered) -> UndeliveredList:
+    """Return what has not been delivered. Raises: Forbidden."""
+    if not principal.has(Role.OPERATOR):
+        raise Forbidden
+    with database.reading() as connection:
+        return UndeliveredList(items=tuple(repository.undelivered(connection)))
+
+
+def begin(database: Database, context: Context, query: BeginLink) -> LinkBegun:
+    """Return the address that leads back with a code. Raises: Forbidden, ProofNeeded, NotFound."""
+    account_id, client = _linking(context.required(), query.channel)
+    with database.writing(context) as uow:
+        state = _state(account_id, uow.now + LIFETIME)
+    given = {
+        "appid": client.app_id,
+        "redirect_uri": f"{query.site.rstrip('/')}/notifications/{query.channel.value}",
+        "response_type": "code",
+        "scope": "snsapi_base",
+        "state": state,
+    }
+    return LinkBegun(url=f"{_AUTHORIZE}?{urlencode(given)}#wechat_redirect")
+
+
+def accept(database: Database, context: Context, query: AcceptLink) -> OwnContacts:
+    """Store who has come back. Raises: Forbidden, ProofNeeded, NotFound, Invalid, Unavailable."""
+    principal = context.required()
+    account_id, client = _linking(principal, query.channel)
+    with database.writing(context) as uow:
+        if not _is_valid(query.state, account_id, now=uow.now):
+            raise Invalid("begin again", field="state")
+    address = client.identify(query.authorization_code)
+    if isinstance(address, Outcome):
+        raise Unavailable(address.reason)
+    if not address:
+        raise Invalid("nobody is known by it", field="authorization_code")
+    with database.writing(context) as uow:
+        contact_repository.keep(uow.connection, Contact(account_id, query.channel, address))
+    tell_reach(database)
+    return own_contacts(database, principal, ListOwnContacts())
+
+
+def remove(database: Database, context: Context, query: RemoveLink) -> OwnContacts:
+    """Forget what the caller has linked. Raises: Forbidden."""
+    principal = context.required()
+    with database.writing(context) as uow:
+        contact_repository.forget(uow.connection, _account(principal), query.channel)
+    tell_reach(database)
+    return own_contacts(database, principal, ListOwnContacts())
+
+
+def _account(principal: Principal) -> UUID:
+    if principal.account is None:
+        raise Forbidden
+    return principal.account
+
+
+def _linkable(principal: Principal) -> list[Channel]:
+    wanted = (Channel.WECHAT,) if principal.has(Role.RESIDENT) else (Channel.WECOM, Channel.WECHAT)
+    return [each for each in wanted if configured(each)]
+
+
+def _linking(principal: Principal, channel: Channel) -> tuple[UUID, Wechat | Wecom]:
+    """Return whose account is to be linked, and with what."""
+    account_id = _account(principal)
+    if not principal.is_proven:
+        # Whoever shares a phone would otherwise get the messages of the others.
+        raise ProofNeeded
+    if channel not in _linkable(principal):
+        raise NotFound("nobody can link this here")
+    found = [each for each in clients().values() if isinstance(each, Wechat | Wecom)]
+    return account_id, next(each for each in found if each.channel is channel)
+
+
+def _state(account_id: UUID, until: datetime) -> str:
+    """Return what WeChat passes on: nobody else can finish what this account has begun."""
+    end = f"{int(until.timestamp()):x}"
+    return f"{end}x{person_settings().vault.index(f'{account_id} {end}', column='contact link').hex()}"
+
+
+def _is_valid(state: str, account_id: UUID, *, now: datetime) -> bool:
+    try:
+        until = datetime.fromtimestamp(int(state.partition("x")[0], 16), now.tzinfo)
+    except (ValueError, OverflowError, OSError):
+        return False
+    return now < until and hmac.compare_digest(_state(account_id, until).encode(), state.encode())
+
+
+def _shown(channel: Channel, address: str) -> str | None:
+    if channel is Channel.WEBHOOK:
+        scheme, _, address = address.partition(":")
+        channel = Channel.SMS if scheme == "tel" else Channel.EMAIL
+    if channel is Channel.SMS:
+        return masking.phone(address)
+    if channel is Channel.EMAIL:
+        name, _, host = address.partition("@")
+        return f"{name[:1]}***@{host}"
+    return None
+
+
+QUERIES = (
+    answer(ListOwnContacts, own_contacts),
+    answer(ListUndelivered, undelivered),
+    answer_in_context(BeginLink, begin),
+    answer_in_context(AcceptLink, accept),
+    answer_in_context(RemoveLink, remove),
+)

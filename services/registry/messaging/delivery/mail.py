@@ -1,0 +1,59 @@
+"""Sends e-mails, and tells what has certainly not been sent."""
+
+import smtplib
+from uuid import UUID
+
+from chassis.mail import MailSettings, composed, connected, reason_of
+from services.registry.messaging.delivery.message import Email, Outcome, State
+
+_REFUSED_FOR_NOW, _REFUSED = 400, 500
+
+
+class MailServer:
+    """Sends e-mails by the mail server of the district."""
+
+    def __init__(self, settings: MailSettings) -> None:
+        self._settings = settings
+
+    def send(self, delivery_id: UUID, email: Email) -> Outcome:
+        """Send an e-mail. What fails before its text is handed over has certainly not been sent."""
+        try:
+            client = connected(self._settings)
+        except (OSError, smtplib.SMTPException) as error:
+            return Outcome(State.WAITING, reason=reason_of(error))
+        try:
+            return self._hand_over(client, delivery_id, email)
+        finally:
+            client.close()
+
+    def problem(self) -> str:
+        """Sign in without sending anything; return why that fails, or nothing."""
+        try:
+            connected(self._settings).close()
+        except (OSError, smtplib.SMTPException) as error:
+            return reason_of(error)
+        return ""
+
+    def _hand_over(self, client: smtplib.SMTP, delivery_id: UUID, email: Email) -> Outcome:
+        content = composed(
+            self._settings.sender, delivery_id, to=email.address, subject=email.subject, text=email.text
+        )
+        try:
+            client.ehlo_or_helo_if_needed()
+            for code, _ in (client.mail(self._settings.sender.addr_spec), client.rcpt(email.address)):
+                if code >= _REFUSED_FOR_NOW:
+                    return _refusal(code)
+        except (OSError, smtplib.SMTPException) as error:
+            return Outcome(State.WAITING, reason=reason_of(error))
+        try:
+            code, _ = client.data(content)
+        except smtplib.SMTPDataError as error:
+            return _refusal(error.smtp_code)
+        except (OSError, smtplib.SMTPException):
+            # The server may have accepted the text, and only its answer was lost.
+            return Outcome(State.UNKNOWN, reason="no_answer")
+        return _refusal(code) if code >= _REFUSED_FOR_NOW else Outcome(State.ACCEPTED)
+
+
+def _refusal(code: int) -> Outcome:
+    return Outcome(State.FAILED if code >= _REFUSED else State.WAITING, reason=f"smtp_{code}")

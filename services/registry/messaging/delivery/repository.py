@@ -1,0 +1,314 @@
+"""Deliveries in PostgreSQL. They go by real time, not by the cell clock."""
+
+from collections.abc import Collection, Sequence
+from datetime import datetime, timedelta
+from typing import Any, ClassVar, NamedTuple
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
+
+from chassis.crypto.sealing import Spot
+from chassis.data import direct
+from chassis.data.store import Journal
+from contracts.notify.events import Notice, NoticesChosen
+from contracts.registry.views.accounts import Undelivered
+from services.registry.messaging.delivery.message import (
+    FALLBACK_AFTER,
+    Channel,
+    Content,
+    Delivery,
+    Outcome,
+    State,
+)
+from services.registry.residents.people.settings import person_settings
+
+metadata = sa.MetaData()
+_TIME = TIMESTAMP(timezone=True)
+
+# `next_at` is when to continue: to send, to ask for a receipt, or to find out what a killed process has left.
+# Recipient and text are deleted once nothing remains to be done. At `fallback_at` an urgent message goes to
+# the next channel, unless this one has accepted it.
+deliveries = sa.Table(
+    "delivery",
+    metadata,
+    sa.Column("delivery_id", sa.UUID, primary_key=True),
+    sa.Column("channel", sa.Text, nullable=False),
+    sa.Column("sealed", BYTEA),
+    sa.Column("state", sa.Text, nullable=False),
+    sa.Column("reason", sa.Text, nullable=False),
+    sa.Column("receipt", sa.Text, nullable=False),
+    sa.Column("attempts", sa.Integer, nullable=False),
+    sa.Column("inquiries", sa.Integer, nullable=False),
+    sa.Column("expires_at", _TIME, nullable=False),
+    sa.Column("next_at", _TIME),
+    sa.Column("attempted_at", _TIME),
+    sa.Column("changed_at", _TIME, nullable=False),
+    sa.Column("notice", JSONB),
+    sa.Column("can_wait", sa.Boolean, nullable=False),
+    sa.Column("fallback_at", _TIME),
+)
+
+_CONTENT = msgspec.json.Decoder(Content)
+_ADD = """
+INSERT INTO delivery (delivery_id, channel, sealed, expires_at, next_at, notice, can_wait, fallback_at)
+SELECT delivery_id, channel, decode(sealed, 'base64'), clock_timestamp() + lifetime_s * interval '1 s',
+    clock_timestamp(), notice, can_wait, clock_timestamp() + fallback_s * interval '1 s'
+FROM json_to_recordset(%(rows)s::json) AS given (
+    delivery_id uuid, channel text, sealed text, lifetime_s double precision, notice jsonb, can_wait boolean,
+    fallback_s double precision
+)
+ON CONFLICT DO NOTHING
+"""
+# The lease is longer than any attempt. Whoever finds it expired knows that the process was killed meanwhile.
+_TAKE = """
+WITH due AS (
+    SELECT delivery_id, state, expires_at <= clock_timestamp() AS expired FROM delivery
+    WHERE channel = %(channel)s AND next_at <= statement_timestamp() AND {which}
+    LIMIT %(limit)s FOR UPDATE SKIP LOCKED
+)
+UPDATE delivery d
+SET next_at = clock_timestamp() + interval '2 minutes', changed_at = clock_timestamp(), {changes}
+FROM due WHERE d.delivery_id = due.delivery_id
+RETURNING
+    d.delivery_id, due.state, due.expired, d.sealed, d.reason, d.receipt,
+    d.attempts, d.inquiries, d.attempted_at, d.notice
+"""
+_TAKE_UNSENT = _TAKE.format(
+    which="state = 'waiting' AND can_wait <= %(is_day)s ORDER BY can_wait, next_at",
+    changes="state = 'sending', attempts = attempts + 1, attempted_at = clock_timestamp()",
+)
+_TAKE_SENT = _TAKE.format(which="state <> 'waiting' ORDER BY next_at", changes="inquiries = inquiries + 1")
+_RECORD = """
+UPDATE delivery d SET state = given.state, reason = given.reason, receipt = given.receipt,
+    next_at = clock_timestamp() + pause_s * interval '1 s', changed_at = clock_timestamp(),
+    sealed = CASE WHEN pause_s IS NOT NULL THEN sealed END
+FROM json_to_recordset(%(rows)s::json) AS given (
+    delivery_id uuid, attempts integer, inquiries integer, state text, reason text, receipt text,
+    pause_s double precision
+)
+WHERE (d.delivery_id, d.attempts, d.inquiries) = (given.delivery_id, given.attempts, given.inquiries)
+"""
+# Without a reason from the vendor, it still waits in the queue or for the vendor's answer.
+_TAKE_OVERDUE = """
+WITH due AS (
+    SELECT delivery_id, state IN ('waiting', 'sending', 'unknown') AS is_overdue FROM delivery
+    WHERE fallback_at <= statement_timestamp() ORDER BY fallback_at LIMIT %(limit)s FOR UPDATE SKIP LOCKED
+)
+UPDATE delivery d SET fallback_at = NULL, changed_at = clock_timestamp(),
+    reason = CASE WHEN is_overdue AND reason = '' THEN 'not_accepted_in_time' ELSE reason END
+FROM due WHERE d.delivery_id = due.delivery_id
+RETURNING is_overdue, d.notice
+"""
+_SUPERSEDE = """
+UPDATE delivery SET state = 'expired', sealed = NULL, next_at = NULL
+WHERE state = 'waiting' AND delivery_id = ANY(%(ids)s::uuid[])
+"""
+_DECLINE = """
+UPDATE delivery SET state = 'expired', reason = '', sealed = NULL, next_at = NULL
+WHERE state = 'waiting' AND notice->>'person_id' = %(person_id)s AND notice->>'mandatory' = 'false'
+    AND channel <> ALL(%(channels)s)
+"""
+_OVERTAKEN = """
+UPDATE delivery SET state = 'expired', reason = '', sealed = NULL, next_at = NULL
+WHERE state = 'waiting' AND notice->>'announcement_id' = ANY(%(ids)s)
+"""
+_CHANNELS_DUE = """
+SELECT name, (
+    SELECT count(*) FROM (
+        SELECT FROM delivery WHERE channel = name AND next_at <= statement_timestamp()
+        AND state = 'waiting' AND can_wait <= %(is_day)s ORDER BY can_wait, next_at LIMIT %(most)s
+    ) AS waiting
+) FROM unnest(%(channels)s::text[]) AS name
+WHERE (SELECT min(next_at) FROM delivery WHERE channel = name) <= statement_timestamp()
+"""
+_STATES = sa.text("SELECT delivery_id, state FROM delivery WHERE delivery_id = ANY(:ids)")
+# The number of a daily message is how many news it has.
+_UNDELIVERED = """
+SELECT channel, state, reason, count(*) AS count, max(changed_at) AS last_at,
+    (array_agg(
+        CASE WHEN notice->>'template' <> 'daily' THEN nullif(notice->>'number', '') END
+        ORDER BY changed_at DESC
+    ))[1] AS case_number
+FROM delivery
+WHERE reason <> '' AND state IN ('waiting', 'unknown', 'failed', 'expired')
+    AND changed_at > clock_timestamp() - interval '7 days'
+GROUP BY channel, state, reason ORDER BY count DESC, last_at DESC LIMIT 50
+"""
+# An urgent message counts once its minute is over, or it is refused.
+_FAILING = """
+WITH recent AS (
+    SELECT channel, state, reason, attempted_at, fallback_at, notice->>'urgent' = 'true' AS is_urgent,
+        max(attempted_at) FILTER (WHERE state IN ('accepted', 'delivered'))
+            OVER (PARTITION BY channel) AS accepted_at
+    FROM delivery WHERE changed_at > statement_timestamp() - interval '30 minutes'
+), failing AS (
+    SELECT *, reason <> ALL(%(of_one_recipient)s)
+        AND attempted_at > coalesce(accepted_at, '-infinity') AS is_new
+    FROM recent WHERE reason <> '' AND state NOT IN ('accepted', 'delivered')
+)
+SELECT channel,
+    count(*) FILTER (WHERE is_new AND state IN ('waiting', 'sending')),
+    count(*) FILTER (WHERE is_new AND state NOT IN ('waiting', 'sending')),
+    count(*) FILTER (WHERE is_urgent AND (fallback_at IS NULL OR state = 'failed'))
+FROM failing GROUP BY channel
+"""
+_FORGET = sa.text("DELETE FROM delivery WHERE next_at IS NULL AND changed_at <= clock_timestamp() - :window")
+
+
+class Taken(NamedTuple):
+    """A delivery that this process is working on; `state` is the one before."""
+
+    delivery_id: UUID
+    state: State
+    expired: bool
+    content: Content
+    reason: str
+    receipt: str
+    attempts: int
+    inquiries: int
+    attempted_at: datetime
+    notice: Notice | None
+
+    @property
+    def is_urgent(self) -> bool:
+        """Whether it warns of a danger to life."""
+        return self.notice is not None and self.notice.urgent
+
+
+class Failures(NamedTuple):
+    """A channel's failures in the last half hour; `waiting` and `lost` since it last accepted a message."""
+
+    waiting: int = 0
+    lost: int = 0
+    urgent: int = 0
+
+
+class Deliveries(Journal[Delivery]):
+    """What to send after the commit."""
+
+    flush_order: ClassVar[int] = 11
+
+    def write_many(self, rows: list[Delivery]) -> None:
+        """Store them, encrypted; known ids are skipped."""
+        vault = person_settings().vault
+        given = [
+            {
+                "delivery_id": each.delivery_id,
+                "channel": each.channel.value,
+                "sealed": vault.seal(msgspec.json.encode(each.content).decode(), _spot(each.delivery_id)),
+                "can_wait": each.can_wait,
+                "lifetime_s": each.lifetime.total_seconds(),
+                "notice": each.notice,
+                "fallback_s": FALLBACK_AFTER.total_seconds() if each.is_urgent else None,
+            }
+            for each in rows
+        ]
+        direct.execute(self.connection, _ADD, {"rows": msgspec.json.encode(given).decode()})
+
+
+class Declined(Journal[NoticesChosen]):
+    """What people have chosen, applied to what waits."""
+
+    flush_order: ClassVar[int] = 12
+
+    def write_many(self, rows: list[NoticesChosen]) -> None:
+        """Let what is not mandatory expire on the other channels."""
+        for each in rows:
+            given = {
+                "person_id": str(each.person_id),
+                "channels": [channel.value for channel in each.channels],
+            }
+            direct.execute(self.connection, _DECLINE, given)
+
+
+class Overtaken(Journal[UUID]):
+    """Announcements that are over: a warning that waits for its vendor must not follow the all-clear."""
+
+    def write_many(self, rows: list[UUID]) -> None:
+        """Let what waits of them expire."""
+        direct.execute(self.connection, _OVERTAKEN, {"ids": [str(each) for each in rows]})
+
+
+class Result(NamedTuple):
+    """What has become of a delivery, and after what time to continue with it."""
+
+    taken: Taken
+    outcome: Outcome
+    pause: timedelta | None
+
+
+def take(
+    connection: Connection, channel: Channel, *, unsent: bool, limit: int = 1, is_day: bool = True
+) -> list[Taken]:
+    """Reserve the next deliveries that are due, among those not sent yet or among the others."""
+    given = {"channel": channel.value, "limit": limit, "is_day": is_day}
+    return [_taken(row) for row in direct.records(connection, _TAKE_UNSENT if unsent else _TAKE_SENT, given)]
+
+
+def _taken(row: dict[str, Any]) -> Taken:
+    text = person_settings().vault.open(bytes(row.pop("sealed")), _spot(row["delivery_id"]))
+    state, notice = State(row.pop("state")), msgspec.convert(row.pop("notice"), Notice | None)
+    return Taken(state=state, content=_CONTENT.decode(text), notice=notice, **row)
+
+
+def record(connection: Connection, results: Sequence[Result]) -> None:
+    """Store outcomes, unless another process has taken over since."""
+    given = [
+        {
+            "delivery_id": taken.delivery_id,
+            "attempts": taken.attempts,
+            "inquiries": taken.inquiries,
+            "state": outcome.state,
+            "reason": outcome.reason,
+            "receipt": outcome.receipt or taken.receipt,
+            "pause_s": None if pause is None else pause.total_seconds(),
+        }
+        for taken, outcome, pause in results
+    ]
+    direct.execute(connection, _RECORD, {"rows": msgspec.json.encode(given).decode()})
+
+
+def take_overdue(connection: Connection, *, limit: int) -> list[Notice | None]:
+    """Take the urgent deliveries whose time is up, each once: its notice, or None if it is settled."""
+    rows = direct.rows(connection, _TAKE_OVERDUE, {"limit": limit})
+    return [msgspec.convert(notice, Notice) if is_overdue else None for is_overdue, notice in rows]
+
+
+def supersede(connection: Connection, delivery_ids: Collection[UUID]) -> None:
+    """Let these deliveries expire if they still wait."""
+    direct.execute(connection, _SUPERSEDE, {"ids": [str(each) for each in delivery_ids]})
+
+
+def failures(connection: Connection, *, of_one_recipient: Collection[str]) -> dict[Channel, Failures]:
+    """Return what fails on each channel. Reasons `of_one_recipient` count only for urgent messages."""
+    rows = direct.rows(connection, _FAILING, {"of_one_recipient": list(of_one_recipient)})
+    return {Channel(name): Failures(*counts) for name, *counts in rows}
+
+
+def channels_due(connection: Connection, *, is_day: bool, most: int) -> dict[Channel, int]:
+    """Return the channels on which anything is to be done, and how many could be sent now, up to `most`."""
+    given = {"channels": [each.value for each in Channel], "is_day": is_day, "most": most}
+    return {Channel(name): waiting for name, waiting in direct.rows(connection, _CHANNELS_DUE, given)}
+
+
+def states(connection: Connection, delivery_ids: Collection[UUID]) -> dict[UUID, State]:
+    """Return what has become of deliveries; those older than a month are forgotten."""
+    rows = connection.execute(_STATES, {"ids": list(delivery_ids)})
+    return {row[0]: State(row[1]) for row in rows}
+
+
+def undelivered(connection: Connection) -> list[Undelivered]:
+    """Return what has not arrived in the last seven days."""
+    return direct.values(connection, Undelivered, _UNDELIVERED)
+
+
+def forget_old(connection: Connection, *, window: timedelta) -> None:
+    """Delete what was finished before `window`."""
+    connection.execute(_FORGET, {"window": window})
+
+
+def _spot(delivery_id: UUID) -> Spot:
+    return Spot("delivery", delivery_id, "sealed")

@@ -1,0 +1,198 @@
+"""How text messages and e-mails are sent, read from the environment."""
+
+import base64
+import ipaddress
+import os
+from collections.abc import Mapping
+from functools import lru_cache
+from typing import NamedTuple
+from urllib.parse import urlsplit
+
+from chassis.mail import SENDER, SMTP_URL, MailSettings, WrongMailSettingsError, mail_settings
+from services.registry.messaging.delivery.message import Channel, Template
+from services.registry.messaging.delivery.tencent_settings import VARIABLES as TENCENT
+from services.registry.messaging.delivery.tencent_settings import (
+    WechatSettings,
+    WecomSettings,
+    wechat_settings,
+    wecom_settings,
+)
+
+_SMS = ("ACCESS_KEY_ID", "ACCESS_KEY_SECRET", "SIGN_NAME", "CODE_TEMPLATE")
+_ENDPOINT = "QIAOTOU_SMS_ENDPOINT"
+# Registry gets these variables: they contain secrets.
+_TEMPLATES = "QIAOTOU_SMS_TEMPLATES"
+_SITE = "QIAOTOU_PUBLIC_URL"
+_RATES = "QIAOTOU_DELIVERY_RATES"
+# Messages a second. WeCom takes 150,000 requests an hour; the others have limits for each account.
+RATES: Mapping[Channel, int] = {
+    Channel.WECOM: 40,
+    Channel.WECHAT: 100,
+    Channel.SMS: 100,
+    Channel.EMAIL: 5,
+    Channel.WEBHOOK: 20,
+}
+_HOOK, _HOOK_SECRET = "QIAOTOU_FORWARD_URL", "QIAOTOU_FORWARD_SECRET"
+_SHORTEST_KEY_BYTES = 24
+VARIABLES = (
+    _HOOK,
+    _HOOK_SECRET,
+    _RATES,
+    *(f"QIAOTOU_SMS_{name}" for name in _SMS),
+    _ENDPOINT,
+    _TEMPLATES,
+    SMTP_URL,
+    SENDER,
+    _SITE,
+    *TENCENT,
+)
+
+
+class WrongDeliverySettingsError(ValueError):
+    """A variable is missing or invalid; the message names it, without its value."""
+
+
+class SmsSettings(NamedTuple):
+    """An account of Alibaba Cloud with an approved signature 签名 and approved templates 模板."""
+
+    access_key_id: str
+    access_key_secret: str
+    sign_name: str
+    templates: Mapping[str, str]
+    endpoint: str = "https://dysmsapi.aliyuncs.com"
+
+
+class WebhookSettings(NamedTuple):
+    """Where messages for other channels go, and the key that signs them."""
+
+    url: str
+    key: bytes
+
+
+class DeliverySettings(NamedTuple):
+    """The channels that are set up; `site` is the address of the web client, for links."""
+
+    sms: SmsSettings | None
+    email: MailSettings | None
+    site: str = ""
+    wechat: WechatSettings | None = None
+    wecom: WecomSettings | None = None
+    webhook: WebhookSettings | None = None
+    rates: Mapping[Channel, int] = RATES
+
+    @property
+    def channels(self) -> tuple[Channel, ...]:
+        """The channels that are set up."""
+        return tuple(each for each in Channel if getattr(self, each.value, None) is not None)
+
+    @property
+    def approved(self) -> dict[Channel, frozenset[str]]:
+        """The texts of notify that have a template, for the channels that need one."""
+        return {
+            Channel.SMS: frozenset() if self.sms is None else frozenset(self.sms.templates) - {Template.CODE},
+            Channel.WECHAT: frozenset() if self.wechat is None else frozenset(self.wechat.templates),
+        }
+
+
+def read(environ: Mapping[str, str]) -> DeliverySettings:
+    """Read the variables. Raises: WrongDeliverySettingsError."""
+    try:
+        email = mail_settings(environ)
+    except WrongMailSettingsError as error:
+        raise WrongDeliverySettingsError(str(error)) from error
+    settings = DeliverySettings(
+        sms=_sms(environ),
+        email=email,
+        site=environ.get(_SITE, "").rstrip("/"),
+        wechat=wechat_settings(environ, WrongDeliverySettingsError),
+        wecom=wecom_settings(environ, WrongDeliverySettingsError),
+        webhook=_webhook(environ),
+        rates=_rates(environ),
+    )
+    for account in (settings.wechat, settings.wecom):
+        if account is not None and not _is_safe(account.endpoint):
+            raise WrongDeliverySettingsError(
+                "the addresses of WeChat and WeCom must be https, without a path"
+            )
+    return settings
+
+
+@lru_cache(maxsize=1)
+def delivery_settings() -> DeliverySettings:
+    """Return this process's settings. Raises: WrongDeliverySettingsError."""
+    return read(os.environ)
+
+
+def configured(channel: Channel) -> bool:
+    """Return whether messages can be sent by this channel."""
+    return channel in delivery_settings().channels
+
+
+def any_configured() -> bool:
+    """Return whether messages can be sent at all."""
+    return bool(delivery_settings().channels)
+
+
+def _sms(environ: Mapping[str, str]) -> SmsSettings | None:
+    given = {name: environ.get(f"QIAOTOU_SMS_{name}", "").strip() for name in _SMS}
+    if not any(given.values()):
+        return None
+    if missing := [f"QIAOTOU_SMS_{name}" for name, value in given.items() if not value]:
+        raise WrongDeliverySettingsError(f"{', '.join(missing)} missing: text messages need all four")
+    settings = SmsSettings(
+        access_key_id=given["ACCESS_KEY_ID"],
+        access_key_secret=given["ACCESS_KEY_SECRET"],
+        sign_name=given["SIGN_NAME"].strip("【】"),
+        templates={Template.CODE.value: given["CODE_TEMPLATE"]}
+        | _pairs(environ, _TEMPLATES, like="case.answered=SMS_1,case.closed=SMS_2"),
+    )
+    endpoint = environ.get(_ENDPOINT, "").rstrip("/")
+    if not endpoint:
+        return settings
+    if not _is_safe(endpoint):
+        raise WrongDeliverySettingsError(f"{_ENDPOINT} must be an https address without a path")
+    return settings._replace(endpoint=endpoint)
+
+
+def _webhook(environ: Mapping[str, str]) -> WebhookSettings | None:
+    url, secret = environ.get(_HOOK, "").strip(), environ.get(_HOOK_SECRET, "").strip()
+    if not url and not secret:
+        return None
+    if not _is_safe(url, with_path=True):
+        raise WrongDeliverySettingsError(f"{_HOOK} must be an https address without a login")
+    try:
+        key = base64.b64decode(secret.removeprefix("whsec_"), validate=True)
+    except ValueError:
+        key = b""
+    if len(key) < _SHORTEST_KEY_BYTES:
+        raise WrongDeliverySettingsError(
+            f"{_HOOK_SECRET} is whsec_ and {_SHORTEST_KEY_BYTES} or more random bytes in base64"
+        )
+    return WebhookSettings(url, key)
+
+
+def _rates(environ: Mapping[str, str]) -> dict[Channel, int]:
+    like = "sms=200,email=10"
+    given = _pairs(environ, _RATES, like=like)
+    if not all(name in RATES and rate.isdecimal() and int(rate) for name, rate in given.items()):
+        raise WrongDeliverySettingsError(f"{_RATES} must look like {like}")
+    return {**RATES, **{Channel(name): int(rate) for name, rate in given.items()}}
+
+
+def _pairs(environ: Mapping[str, str], variable: str, *, like: str) -> dict[str, str]:
+    """Read values by their names, separated by commas or blanks."""
+    pairs = [each.partition("=") for each in environ.get(variable, "").replace(",", " ").split()]
+    if not all(name and value for name, _, value in pairs):
+        raise WrongDeliverySettingsError(f"{variable} must look like {like}")
+    return {name: value for name, _, value in pairs}
+
+
+def _is_safe(endpoint: str, *, with_path: bool = False) -> bool:
+    """Return whether this is a host reached by TLS, or a program on this machine."""
+    try:
+        parts = urlsplit(endpoint)
+        local = parts.scheme == "http" and ipaddress.ip_address(parts.hostname or "").is_loopback
+        is_host = bool(parts.hostname) and not parts.username and parts.port != 0
+    except ValueError:
+        return False
+    return is_host and (with_path or not parts.path) and (parts.scheme == "https" or local)

@@ -1,0 +1,98 @@
+"""Requests to the servers of WeChat and WeCom, which have the same form. Pure HTTPS, without their packages.
+
+An access token is valid for two hours, and ends earlier when another program asks for a new one. Sources:
+developers.weixin.qq.com, document api_getaccesstoken; developer.work.weixin.qq.com, documents 91039 (token)
+and 90455 (error codes).
+"""
+
+import json
+import threading
+import time
+from http import HTTPStatus
+from typing import Any, NamedTuple
+from urllib.parse import urlencode
+
+from services.registry.messaging.delivery import https
+from services.registry.messaging.delivery.message import Outcome, State
+
+# A token is renewed this much before it ends.
+_MARGIN_S = 300.0
+_RENEWAL_S = 10.0
+_OK = 0
+# 40001, 40014: invalid, which also means that there is a newer one; 42001: expired.
+_TOKEN_ENDED = (40001, 40014, 42001)
+# The request was not carried out and may be repeated. -1: busy; 45009, 45011, 45033: too many requests.
+_AGAIN = (-1, 45009, 45011, 45033)
+
+
+class Account(NamedTuple):
+    """An account with the vendor; `token_path` and `token_query` are how it gets its access token."""
+
+    endpoint: str
+    token_path: str
+    token_query: dict[str, str]
+
+
+class Tencent:
+    """Sends requests with an access token, and asks for a new one when it has ended."""
+
+    def __init__(self, account: Account) -> None:
+        self._account = account
+        self._token, self._valid_until = "", 0.0
+        self._renewing = threading.Lock()
+
+    def call(self, path: str, body: dict[str, Any] | None = None, **query: str) -> dict[str, Any] | Outcome:
+        """Return the vendor's answer, or the outcome of a request that was refused or not answered.
+
+        The answer to an expired token says that nothing was done, so the request is repeated with a new one.
+        """
+        for is_last in (False, True):
+            token = self._token_now()
+            if isinstance(token, Outcome):
+                return token
+            answer = self.ask(path, {"access_token": token, **query}, body)
+            if isinstance(answer, Outcome) or answer.get("errcode", _OK) == _OK:
+                return answer
+            code = answer["errcode"]
+            if code not in _TOKEN_ENDED or is_last:
+                is_undone = code in _AGAIN or code in _TOKEN_ENDED
+                return Outcome(State.WAITING if is_undone else State.FAILED, reason=f"errcode_{code}")
+            if token == self._token:
+                self._valid_until = 0.0
+        raise AssertionError("the last request has returned")
+
+    def ask(
+        self, path: str, query: dict[str, str], body: dict[str, Any] | None = None
+    ) -> dict[str, Any] | Outcome:
+        """Send one request."""
+        content = None if body is None else json.dumps(body, ensure_ascii=False).encode()
+        url = f"{self._account.endpoint}{path}?{urlencode(query)}"
+        answer = https.request("GET" if body is None else "POST", url, body=content)
+        return https.document(answer, below=HTTPStatus.MULTIPLE_CHOICES)
+
+    def problem(self) -> str:
+        """Ask for an access token without sending anything; return why that fails, or nothing."""
+        self._valid_until = 0.0
+        token = self._token_now()
+        return token.reason if isinstance(token, Outcome) else ""
+
+    def _token_now(self) -> str | Outcome:
+        # A new token ends the one before, so only one of the requests under way asks for it.
+        if not self._renewing.acquire(timeout=_RENEWAL_S):
+            return Outcome(State.WAITING, reason="no_token")
+        try:
+            return self._token if time.monotonic() < self._valid_until else self._renewed()
+        finally:
+            self._renewing.release()
+
+    def _renewed(self) -> str | Outcome:
+        answer = self.ask(self._account.token_path, self._account.token_query)
+        if isinstance(answer, Outcome):
+            # Nothing has been sent yet, whatever has become of this request.
+            return Outcome(State.WAITING, reason=answer.reason)
+        if "access_token" not in answer:
+            code = answer.get("errcode", "")
+            return Outcome(State.WAITING, reason=f"errcode_{code}")
+        self._token = str(answer["access_token"])
+        self._valid_until = time.monotonic() + float(answer.get("expires_in", 0)) - _MARGIN_S
+        return self._token

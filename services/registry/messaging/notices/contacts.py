@@ -1,0 +1,78 @@
+"""The phones and addresses of people, and by which channels they can be reached."""
+
+from collections import defaultdict
+from collections.abc import Collection
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.data import direct
+from contracts.registry.events import Reach
+from services.registry.messaging.delivery.contact_repository import contacts_in
+from services.registry.messaging.delivery.message import Channel
+from services.registry.residents.people.repository import PersonStore
+
+# Whoever is reached by other channels than notify was told.
+_CHANGED = """
+WITH own AS (
+    SELECT person_id, 'sms' AS channel FROM person WHERE phone IS NOT NULL AND died_on IS NULL
+    UNION ALL
+    SELECT account_id, channel FROM contact LEFT JOIN account USING (account_id)
+    LEFT JOIN person ON person_id = account_id WHERE closed_at IS NULL AND died_on IS NULL
+), present AS (
+    SELECT person_id, jsonb_agg(DISTINCT channel ORDER BY channel) AS channels FROM (
+        SELECT person_id, channel FROM own
+        UNION ALL SELECT person_id, 'webhook' FROM own WHERE channel IN ('sms', 'email')
+    ) AS contacts WHERE channel = ANY(%(channels)s) GROUP BY person_id
+)
+SELECT person_id, coalesce(reach.version, 0) + 1, coalesce(present.channels, '[]')
+FROM present FULL JOIN reach USING (person_id)
+WHERE coalesce(present.channels, '[]') <> coalesce(reach.channels, '[]')
+LIMIT %(limit)s
+"""
+_TELL = """
+INSERT INTO reach (person_id, version, channels)
+SELECT person_id, version, channels
+FROM json_to_recordset(%(rows)s::json) AS told (person_id uuid, version integer, channels jsonb)
+ON CONFLICT (person_id) DO UPDATE SET version = EXCLUDED.version, channels = EXCLUDED.channels
+"""
+_ALONE = sa.text("SELECT pg_try_advisory_xact_lock(:key)")
+_ANYBODY = sa.text("SELECT EXISTS (SELECT FROM reach)")
+_LOCK_KEY = 0x51_71_A0_20
+
+
+def contacts_of(connection: Connection, person_ids: Collection[UUID]) -> dict[UUID, dict[Channel, str]]:
+    """Return the phones and addresses of these persons, as far as they live."""
+    found: dict[UUID, dict[Channel, str]] = defaultdict(dict)
+    for account_id, channel, address in contacts_in(connection, person_ids):
+        found[account_id][channel] = address
+        if channel is Channel.EMAIL:
+            found[account_id][Channel.WEBHOOK] = f"mailto:{address}"
+    for person_id, person in PersonStore.find(connection, person_ids).items():
+        if person.died_on is not None:
+            found.pop(person_id, None)
+        elif person.phone is not None:
+            found[person_id] |= {Channel.SMS: person.phone, Channel.WEBHOOK: f"tel:{person.phone}"}
+    return found
+
+
+def changed(connection: Connection, channels: Collection[Channel], *, limit: int) -> tuple[Reach, ...]:
+    """Record by which of these channels people can be reached, and return up to `limit` changes.
+
+    None if another process is doing this.
+    """
+    if not connection.scalar(_ALONE, {"key": _LOCK_KEY}):
+        return ()
+    if not channels and not connection.scalar(_ANYBODY):
+        return ()
+    given = {"channels": [each.value for each in channels], "limit": limit}
+    rows = direct.rows(connection, _CHANGED, given)
+    found = tuple(
+        Reach(person_id=row[0], version=row[1], channels=msgspec.convert(row[2], tuple[Channel, ...]))
+        for row in rows
+    )
+    if found:
+        direct.execute(connection, _TELL, {"rows": msgspec.json.encode(found).decode()})
+    return found

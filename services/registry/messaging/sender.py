@@ -1,0 +1,261 @@
+"""Sends what is due, and asks what has become of it.
+
+Each step is recorded before it is taken and again afterwards, in transactions of their own. A process that
+is killed in between leaves `sending` behind, which counts as unknown: nothing that may have arrived is sent
+again by the same channel, unless it is urgent and the vendor drops repeats.
+"""
+
+import math
+import time
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
+from concurrent.futures import ThreadPoolExecutor
+from functools import lru_cache, partial
+from typing import Any, Protocol
+from uuid import UUID
+
+import structlog
+
+from chassis.context import Context
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.local_time import local_day
+from chassis.principal import the_system
+from contracts.envelope import uuid7
+from contracts.retention import period_of
+from services.quiet_hours import is_day
+from services.registry import metrics
+from services.registry.messaging.delivery import contact_repository, repository
+from services.registry.messaging.delivery.alibaba_cloud import OF_ONE_PHONE, AlibabaCloud
+from services.registry.messaging.delivery.mail import MailServer
+from services.registry.messaging.delivery.message import (
+    Channel,
+    Content,
+    Email,
+    Forwarded,
+    Outcome,
+    StaffMessage,
+    State,
+    TemplateMessage,
+    TextMessage,
+    pause_before,
+    urgent_outcome,
+)
+from services.registry.messaging.delivery.repository import Failures, Result, Taken
+from services.registry.messaging.delivery.settings import DeliverySettings, configured, delivery_settings
+from services.registry.messaging.delivery.webhook import Webhook
+from services.registry.messaging.delivery.wechat import Wechat
+from services.registry.messaging.delivery.wecom import Wecom
+from services.registry.messaging.notices.handlers import delivery_ids, send_otherwise
+
+log = structlog.get_logger()
+
+KEPT = period_of("registry", "delivery")
+# Vendors take their time for an answer. A process that is killed leaves so many unknown at most.
+AT_ONCE = 50
+# A process that is told to stop finishes its turn first.
+_LONGEST_TURN_S = 3.0
+FOLLOW_UP_S = 10.0
+_FALLBACKS_AT_ONCE = 500
+_NOT_CONFIGURED = Outcome(State.WAITING, reason="not_configured")
+
+
+def send_due(database: Database, channel: Channel, *, every_s: float = 1.0) -> int:
+    """Send what is due, as much as the vendor takes in `every_s`; return the number of attempts."""
+    return _turn(database, channel, unsent=True, every_s=every_s) if configured(channel) else 0
+
+
+def follow_up(database: Database) -> int:
+    """Ask for the receipts that are due, and settle what a killed process has left; return their number.
+
+    Receipts are left for later while many messages wait: each takes a request. What waits for a channel that
+    is not set up any more expires here.
+    """
+    with database.reading() as connection:
+        channels = repository.channels_due(connection, is_day=is_day(cell_now(connection)), most=AT_ONCE)
+    turn = partial(_turn, database, every_s=FOLLOW_UP_S)
+    expired = sum(turn(each, unsent=True) for each in channels if not configured(each))
+    return expired + sum(turn(each, unsent=False) for each, waiting in channels.items() if waiting < AT_ONCE)
+
+
+def fall_back(database: Database) -> None:
+    """Give the urgent messages that a channel has not accepted in time to the next one.
+
+    It asks no vendor, so none can hold it up. The first channel keeps trying: the next may fail too.
+    """
+    while True:
+        with database.writing(_context()) as uow:
+            due = repository.take_overdue(uow.connection, limit=_FALLBACKS_AT_ONCE)
+            send_otherwise([each for each in due if each is not None], uow)
+        if len(due) < _FALLBACKS_AT_ONCE:
+            return
+
+
+def measure_failures(database: Database) -> None:
+    """Set the gauges of what fails on each channel."""
+    with database.reading() as connection:
+        found = repository.failures(connection, of_one_recipient=OF_ONE_PHONE)
+    for channel in Channel:
+        failures = found.get(channel, Failures())
+        metrics.FAILING.labels(channel.value, "waiting").set(failures.waiting)
+        metrics.FAILING.labels(channel.value, "lost").set(failures.lost)
+        metrics.URGENT_FAILING.labels(channel.value).set(failures.urgent)
+
+
+def forget_old(database: Database) -> None:
+    """Delete the records of deliveries that were finished a month ago, and addresses of closed accounts."""
+    with database.writing(_context()) as uow:
+        contact_repository.forget_closed(uow.connection)
+        repository.forget_old(uow.connection, window=KEPT)
+
+
+def _turn(database: Database, channel: Channel, *, unsent: bool, every_s: float) -> int:
+    """Work on what is due. The first message goes alone: a vendor who is down or busy gets no more."""
+    most = math.ceil(delivery_settings().rates[channel] * every_s)
+    number, until = 0, time.monotonic() + _LONGEST_TURN_S
+    with database.reading() as connection:
+        by_day = is_day(cell_now(connection))
+    with ThreadPoolExecutor(AT_ONCE) as threads:
+        while number < most and time.monotonic() < until:
+            limit = min(AT_ONCE, most - number) if number else 1
+            with database.autocommitting() as connection:
+                due = repository.take(connection, channel, unsent=unsent, limit=limit, is_day=by_day)
+            if not due:
+                break
+            outcomes = _attempts(due, threads) if unsent else list(threads.map(_inquired, due))
+            _record(database, channel, zip(due, outcomes, strict=True))
+            number += len(due)
+            if unsent and all(map(_is_vendors_trouble, outcomes)):
+                break
+    return number
+
+
+def _is_vendors_trouble(outcome: Outcome) -> bool:
+    return outcome.state in (State.WAITING, State.UNKNOWN) and outcome.reason not in OF_ONE_PHONE
+
+
+def _attempts(due: list[Taken], threads: ThreadPoolExecutor) -> list[Outcome]:
+    """Send messages at the same time; those of a mailing by one request, which costs far less CPU."""
+    mailings: dict[UUID, dict[UUID, TextMessage]] = defaultdict(dict)
+    for each in due:
+        if isinstance(each.content, TextMessage) and each.content.mailing and not each.expired:
+            mailings[each.content.mailing][each.delivery_id] = each.content
+    found: dict[UUID, Outcome | None] = {}
+    if isinstance(client := clients().get(TextMessage), AlibabaCloud):
+        sent = threads.map(client.send_mailing, mailings, [[*each.values()] for each in mailings.values()])
+        found = {key: outcome for keys, outcome in zip(mailings.values(), sent, strict=True) for key in keys}
+    alone = threads.map(_attempted, [each for each in due if not found.get(each.delivery_id)])
+    return [found.get(each.delivery_id) or next(alone) for each in due]
+
+
+def _attempted(taken: Taken) -> Outcome:
+    if taken.expired:
+        return Outcome(State.EXPIRED, reason=taken.reason)
+    client = clients().get(type(taken.content))
+    return _NOT_CONFIGURED if client is None else client.send(taken.delivery_id, taken.content)
+
+
+def _inquired(taken: Taken) -> Outcome:
+    interrupted = taken.state is State.SENDING
+    known = Outcome(State.UNKNOWN, "interrupted") if interrupted else Outcome(taken.state, taken.reason)
+    client = clients().get(type(taken.content))
+    if not isinstance(client, AlibabaCloud) or not isinstance(taken.content, TextMessage):
+        return known
+    found = client.inquire(taken.delivery_id, taken.content, on=local_day(taken.attempted_at))
+    return known if found is None else found
+
+
+def _record(database: Database, channel: Channel, outcomes: Iterable[tuple[Taken, Outcome]]) -> None:
+    results = [_result(channel, taken, outcome) for taken, outcome in outcomes]
+    failed = [
+        taken.notice
+        for taken, outcome, _ in results
+        if taken.notice and outcome.state in (State.FAILED, State.EXPIRED)
+    ]
+    if failed:
+        with database.writing(_context()) as uow:
+            repository.record(uow.connection, results)
+            send_otherwise(failed, uow)
+    else:
+        # A statement by itself takes one round trip, a unit of work four.
+        with database.autocommitting() as connection:
+            repository.record(connection, results)
+    _supersede(database, channel, results)
+    for taken, outcome, _ in results:
+        _report(channel, taken, outcome)
+
+
+def _result(channel: Channel, taken: Taken, outcome: Outcome) -> Result:
+    if taken.is_urgent:
+        outcome = urgent_outcome(outcome, channel, attempts=taken.attempts)
+    pause = pause_before(
+        outcome,
+        attempts=taken.attempts,
+        inquiries=taken.inquiries,
+        confirmed=channel is Channel.SMS,
+        urgent=taken.is_urgent,
+    )
+    return Result(taken, outcome, pause)
+
+
+def _supersede(database: Database, channel: Channel, results: Iterable[Result]) -> None:
+    """Stop trying other channels for an alarm that has arrived: hours later it would read as a new one."""
+    arrived = State.DELIVERED if channel is Channel.SMS else State.ACCEPTED
+    others = [
+        each
+        for taken, outcome, _ in results
+        if taken.notice and taken.is_urgent and outcome.state is arrived
+        for each in delivery_ids(taken.notice)
+    ]
+    if others:
+        with database.autocommitting() as connection:
+            repository.supersede(connection, others)
+
+
+def _report(channel: Channel, taken: Taken, outcome: Outcome) -> None:
+    if outcome.state is not taken.state:
+        metrics.DELIVERIES.labels(channel.value, outcome.state.value).inc()
+    if outcome.reason != taken.reason:
+        log.warning(
+            "delivery.not_confirmed",
+            delivery_id=str(taken.delivery_id),
+            channel=channel.value,
+            state=outcome.state.value,
+            reason=outcome.reason,
+        )
+
+
+class Client(Protocol):
+    """Sends messages of one kind."""
+
+    def send(self, delivery_id: UUID, message: Any, /) -> Outcome:
+        """Send a message."""
+
+    def problem(self) -> str:
+        """Return why nothing can be sent, or nothing."""
+
+
+@lru_cache(maxsize=1)
+def clients() -> Mapping[type[Content], Client]:
+    """Return what sends each kind of message, as far as it is set up."""
+    return clients_of(delivery_settings())
+
+
+def clients_of(settings: DeliverySettings) -> dict[type[Content], Client]:
+    """Return the clients of the channels that are set up."""
+    found: dict[type[Content], Client] = {}
+    if settings.sms is not None:
+        found[TextMessage] = AlibabaCloud(settings.sms)
+    if settings.email is not None:
+        found[Email] = MailServer(settings.email)
+    if settings.wechat is not None:
+        found[TemplateMessage] = Wechat(settings.wechat)
+    if settings.wecom is not None:
+        found[StaffMessage] = Wecom(settings.wecom)
+    if settings.webhook is not None:
+        found[Forwarded] = Webhook(settings.webhook)
+    return found
+
+
+def _context() -> Context:
+    return Context(principal=the_system(), correlation_id=str(uuid7()))

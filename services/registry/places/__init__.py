@@ -1,0 +1,1 @@
+"""The district's structure: places, departments, categories, outlines and the calendar."""

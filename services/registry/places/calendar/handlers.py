@@ -1,0 +1,53 @@
+"""Publishing the working days of a year, and publishing them again after a change."""
+
+from collections.abc import Iterable
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.principal import the_system
+from chassis.working_calendar import Year
+from contracts.envelope import uuid7
+from contracts.registry.events import CalendarPublished
+from services.registry.places.calendar.repository import YearStore
+from services.registry.places.organisation.repository import define_alone
+
+
+def publish_year(year: Year, uow: UnitOfWork) -> bool:
+    """Publish a year; return whether anything has changed.
+
+    Existing due dates do not change: each is stored with the version of the calendar that it was computed
+    with.
+    """
+    return uow.store(YearStore).define(year.year, year, _event(year), subject=f"calendar:{year.year}")
+
+
+def fill_year(year: Year, uow: UnitOfWork) -> bool:
+    """Publish a year if there is none yet, or if it replaces a provisional one.
+
+    A published year is never overwritten, since an operator may have loaded it from the official notice.
+    """
+    known = uow.store(YearStore).get(year.year)
+    if known is not None and not known.value.provisional:
+        return False
+    return publish_year(year, uow)
+
+
+def load_years(database: Database, years: Iterable[Year]) -> list[Year]:
+    """Publish years, but never a provisional one over a settled one; return the changed ones."""
+    given = list(years)
+    context = Context(principal=the_system(), correlation_id=str(uuid7()))
+    with database.writing(context) as uow:
+        define_alone(uow.connection)
+        uow.store(YearStore).prefetch(each.year for each in given)
+        return [each for each in given if (fill_year if each.provisional else publish_year)(each, uow)]
+
+
+def _event(year: Year) -> CalendarPublished:
+    return CalendarPublished(
+        year=year.year,
+        version=year.version,
+        provisional=year.provisional,
+        holidays=year.holidays,
+        working_weekends=year.working_weekends,
+    )

@@ -1,0 +1,52 @@
+"""What can be asked about the calendar and the clock: both are public."""
+
+from datetime import date, datetime
+
+from chassis.config import Settings
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.processing.queries import answer_anyone
+from chassis.refusal import NotFound
+from chassis.working_calendar import Calendar, Year
+from chassis.working_time import working_days_between
+from contracts.registry.queries.reference import GetCalendarYear, GetTime
+from contracts.registry.views.reference import CalendarView
+from services.registry.places.calendar.published import provisional_year
+from services.registry.places.calendar.repository import district_hours, find_year
+
+_YEARS = range(1949, 2200)
+
+
+def calendar_year(database: Database, query: GetCalendarYear) -> CalendarView:
+    """Return how a year is worked; one that nobody has published is provisional. Raises: NotFound."""
+    year = query.year
+    if year not in _YEARS:
+        raise NotFound
+    with database.reading() as connection:
+        found = find_year(connection, year) or provisional_year(year)
+        hours = district_hours(connection)
+    return view(found, hours=hours)
+
+
+def view(found: Year, *, hours: str | None) -> CalendarView:
+    """Return a year as the API shows it, with the working hours that the district has set, if any."""
+    year = found.year
+    days = working_days_between(date(year, 1, 1), date(year, 12, 31), Calendar.of([found]))
+    return CalendarView(
+        year=year,
+        version=found.version,
+        provisional=found.provisional,
+        holidays=found.holidays,
+        working_weekends=found.working_weekends,
+        working_days=days,
+        working_hours=hours or Settings.from_env().working_hours,
+    )
+
+
+def system_time(database: Database, _query: GetTime) -> datetime:
+    """Return the time that business rules go by."""
+    with database.reading() as connection:
+        return cell_now(connection)
+
+
+QUERIES = (answer_anyone(GetCalendarYear, calendar_year), answer_anyone(GetTime, system_time))

@@ -1,0 +1,55 @@
+"""The calendar in PostgreSQL: read and locked by year, written by upsert."""
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.working_calendar import Year
+from services.registry.definitions import DefinitionStore
+from services.registry.places.calendar.hours import WorkingHours
+
+metadata = sa.MetaData()
+
+years = sa.Table(
+    "calendar_year",
+    metadata,
+    sa.Column("year", sa.Integer, primary_key=True, autoincrement=False),
+    sa.Column("version", sa.Text, nullable=False),
+    sa.Column("provisional", sa.Boolean, nullable=False),
+    sa.Column("holidays", sa.ARRAY(sa.Date), nullable=False),
+    sa.Column("working_weekends", sa.ARRAY(sa.Date), nullable=False),
+    sa.Column("emitted", sa.Integer, nullable=False),
+)
+
+
+working_hours = sa.Table(
+    "working_hours",
+    metadata,
+    sa.Column("code", sa.Text, primary_key=True),
+    sa.Column("hours", sa.Text, nullable=False),
+    sa.Column("emitted", sa.Integer, nullable=False),
+)
+
+
+class YearStore(DefinitionStore[int, Year], table=years, lock="UPDATE", upsert=True):
+    """The calendar by year."""
+
+
+class WorkingHoursStore(DefinitionStore[str, WorkingHours], table=working_hours, lock="UPDATE", upsert=True):
+    """The working hours, one row."""
+
+
+def find_year(connection: Connection, year: int) -> Year | None:
+    """Return a year as it was last published."""
+    known = YearStore.find(connection, [year]).get(year)
+    return None if known is None else known.value
+
+
+def all_years(connection: Connection) -> list[Year]:
+    """Return every published year in order."""
+    return [known.value for known in YearStore.read(connection, "ORDER BY year", {})]
+
+
+def district_hours(connection: Connection) -> str | None:
+    """Return the working hours that the district has set, or None."""
+    found = WorkingHoursStore.read(connection, "", {})
+    return found[0].value.hours if found else None

@@ -1,0 +1,129 @@
+"""The tree of places: district, community, grid, building, doorway, household. Pure."""
+
+import re
+from collections.abc import Iterable, Mapping
+from datetime import date
+
+import msgspec
+
+from contracts.registry.events import PlaceDefined, Tier
+from contracts.vocabulary import Name
+from services.registry.places.organisation.errors import MisplacedError
+
+_CODE = re.compile(r"[A-Za-z0-9]+(-[A-Za-z0-9]+)*")
+LONGEST_CODE = 32
+
+# 两级: no level lies between the district and its communities.
+ABOVE: dict[Tier, Tier | None] = {
+    Tier.DISTRICT: None,
+    Tier.COMMUNITY: Tier.DISTRICT,
+    Tier.GRID: Tier.COMMUNITY,
+    Tier.BUILDING: Tier.GRID,
+    Tier.DOORWAY: Tier.BUILDING,
+    Tier.HOUSEHOLD: Tier.DOORWAY,
+}
+# Only registry needs these, so they are not published.
+_UNTOLD = (Tier.DOORWAY, Tier.HOUSEHOLD)
+
+
+class Place(msgspec.Struct, frozen=True, kw_only=True):
+    """A place in the tree, valid from `valid_from` up to, but not including, `valid_to`.
+
+    Places are never deleted: they end, and `successor` refers to the place that replaces them. The position
+    (WGS-84) is that of a building, or of the middle of a grid.
+
+    A reorganisation sets the rest: `parent_since`, and all `successors` that have taken a part, `successor`
+    first. A `street_office` 街道办事处 stands beside the communities and has no grids.
+    """
+
+    code: str
+    tier: Tier
+    parent: str | None
+    name_zh: str
+    name_en: str
+    fictional: bool
+    valid_from: date
+    valid_to: date | None = None
+    successor: str | None = None
+    longitude_deg: float | None = None
+    latitude_deg: float | None = None
+    parent_since: date | None = None
+    successors: tuple[str, ...] = ()
+    street_office: bool = False
+
+    @property
+    def name(self) -> Name:
+        """Its names."""
+        return Name(zh=self.name_zh, en=self.name_en)
+
+    def exists_on(self, day: date) -> bool:
+        """Return whether this place exists on `day`."""
+        return self.valid_from <= day and (self.valid_to is None or day < self.valid_to)
+
+    def event(self) -> PlaceDefined | None:
+        """Return the event for the other services, or None for doorways and households."""
+        if self.tier in _UNTOLD:
+            return None
+        return PlaceDefined(
+            code=self.code,
+            tier=self.tier,
+            parent=self.parent,
+            name_zh=self.name_zh,
+            name_en=self.name_en,
+            fictional=self.fictional,
+            valid_from=self.valid_from,
+            valid_to=self.valid_to,
+        )
+
+
+def is_code(text: str) -> bool:
+    """Return whether `text` is a well-formed code."""
+    return len(text) <= LONGEST_CODE and _CODE.fullmatch(text) is not None
+
+
+def check_tree(places: Iterable[Place]) -> None:
+    """Check that the places form a single tree. Raises: MisplacedError."""
+    by_code: dict[str, Place] = {}
+    for place in places:
+        if place.code in by_code:
+            raise MisplacedError(place.code, "is defined twice")
+        by_code[place.code] = place
+    for place in by_code.values():
+        _check_period(place)
+        _check_parent(place, by_code)
+        _check_successor(place, by_code)
+
+
+def _check_period(place: Place) -> None:
+    if not is_code(place.code):
+        raise MisplacedError(place.code, "is no code")
+    if place.valid_to is not None and place.valid_to <= place.valid_from:
+        raise MisplacedError(place.code, "ends before it begins")
+
+
+def _check_parent(place: Place, by_code: Mapping[str, Place]) -> None:
+    above = ABOVE[place.tier]
+    if above is None:
+        if place.parent is not None:
+            raise MisplacedError(place.code, "is a district and has nothing above it")
+        return
+    parent = by_code.get(place.parent or "")
+    if parent is None or parent.tier is not above or parent.street_office:
+        raise MisplacedError(place.code, f"needs a {above} above it")
+    ends_later = parent.valid_to is not None and (place.valid_to is None or place.valid_to > parent.valid_to)
+    # A building is older than its grid once the grid was divided or replaced.
+    begins_earlier = (
+        place.tier is not Tier.BUILDING and (place.parent_since or place.valid_from) < parent.valid_from
+    )
+    if begins_earlier or ends_later:
+        raise MisplacedError(place.code, "exists when what is above it does not")
+
+
+def _check_successor(place: Place, by_code: Mapping[str, Place]) -> None:
+    if place.successor is None:
+        return
+    successor = by_code.get(place.successor)
+    if place.valid_to is None or successor is None or successor.tier is not place.tier:
+        raise MisplacedError(place.code, "has a successor that cannot take its place")
+    if not successor.exists_on(place.valid_to):
+        raise MisplacedError(place.code, "has a successor that does not exist when it ends")

@@ -1,0 +1,129 @@
+"""What can be asked about the organisation: public names and codes, so anybody may."""
+
+from collections.abc import Iterable, Mapping
+from datetime import date
+from functools import cache
+from typing import TypeVar
+
+import msgspec
+
+from chassis.data.engine import Database
+from chassis.processing.queries import answer_anyone
+from chassis.refusal import Invalid, NotFound
+from contracts.registry.queries.organisation import GetPlaceHistory
+from contracts.registry.queries.people import GetCommunity
+from contracts.registry.queries.reference import ListCategories, ListDepartments, ListPlaces
+from contracts.registry.views.organisation import PlaceHistory
+from contracts.registry.views.people import CommunityView
+from contracts.registry.views.reference import (
+    CategoryView,
+    DepartmentView,
+    EarlierName,
+    PlaceView,
+    ReferenceKind,
+)
+from services.registry.places.organisation import repository
+from services.registry.places.organisation.category import Category
+from services.registry.places.organisation.department import Department
+from services.registry.places.organisation.history import History
+from services.registry.places.organisation.place import Place, is_code
+from services.registry.places.organisation.version import earlier_names
+from services.registry.places.organisation.version_repository import all_versions
+
+V = TypeVar("V", PlaceView, CategoryView, DepartmentView)
+
+
+def places(database: Database, query: ListPlaces) -> tuple[PlaceView, ...]:
+    """Return the units that exist on a day, today by default. Raises: Invalid."""
+    if query.parent is not None and not is_code(query.parent):
+        raise Invalid("not a valid code", field="parent")
+    with database.reading() as connection:
+        found = repository.places_on(
+            connection, query.on, parent=query.parent, tier=query.tier, ended=query.ended
+        )
+        versions = all_versions(connection)
+    if query.on is not None:
+        found = _as_they_were(found, History(versions, lambda _: None), query, query.on)
+    return _views(found, PlaceView, earlier_names(versions), ReferenceKind.PLACE)
+
+
+def _as_they_were(found: list[Place], history: History, query: ListPlaces, day: date) -> list[Place]:
+    """Return the places with those that have changed as they were on a day; names stay those of today."""
+    changed = history.changed
+    then = [
+        msgspec.structs.replace(each, name_zh=last.name_zh, name_en=last.name_en)
+        for code in changed
+        if (each := history.place(code, day)) and (last := history.place(code, date.max))
+        if (query.ended or each.exists_on(day)) and query.parent in (None, each.parent)
+        if query.tier in (None, each.tier)
+    ]
+    return sorted([*(each for each in found if each.code not in changed), *then], key=lambda each: each.code)
+
+
+def place_history(database: Database, query: GetPlaceHistory) -> PlaceHistory:
+    """Return who was responsible for a place. Raises: NotFound."""
+    with database.snapshot() as connection:
+
+        @cache
+        def present(code: str) -> Place | None:
+            known = repository.PlaceStore.find(connection, [code]).get(code)
+            return known and known.value
+
+        periods, day = History(all_versions(connection), present).periods(query.code), query.on
+    if not periods:
+        raise NotFound
+    return PlaceHistory(
+        code=query.code,
+        items=tuple(each for each in periods if day is None or each.since <= day < (each.until or date.max)),
+    )
+
+
+def categories(database: Database, _query: ListCategories) -> tuple[CategoryView, ...]:
+    """Return the categories of both levels, closed ones too: cases have them."""
+    with database.reading() as connection:
+        found = repository.all_categories(connection)
+        names = earlier_names(all_versions(connection))
+    return _views(found, CategoryView, names, ReferenceKind.CATEGORY)
+
+
+def departments(database: Database, _query: ListDepartments) -> tuple[DepartmentView, ...]:
+    """Return the departments."""
+    with database.reading() as connection:
+        found = repository.all_departments(connection)
+        names = earlier_names(all_versions(connection))
+    return _views(found, DepartmentView, names, ReferenceKind.DEPARTMENT)
+
+
+def community(database: Database, query: GetCommunity) -> CommunityView:
+    """Return a community's bodies and resident groups. Raises: NotFound."""
+    if not is_code(query.code):
+        raise NotFound
+    with database.reading() as connection:
+        found = repository.community(connection, query.code)
+    if not found.bodies:
+        raise NotFound
+    return found
+
+
+def _views(
+    found: Iterable[Place | Category | Department],
+    view: type[V],
+    names: Mapping[tuple[ReferenceKind, str], tuple[EarlierName, ...]],
+    kind: ReferenceKind,
+) -> tuple[V, ...]:
+    views = (msgspec.convert(each, view, from_attributes=True) for each in found)
+    return tuple(
+        msgspec.structs.replace(each, earlier_names=names[kind, each.code])
+        if (kind, each.code) in names
+        else each
+        for each in views
+    )
+
+
+QUERIES = (
+    answer_anyone(ListPlaces, places),
+    answer_anyone(GetPlaceHistory, place_history),
+    answer_anyone(ListCategories, categories),
+    answer_anyone(ListDepartments, departments),
+    answer_anyone(GetCommunity, community),
+)

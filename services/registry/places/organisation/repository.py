@@ -1,0 +1,146 @@
+"""Places, departments and categories in PostgreSQL: locked when read by code, written by upsert."""
+
+from datetime import date
+from typing import ClassVar
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.data import bulk
+from chassis.data.store import Journal
+from contracts.registry.events import Tier
+from contracts.registry.views.people import BodyView, CommunityView, GroupView
+from contracts.vocabulary import Point
+from services.distance import square
+from services.registry.definitions import DefinitionStore
+from services.registry.places.organisation.category import Category
+from services.registry.places.organisation.community import Body, Group
+from services.registry.places.organisation.department import Department
+from services.registry.places.organisation.models import (
+    bodies,
+    categories,
+    departments,
+    grouped_households,
+    groups,
+    places,
+)
+from services.registry.places.organisation.place import Place
+
+_ALONE = sa.text("SELECT pg_advisory_xact_lock(20120601)")
+_DAY = "(cell_now() AT TIME ZONE 'Asia/Shanghai')::date"
+_PLACES_ON = f"""
+JOIN (SELECT coalesce(%(day)s::date, {_DAY}) AS day) AS asked
+ON valid_from <= day AND (valid_to IS NULL OR day < valid_to OR %(ended)s)
+WHERE (%(parent)s::text IS NULL OR parent = %(parent)s) AND (%(tier)s::text IS NULL OR tier = %(tier)s)
+ORDER BY code
+"""
+_PLACES_NEAR = f"""
+WHERE latitude_deg BETWEEN %(south)s AND %(north)s AND longitude_deg BETWEEN %(west)s AND %(east)s
+AND valid_from <= {_DAY} AND (valid_to IS NULL OR {_DAY} < valid_to) ORDER BY code
+"""
+_GRID_OF = sa.text("SELECT place_above(:code, 'grid')")
+_HOME_GRID_OF = sa.text(
+    "SELECT place_above(household, 'grid') FROM residence WHERE person_id = :account AND valid_to IS NULL"
+)
+_STANDS = f"valid_from <= {_DAY} AND (valid_to IS NULL OR {_DAY} < valid_to)"
+_BODIES = sa.text(f"""
+SELECT code, kind, name_zh, name_en, valid_from FROM community_body
+WHERE community = :community AND {_STANDS} ORDER BY kind
+""")  # noqa: S608 - nothing that is given is written into it
+_GROUPS = sa.text(f"""
+SELECT code, name_zh, name_en,
+       (SELECT count(*) FROM grouped_household WHERE group_code = code) AS households
+FROM resident_group WHERE community = :community AND {_STANDS} ORDER BY code
+""")  # noqa: S608
+
+
+class PlaceStore(DefinitionStore[str, Place], table=places, lock="UPDATE", upsert=True):
+    """The district's tree by code."""
+
+
+class DepartmentStore(DefinitionStore[str, Department], table=departments, lock="UPDATE", upsert=True):
+    """The departments by code."""
+
+
+class CategoryStore(DefinitionStore[str, Category], table=categories, lock="UPDATE", upsert=True):
+    """The categories of both levels, written after the departments that they refer to."""
+
+    flush_order: ClassVar[int] = 1
+
+
+class Communities(Journal[Body | Group]):
+    """The initial bodies and groups of communities; existing ones are not changed."""
+
+    def write_many(self, rows: list[Body | Group]) -> None:
+        """Insert them, after the places that they belong to."""
+        found = [msgspec.structs.asdict(each) for each in rows if isinstance(each, Group)]
+        grouped = [
+            {"household": household, "group_code": each["code"]}
+            for each in found
+            for household in each.pop("households")
+        ]
+        for table, given in (
+            (bodies, [msgspec.structs.asdict(each) for each in rows if isinstance(each, Body)]),
+            (groups, found),
+            (grouped_households, grouped),
+        ):
+            bulk.insert(self.connection, table, given, on_conflict="ON CONFLICT DO NOTHING")
+
+
+def define_alone(connection: Connection) -> None:
+    """Let one process at a time write definitions, until the transaction ends."""
+    connection.execute(_ALONE)
+
+
+def places_on(
+    connection: Connection, day: date | None, *, parent: str | None, tier: Tier | None, ended: bool
+) -> list[Place]:
+    """Return the places that exist on `day`, by default today on the cell clock, by code.
+
+    With `ended`, those that have ended by then are among them.
+    """
+    given = {"day": day, "parent": parent, "tier": None if tier is None else tier.value, "ended": ended}
+    return [known.value for known in PlaceStore.read(connection, _PLACES_ON, given)]
+
+
+def places_near(connection: Connection, point: Point, metres: float) -> list[Place]:
+    """Return the places with a position in a square around a point that exist today."""
+    west, east, south, north = square(point, metres)
+    given = {"west": west, "east": east, "south": south, "north": north}
+    return [known.value for known in PlaceStore.read(connection, _PLACES_NEAR, given)]
+
+
+def grid_of(connection: Connection, code: str) -> str | None:
+    """Return the grid of a place, None where there is no such place in a grid."""
+    found: str | None = connection.scalar(_GRID_OF, {"code": code})
+    return found
+
+
+def home_grid_of(connection: Connection, account: UUID | None) -> str | None:
+    """Return the grid in which a resident lives, None where that is not on record."""
+    found: str | None = connection.scalar(_HOME_GRID_OF, {"account": account})
+    return found
+
+
+def all_categories(connection: Connection) -> list[Category]:
+    """Return the categories of both levels by code."""
+    return [known.value for known in CategoryStore.read(connection, "ORDER BY code", {})]
+
+
+def community(connection: Connection, code: str) -> CommunityView:
+    """Return a community's bodies and groups on the cell's day; empty if there is no such community."""
+    given = {"community": code}
+    return CommunityView(
+        code=code,
+        bodies=tuple(msgspec.convert(row, BodyView) for row in connection.execute(_BODIES, given).mappings()),
+        groups=tuple(
+            msgspec.convert(row, GroupView) for row in connection.execute(_GROUPS, given).mappings()
+        ),
+    )
+
+
+def all_departments(connection: Connection) -> list[Department]:
+    """Return the departments by code."""
+    return [known.value for known in DepartmentStore.read(connection, "ORDER BY code", {})]

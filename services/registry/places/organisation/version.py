@@ -1,0 +1,147 @@
+"""Versions of places, departments, categories and working hours, each in force from a day on. Pure."""
+
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import date
+from itertools import groupby, pairwise
+from typing import Any, NamedTuple, TypeVar
+
+import msgspec
+
+from contracts.registry.views.reference import ChangedField, EarlierName, ReferenceChange, ReferenceKind
+from services.registry.places.calendar.hours import WorkingHours
+from services.registry.places.organisation.category import Category, check_categories
+from services.registry.places.organisation.department import Department, check_departments
+from services.registry.places.organisation.place import Place, check_tree
+
+# What was in force before the first change.
+ALWAYS = date.min
+T = TypeVar("T")
+
+
+Definition = Place | Department | Category | WorkingHours
+TYPES: Mapping[ReferenceKind, type[Definition]] = {
+    ReferenceKind.PLACE: Place,
+    ReferenceKind.DEPARTMENT: Department,
+    ReferenceKind.CATEGORY: Category,
+    ReferenceKind.WORKING_HOURS: WorkingHours,
+}
+KINDS = {type_: kind for kind, type_ in TYPES.items()}
+_TOLD_ANYWAY = ("code", "parent", "valid_from")
+_OF_REORGANISATIONS = ("parent_since", "successors", "street_office")
+
+
+class Version(msgspec.Struct, frozen=True, kw_only=True):
+    """A definition from the day `since` on.
+
+    `number` is the version of all reference data that it made, None until then.
+    """
+
+    kind: ReferenceKind
+    code: str
+    since: date
+    definition: Definition
+    by: str
+    number: int | None = None
+
+    @property
+    def key(self) -> tuple[str, str, date]:
+        """The key: there is one version a day, and the last one counts."""
+        return (self.kind.value, self.code, self.since)
+
+    def view(self, before: Definition | None) -> ReferenceChange:
+        """Return it as the API shows it, compared with what was in force before."""
+        name_zh, name_en = _names(self.definition)
+        return ReferenceChange(
+            kind=self.kind,
+            code=self.code,
+            on=self.since,
+            name_zh=name_zh,
+            name_en=name_en,
+            fields=tuple(_differences(before, self.definition)),
+            version=self.number,
+            by=self.by,
+        )
+
+
+class Present(NamedTuple):
+    """What is in force today, by code."""
+
+    places: Mapping[str, Place]
+    departments: Mapping[str, Department]
+    categories: Mapping[str, Category]
+
+
+def check(present: Present, versions: Iterable[Version], *, since: date) -> None:
+    """Check that everything fits together on each day from `since` on on which something changes.
+
+    Raises: ReferenceDataError.
+    """
+    ordered = sorted(versions, key=lambda each: each.since)
+    for day in sorted({max(each.since, since) for each in ordered}):
+        departments = standing(day, present.departments, Department, ordered)
+        check_tree(standing(day, present.places, Place, ordered).values())
+        check_departments(departments.values())
+        check_categories(
+            standing(day, present.categories, Category, ordered).values(), departments=departments
+        )
+
+
+def standing(
+    day: date, present: Mapping[str, T], type_: type[T], versions: Iterable[Version]
+) -> dict[str, T]:
+    """Return what is in force on a day, today or later, by code."""
+    changed = {
+        each.code: each.definition
+        for each in sorted(versions, key=lambda each: each.since)
+        if each.since <= day and isinstance(each.definition, type_)
+    }
+    return {**present, **changed}
+
+
+def changes(versions: Iterable[Version]) -> list[ReferenceChange]:
+    """Return every change, the latest first."""
+    found = [
+        version.view(before)
+        for history in _histories(versions)
+        for before, version in zip((None, *(each.definition for each in history)), history, strict=False)
+        if version.since != ALWAYS
+    ]
+    return sorted(found, key=lambda each: (each.on, each.version or 0, each.code), reverse=True)
+
+
+def earlier_names(versions: Iterable[Version]) -> dict[tuple[ReferenceKind, str], tuple[EarlierName, ...]]:
+    """Return the names that something had before it was renamed, the oldest first, by kind and code."""
+    found = {}
+    for history in _histories(each for each in versions if each.number is not None):
+        names = [(each.since, *_names(each.definition)) for each in history]
+        earlier = tuple(
+            EarlierName(until=until, name_zh=name_zh, name_en=name_en)
+            for (_, name_zh, name_en), (until, *later) in pairwise(names)
+            if [name_zh, name_en] != later
+        )
+        if earlier:
+            found[history[0].kind, history[0].code] = earlier
+    return found
+
+
+def _histories(versions: Iterable[Version]) -> Iterator[list[Version]]:
+    """Yield the versions of each code in order."""
+    for _, history in groupby(sorted(versions, key=lambda each: each.key), key=lambda each: each.key[:2]):
+        yield list(history)
+
+
+def _names(value: Definition) -> tuple[str, str]:
+    return (value.hours, value.hours) if isinstance(value, WorkingHours) else (value.name_zh, value.name_en)
+
+
+def _differences(before: Definition | None, after: Definition) -> Iterator[ChangedField]:
+    for field in after.__struct_fields__:
+        old, new = _text(getattr(before, field, None)), _text(getattr(after, field))
+        if old != new and field not in (*_TOLD_ANYWAY, *_OF_REORGANISATIONS):
+            yield ChangedField(field=field, before=old, after=new)
+
+
+def _text(value: Any) -> str | None:
+    if isinstance(value, bool):
+        return "yes" if value else None
+    return None if value in {None, ""} else str(value)

@@ -1,0 +1,120 @@
+"""What a change makes of a place, a category or a department. Pure."""
+
+from collections.abc import Iterable, Iterator
+from datetime import date
+from typing import Any, TypeVar
+
+import msgspec
+
+from chassis.refusal import Invalid
+from contracts.registry.commands.reference import DefineCategory, DefineDepartment, DefinePlace
+from contracts.registry.events import Tier
+from services.registry.places.organisation.category import Category
+from services.registry.places.organisation.department import Department
+from services.registry.places.organisation.place import Place
+from services.registry.places.organisation.version import Definition
+
+_FIRST_LEVEL_DIGITS = 2
+# A department's task changes with these, and dispatch keeps which one held on which day.
+_TASK = ("kind", "department", "urgency", "limit")
+D = TypeVar("D", bound=Definition)
+
+
+def place(before: Place | None, asked: DefinePlace) -> Place:
+    """Return a new or changed place. Raises: Invalid."""
+    given = _given(asked, "tier", "parent", "name_zh", "name_en", "successor")
+    if asked.point is not None:
+        given |= msgspec.structs.asdict(asked.point)
+    if before is None:
+        _require(given, "tier", "parent", "name_zh", "name_en")
+        return Place(code=asked.code, fictional=False, valid_from=asked.on, **given)
+    if asked.closed is False:
+        given["successor"] = None
+    return msgspec.structs.replace(before, **given, **_end(asked.closed, asked.on))
+
+
+def category(before: Category | None, asked: DefineCategory) -> Category:
+    """Return a new or changed category. Raises: Invalid."""
+    given = _given(asked, "name_zh", "name_en", *_TASK, "small", "photos")
+    if before is not None:
+        return msgspec.structs.replace(before, **given, **_end(asked.closed, asked.on))
+    first = len(asked.code) == _FIRST_LEVEL_DIGITS
+    _require(given, "name_zh", "name_en", *(() if first else _TASK))
+    empty = {"kind": None, "department": None, "urgency": None, "limit": None, "small": False}
+    parent = None if first else asked.code[:_FIRST_LEVEL_DIGITS]
+    return Category(code=asked.code, parent=parent, valid_from=asked.on, **(empty | given))
+
+
+def department(before: Department, asked: DefineDepartment) -> Department:
+    """Return a renamed department."""
+    return msgspec.structs.replace(before, **_given(asked, "name_zh", "name_en"))
+
+
+def following(new: D, old: D | None, *, on: date) -> D:
+    """Return `new` as what follows `old` on a day. Raises: Invalid.
+
+    A place exists from its own first day on, a category from the day on which its task became what it is.
+    Former names of a department stay on record.
+    """
+    if isinstance(new, Place) and isinstance(old, Place):
+        _check_moved(new, old)
+        # A file has no columns for what a reorganisation has set.
+        return msgspec.structs.replace(
+            new,
+            valid_from=old.valid_from,
+            parent_since=old.parent_since,
+            successors=old.successors,
+            street_office=old.street_office,
+        )
+    if isinstance(new, Category) and isinstance(old, Category):
+        changed = any(getattr(new, field) != getattr(old, field) for field in _TASK)
+        return msgspec.structs.replace(new, valid_from=on if changed else old.valid_from)
+    if isinstance(new, Department) and isinstance(old, Department) and new.name_zh != old.name_zh:
+        former = old.former if old.name_zh in old.former else f"{old.former}, {old.name_zh}".lstrip(", ")
+        return msgspec.structs.replace(new, former=former)
+    return new
+
+
+def carried(later: D, old: D | None, new: D, *, on: date) -> D:
+    """Return what was planned for a later day, with what an earlier change has made of `old` since.
+
+    What the plan itself changes stays as planned.
+    """
+    changed = {
+        field: getattr(new, field)
+        for field in new.__struct_fields__
+        if old is not None and getattr(later, field) == getattr(old, field)
+    }
+    return following(msgspec.structs.replace(later, **changed), new, on=on)
+
+
+def moved(places: Iterable[Place], closed: Place) -> Iterator[Place]:
+    """Yield the buildings of a closed grid as parts of its successor."""
+    if closed.tier is not Tier.GRID or closed.successor is None:
+        return
+    for each in places:
+        if each.parent == closed.code and each.valid_to is None:
+            yield msgspec.structs.replace(each, parent=closed.successor)
+
+
+def _check_moved(new: Place, old: Place) -> None:
+    if old.successors and (new.valid_to, new.successor) != (old.valid_to, old.successor):
+        raise Invalid("a reorganisation has ended it; only another one can undo that", field="closed")
+    for field in ("tier", "parent"):
+        may_change = field == "parent" and old.tier is Tier.BUILDING
+        if getattr(new, field) != getattr(old, field) and not may_change:
+            raise Invalid("close this place and add another instead", field=field)
+
+
+def _given(asked: Any, *fields: str) -> dict[str, Any]:
+    return {field: value for field in fields if (value := getattr(asked, field)) is not None}
+
+
+def _require(given: dict[str, Any], *fields: str) -> None:
+    for field in fields:
+        if field not in given:
+            raise Invalid("a new one needs this", field=field)
+
+
+def _end(closed: bool | None, on: date) -> dict[str, date | None]:  # noqa: FBT001 - a field of a command
+    return {} if closed is None else {"valid_to": on if closed else None}

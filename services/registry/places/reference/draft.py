@@ -1,0 +1,149 @@
+"""Changes of reference data that are to hold from a day on, checked together and stored."""
+
+from collections.abc import Iterable, Iterator
+from datetime import date
+from typing import Any
+
+import msgspec
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
+from chassis.principal import SYSTEM
+from chassis.refusal import Invalid
+from contracts.registry.views.reference import ReferenceChange, ReferenceKind
+from services.registry.places.calendar.repository import WorkingHoursStore
+from services.registry.places.organisation.errors import ReferenceDataError
+from services.registry.places.organisation.place import Place
+from services.registry.places.organisation.version import ALWAYS, KINDS, Definition, Version, check, standing
+from services.registry.places.organisation.version_repository import Versions, present
+from services.registry.places.reference import change as changing
+from services.registry.places.reference.errors import UnfitReference
+from services.registry.places.reference.publishing import publish_versions
+from services.registry.residents.people.person import is_words
+
+_LONGEST_NAME = 120
+
+
+class Draft:
+    """Changes from the day `on`."""
+
+    def __init__(self, uow: UnitOfWork, on: date) -> None:
+        self._uow, self._on, self._today = uow, on, local_day(uow.now)
+        self._present = present(uow)
+        self._hours = uow.store(WorkingHoursStore).all()
+        self._versions = {each.key: each for each in uow.store(Versions).all()}
+
+    def before(self, kind: ReferenceKind, code: str) -> Any:
+        """Return what is in force when the changes begin, None where it is new."""
+        begun = [each for each in self._history(kind, code) if each.since <= self._on]
+        return begun[-1].definition if begun else self._now(kind, code)
+
+    def change(self, definition: Definition) -> ReferenceChange:
+        """Store a single change, as `save` does; one that changes nothing names no fields."""
+        saved = self.save([definition])
+        if saved:
+            return saved[0]
+        number = self._uow.store(Versions).last_number()
+        unchanged = msgspec.structs.replace(self._version(definition, self._on), number=number)
+        return unchanged.view(definition)
+
+    def save(self, given: Iterable[Definition]) -> list[ReferenceChange]:
+        """Store what changes anything, and publish what is in force already.
+
+        Raises: Invalid, UnfitReference.
+        """
+        return self._store(list(self._changed(given)))
+
+    def save_reorganised(self, places: Iterable[Place]) -> None:
+        """Store the places that a reorganisation has changed; only it moves grids. Raises: UnfitReference."""
+        self._store([self._version(each, self._on) for each in places])
+
+    def _store(self, new: list[Version]) -> list[ReferenceChange]:
+        befores = {each.key: self._before(each) for each in new}
+        first = [each for version in new for each in self._first_version(version)]
+        later = [each for version in new for each in self._planned_later(version)]
+        stored = {each.key: each for each in (*first, *later, *new)}
+        try:
+            check(self._present, (self._versions | stored).values(), since=self._today)
+        except ReferenceDataError as error:
+            raise UnfitReference.because(error) from error
+        # Before they are stored: one of them may replace the change with the last number.
+        last = self._uow.store(Versions).last_number()
+        for key, each in stored.items():
+            self._uow.store(Versions).put(key, each)
+        due = [each for each in new if each.since <= self._today]
+        published = publish_versions(due, self._uow, last=last)
+        return [published.get(each.key, each).view(befores[each.key]) for each in new]
+
+    def _changed(self, given: Iterable[Definition]) -> Iterator[Version]:
+        for each in given:
+            old = self.before(KINDS[type(each)], each.code)
+            new = changing.following(each, old, on=self._on)
+            if new != old:
+                self._check_names(new)
+                self._check_day(new, old)
+                yield self._version(new, self._on)
+                if isinstance(new, Place) and new.valid_to is not None:
+                    yield from self._moved(new, new.valid_to)
+
+    def _moved(self, closed: Place, on: date) -> Iterator[Version]:
+        places = standing(on, self._present.places, Place, self._versions.values())
+        for building in changing.moved(places.values(), closed):
+            yield self._version(building, on)
+
+    def _check_names(self, new: Definition) -> None:
+        """Check the names that everybody will read. Raises: UnfitReference."""
+        names = [getattr(new, name, "-") for name in ("name_zh", "name_en")]
+        if not all(is_words(each, _LONGEST_NAME) for each in names):
+            raise UnfitReference(
+                f"{new.code} needs a name in Chinese and in English, of printable signs", item=new.code
+            )
+
+    def _check_day(self, new: Definition, old: Definition | None) -> None:
+        """Check that a change does not alter the past. Raises: Invalid, UnfitReference."""
+        if old is None:
+            if KINDS[type(new)] is ReferenceKind.DEPARTMENT:
+                raise UnfitReference("./qiaotou department add creates a department", item=new.code)
+            return
+        if self._on < self._today:
+            raise Invalid("what exists can only change from today on", field="on")
+        end = getattr(new, "valid_to", None)
+        if end is not None and end != getattr(old, "valid_to", None) and end < self._on:
+            raise UnfitReference(f"{new.code} cannot end before {self._on}", item=new.code)
+
+    def _version(self, definition: Definition, since: date) -> Version:
+        by = self._uow.principal.subject
+        kind = KINDS[type(definition)]
+        return Version(kind=kind, code=definition.code, since=since, definition=definition, by=by)
+
+    def _first_version(self, new: Version) -> Iterator[Version]:
+        """Yield what was in force before the first change of a code, so that earlier days keep it."""
+        held = self._now(new.kind, new.code)
+        if held is not None and not self._history(new.kind, new.code):
+            yield msgspec.structs.replace(new, since=ALWAYS, definition=held, by=SYSTEM, number=0)
+
+    def _planned_later(self, new: Version) -> Iterator[Version]:
+        """Yield what is planned for later days, with the change: it would be taken back then."""
+        old, latest = self._before(new), new.definition
+        for each in self._history(new.kind, new.code):
+            if each.since > new.since:
+                definition: Any = changing.carried(each.definition, old, latest, on=each.since)
+                old, latest = each.definition, definition
+                yield msgspec.structs.replace(each, definition=definition)
+
+    def _before(self, new: Version) -> Any:
+        begun = [each for each in self._history(new.kind, new.code) if each.since <= new.since]
+        return begun[-1].definition if begun else self._now(new.kind, new.code)
+
+    def _history(self, kind: ReferenceKind, code: str) -> list[Version]:
+        found = [each for each in self._versions.values() if (each.kind, each.code) == (kind, code)]
+        return sorted(found, key=lambda each: each.since)
+
+    def _now(self, kind: ReferenceKind, code: str) -> Any:
+        held: dict[ReferenceKind, Any] = {
+            ReferenceKind.PLACE: self._present.places,
+            ReferenceKind.DEPARTMENT: self._present.departments,
+            ReferenceKind.CATEGORY: self._present.categories,
+            ReferenceKind.WORKING_HOURS: self._hours,
+        }
+        return held[kind].get(code)

@@ -1,0 +1,18 @@
+"""Why a change of reference data is refused. Pure."""
+
+from chassis.refusal import Refusal
+from services.registry.places.organisation.errors import ReferenceDataError
+
+
+class UnfitReference(Refusal):
+    """A change contradicts other reference data; `item` names the code, or the row of a file.
+
+    A cell that cannot be read is a field of its own, such as `4.valid_from`.
+    """
+
+    code = "unfit_reference"
+
+    @classmethod
+    def because(cls, error: ReferenceDataError) -> "UnfitReference":
+        """Return the refusal of data with an error."""
+        return cls(str(error), item=error.code, **error.faults)

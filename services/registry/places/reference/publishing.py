@@ -1,0 +1,53 @@
+"""Publishing the reference data that have come into force."""
+
+from collections.abc import Iterable
+from typing import Any
+
+import msgspec
+
+from chassis.data.unit_of_work import UnitOfWork
+from contracts.registry.events import Tier
+from contracts.registry.views.reference import ReferenceKind
+from services.registry.definitions import DefinitionStore
+from services.registry.places.calendar.repository import WorkingHoursStore
+from services.registry.places.organisation.community import bodies_of
+from services.registry.places.organisation.place import Place
+from services.registry.places.organisation.repository import (
+    CategoryStore,
+    Communities,
+    DepartmentStore,
+    PlaceStore,
+)
+from services.registry.places.organisation.version import Definition, Version
+from services.registry.places.organisation.version_repository import Versions
+
+# Parts are published after what they belong to.
+_ORDER = list(Tier)
+_STORES: dict[ReferenceKind, tuple[type[DefinitionStore[str, Any]], str]] = {
+    ReferenceKind.PLACE: (PlaceStore, "place"),
+    ReferenceKind.DEPARTMENT: (DepartmentStore, "department"),
+    ReferenceKind.CATEGORY: (CategoryStore, "category"),
+    ReferenceKind.WORKING_HOURS: (WorkingHoursStore, "working-hours"),
+}
+
+
+def publish_versions(
+    due: Iterable[Version], uow: UnitOfWork, *, last: int
+) -> dict[tuple[str, str, Any], Version]:
+    """Define and publish what is in force from now on; return it by key, numbered from `last` on."""
+    number, published = last, {}
+    for each in sorted(due, key=lambda each: (each.since, _rank(each.definition), each.code)):
+        store, subject = _STORES[each.kind]
+        value: Any = each.definition
+        uow.store(store).define(each.code, value, value.event(), subject=f"{subject}:{each.code}")
+        number += 1
+        published[each.key] = msgspec.structs.replace(each, number=number)
+        uow.store(Versions).put(each.key, published[each.key])
+        if isinstance(value, Place):
+            for body in bodies_of([value]):
+                uow.store(Communities).append(body)
+    return published
+
+
+def _rank(definition: Definition) -> int:
+    return _ORDER.index(definition.tier) if isinstance(definition, Place) else len(_ORDER)

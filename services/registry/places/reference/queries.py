@@ -1,0 +1,85 @@
+"""What can be asked about changes of reference data."""
+
+from collections.abc import Sequence
+
+from sqlalchemy import Connection
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.processing.queries import answer, answer_in_context
+from chassis.refusal import Forbidden, NotFound
+from contracts.envelope import uuid7
+from contracts.registry.commands.reference import LoadReference, LoadYear
+from contracts.registry.events import Tier
+from contracts.registry.queries.reference import (
+    CheckReference,
+    CheckYear,
+    ExportReference,
+    ListReferenceChanges,
+)
+from contracts.registry.views.reference import CalendarView, ReferenceChanges, ReferenceKind, ReferenceTable
+from contracts.vocabulary import Role
+from services.registry.places.organisation.repository import all_categories, all_departments, places_on
+from services.registry.places.organisation.version import Definition, changes
+from services.registry.places.organisation.version_repository import all_versions, last_number
+from services.registry.places.reference import handlers
+from services.registry.places.reference.tables import text_of
+
+# The numbered parts of buildings; their register is that of the flats.
+_NOT_LISTED = (Tier.DOORWAY, Tier.HOUSEHOLD)
+
+
+def list_changes(database: Database, principal: Principal, _query: ListReferenceChanges) -> ReferenceChanges:
+    """Return every change. Raises: Forbidden."""
+    if not principal.has(Role.OPERATOR):
+        raise Forbidden
+    with database.reading() as connection:
+        found = all_versions(connection)
+    return ReferenceChanges(version=last_number(found), items=tuple(changes(found)))
+
+
+def check_reference(database: Database, context: Context, query: CheckReference) -> ReferenceChanges:
+    """Return what a table would change. Raises: Forbidden, Invalid, UnfitReference."""
+    asked = LoadReference(
+        command_id=uuid7(), on=query.on, content=query.content, coordinates=query.coordinates
+    )
+    # Nothing is flushed, so nothing is stored or published.
+    with database.transaction(context) as uow:
+        return handlers.load(asked, uow)
+
+
+def check_year(database: Database, context: Context, query: CheckYear) -> CalendarView:
+    """Return the calendar year that a table contains. Raises: Forbidden, UnfitReference."""
+    asked = LoadYear(command_id=uuid7(), content=query.content)
+    with database.transaction(context) as uow:
+        return handlers.load_year(asked, uow)
+
+
+def export_reference(database: Database, principal: Principal, query: ExportReference) -> ReferenceTable:
+    """Return the present items of a kind as CSV. Raises: Forbidden, NotFound."""
+    if not principal.has(Role.OPERATOR):
+        raise Forbidden
+    with database.reading() as connection:
+        return ReferenceTable(content=text_of(query.kind, _present(connection, query.kind)))
+
+
+def _present(connection: Connection, kind: ReferenceKind) -> Sequence[Definition]:
+    match kind:
+        case ReferenceKind.CATEGORY:
+            return all_categories(connection)
+        case ReferenceKind.DEPARTMENT:
+            return all_departments(connection)
+        case ReferenceKind.PLACE:
+            places = places_on(connection, None, parent=None, tier=None, ended=True)
+            return [each for each in places if each.tier not in _NOT_LISTED]
+        case ReferenceKind.WORKING_HOURS:
+            raise NotFound
+
+
+QUERIES = (
+    answer(ListReferenceChanges, list_changes),
+    answer(ExportReference, export_reference),
+    answer_in_context(CheckReference, check_reference),
+    answer_in_context(CheckYear, check_year),
+)

@@ -1,0 +1,212 @@
+"""Reads reference data from a table, and writes it in the same columns.
+
+The code of a row says what it defines: a category has digits, a department capitals, a place the rest.
+"""
+
+import csv
+import io
+import re
+from collections.abc import Callable, Iterable, Mapping
+from datetime import date
+from typing import Any
+
+from contracts.registry.events import Tier
+from contracts.registry.views.reference import ReferenceKind
+from contracts.vocabulary import Kind, Urgency
+from services.registry.places import reference_data
+from services.registry.places.organisation.errors import ReferenceDataError, UnreadableCellError
+from services.registry.places.organisation.version import Definition
+from services.registry.tables.cells import compact
+from services.registry.tables.errors import Unreadable
+from services.registry.tables.heading import Layout
+from services.registry.tables.reader import Line, read
+from services.registry.tables.values import code_of, day_of, name_of, number_of
+
+_PLACE = ("tier", "parent", "zh", "en", "fictional", "valid_from", "valid_to", "successor")
+_POSITION = {"longitude_deg": 180, "latitude_deg": 90}
+_CATEGORY = ("parent", "zh", "en", "kind", "dept", "urgency", "limit", "small", "photos")
+COLUMNS: dict[ReferenceKind, tuple[str, ...]] = {
+    ReferenceKind.PLACE: ("code", *_PLACE, *_POSITION),
+    ReferenceKind.DEPARTMENT: ("code", "zh", "en", "former"),
+    ReferenceKind.CATEGORY: ("code", *_CATEGORY, "valid_from", "valid_to"),
+}
+LAYOUT = Layout(
+    {
+        "code": ("编码", "代码"),
+        "parent": ("上级编码", "上级"),
+        "zh": ("中文名称", "名称"),
+        "en": ("英文名称",),
+        "tier": ("层级",),
+        "fictional": ("虚构",),
+        "valid_from": ("开始日期", "启用日期"),
+        "valid_to": ("结束日期", "停用日期"),
+        "successor": ("接替编码",),
+        "longitude_deg": ("经度",),
+        "latitude_deg": ("纬度",),
+        "former": ("曾用名",),
+        "kind": ("类型",),
+        "dept": ("责任部门",),
+        "urgency": ("紧急程度",),
+        "limit": ("时限",),
+        "small": ("可当场办结",),
+        "photos": ("需前后照片",),
+    },
+    needed=("code",),
+)
+_MOST_ROWS, _LARGEST_BYTES = 10_000, 5 * 1024 * 1024
+_NAMED_OTHERWISE = {"zh": "name_zh", "en": "name_en", "dept": "department"}
+_CATEGORY_CODE, _DEPARTMENT_CODE = re.compile(r"\d{1,4}"), re.compile(r"[A-Z]+")
+_READ: dict[ReferenceKind, Callable[[dict[str, str]], Definition]] = {
+    ReferenceKind.PLACE: reference_data.place_of,
+    ReferenceKind.DEPARTMENT: reference_data.department_of,
+    ReferenceKind.CATEGORY: reference_data.category_of,
+}
+_DAYS, _FLAGS = ("valid_from", "valid_to"), ("fictional", "small", "photos")
+# Letters and codes that are stored as capitals; people type them either way.
+_CAPITALS = ("dept", "kind", "urgency")
+_YES, _NO = ("yes", "true", "是", "1"), ("", "no", "false", "否", "0")
+_WORDS: Mapping[str, Mapping[str, str]] = {
+    "tier": {
+        "区": Tier.DISTRICT,
+        "社区": Tier.COMMUNITY,
+        "网格": Tier.GRID,
+        "楼栋": Tier.BUILDING,
+        "门院": Tier.DOORWAY,
+        "单元": Tier.DOORWAY,
+        "户": Tier.HOUSEHOLD,
+    },
+    "kind": {
+        "事件": Kind.EVENT,
+        "部件": Kind.COMPONENT,
+        "服务": Kind.SERVICE,
+        "纠纷": Kind.DISPUTE,
+    },
+    "urgency": {
+        "紧急": Urgency.URGENT,
+        "一般": Urgency.NORMAL,
+        "复杂": Urgency.COMPLEX,
+        "调解": Urgency.MEDIATION,
+        "信访": Urgency.PETITION,
+    },
+}
+
+
+def definitions_of(
+    content: bytes, *, on: date, known: Callable[[ReferenceKind, str], Definition | None]
+) -> list[Definition]:
+    """Return what the rows of a file define.
+
+    Columns that the file lacks stay as they are in the definition that `known` returns for a kind and a
+    code. What is new begins `on` that day, unless its row names another one.
+    Raises: UnfitFile; ReferenceDataError, which names the row.
+    """
+    table = read(content, LAYOUT, most_rows=_MOST_ROWS, largest_bytes=_LARGEST_BYTES)
+    columns = [column.name for column in table.columns if column.name is not None]
+    found: dict[str, Definition] = {}
+    for line in table.lines:
+        try:
+            definition = _definition(line, columns, on=on, known=known)
+        except UnreadableCellError:
+            raise
+        except ValueError as error:
+            raise ReferenceDataError(f"row {line.number}", f"cannot be read: {error}") from error
+        if definition.code in found:
+            raise ReferenceDataError(f"row {line.number}", f"defines {definition.code} a second time")
+        found[definition.code] = definition
+    return list(found.values())
+
+
+def text_of(kind: ReferenceKind, definitions: Iterable[Definition]) -> str:
+    """Return definitions as CSV, which can be changed in a spreadsheet and loaded again."""
+    file = io.StringIO()
+    writer = csv.writer(file, lineterminator="\r\n")
+    writer.writerow(COLUMNS[kind])
+    writer.writerows([_cell(each, column) for column in COLUMNS[kind]] for each in definitions)
+    return file.getvalue()
+
+
+def _definition(
+    line: Line, columns: Iterable[str], *, on: date, known: Callable[[ReferenceKind, str], Definition | None]
+) -> Definition:
+    kind, code = _named(line.text("code") or "")
+    before = known(kind, code)
+    row = dict.fromkeys(COLUMNS[kind], "") | {"valid_from": on.isoformat()}
+    if before is not None:
+        row |= {column: _cell(before, column) for column in COLUMNS[kind]}
+    given = {column: _given(line, column) for column in columns if column in row}
+    if not given.get("valid_from", "x"):
+        del given["valid_from"]
+    if kind is ReferenceKind.PLACE and not (row | given)["tier"]:
+        raise ValueError(f"{code!r} is not on record, and a new place needs its tier")
+    return _READ[kind](row | given | {"code": code})
+
+
+def _named(text: str) -> tuple[ReferenceKind, str]:
+    """Return the kind of a code, and the code; spreadsheets drop the first zero of `0101`."""
+    plain = compact(text).lstrip("'")
+    if _CATEGORY_CODE.fullmatch(plain):
+        return ReferenceKind.CATEGORY, plain.zfill(len(plain) + len(plain) % 2)
+    if _DEPARTMENT_CODE.fullmatch(plain):
+        return ReferenceKind.DEPARTMENT, plain
+    if not plain:
+        raise ValueError("it has no code")
+    return ReferenceKind.PLACE, code_of(plain)
+
+
+def _given(line: Line, column: str) -> str:
+    try:
+        return _value(column, line.text(column) or "")
+    except Unreadable as error:
+        raise UnreadableCellError(line.number, column, error.code) from error
+
+
+def _value(column: str, text: str) -> str:
+    """Return a cell as the data files of the repository have it. Raises: ValueError, Unreadable."""
+    if column in _DAYS:
+        return _day(text) if text else ""
+    if column in _FLAGS:
+        return _flag(text)
+    if column in _WORDS:
+        text = _WORDS[column].get(text, text)
+    if column in ("parent", "successor"):
+        return _named(text)[1] if text else ""
+    if column in ("zh", "en", "former"):
+        return name_of(text)
+    if column in _POSITION:
+        return _degrees(text, _POSITION[column]) if text else ""
+    plain = compact(text)
+    plain = plain.upper() if column in _CAPITALS else plain.lower()
+    if plain and column in _WORDS and plain not in _WORDS[column].values():
+        raise Unreadable("not_one_of_these")
+    return plain
+
+
+def _degrees(text: str, most: int) -> str:
+    plain = number_of(text)
+    try:
+        is_right = abs(float(plain)) <= most
+    except ValueError:
+        is_right = False
+    if not is_right:
+        raise Unreadable("not_degrees")
+    return plain
+
+
+def _day(text: str) -> str:
+    found = day_of(text)
+    if found is None:
+        raise Unreadable("not_a_date")
+    return found.isoformat()
+
+
+def _flag(text: str) -> str:
+    if text.lower() not in _YES + _NO:
+        raise Unreadable("not_yes_or_no")
+    return "yes" if text.lower() in _YES else ""
+
+
+def _cell(definition: Any, column: str) -> str:
+    value = getattr(definition, _NAMED_OTHERWISE.get(column, column))
+    if value is None or isinstance(value, bool):
+        return "yes" if value else ""
+    return str(value)

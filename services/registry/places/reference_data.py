@@ -1,0 +1,176 @@
+"""Reads and checks the data files in `data/` and the published calendar."""
+
+from collections.abc import Callable, Iterator
+from datetime import date
+from importlib import resources
+from typing import NamedTuple, TypeVar
+
+import msgspec
+
+from chassis.working_calendar import Year
+from contracts.registry.events import Tier
+from contracts.vocabulary import Kind, Urgency
+from services.registry.places.calendar.published import known_years
+from services.registry.places.organisation.category import Category, check_categories
+from services.registry.places.organisation.department import Department, check_departments
+from services.registry.places.organisation.errors import ReferenceDataError
+from services.registry.places.organisation.place import Place, check_tree
+from services.registry.tables.errors import UnfitFile, Unreadable
+from services.registry.tables.reader import records
+from services.registry.tables.values import day_of, number_of
+
+T = TypeVar("T")
+Row = dict[str, str]
+_BESIDE_DEG = 0.0002
+_POSITION = "longitude_deg latitude_deg"
+_COLUMNS = {
+    "places.csv": f"code tier parent zh en fictional valid_from valid_to successor {_POSITION}",
+    "estates.csv": f"grid mark zh en first last doorways households fictional valid_from {_POSITION}",
+    "departments.csv": "code zh en former",
+    "categories.csv": "code parent zh en kind dept urgency limit small photos valid_from",
+}
+
+
+class ReferenceData(NamedTuple):
+    """The initial data of a district."""
+
+    places: list[Place]
+    departments: list[Department]
+    categories: list[Category]
+    years: list[Year]
+
+    @property
+    def district(self) -> str:
+        """The code of the district that the files describe."""
+        return next(place.code for place in self.places if place.tier is Tier.DISTRICT)
+
+
+def read() -> ReferenceData:
+    """Read the files and the calendar. Raises: ReferenceDataError."""
+    data = ReferenceData(
+        places=[*_read("places.csv", place_of), *_estates()],
+        departments=_read("departments.csv", department_of),
+        categories=_read("categories.csv", category_of),
+        years=known_years(),
+    )
+    check_departments(data.departments)
+    check_tree(data.places)
+    check_categories(data.categories, departments={each.code for each in data.departments})
+    return data
+
+
+def _read(name: str, value_of: Callable[[Row], T]) -> list[T]:
+    """Read a file, also as a spreadsheet saves it. Raises: ReferenceDataError."""
+    content = resources.files("services.registry").joinpath("data", name).read_bytes()
+    try:
+        return [value_of(row) for row in records(content, _COLUMNS[name].split())]
+    except UnfitFile as error:
+        raise ReferenceDataError(name, f"cannot be read: {error.fields}") from error
+    except ReferenceDataError:
+        raise
+    except ValueError as error:
+        raise ReferenceDataError(name, f"has a row that cannot be read: {error}") from error
+
+
+def _day(text: str) -> date:
+    """Return the day in a cell. Raises: ReferenceDataError."""
+    try:
+        found = day_of(text)
+    except Unreadable:
+        found = None
+    if found is None:
+        raise ReferenceDataError(text or "an empty cell", "is not a date such as 2012-06-01")
+    return found
+
+
+def _number(text: str) -> int:
+    """Return the whole number in a cell, also as `12.0`. Raises: ReferenceDataError."""
+    try:
+        return int(number_of(text).removesuffix(".0"))
+    except ValueError as error:
+        raise ReferenceDataError(text or "an empty cell", "is not a whole number") from error
+
+
+def place_of(row: Row) -> Place:
+    """Return the place in a row of `places.csv`. Raises: ValueError."""
+    return Place(
+        code=row["code"],
+        tier=Tier(row["tier"]),
+        parent=row["parent"] or None,
+        name_zh=row["zh"],
+        name_en=row["en"],
+        fictional=row["fictional"] == "yes",
+        valid_from=_day(row["valid_from"]),
+        valid_to=_day(row["valid_to"]) if row["valid_to"] else None,
+        successor=row["successor"] or None,
+        longitude_deg=_degrees(row["longitude_deg"]),
+        latitude_deg=_degrees(row["latitude_deg"]),
+    )
+
+
+def _degrees(text: str) -> float | None:
+    return float(number_of(text)) if text else None
+
+
+def _estates() -> Iterator[Place]:
+    """Yield the buildings of each estate 小区 with their doorways and households."""
+    for row in _read("estates.csv", lambda each: each):
+        for number in range(_number(row["first"]), _number(row["last"]) + 1):
+            yield from _building(row, number)
+
+
+def _building(row: Row, number: int) -> Iterator[Place]:
+    def unit(tier: Tier, parent: str, code: str, zh: str, en: str) -> Place:
+        return Place(
+            code=code,
+            tier=tier,
+            parent=parent,
+            name_zh=zh,
+            name_en=en,
+            fictional=row["fictional"] == "yes",
+            valid_from=_day(row["valid_from"]),
+        )
+
+    building = f"{row['grid']}-{row['mark']}{number:02d}"
+    zh, en = f"{row['zh']}{number}号楼", f"{row['en']}, building {number}"
+    # The buildings stand in a row from west to east around the position of the estate, 18 m apart.
+    beside = number - (_number(row["first"]) + _number(row["last"])) / 2
+    longitude_deg = float(row["longitude_deg"]) + beside * _BESIDE_DEG
+    position = {"longitude_deg": round(longitude_deg, 4), "latitude_deg": float(row["latitude_deg"])}
+    yield msgspec.structs.replace(unit(Tier.BUILDING, row["grid"], building, zh, en), **position)
+    for way in range(1, _number(row["doorways"]) + 1):
+        doorway = f"{building}-d{way}"
+        yield unit(Tier.DOORWAY, building, doorway, f"{zh}{way}单元", f"{en}, doorway {way}")
+        for home in range(_number(row["households"])):
+            # Two flats per floor: 101, 102, 201, …
+            door = f"{home // 2 + 1}{home % 2 + 1:02d}"
+            yield unit(
+                Tier.HOUSEHOLD,
+                doorway,
+                f"{doorway}-h{door}",
+                f"{zh}{way}单元{door}",
+                f"{en}, doorway {way}, {door}",
+            )
+
+
+def department_of(row: Row) -> Department:
+    """Return the department in a row of `departments.csv`."""
+    return Department(code=row["code"], name_zh=row["zh"], name_en=row["en"], former=row["former"])
+
+
+def category_of(row: Row) -> Category:
+    """Return the category in a row of `categories.csv`. Raises: ValueError."""
+    return Category(
+        code=row["code"],
+        parent=row["parent"] or None,
+        name_zh=row["zh"],
+        name_en=row["en"],
+        kind=Kind(row["kind"]) if row["kind"] else None,
+        department=row["dept"] or None,
+        urgency=Urgency(row["urgency"]) if row["urgency"] else None,
+        limit=row["limit"] or None,
+        small=row["small"] == "yes",
+        photos=row["photos"] == "yes",
+        valid_from=_day(row["valid_from"]),
+        valid_to=_day(row["valid_to"]) if row.get("valid_to") else None,
+    )

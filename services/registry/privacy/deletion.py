@@ -1,0 +1,117 @@
+"""Deleting a person's data 删除个人信息. What refers to the person stays, and names nobody."""
+
+from datetime import datetime
+from typing import ClassVar
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+import structlog
+
+from chassis.context import Context
+from chassis.crypto.period_keys import UNREADABLE_AFTER
+from chassis.data.engine import Database
+from chassis.data.store import Journal
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.principal import the_system
+from contracts.envelope import uuid7
+from contracts.registry.events import PersonDeleted
+from services.registry.accounts.handlers import define_account
+from services.registry.accounts.repository import AccountStore
+from services.registry.accounts.sessions.repository import ChangedAccounts
+from services.registry.care.rounds.watch_events import report_deletion
+from services.registry.residents.people.caller_repository import callers_with
+from services.registry.residents.people.repository import PersonStore
+from services.registry.residents.people.settings import person_settings
+
+log = structlog.get_logger()
+
+# In the place of the name of somebody's account.
+_NOBODY = "—"
+# What was written about a home while the person lived there. What names somebody else is theirs, and stays.
+_AT_HOME = """
+DELETE FROM {table} written USING residence r
+WHERE r.person_id = :person_id AND r.household = written.household AND r.valid_from <= written.{at}::date
+AND (r.valid_to IS NULL OR written.{at}::date <= r.valid_to) AND written.person_id IS NULL
+"""
+# In the order of their references.
+_STATEMENTS = (
+    _AT_HOME.format(table="diary_entry", at="at"),
+    _AT_HOME.format(table="commitment", at="made_at"),
+    "DELETE FROM diary_entry WHERE person_id = :person_id",
+    "DELETE FROM diary_version WHERE person_id = :person_id",
+    "DELETE FROM commitment WHERE person_id = :person_id",
+    "DELETE FROM party_offer WHERE person_id = :person_id",
+    "DELETE FROM team_member WHERE person_id = :person_id",
+    "DELETE FROM volunteer_service WHERE person_id = :person_id",
+    "DELETE FROM noted_caller WHERE caller_id = ANY(:callers)",
+    "DELETE FROM person_correction WHERE person_id = :person_id",
+    "DELETE FROM contact WHERE account_id = :person_id",
+    "DELETE FROM announced_to WHERE person_id = :person_id",
+    "DELETE FROM delivery WHERE next_at IS NOT NULL AND CAST(notice->>'person_id' AS uuid) = :person_id",
+    "DELETE FROM sign_out WHERE person_id = :person_id",
+    "DELETE FROM login_code WHERE person_id = :person_id",
+    "DELETE FROM residence WHERE person_id = :person_id",
+    "DELETE FROM ownership WHERE person_id = :person_id",
+    "DELETE FROM person WHERE person_id = :person_id",
+    # Nobody can answer what is left open.
+    "UPDATE data_request SET state = 'done' WHERE person_id = :person_id AND state IN ('open', 'checked')",
+    "UPDATE data_request SET text = NULL, answer = NULL WHERE person_id = :person_id",
+    "INSERT INTO person_deletion (person_id, deleted_at) VALUES (:person_id, :deleted_at)",
+)
+_DELETED = sa.text("SELECT person_id, deleted_at FROM person_deletion")
+
+
+class Deletion(msgspec.Struct, frozen=True, kw_only=True):
+    """A person to delete, with the callers who were noted under the same name and phone."""
+
+    person_id: UUID
+    deleted_at: datetime
+    callers: tuple[UUID, ...]
+
+
+class Deletions(Journal[Deletion]):
+    """Persons to delete, after everything else about them has been written."""
+
+    flush_order: ClassVar[int] = 10
+
+    def write_many(self, rows: list[Deletion]) -> None:
+        """Delete them."""
+        for row in rows:
+            given = msgspec.structs.asdict(row) | {"callers": list(row.callers)}
+            for statement in _STATEMENTS:
+                self.connection.execute(sa.text(statement), given)
+
+
+def keep_deleted(database: Database) -> None:
+    """Remember outside of the database who was deleted, and delete whom a backup has brought back."""
+    periods = person_settings().vault.periods
+    if periods is None:
+        return
+    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+        known = {row[0]: row[1] for row in uow.connection.execute(_DELETED)}
+        for person_id in periods.deleted.keys() - known.keys():
+            delete_person(uow, person_id, at=periods.deleted[person_id])
+        now = uow.now
+    if new := {
+        each: at for each, at in known.items() if now - at <= UNREADABLE_AFTER and each not in periods.deleted
+    }:
+        periods.note_deleted(new, now=now)
+
+
+def delete_person(uow: UnitOfWork, person_id: UUID, *, at: datetime) -> None:
+    """Delete everything that tells who somebody is, and have the other services do so too."""
+    person = uow.store(PersonStore).get(person_id)
+    callers = () if person is None else callers_with(uow.connection, phone=person.phone, name=person.name)
+    report_deletion(person_id, uow)
+    uow.store(Deletions).append(Deletion(person_id=person_id, deleted_at=at, callers=callers))
+    known = uow.store(AccountStore).get(person_id)
+    if known is not None:
+        closed = msgspec.structs.replace(
+            known.value, display_name=_NOBODY, roles=(), community=None, closed_at=uow.now
+        )
+        define_account(closed, uow)
+        uow.store(ChangedAccounts).append(person_id)
+    subject = f"deletion:{person_id}"
+    uow.outbox.event(PersonDeleted(person_id=person_id), subject=subject, sequence=1, ordering_key=subject)
+    uow.after_commit(lambda: log.info("person.deleted"))

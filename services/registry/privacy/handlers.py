@@ -1,0 +1,91 @@
+"""Taking requests about somebody's own data, and answering them: load, decide, save, outbox."""
+
+from uuid import UUID
+
+import msgspec
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.processing.commands import CommandRoute, command
+from chassis.refusal import Forbidden, NotFound
+from contracts.registry.commands.privacy import AnswerDataRequest, AskAboutOwnData, NoteDataRequest
+from contracts.registry.views.privacy import DataRequestReceipt, DataWish, StillNeeded
+from contracts.registry.views.privacy import DataRequestState as State
+from services.registry.accounts.codes.errors import ProofNeeded
+from services.registry.privacy import repository
+from services.registry.privacy.deletion import delete_person
+from services.registry.privacy.errors import AskedBefore, DataStillNeeded
+from services.registry.privacy.repository import DataRequests
+from services.registry.privacy.request import DataRequest, answered, fit_text
+from services.registry.residents.people import reads
+from services.registry.residents.people.authority import kept_community
+from services.registry.residents.people.errors import UnknownPerson
+
+
+def ask_about_own_data(asked: AskAboutOwnData, uow: UnitOfWork) -> DataRequestReceipt:
+    """申请更正、删除. Raises: Forbidden, ProofNeeded, UnknownPerson, AskedBefore, Invalid."""
+    person_id = uow.principal.account
+    if person_id is None:
+        raise Forbidden
+    if not uow.principal.is_proven:
+        raise ProofNeeded
+    return _noted(asked, person_id, reads.community_of(uow.connection, person_id), uow)
+
+
+def note_data_request(asked: NoteDataRequest, uow: UnitOfWork) -> DataRequestReceipt:
+    """代为登记申请. Raises: Forbidden, UnknownPerson, AskedBefore, Invalid."""
+    community = kept_community(uow.principal)
+    if reads.community_of(uow.connection, asked.person_id) != community:
+        raise UnknownPerson
+    return _noted(asked, asked.person_id, community, uow)
+
+
+def _noted(
+    asked: AskAboutOwnData | NoteDataRequest, person_id: UUID, community: str | None, uow: UnitOfWork
+) -> DataRequestReceipt:
+    if community is None:
+        raise UnknownPerson
+    if repository.is_waiting(uow.connection, person_id, asked.kind):
+        raise AskedBefore
+    request = DataRequest(
+        request_id=asked.request_id,
+        person_id=person_id,
+        community=community,
+        kind=asked.kind,
+        state=State.OPEN,
+        text=fit_text(asked.text, field="text", required=asked.kind is DataWish.CORRECTION),
+        asked_by=uow.principal.subject,
+        asked_at=uow.now,
+    )
+    uow.store(DataRequests).put(request.request_id, request)
+    return _receipt(request)
+
+
+def _receipt(request: DataRequest) -> DataRequestReceipt:
+    return DataRequestReceipt(request_id=request.request_id, kind=request.kind, state=request.state)
+
+
+def answer_data_request(asked: AnswerDataRequest, uow: UnitOfWork) -> DataRequestReceipt:
+    """办理申请. Raises: Forbidden, NotFound, IllegalTransition, AnotherClerk, DataStillNeeded, Invalid."""
+    community = kept_community(uow.principal)
+    known = uow.store(DataRequests).get(asked.request_id)
+    if known is None or (known.community, known.person_id) != (community, asked.person_id):
+        raise NotFound
+    request = answered(known, agreed=asked.agreed, answer=asked.answer, by=uow.principal.subject, now=uow.now)
+    if asked.agreed and request.kind is DataWish.DELETION:
+        needed = repository.still_needed(uow.connection, request.person_id)
+        if asked.open_cases:
+            needed = (*needed, StillNeeded.CASE)
+        if needed:
+            raise DataStillNeeded(needed)
+        if request.state is State.DONE:
+            request = msgspec.structs.replace(request, text=None, answer=None)
+            delete_person(uow, request.person_id, at=uow.now)
+    uow.store(DataRequests).put(request.request_id, request)
+    return _receipt(request)
+
+
+COMMANDS: tuple[CommandRoute, ...] = (
+    command(AskAboutOwnData, ask_about_own_data),
+    command(NoteDataRequest, note_data_request),
+    command(AnswerDataRequest, answer_data_request, loads=((DataRequests, lambda asked: asked.request_id),)),
+)

@@ -1,0 +1,121 @@
+"""What the register knows of one person: for themselves, or for a clerk who hands it to them."""
+
+from typing import Any
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.processing.queries import answer, answer_in_context
+from chassis.refusal import Forbidden
+from contracts.registry.queries.privacy import GetOwnRecord, HandOutRecord
+from contracts.registry.views.people import CorrectionView, EarlierValue
+from contracts.registry.views.privacy import HomeOfPerson, PersonDetails, PersonRecord, PropertyOfPerson
+from contracts.vocabulary import Name
+from services.registry import metrics
+from services.registry.accounts.codes.errors import ProofNeeded
+from services.registry.care.party import queries as party_queries
+from services.registry.care.party import repository as party
+from services.registry.care.rounds import repository as rounds
+from services.registry.care.rounds.queries import grids_in_care
+from services.registry.care.volunteers.repository import services_of
+from services.registry.privacy.queries import requests_of
+from services.registry.residents.people import reads, repository
+from services.registry.residents.people.authority import kept_community
+from services.registry.residents.people.errors import UnknownPerson
+from services.registry.residents.people.person import fit_reason
+from services.registry.residents.people.sealed import person_of
+from services.registry.residents.people.settings import person_settings
+
+# What is recorded as seen when somebody gets a copy of all data of a person.
+EVERYTHING = "everything"
+_ALL = 10_000
+_HOMES = sa.text("""
+SELECT r.household, r.relation, r.valid_from AS since, r.valid_to AS until, p.name_zh, p.name_en
+FROM residence r JOIN place p ON p.code = r.household
+WHERE r.person_id = :person_id ORDER BY r.valid_from DESC
+""")
+_PROPERTY = sa.text("""
+SELECT u.code, u.use, u.area_hundredths_m2, o.valid_from AS since, o.valid_to AS until, p.name_zh, p.name_en
+FROM ownership o JOIN property_unit u USING (unit_id) JOIN place p ON p.code = u.place
+WHERE o.person_id = :person_id ORDER BY o.valid_from DESC, u.code
+""")
+
+
+def own_record(database: Database, principal: Principal, _query: GetOwnRecord) -> PersonRecord:
+    """Return what is on record of the caller. Raises: Forbidden, ProofNeeded where others share the phone."""
+    if principal.account is None:
+        raise Forbidden
+    if not principal.is_proven:
+        raise ProofNeeded
+    with database.reading() as connection:
+        offers = party_queries.views(connection, party.offers_of(connection, principal.account))
+        notes = rounds.notes_of(connection, principal.account, grids=None)
+        seen_by = reads.reveals(connection, principal.account, limit=_ALL, confidential=True)
+        record = _record(connection, principal.account)
+    return msgspec.structs.replace(record, offers=offers, notes=notes, seen_by=seen_by)
+
+
+def hand_out_record(database: Database, context: Context, query: HandOutRecord) -> PersonRecord:
+    """Return what is on record of a person to a clerk, and put that on record too.
+
+    It has only the notes that the caller reads in the diary too, and none after a death.
+    Raises: Forbidden, UnknownPerson, ReasonMissing.
+    """
+    principal, person_id = context.required(), query.person_id
+    community, why = kept_community(principal), fit_reason(query.reason)
+    with database.writing(context) as uow:
+        if reads.community_of(uow.connection, person_id) != community:
+            raise UnknownPerson
+        repository.note_reveal(
+            uow.connection,
+            person_id=person_id,
+            revealed_to=principal.subject,
+            fields=[EVERYTHING],
+            reason=why,
+        )
+        found = _record(uow.connection, person_id)
+        if found.person is not None and found.person.died_on is None:
+            grids = list(grids_in_care(uow.connection, principal))
+            found = msgspec.structs.replace(
+                found, notes=rounds.notes_of(uow.connection, person_id, grids=grids)
+            )
+    metrics.REVEALS.inc()
+    return found
+
+
+def _record(connection: Connection, person_id: UUID) -> PersonRecord:
+    row = reads.person(connection, person_id)
+    if row is None:
+        return PersonRecord(person=None)
+    given = {"person_id": person_id}
+    return PersonRecord(
+        person=msgspec.convert(person_of(row, person_settings().vault), PersonDetails, from_attributes=True),
+        homes=tuple(_placed(each, HomeOfPerson) for each in connection.execute(_HOMES, given).mappings()),
+        property=tuple(
+            _placed(each, PropertyOfPerson) for each in connection.execute(_PROPERTY, given).mappings()
+        ),
+        corrections=tuple(
+            CorrectionView(
+                at=each.at,
+                corrected_by=each.corrected_by,
+                reason=each.reason,
+                earlier=tuple(EarlierValue(field=field, value=value) for field, value in earlier.items()),
+            )
+            for each, earlier in repository.corrections_of(connection, person_id, limit=_ALL)
+        ),
+        seen_by=reads.reveals(connection, person_id, limit=_ALL, confidential=False),
+        volunteered=services_of(connection, person_id),
+        requests=requests_of(connection, person_id),
+    )
+
+
+def _placed(row: sa.RowMapping, kind: Any) -> Any:
+    return msgspec.convert({**row, "address": Name(zh=row["name_zh"], en=row["name_en"])}, kind)
+
+
+QUERIES = (answer(GetOwnRecord, own_record), answer_in_context(HandOutRecord, hand_out_record))

@@ -1,0 +1,62 @@
+"""The requests about own data that wait for staff, and those of one person."""
+
+from uuid import UUID
+
+from sqlalchemy import Connection
+
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from contracts.registry.queries.privacy import ListDataRequests
+from contracts.registry.views.privacy import DataRequestItem, DataRequestList, DataRequestView, DataWish
+from services.registry.privacy import repository
+from services.registry.privacy.request import DataRequest
+from services.registry.residents.people import masking, reads
+from services.registry.residents.people.authority import kept_community
+from services.registry.residents.people.sealed import person_of
+from services.registry.residents.people.settings import person_settings
+
+MOST = 200
+
+
+def list_data_requests(database: Database, principal: Principal, _query: ListDataRequests) -> DataRequestList:
+    """Return what waits for the caller's community. Raises: Forbidden."""
+    community = kept_community(principal)
+    with database.reading() as connection:
+        found = repository.waiting_in(connection, community, limit=MOST)
+        return DataRequestList(items=tuple(_item(connection, each) for each in found))
+
+
+def _item(connection: Connection, request: DataRequest) -> DataRequestItem:
+    row = reads.person(connection, request.person_id)
+    is_deletion = request.kind is DataWish.DELETION
+    return DataRequestItem(
+        request_id=request.request_id,
+        person_id=request.person_id,
+        name="" if row is None else masking.name(person_of(row, person_settings().vault).name),
+        kind=request.kind,
+        state=request.state,
+        text=request.text or "",
+        asked_at=request.asked_at,
+        checked_by=request.checked_by,
+        still_needed=repository.still_needed(connection, request.person_id) if is_deletion else (),
+    )
+
+
+def requests_of(connection: Connection, person_id: UUID) -> tuple[DataRequestView, ...]:
+    """Return what a person has asked about their data, the newest first."""
+    return tuple(
+        DataRequestView(
+            request_id=each.request_id,
+            kind=each.kind,
+            state=each.state,
+            text=each.text or "",
+            asked_at=each.asked_at,
+            answer=each.answer,
+            answered_at=each.answered_at,
+        )
+        for each in repository.of_person(connection, person_id)
+    )
+
+
+QUERIES = (answer(ListDataRequests, list_data_requests),)

@@ -1,0 +1,77 @@
+"""Requests about somebody's own data in PostgreSQL. What people wrote is encrypted."""
+
+from uuid import UUID
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import BYTEA, TIMESTAMP
+
+from contracts.registry.views.privacy import DataWish, StillNeeded
+from services.registry.accounts.codes.repository import VOTE_LASTS
+from services.registry.privacy.request import DataRequest
+from services.registry.residents.sealed_store import SealedStore
+
+metadata = sa.MetaData()
+_TIME = TIMESTAMP(timezone=True)
+
+requests = sa.Table(
+    "data_request",
+    metadata,
+    sa.Column("request_id", sa.UUID, primary_key=True),
+    sa.Column("person_id", sa.UUID, nullable=False),
+    sa.Column("community", sa.Text, nullable=False),
+    sa.Column("kind", sa.Text, nullable=False),
+    sa.Column("state", sa.Text, nullable=False),
+    sa.Column("text", BYTEA),
+    sa.Column("asked_by", sa.Text, nullable=False),
+    sa.Column("asked_at", _TIME, nullable=False),
+    sa.Column("checked_by", sa.Text),
+    sa.Column("answer", BYTEA),
+    sa.Column("answered_by", sa.Text),
+    sa.Column("answered_at", _TIME),
+)
+
+_SAME = sa.text(
+    "SELECT count(*) FROM data_request "
+    "WHERE person_id = :person_id AND kind = :kind AND state IN ('open', 'checked')"
+)
+_WAITING_THERE = (
+    "WHERE community = %(community)s AND state IN ('open', 'checked') "
+    "ORDER BY asked_at, request_id LIMIT %(limit)s"
+)
+_OF_PERSON = "WHERE person_id = %(person_id)s ORDER BY asked_at DESC, request_id"
+# A roll is needed as long as its vote can be contested, which is how long people on it can sign in.
+_NEEDED = sa.text("""
+SELECT 'property' WHERE EXISTS (SELECT FROM ownership WHERE person_id = :person_id AND valid_to IS NULL)
+UNION ALL SELECT 'roll' WHERE EXISTS (
+    SELECT FROM roll_elector e JOIN roll USING (roll_id)
+    WHERE e.person_id = :person_id AND roll.as_of > CAST(cell_now() - CAST(:contested AS interval) AS date)
+)
+""")
+
+
+class DataRequests(SealedStore[UUID, DataRequest], table=requests, lock="UPDATE", upsert=True):
+    """Requests by id."""
+
+    sealed = ("text", "answer")
+
+
+def is_waiting(connection: Connection, person_id: UUID, kind: DataWish) -> bool:
+    """Return whether a person has asked for the same before, and waits for an answer."""
+    return bool(connection.scalar(_SAME, {"person_id": person_id, "kind": kind.value}))
+
+
+def waiting_in(connection: Connection, community: str, *, limit: int) -> list[DataRequest]:
+    """Return the requests of a community that wait for staff, the oldest first."""
+    return DataRequests.read(connection, _WAITING_THERE, {"community": community, "limit": limit})
+
+
+def of_person(connection: Connection, person_id: UUID) -> list[DataRequest]:
+    """Return all requests of a person, the newest first."""
+    return DataRequests.read(connection, _OF_PERSON, {"person_id": person_id})
+
+
+def still_needed(connection: Connection, person_id: UUID) -> tuple[StillNeeded, ...]:
+    """Return why registry still needs the data of a person."""
+    given = {"person_id": person_id, "contested": VOTE_LASTS}
+    return tuple(map(StillNeeded, connection.scalars(_NEEDED, given)))

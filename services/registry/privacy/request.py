@@ -1,0 +1,57 @@
+"""A request about somebody's own data, from the question to the answer. Pure."""
+
+from datetime import datetime
+from uuid import UUID
+
+import msgspec
+
+from chassis.refusal import IllegalTransition, Invalid
+from contracts.registry.views.privacy import DataRequestState as State
+from contracts.registry.views.privacy import DataWish
+from services.registry.privacy.errors import AnotherClerk
+
+WAITING = (State.OPEN, State.CHECKED)
+LONGEST_TEXT = 500
+_SHORTEST_TEXT = 2
+
+
+class DataRequest(msgspec.Struct, frozen=True, kw_only=True):
+    """A request. `checked_by` has agreed to a deletion, `answered_by` has confirmed or refused it."""
+
+    request_id: UUID
+    person_id: UUID
+    community: str
+    kind: DataWish
+    state: State
+    text: str | None
+    asked_by: str
+    asked_at: datetime
+    checked_by: str | None = None
+    answer: str | None = None
+    answered_by: str | None = None
+    answered_at: datetime | None = None
+
+
+def fit_text(text: str, *, field: str, required: bool) -> str:
+    """Return what somebody has written, without blanks around it. Raises: Invalid."""
+    found = text.strip()
+    if len(found) > LONGEST_TEXT or (required and len(found) < _SHORTEST_TEXT):
+        raise Invalid(field=field, reason="length")
+    return found
+
+
+def answered(request: DataRequest, *, agreed: bool, answer: str, by: str, now: datetime) -> DataRequest:
+    """Return a request after an answer. A deletion is `done` once two members of staff agree.
+
+    Raises: IllegalTransition, AnotherClerk, Invalid for a refusal without a reason.
+    """
+    if request.state not in WAITING:
+        raise IllegalTransition(request.state, "answer")
+    answer = fit_text(answer, field="answer", required=not agreed)
+    if agreed and request.kind is DataWish.DELETION:
+        if request.state is State.OPEN:
+            return msgspec.structs.replace(request, state=State.CHECKED, checked_by=by)
+        if by == request.checked_by:
+            raise AnotherClerk
+    state = State.DONE if agreed else State.DECLINED
+    return msgspec.structs.replace(request, state=state, answer=answer, answered_by=by, answered_at=now)

@@ -1,0 +1,154 @@
+"""The chart of the organisation 一委一居一中心, and who works where."""
+
+from collections import Counter
+from collections.abc import Sequence
+from datetime import date
+from uuid import UUID
+
+from sqlalchemy import Connection
+
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.local_time import local_day
+from chassis.principal import Principal
+from chassis.processing.queries import answer, answer_anyone
+from chassis.refusal import Forbidden
+from contracts.registry.events import Tier
+from contracts.registry.queries.organisation import GetChart, ListStaffOfUnits
+from contracts.registry.views.community import CommunityFigure, PremisesUse
+from contracts.registry.views.organisation import (
+    Chart,
+    ChartUnit,
+    ElectedBody,
+    MemberOfStaff,
+    ReorganisationState,
+    StaffList,
+)
+from contracts.vocabulary import Name, Role
+from services.registry.accounts import staff_reads
+from services.registry.accounts.account import Account
+from services.registry.care.community.listing import is_in_use
+from services.registry.care.party import repository as party
+from services.registry.places.organisation.place import Place
+from services.registry.reorganisation import repository as reorganisations
+from services.registry.reorganisation.lifecycle import WAITING
+from services.registry.reorganisation.staff import unit_of
+from services.registry.reorganisation.tree import community_in, grids_in
+
+# Fewer would tell in which building members live.
+_FEWEST_BUILDINGS = 5
+
+
+class _District:
+    """What the chart is made from."""
+
+    def __init__(self, connection: Connection) -> None:
+        self.today = today = local_day(cell_now(connection))
+        self._all = reorganisations.district(connection)
+        self.tree = {code: each for code, each in self._all.places.items() if each.exists_on(today)}
+        self._grids = grids_in(self.tree)
+        self._buildings = Counter(
+            community_in(self.tree, code) for code, each in self.tree.items() if each.tier is Tier.BUILDING
+        )
+        self._staff = [each.on(today) for each in self._all.staff.values()]
+        self._secretaries = _secretaries(connection, self._staff, today)
+        self._branches = party.units(connection, Tier.GRID)
+        self._groups = party.units(connection, Tier.BUILDING)
+        self._reorganisations = reorganisations.all_of(connection)
+
+    def unit(self, place: Place) -> ChartUnit:
+        """Return a community or a street office."""
+        code = place.code
+        staff = [each for each in self._staff if each.community == code]
+        roles = Counter(role for each in staff for role in each.roles)
+        listed = (each for each in self._all.listings.values() if is_in_use(each, self.today))
+        rooms = [each.premises for each in listed if each.community == code and each.premises]
+        return ChartUnit(
+            code=code,
+            name=place.name,
+            street_office=place.street_office,
+            secretary=next(
+                (each.display_name for each in staff if each.account_id in self._secretaries), None
+            ),
+            grids=len(self._grids[code]),
+            committee_members=roles[Role.COMMITTEE],
+            centre_staff=roles[Role.CLERK],
+            grid_workers=roles[Role.GRID_WORKER],
+            centre_hundredths_m2=sum(
+                each.area_hundredths_m2 for each in rooms if each.use is PremisesUse.CENTRE
+            ),
+            has_representatives=self._has_representatives(code),
+            closing=self._closing(code),
+            ends_on=self._ends_on(code),
+            branches=tuple(self._branches[code]),
+            coverage=self._coverage(code),
+        )
+
+    def _coverage(self, code: str) -> tuple[CommunityFigure, ...]:
+        branched, grouped = (
+            sum(len(each.places) for each in units[code]) for units in (self._branches, self._groups)
+        )
+        buildings = self._buildings[code]
+        grids = CommunityFigure(
+            name="grids_with_branch", numerator=branched, denominator=len(self._grids[code])
+        )
+        groups = CommunityFigure(name="buildings_with_group", numerator=grouped, denominator=buildings)
+        return (grids, groups) if buildings >= _FEWEST_BUILDINGS else (grids,)
+
+    def _has_representatives(self, code: str) -> bool:
+        founding = (each for each in self._reorganisations if each.done and code in each.done.event.founded)
+        latest = next(founding, None)
+        return latest is None or code not in latest.without(ElectedBody.REPRESENTATIVES)
+
+    def _closing(self, code: str) -> tuple[Name, ...]:
+        handing = (each for each in self._reorganisations if each.state is ReorganisationState.IN_FORCE)
+        ended = {item.place for each in handing for item in each.handover if item.heir == code}
+        return tuple(self._all.places[each].name for each in sorted(ended))
+
+    def _ends_on(self, code: str) -> date | None:
+        waiting = (each for each in self._reorganisations if each.state in WAITING)
+        ending = (each for each in waiting if any(ended.place == code for ended in each.plan.ended))
+        return next((each.day(self.today) for each in ending), None)
+
+
+def chart(database: Database, _query: GetChart) -> Chart:
+    """Return the communities and street offices of today."""
+    with database.snapshot() as connection:
+        district = _District(connection)
+    places = [each for _, each in sorted(district.tree.items())]
+    return Chart(
+        district=next((each.name for each in places if each.tier is Tier.DISTRICT), Name(zh="", en="")),
+        items=tuple(district.unit(each) for each in places if each.tier is Tier.COMMUNITY),
+    )
+
+
+def staff_of_units(database: Database, principal: Principal, _query: ListStaffOfUnits) -> StaffList:
+    """Return who works for communities and departments. Raises: Forbidden."""
+    if not principal.has(Role.DISPATCHER):
+        raise Forbidden
+    with database.reading() as connection:
+        today = local_day(cell_now(connection))
+        staff = [each.on(today) for each in staff_reads.open_accounts(connection) if unit_of(each, today)]
+        secretaries = _secretaries(connection, staff, today)
+    return StaffList(
+        items=tuple(
+            MemberOfStaff(
+                account_id=each.account_id,
+                name=each.display_name,
+                community=each.community,
+                grid=each.grid,
+                department=each.department,
+                secretary=each.account_id in secretaries,
+            )
+            for each in sorted(staff, key=lambda each: each.display_name)
+        )
+    )
+
+
+def _secretaries(connection: Connection, staff: Sequence[Account], today: date) -> set[UUID]:
+    """Return those who were named secretary of the unit that they still work for."""
+    named = party.secretaries(connection)
+    return {each.account_id for each in staff if named.get(unit_of(each, today) or "") == each.account_id}
+
+
+QUERIES = (answer_anyone(GetChart, chart), answer(ListStaffOfUnits, staff_of_units))

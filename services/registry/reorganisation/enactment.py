@@ -1,0 +1,102 @@
+"""生效: a reorganisation changes everything in registry by one transaction, which also has its event."""
+
+from datetime import date, timedelta
+
+import structlog
+from msgspec.structs import replace
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.lifecycle import Trigger
+from chassis.local_time import local_day
+from chassis.principal import the_system
+from contracts.envelope import uuid7
+from contracts.registry.views.accounts import AccountAction
+from contracts.registry.views.organisation import ElectedBody
+from services.registry.accounts.handlers import define_account
+from services.registry.accounts.history import record
+from services.registry.accounts.repository import AccountStore
+from services.registry.accounts.sessions.repository import review_absent
+from services.registry.care.community.repository import Listings
+from services.registry.care.party.repository import Secretaries, Secretary
+from services.registry.places.organisation.repository import define_alone
+from services.registry.places.reference import handlers as reference
+from services.registry.places.reference.draft import Draft
+from services.registry.reorganisation import repository, transfers
+from services.registry.reorganisation.errors import UnfitPlan
+from services.registry.reorganisation.handlers import save
+from services.registry.reorganisation.lifecycle import By, Facts, Step, transition
+from services.registry.reorganisation.outcome import Outcome
+from services.registry.reorganisation.reorganisation import Done, Reorganisation, in_force
+from services.registry.reorganisation.repository import Reorganisations
+from services.registry.reorganisation.reversal import way_back
+
+log = structlog.get_logger()
+
+
+def enter_due(database: Database) -> None:
+    """Let the reorganisation come into force whose day has come. One that fits no more goes on waiting."""
+    with database.reading() as connection:
+        if not repository.is_due(connection):
+            return
+    # Its plan was checked against the reference data of its day.
+    reference.apply_due(database)
+    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+        define_alone(uow.connection)
+        found = _due(uow.store(Reorganisations).all(), local_day(uow.now))
+        if found is None:
+            return
+        transfers.hold_staff_and_rooms(uow.connection)
+        try:
+            outcome = repository.outcome_of(uow.connection, found, today=local_day(uow.now))
+        except UnfitPlan:
+            return
+        _enter(found, outcome, uow)
+    log.info("reorganisation.in_force", reorganisation_id=str(found.reorganisation_id))
+
+
+def _due(all_of: list[Reorganisation], today: date) -> Reorganisation | None:
+    """Return the one whose day has come. Places have one version a day, so two never share a day."""
+    earliest = max(
+        (each.in_force_on + timedelta(days=1) for each in all_of if each.in_force_on), default=today
+    )
+    for each in all_of:
+        facts = Facts(by=By.SYSTEM, today=today, not_before=max(each.effective_on, earliest))
+        if transition(each.state, Step.ENTER_INTO_FORCE, facts, kind=Trigger.TIMER) is not None:
+            return each
+    return None
+
+
+def _enter(found: Reorganisation, outcome: Outcome, uow: UnitOfWork) -> None:
+    unrepresented = found.without(ElectedBody.REPRESENTATIVES)
+    event = outcome.event(found.reorganisation_id, undoes=found.undoes, unrepresented=unrepresented)
+    done = Done(
+        event=event, effects=outcome.effects(), staff=outcome.staff_changes(), way_back=way_back(outcome)
+    )
+    save(in_force(found, done), uow, event)
+    Draft(uow, outcome.tree.on).save_reorganised(outcome.tree.changed.values())
+    for key, account in outcome.staff.items():
+        if account != outcome.district.staff[key]:
+            define_account(account, uow)
+            record(uow, key, AccountAction.CHANGED, appointments=account.appointments)
+    for key, listed in outcome.listings.items():
+        if listed != outcome.district.listings[key]:
+            uow.store(Listings).put(key, listed)
+    for community, account_id in outcome.secretaries().items():
+        uow.store(Secretaries).put(community, Secretary(organisation=community, account_id=account_id))
+    # The rest is found by the new tree.
+    uow.keep()
+    uow.flush()
+    transfers.follow(uow.connection, outcome.tree)
+    _move_residents(outcome, uow)
+
+
+def _move_residents(outcome: Outcome, uow: UnitOfWork) -> None:
+    moved, accounts = transfers.residents_moved(uow.connection, outcome.tree), uow.store(AccountStore)
+    accounts.prefetch(moved)
+    for key, community in moved.items():
+        if (known := accounts.get(key)) is not None:
+            define_account(replace(known.value, community=community), uow)
+    # Owners who live elsewhere follow their property.
+    review_absent(uow.connection)

@@ -1,0 +1,67 @@
+"""The plan that leads back from a reorganisation. Pure."""
+
+from contracts.registry.events import Tier
+from contracts.registry.views.organisation import (
+    Ending,
+    Founding,
+    Moving,
+    PremisesMove,
+    Renaming,
+    ReorganisationPlan,
+    StaffMove,
+)
+from services.registry.places.organisation.place import Place
+from services.registry.reorganisation.outcome import Outcome
+from services.registry.reorganisation.tree import Reshaped
+
+
+def way_back(outcome: Outcome) -> ReorganisationPlan:
+    """Return the plan that restores places, staff and rooms as they were."""
+    tree, departments = outcome.tree, outcome.district.departments
+    kept = [(tree.before[code], each) for code, each in tree.after.items() if code in tree.before]
+    return ReorganisationPlan(
+        founded=tuple(_again(tree.before[code]) for code in tree.heirs),
+        moved=tuple(
+            Moving(place=old.code, to=old.parent or "") for old, new in kept if old.parent != new.parent
+        ),
+        renamed=tuple(
+            Renaming(place=old.code, name_zh=old.name_zh, name_en=old.name_en)
+            for old, new in kept
+            if old.name != new.name
+        ),
+        ended=tuple(Ending(place=each.code, heir=_heir(each, tree)) for each in tree.founded()),
+        staff=tuple(
+            StaffMove(
+                account_id=each.account_id,
+                community=None if each.before in departments else each.before,
+                department=each.before if each.before in departments else None,
+            )
+            for each in outcome.staff_changes()
+            if each.grid is None and each.before != each.after
+        ),
+        premises=tuple(
+            PremisesMove(listing_id=each.listing_id, community=each.before, use=each.use_before)
+            for each in outcome.effects().premises
+        ),
+    )
+
+
+def _again(place: Place) -> Founding:
+    return Founding(
+        code=place.code,
+        name_zh=place.name_zh,
+        name_en=place.name_en,
+        community=place.parent if place.tier is Tier.GRID else None,
+        street_office=place.street_office,
+    )
+
+
+def _heir(founded: Place, tree: Reshaped) -> str:
+    """Return the place that it came from; for one that came from nowhere, the nearest of its kind."""
+    alike = [each for each in tree.before.values() if each.tier is founded.tier and not each.street_office]
+    units, predecessor = tree.units(), tree.predecessor(founded.code)
+    if predecessor is not None and (founded.street_office or not tree.before[predecessor].street_office):
+        return predecessor
+    return min(
+        alike, key=lambda each: (each.parent != founded.parent, each.code not in units, each.code)
+    ).code

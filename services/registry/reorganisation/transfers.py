@@ -1,0 +1,95 @@
+"""The SQL by which the rest of registry follows the new tree. What has ended stays where it was."""
+
+import json
+from uuid import UUID
+
+from sqlalchemy import Connection
+
+from chassis.data import direct
+from contracts.registry.events import Tier
+from services.registry.places.organisation.community import bodies_of
+from services.registry.reorganisation.tree import Reshaped
+
+
+def _heir(column: str) -> str:
+    return f"coalesce(%(heirs)s::jsonb ->> {column}, {column})"
+
+
+def _home(person: str) -> str:
+    return (
+        "(SELECT place_above(household, 'community') FROM residence "  # noqa: S608 - our own words
+        f"WHERE residence.person_id = {person} AND valid_to IS NULL)"
+    )
+
+
+_OURS = "community = ANY(%(units)s)"
+_GRID = f"coalesce(place_above(household, 'grid'), {_heir('grid')})"
+_STATEMENTS = (
+    # What is owed to a household goes with it; the rest with the grid, or to the heir.
+    f"""UPDATE commitment SET grid = {_GRID},
+        community = coalesce(place_above({_GRID}, 'community'), {_heir("community")})
+        WHERE {_OURS} AND (ended_at IS NULL OR kind = 'pledge')""",  # noqa: S608
+    f"UPDATE diary_entry SET grid = {_GRID} WHERE grid = ANY(%(giving)s) AND grid <> {_GRID}",  # noqa: S608
+    f"""UPDATE resident_group SET community = coalesce((
+            SELECT mode() WITHIN GROUP (ORDER BY place_above(household, 'community'))
+            FROM grouped_household WHERE group_code = code
+        ), {_heir("community")}) WHERE {_OURS}""",  # noqa: S608
+    f"UPDATE team SET community = {_heir('community')} WHERE {_OURS}",  # noqa: S608
+    f"UPDATE agreement SET community = {_heir('community')} WHERE {_OURS}",  # noqa: S608
+    f"""UPDATE data_request SET community = coalesce({_home("data_request.person_id")}, {_heir("community")})
+        WHERE {_OURS} AND state IN ('open', 'checked')""",  # noqa: S608
+    f"""UPDATE party_offer SET community = coalesce({_home("party_offer.person_id")}, {_heir("community")})
+        WHERE {_OURS} AND ended_at IS NULL""",  # noqa: S608
+    # A grid that is divided keeps its branch until the Party committee decides otherwise.
+    """INSERT INTO party_link (place, unit_id, since)
+       SELECT new.key, unit_id, %(on)s FROM jsonb_each_text(%(predecessors)s::jsonb) AS new
+       JOIN party_link ON place = new.value AND until IS NULL ON CONFLICT DO NOTHING""",
+    "UPDATE party_link SET until = %(on)s WHERE until IS NULL AND %(heirs)s::jsonb ? place",
+    "DELETE FROM party_secretary WHERE %(heirs)s::jsonb ? organisation",
+    """UPDATE community_body SET valid_to = greatest(%(on)s, valid_from + 1)
+       WHERE %(heirs)s::jsonb ? community AND valid_to IS NULL""",
+)
+_STAFF = "SELECT FROM account JOIN credential USING (account_id) ORDER BY account_id FOR UPDATE OF account"
+_BODY = """
+UPDATE community_body SET name_zh = %(name_zh)s, name_en = %(name_en)s, valid_to = NULL WHERE code = %(code)s
+"""
+_RESIDENTS = f"""
+SELECT account_id, moved FROM (
+    SELECT account_id, community, coalesce({_home("account_id")}, {_heir("community")}) AS moved
+    FROM account WHERE {_OURS} AND roles = '["resident"]' AND appointments = '[]'
+) AS residents WHERE moved <> community
+"""  # noqa: S608
+
+
+def hold_staff_and_rooms(connection: Connection) -> None:
+    """Let nobody change accounts of staff or the directory until the transaction ends."""
+    direct.execute(connection, _STAFF, {})
+    direct.execute(connection, "LOCK listing IN EXCLUSIVE MODE", {})
+
+
+def follow(connection: Connection, tree: Reshaped) -> None:
+    """Give what is open to whoever is responsible now."""
+    given = _given(tree)
+    for statement in _STATEMENTS:
+        direct.execute(connection, statement, given)
+    for body in bodies_of(each for code, each in tree.changed.items() if code in tree.after):
+        direct.execute(
+            connection, _BODY, {"code": body.code, "name_zh": body.name_zh, "name_en": body.name_en}
+        )
+
+
+def residents_moved(connection: Connection, tree: Reshaped) -> dict[UUID, str]:
+    """Return the new community of each resident with an account who has another one now."""
+    return dict(direct.rows(connection, _RESIDENTS, _given(tree)))
+
+
+def _given(tree: Reshaped) -> dict[str, object]:
+    buildings = (tree.before[code] for code, each in tree.changed.items() if each.tier is Tier.BUILDING)
+    new_grids = (each.code for each in tree.founded() if each.tier is Tier.GRID)
+    return {
+        "on": tree.on,
+        "units": tree.units(),
+        "heirs": json.dumps(tree.heirs),
+        "giving": [*tree.heirs, *(each.parent for each in buildings)],
+        "predecessors": json.dumps({code: tree.predecessor(code) for code in new_grids}),
+    }

@@ -1,0 +1,1 @@
+"""The register of residents: persons, property, rolls and imports."""

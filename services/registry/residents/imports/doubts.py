@@ -1,0 +1,93 @@
+"""Whether a row that differs is a mistake on record, a mistake in the file, or somebody else. Pure."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
+from datetime import date
+from uuid import UUID
+
+from services.registry.residents.imports.newcomer import Newcomer
+from services.registry.residents.people.identity import DoubtfulPerson, Known, Register
+from services.registry.residents.people.person import Household
+from services.registry.tables.values import name_of
+
+
+class Doubts:
+    """Settles doubts by all rows of a file; with `correct`, the file may put right what is on record."""
+
+    def __init__(
+        self,
+        rows: Iterable[Newcomer],
+        register: Register,
+        households: Mapping[str, Household],
+        community: str,
+        *,
+        correct: bool,
+    ) -> None:
+        self.correct = correct
+        self._numbers: dict[tuple[str, str, date], set[str | None]] = defaultdict(set)
+        for each in rows:
+            listed = each.household, name_of(each.person.name), each.person.birthday
+            self._numbers[listed].add(each.person.id_number)
+        self._names = {(household, name) for household, name, _ in self._numbers}
+        self._birthdays = {(household, birthday) for household, _, birthday in self._numbers}
+        self._register, self._households, self._community = register, households, community
+
+    def is_meant(self, each: Newcomer, doubt: DoubtfulPerson) -> bool:
+        """Return whether a row means somebody whose number, birthday or name is wrong on record.
+
+        Under another name it must agree in all else, and neither name may belong to somebody else at home:
+        the number may stand in the wrong row.
+        """
+        known = doubt.namesake
+        if not self.correct or known is None or known.latest is None or known.household != each.household:
+            return False
+        if doubt.column == "birthday":
+            # Another row with the birthday on record may be this person under a new name.
+            return (each.household, known.person.birthday) not in self._birthdays
+        if doubt.code != "of_another_name":
+            return True
+        return (
+            known.latest.relation is each.relation
+            and (each.household, name_of(known.person.name)) not in self._names
+            and not self._register.at_home(each.household, each.person.name)
+        )
+
+    def are_two(self, each: Newcomer, doubt: DoubtfulPerson) -> bool:
+        """Return whether a namesake at home with another birthday has a row of their own."""
+        known = doubt.namesake
+        return doubt.column == "birthday" and known is not None and self._is_listed(known, each.household)
+
+    def lives_there(self, each: Newcomer, known: Known) -> bool:
+        """Return whether the household on record is wrong: of this community, and since the same day.
+
+        Another day means that the person has moved.
+        """
+        if not self.correct or known.latest is None or known.household is None:
+            return False
+        before = self._households.get(known.household)
+        return (
+            before is not None
+            and each.person.id_number is not None
+            and before.community == self._community
+            and each.since in (None, known.latest.valid_from)
+            and self._households[each.household].exists_on(known.latest.valid_from)
+        )
+
+    def may_be_renamed(self, each: Newcomer, done: set[UUID]) -> bool:
+        """Return whether a new person may be somebody at home whom the file does not name any more."""
+        return any(
+            known.person.person_id not in done
+            and known.latest is not None
+            and known.latest.relation is each.relation
+            and None in (each.person.id_number, known.person.id_number)
+            and not self._is_listed(known, each.household)
+            for known in self._register.of_age(each.household, each.person.birthday)
+        )
+
+    def _is_listed(self, known: Known, household: str) -> bool:
+        """Return whether somebody has a row of their own in a household."""
+        person = known.person
+        numbers = self._numbers.get((household, name_of(person.name), person.birthday), set())
+        return bool(numbers) and (
+            person.id_number is None or not numbers.isdisjoint({None, person.id_number})
+        )

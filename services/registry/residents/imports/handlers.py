@@ -1,0 +1,177 @@
+"""Importing a file, completely or not at all."""
+
+from collections.abc import Callable, Iterable
+from datetime import date
+from typing import Any
+from uuid import UUID, uuid4
+
+import msgspec
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
+from chassis.processing.commands import CommandRoute, command
+from chassis.processing.queries import answer_in_context
+from chassis.refusal import Unavailable
+from contracts.registry.commands.people import ImportRows
+from contracts.registry.queries.people import CheckRows
+from contracts.registry.views.people import ImportReport, Relation
+from services.registry import metrics
+from services.registry.accounts.sessions.handlers import note_change, save_person
+from services.registry.residents.imports import repository
+from services.registry.residents.imports.changes import Change
+from services.registry.residents.imports.errors import BrokenRows
+from services.registry.residents.imports.plan import Plan, plan
+from services.registry.residents.imports.units import Deed, Estate, Owner, owner_id_of
+from services.registry.residents.people.authority import kept_community
+from services.registry.residents.people.correction import Correction
+from services.registry.residents.people.id_number import birthday_of
+from services.registry.residents.people.identity import Known
+from services.registry.residents.people.person import Person
+from services.registry.residents.people.repository import (
+    Corrections,
+    PersonStore,
+    ResidenceStore,
+    correct_residence,
+)
+from services.registry.residents.property.repository import OrganisationStore, Ownerships, UnitStore
+from services.registry.residents.property.unit import Ownership, Unit, organisation_id_of, unit_id_of
+
+_BY_FILE = "导入文件更正"
+_PERSONS_AT_ONCE = 1000
+
+
+def check_rows(database: Database, context: Context, query: CheckRows) -> ImportReport:
+    """试导入: return what a file would change, and all of its faults. Raises: Forbidden, UnfitFile."""
+    community = kept_community(context.required())
+    with database.transaction(context) as uow:
+        today = local_day(uow.now)
+        return plan(uow.connection, query, community=community, today=today).report
+
+
+def import_rows(message: ImportRows, uow: UnitOfWork) -> ImportReport:
+    """导入. Raises: Forbidden, UnfitFile, BrokenRows, Unavailable."""
+    community = kept_community(uow.principal)
+    if not repository.is_alone(uow.connection):
+        # Waiting would keep every other command waiting too.
+        raise Unavailable("another file is being imported; try again in a minute")
+    today = local_day(uow.now)
+    found = plan(uow.connection, message, community=community, today=today)
+    if found.report.faults:
+        raise BrokenRows(found.report.faults)
+    write(found, uow)
+    return found.report
+
+
+def write(plan: Plan, uow: UnitOfWork, pace: Callable[[Iterable[Any]], Iterable[Any]] = iter) -> None:
+    """Make the changes of a plan."""
+    _load([each.person.person_id for each in plan.changes], uow)
+    _load([each.person.person_id for each in plan.newcomers], uow)
+    _make_room(plan.changes, uow)
+    _correct(pace(plan.changes), uow)
+    _settle(pace(plan.newcomers), uow)
+    if plan.deeds:
+        _convey(plan.deeds, uow)
+    uow.after_commit(lambda: metrics.IMPORTED.labels(plan.report.kind).inc(plan.report.new))
+
+
+def _load(person_ids: list[UUID], uow: UnitOfWork) -> None:
+    """Read and lock those who are on record, in parts: other work goes on between two statements."""
+    for start in range(0, len(person_ids), _PERSONS_AT_ONCE):
+        uow.store(PersonStore).prefetch(person_ids[start : start + _PERSONS_AT_ONCE])
+
+
+def _make_room(changes: Iterable[Change], uow: UnitOfWork) -> None:
+    """Let households be without a head for a moment, so that two heads can take each other's place."""
+    for _, before, residence, _ in changes:
+        if before.relation is Relation.HEAD and residence != before:
+            correct_residence(
+                uow.connection, before, msgspec.structs.replace(before, relation=Relation.OTHER)
+            )
+
+
+def _correct(changes: Iterable[Change], uow: UnitOfWork) -> None:
+    """Put persons right, and keep on record what that replaces."""
+    for person, before, residence, earlier in changes:
+        save_person(person, uow)
+        if residence != before:
+            correct_residence(uow.connection, before, residence)
+        correction = Correction(
+            correction_id=uuid4(),
+            person_id=person.person_id,
+            corrected_by=uow.principal.subject,
+            reason=_BY_FILE,
+            earlier=earlier,
+        )
+        uow.store(Corrections).append(correction)
+
+
+def _settle(newcomers: Iterable[Known], uow: UnitOfWork) -> None:
+    """Put on record who moves in."""
+    for person, residence, _ in newcomers:
+        save_person(person, uow)
+        if residence is not None:
+            uow.store(ResidenceStore).put(person.person_id, residence)
+
+
+def _convey(deeds: list[Deed], uow: UnitOfWork) -> None:
+    """Add new units, and transfer the ownership of existing ones."""
+    known = repository.property_of(uow.connection, deeds)
+    persons = dict(known.persons)
+    for deed in deeds:
+        for owner in deed.owners:
+            _know(owner, persons, uow)
+        unit = known.units.get(deed.code)
+        since = deed.since or known.began[deed.place]
+        if unit is None:
+            uow.store(UnitStore).put(unit_id_of(deed.code), _unit(deed, known))
+        new = {owner_id_of(owner, persons): owner for owner in deed.owners}
+        before = [] if unit is None else known.ownerships[unit.unit_id]
+        for each in before:
+            if each.owner_id not in new:
+                uow.store(Ownerships).append(msgspec.structs.replace(each, valid_to=since))
+        for owner_id in new.keys() - {each.owner_id for each in before}:
+            uow.store(Ownerships).append(_ownership(deed, new[owner_id], owner_id, since=since))
+        owners = {each.person_id for each in before} ^ {
+            persons.get(each.id_number or "") for each in deed.owners
+        }
+        for person_id in filter(None, owners):
+            note_change(person_id, uow)
+
+
+def _know(owner: Owner, persons: dict[str, UUID], uow: UnitOfWork) -> None:
+    """Add an owner who is not on record yet; owners who live elsewhere have no household here."""
+    if owner.id_number is None:
+        uow.store(OrganisationStore).put(organisation_id_of(owner.name), owner.name)
+    elif owner.id_number not in persons:
+        person = Person(
+            person_id=uuid4(),
+            name=owner.name,
+            birthday=birthday_of(owner.id_number),
+            id_number=owner.id_number,
+        )
+        uow.store(PersonStore).put(person.person_id, person)
+        persons[owner.id_number] = person.person_id
+
+
+def _unit(deed: Deed, known: Estate) -> Unit:
+    return Unit(
+        unit_id=unit_id_of(deed.code),
+        code=deed.code,
+        place=deed.place,
+        use=deed.use,
+        area_hundredths_m2=deed.area_hundredths_m2,
+        valid_from=known.began[deed.place],
+    )
+
+
+def _ownership(deed: Deed, owner: Owner, owner_id: UUID | None, *, since: date) -> Ownership:
+    unit_id = unit_id_of(deed.code)
+    if owner.id_number is None:
+        return Ownership(unit_id=unit_id, organisation_id=owner_id, valid_from=since)
+    return Ownership(unit_id=unit_id, person_id=owner_id, valid_from=since)
+
+
+COMMANDS: tuple[CommandRoute, ...] = (command(ImportRows, import_rows),)
+QUERIES = (answer_in_context(CheckRows, check_rows),)

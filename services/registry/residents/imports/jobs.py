@@ -1,0 +1,108 @@
+"""Imports in the background, in PostgreSQL."""
+
+from collections.abc import Mapping
+from typing import Any
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
+
+from chassis.data import direct
+from chassis.data.engine import Database
+from chassis.data.table_store import TableStore
+from contracts.registry.views.imports import ImportState
+from services.registry.residents.imports.job import Job, Progress
+
+metadata = sa.MetaData()
+_TIME = TIMESTAMP(timezone=True)
+
+jobs = sa.Table(
+    "import_job",
+    metadata,
+    sa.Column("import_id", sa.UUID, primary_key=True),
+    sa.Column("principal", JSONB, nullable=False),
+    sa.Column("kind", sa.Text, nullable=False),
+    sa.Column("correct", sa.Boolean, nullable=False),
+    sa.Column("skip_faulty", sa.Boolean, nullable=False),
+    sa.Column("dry_run", sa.Boolean, nullable=False),
+    sa.Column("language", sa.Text, nullable=False),
+    sa.Column("state", sa.Text, nullable=False),
+    sa.Column("requested_at", _TIME, nullable=False),
+    sa.Column("expires_at", _TIME, nullable=False),
+    sa.Column("rows", sa.Integer, nullable=False),
+    sa.Column("faulty", sa.Integer, nullable=False),
+    sa.Column("report", JSONB),
+    sa.Column("content", BYTEA),
+    sa.Column("result", BYTEA),
+)
+
+_OF = "principal->>'subject' = %(account)s"
+# Two simultaneous requests of one account are counted one after the other.
+_LOCK = "SELECT pg_advisory_xact_lock(hashtext('import ' || %(account)s))"
+_UNDER_WAY = f"SELECT count(*) FROM import_job WHERE {_OF} AND content IS NOT NULL"  # noqa: S608
+_NEXT = "WHERE content IS NOT NULL ORDER BY requested_at LIMIT 1 FOR UPDATE SKIP LOCKED"
+_ONE = f"WHERE import_id = %(import_id)s AND {_OF} AND (content IS NOT NULL OR expires_at > cell_now())"
+_PROGRESS = "SELECT tries, state, handled FROM import_progress WHERE import_id = %(import_id)s"
+_BEGIN = sa.text(
+    "INSERT INTO import_progress (import_id, tries, state, handled) VALUES (:import_id, 1, 'checking', 0) "
+    "ON CONFLICT (import_id) DO UPDATE "
+    "SET tries = import_progress.tries + 1, state = 'checking', handled = 0 RETURNING tries"
+)
+_TELL = sa.text("UPDATE import_progress SET state = :state, handled = :handled WHERE import_id = :import_id")
+_DROP_EXPIRED = sa.text(
+    "WITH gone AS (DELETE FROM import_job WHERE expires_at <= cell_now() AND content IS NULL "
+    "RETURNING import_id) "
+    "DELETE FROM import_progress USING gone WHERE import_progress.import_id = gone.import_id"
+)
+
+
+class Jobs(TableStore[UUID, Job], table=jobs, upsert=True):
+    """Imports by id."""
+
+    @classmethod
+    def from_row(cls, row: Mapping[str, Any]) -> Job:
+        """Convert a row to an import."""
+        return msgspec.convert(row, Job)
+
+
+def under_way(connection: Connection, account: str) -> int:
+    """Return how many imports of an account are not finished, and keep others from adding one meanwhile."""
+    direct.execute(connection, _LOCK, {"account": account})
+    ((found,),) = direct.rows(connection, _UNDER_WAY, {"account": account})
+    return int(found)
+
+
+def take(connection: Connection) -> Job | None:
+    """Lock and return the import that has waited longest, or None."""
+    return next(iter(Jobs.read(connection, _NEXT, {})), None)
+
+
+def job_of(connection: Connection, import_id: UUID, account: str) -> Job | None:
+    """Return an account's import, or None."""
+    return next(iter(Jobs.read(connection, _ONE, {"import_id": import_id, "account": account})), None)
+
+
+def progress_of(connection: Connection, import_id: UUID) -> Progress:
+    """Return how far an import is."""
+    found = direct.values(connection, Progress, _PROGRESS, {"import_id": import_id})
+    return found[0] if found else Progress()
+
+
+def begin(database: Database, import_id: UUID) -> int:
+    """Note that an import begins, whatever becomes of it; return how often it did."""
+    with database.autocommitting() as connection:
+        return int(connection.execute(_BEGIN, {"import_id": import_id}).scalar_one())
+
+
+def tell(database: Database, import_id: UUID, state: ImportState, handled: int) -> None:
+    """Note how far an import is."""
+    given = {"import_id": import_id, "state": state.value, "handled": handled}
+    with database.autocommitting() as connection:
+        connection.execute(_TELL, given)
+
+
+def drop_expired(connection: Connection) -> None:
+    """Delete what nobody has fetched in time."""
+    connection.execute(_DROP_EXPIRED)

@@ -1,0 +1,43 @@
+"""Household cells that were merged in a workbook and are empty in its text file. Pure."""
+
+from collections.abc import Sequence
+
+from contracts.registry.views.people import Relation
+from services.registry.residents.imports.relations import relation_of
+from services.registry.tables.cells import Cell
+from services.registry.tables.errors import Unreadable
+from services.registry.tables.reader import Line
+
+_HOUSEHOLD = "household"
+
+
+def fill_households(lines: Sequence[Line]) -> list[Line]:
+    """Give the code of a household to the rows below its head, if the whole file leaves it out there.
+
+    In every other file an empty cell may be a mistake, and stays empty.
+    """
+    if not _is_merged(lines):
+        return list(lines)
+    code, filled = Cell(""), []
+    for line in lines:
+        code = line.cells.get(_HOUSEHOLD, code)
+        filled.append(line._replace(cells={**line.cells, _HOUSEHOLD: code}))
+    return filled
+
+
+def _is_merged(lines: Sequence[Line]) -> bool:
+    """Return whether each code stands once, beside a head, and no head is without one."""
+    codes = [line.text(_HOUSEHOLD) for line in lines]
+    given = [code for code in codes if code is not None]
+    return (
+        len(given) < len(codes)
+        and len(set(given)) == len(given)
+        and all(_is_head(line) == (_HOUSEHOLD in line.cells) for line in lines)
+    )
+
+
+def _is_head(line: Line) -> bool:
+    try:
+        return relation_of(line.text("relation") or "") is Relation.HEAD
+    except Unreadable:
+        return False

@@ -1,0 +1,77 @@
+"""Reads rows of persons. Pure."""
+
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID
+
+from contracts.registry.views.people import Relation
+from services.registry.residents.imports.columns import Faults
+from services.registry.residents.imports.relations import relation_of
+from services.registry.residents.people import id_number as numbers
+from services.registry.residents.people.person import Person, faults_of
+from services.registry.tables.errors import Unreadable
+from services.registry.tables.reader import Line
+from services.registry.tables.values import code_of, day_of, name_of, phone_of
+
+_NOBODY = UUID(int=0)
+
+
+class Newcomer(NamedTuple):
+    """A person and their household as a row gives them; `since` is None if the row has no date."""
+
+    row: int
+    person: Person
+    household: str
+    relation: Relation
+    since: date | None
+
+    @property
+    def known_by(self) -> str:
+        """The column by which the person is known."""
+        return "name" if self.person.id_number is None else "id_number"
+
+
+def newcomer(line: Line, faults: Faults, *, demo: bool, today: date) -> Newcomer:
+    """Read a row; its faults are recorded."""
+    faults.check(line)
+    household, name = faults.required(line, "household", code_of), faults.required(line, "name", name_of)
+    faults.required(line, "relation")
+    relation = faults.read(line, "relation", relation_of, "not_one_of_these")
+    number = faults.id_number(line, "id_number")
+    # Also a number that is refused because it belongs to nobody contains a birthday.
+    is_valid = number is not None and numbers.fault_of(number, demo=True, today=today) is None
+    birthday = _birthday(line, faults, number if is_valid else None)
+    since = faults.read(line, "since", day_of, "not_a_date")
+    died_on = faults.read(line, "died_on", day_of, "not_a_date")
+    phone = faults.read(line, "phone", phone_of, "not_a_phone")
+    if number is None and phone is None and not faults.of(line.number):
+        faults.add(line.number, "id_number", "number_or_phone")
+    if birthday is None and number is None and not faults.of(line.number):
+        faults.add(line.number, "birthday", "required")
+    person = Person(
+        person_id=_NOBODY,
+        name=name,
+        # A placeholder for a missing birthday; the row is faulty and will not be stored.
+        birthday=birthday or today,
+        id_number=number,
+        phone=phone,
+        address=line.text("address"),
+        died_on=died_on,
+    )
+    if not faults.of(line.number):
+        for column, code in faults_of(person, demo=demo, today=today).items():
+            faults.add(line.number, column, code)
+        if since is not None and since < person.birthday:
+            faults.add(line.number, "since", "before_birth")
+    return Newcomer(line.number, person, household, relation or Relation.OTHER, since)
+
+
+def _birthday(line: Line, faults: Faults, number: str | None) -> date | None:
+    """Return a birthday, which a valid identity number contains even if its own column is not clear."""
+    if number is None:
+        return faults.read(line, "birthday", day_of, "not_a_date")
+    try:
+        given = day_of(line.text("birthday") or "")
+    except Unreadable:
+        given = None
+    return given or numbers.birthday_of(number)

@@ -1,0 +1,152 @@
+"""Compares persons in a file with those on record. Pure, except for new ids."""
+
+from collections.abc import Mapping, Sequence
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID, uuid4
+
+import msgspec
+
+from contracts.registry.views.people import Relation
+from services.registry.residents.imports.changes import Change, change_of
+from services.registry.residents.imports.columns import Faults
+from services.registry.residents.imports.doubts import Doubts
+from services.registry.residents.imports.newcomer import Newcomer
+from services.registry.residents.people.identity import DoubtfulPerson, Known, Register
+from services.registry.residents.people.person import Household, Residence, renewed
+
+
+class OnRecord(NamedTuple):
+    """Existing data: households with their heads, and the persons that a file may mean."""
+
+    households: Mapping[str, Household]
+    heads: Mapping[str, UUID]
+    register: Register
+
+
+class Outcome(NamedTuple):
+    """Who moves in, and who is corrected."""
+
+    newcomers: list[Known]
+    changes: list[Change]
+
+
+def check(
+    newcomers: Sequence[Newcomer],
+    known: OnRecord,
+    faults: Faults,
+    *,
+    community: str,
+    today: date,
+    correct: bool = False,
+) -> Outcome:
+    """Return who moves in, and with `correct` who is put right of those on record; record the faults.
+
+    Somebody on record who lives nowhere here comes back, and keeps their id.
+    """
+    fresh: dict[int, Known] = {}
+    changes: dict[int, Change] = {}
+    done = set[UUID]()
+    doubts = Doubts(newcomers, known.register, known.households, community, correct=correct)
+    for each in newcomers:
+        if faults.of(each.row):
+            continue
+        _check_household(each, known, faults, community=community, today=today)
+        found = _who(each, known.register, done, faults, doubts)
+        if faults.of(each.row):
+            continue
+        if fault := _refused(each, found, done, doubts):
+            faults.add(each.row, *fault)
+        elif found is not None and (found.household is not None or found.person.died_on is not None):
+            change = change_of(each, found, faults) if correct else None
+            if change is not None:
+                changes[each.row] = change
+                done.add(found.person.person_id)
+        else:
+            arrival = _arrival(each, found, known.households[each.household], faults, today=today)
+            fresh[each.row] = arrival
+            done.add(arrival.person.person_id)
+            known.register.add(arrival)
+    _check_heads(fresh, changes, set(known.heads), faults)
+    return Outcome([*fresh.values()], [*changes.values()])
+
+
+def _refused(each: Newcomer, found: Known | None, done: set[UUID], doubts: Doubts) -> tuple[str, str] | None:
+    """Return the column and a code word if a row cannot be about this person.
+
+    `done` are those of the rows before.
+    """
+    if found is not None and found.person.person_id in done:
+        return each.known_by, "twice_in_the_file"
+    if found is None or (found.household is None and found.person.died_on is None):
+        if each.person.died_on is not None:
+            return "died_on", "not_living"
+        return ("name", "another_name") if doubts.may_be_renamed(each, done) else None
+    if found.person.died_on is not None and (not doubts.correct or each.person.died_on is None):
+        return each.known_by, "has_died"
+    if found.latest is not None and found.latest.household == each.household:
+        return None
+    return None if doubts.lives_there(each, found) else (each.known_by, "on_record_elsewhere")
+
+
+def _check_heads(
+    fresh: Mapping[int, Known], changes: Mapping[int, Change], heads: set[str], faults: Faults
+) -> None:
+    """Record who would be a second head of a household; `heads` are the households that have one."""
+    heads -= {each.before.household for each in changes.values() if each.before.relation is Relation.HEAD}
+    after = {row: each.latest for row, each in fresh.items()} | {
+        row: each.residence for row, each in changes.items()
+    }
+    for row, residence in sorted(after.items()):
+        if residence is None or residence.valid_to is not None or residence.relation is not Relation.HEAD:
+            continue
+        if residence.household in heads:
+            faults.add(row, "relation", "household_has_head")
+        heads.add(residence.household)
+
+
+def _who(each: Newcomer, register: Register, done: set[UUID], faults: Faults, doubts: Doubts) -> Known | None:
+    try:
+        return register.find(each.person, each.household)
+    except DoubtfulPerson as doubt:
+        if (
+            (doubt.column, doubt.code) == ("id_number", "on_record_otherwise")
+            and doubt.namesake is not None
+            and doubt.namesake.person.person_id in done
+        ):
+            # Two rows of a file with numbers of their own are two persons.
+            return None
+        if doubts.are_two(each, doubt):
+            return None
+        if doubts.is_meant(each, doubt):
+            return doubt.namesake
+        faults.add(each.row, doubt.column, doubt.code)
+        return None
+
+
+def _arrival(
+    each: Newcomer, found: Known | None, household: Household, faults: Faults, *, today: date
+) -> Known:
+    """Return a person with the residence that begins.
+
+    Without a date it begins at birth, or with the household; for somebody who comes back, today.
+    """
+    if found is None:
+        person = msgspec.structs.replace(each.person, person_id=uuid4())
+        since = each.since or max(household.valid_from, person.birthday)
+    else:
+        person, since = renewed(found.person, each.person), each.since or today
+        if found.latest is not None and since < (found.latest.valid_to or today):
+            faults.add(each.row, "since", "before_leaving")
+    residence = Residence(
+        person_id=person.person_id, household=each.household, relation=each.relation, valid_from=since
+    )
+    return Known(person, residence, frozenset([each.household]))
+
+
+def _check_household(each: Newcomer, known: OnRecord, faults: Faults, *, community: str, today: date) -> None:
+    household = known.households.get(each.household)
+    if household is None or household.community != community:
+        faults.add(each.row, "household", "unknown_household")
+    elif each.since is not None and (each.since > today or not household.exists_on(each.since)):
+        faults.add(each.row, "since", "out_of_range")

@@ -1,0 +1,138 @@
+"""Compares a file with the data on record: what it would add, and all of its faults. Writes nothing."""
+
+from collections.abc import Callable, Iterable, Sequence
+from datetime import date
+from typing import NamedTuple, TypeVar
+
+import msgspec
+from sqlalchemy import Connection
+
+from chassis.yielding import Considerate
+from contracts.registry.commands.people import ImportRows
+from contracts.registry.queries.people import CheckRows
+from contracts.registry.views.people import ColumnRead, ImportKind, ImportReport, RowFault
+from services.registry.residents.imports import persons, repository, units
+from services.registry.residents.imports.changes import Change
+from services.registry.residents.imports.columns import Faults
+from services.registry.residents.imports.layouts import LAYOUTS
+from services.registry.residents.imports.merged import fill_households
+from services.registry.residents.imports.newcomer import Newcomer, newcomer
+from services.registry.residents.imports.persons import OnRecord
+from services.registry.residents.imports.units import Deed
+from services.registry.residents.people import repository as people
+from services.registry.residents.people.identity import Known
+from services.registry.residents.people.settings import person_settings
+from services.registry.tables.reader import Line, Table, read
+from services.registry.tables.values import code_of
+
+LARGEST_BYTES, MOST_ROWS = 5 * 1024 * 1024, 10_000
+T = TypeVar("T")
+# Passes on what it is given, and may tell how many there were.
+Pace = Callable[[Iterable[T]], Iterable[T]]
+
+
+class Terms(NamedTuple):
+    """What a file is compared for: whether it corrects, whose persons it names, and on which day."""
+
+    kind: ImportKind
+    correct: bool
+    community: str
+    today: date
+
+
+class Plan(NamedTuple):
+    """The changes that a file would make."""
+
+    report: ImportReport
+    newcomers: list[Known]
+    changes: list[Change]
+    deeds: list[Deed]
+
+
+def plan(connection: Connection, asked: ImportRows | CheckRows, *, community: str, today: date) -> Plan:
+    """Read a file for a community. Raises: UnfitFile."""
+    table = read(asked.content, LAYOUTS[asked.kind], most_rows=MOST_ROWS, largest_bytes=LARGEST_BYTES)
+    terms = Terms(asked.kind, asked.correct, community, today)
+    return compared(connection, table, lines_of(table, asked.kind), terms)
+
+
+def lines_of(table: Table, kind: ImportKind) -> list[Line]:
+    """Return the rows of a file, each with the code of its household."""
+    return fill_households(table.lines) if kind is ImportKind.PERSONS else table.lines
+
+
+def compared(
+    connection: Connection, table: Table, lines: Sequence[Line], terms: Terms, pace: Pace[Line] = iter
+) -> Plan:
+    """Compare rows of a file."""
+    faults, today, demo = Faults(), terms.today, person_settings().demo
+    if terms.kind is ImportKind.UNITS:
+        deeds = units.deeds(pace(lines), faults, demo=demo, today=today)
+        fresh = units.check(
+            deeds, repository.property_of(connection, deeds), faults, community=terms.community
+        )
+        return Plan(_report(table, len(fresh), len(deeds), faults, terms), [], [], fresh)
+    newcomers = Considerate(newcomer(line, faults, demo=demo, today=today) for line in pace(lines))
+    known = _on_record(connection, newcomers)
+    new, changes = persons.check(
+        newcomers, known, faults, community=terms.community, today=today, correct=terms.correct
+    )
+    report = _report(table, len(new), len(newcomers), faults, terms, corrected=len(changes))
+    return Plan(report, new, changes, [])
+
+
+def right_part(
+    connection: Connection, table: Table, lines: Sequence[Line], terms: Terms, pace: Pace[Line] = iter
+) -> Plan:
+    """Compare the rows that could be imported without the others; the report has the faults of those."""
+    found: list[RowFault] = []
+    while True:
+        part = compared(connection, table, lines, terms, pace)
+        if not part.report.faults:
+            break
+        faulty = {each.row for each in part.report.faults}
+        found += part.report.faults
+        if terms.kind is ImportKind.UNITS:
+            rest = _rest_of_units(lines, faulty)
+            found += [RowFault(row=row, column="code", code="rest_of_unit") for row in rest]
+            faulty |= rest
+        lines = [line for line in lines if line.number not in faulty]
+    faults = tuple(sorted(found, key=lambda each: (each.row, each.column)))
+    return part._replace(report=msgspec.structs.replace(part.report, faults=faults))
+
+
+def _rest_of_units(lines: Sequence[Line], faulty: set[int]) -> set[int]:
+    """Return the other rows of units with a faulty one: a unit is imported with all of its owners."""
+    codes = {code_of(line.text("code") or "") for line in lines if line.number in faulty} - {""}
+    return {line.number for line in lines if code_of(line.text("code") or "") in codes} - faulty
+
+
+def _report(
+    table: Table, new: int, read_: int, faults: Faults, terms: Terms, *, corrected: int = 0
+) -> ImportReport:
+    found = faults.ordered()
+    return ImportReport(
+        kind=terms.kind,
+        rows=len(table.lines),
+        new=0 if found else new,
+        known=0 if found else read_ - new - corrected,
+        corrected=0 if found else corrected,
+        faults=found,
+        columns=columns_of(table),
+        passed_over=table.passed_over,
+    )
+
+
+def columns_of(table: Table) -> tuple[ColumnRead, ...]:
+    """Return how each column of a file was read."""
+    return tuple(ColumnRead(heading=each.heading[:60], read_as=each.name) for each in table.columns)
+
+
+def _on_record(connection: Connection, newcomers: list[Newcomer]) -> OnRecord:
+    households = {each.household for each in newcomers}
+    register = people.register_of(connection, [each.person for each in newcomers], households)
+    return OnRecord(
+        households=people.households(connection, households | register.households()),
+        heads=people.heads(connection, [code for code in households if "\0" not in code]),
+        register=register,
+    )

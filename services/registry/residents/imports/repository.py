@@ -1,0 +1,78 @@
+"""Queries for the data on record that a file refers to. Writing is done by the stores."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from services.registry.residents.imports.units import Deed, Estate
+from services.registry.residents.people import repository as people
+from services.registry.residents.people.settings import person_settings
+from services.registry.residents.property.unit import Ownership, Unit
+
+_IS_ALONE = sa.text("SELECT pg_try_advisory_xact_lock(20120602)")
+_PLACES = sa.text(
+    "SELECT code, place_above(code, 'community'), valid_from FROM place "
+    "WHERE code = ANY(:codes) AND tier IN ('household', 'building')"
+)
+_UNITS = sa.text(
+    "SELECT unit_id, code, place, use, area_hundredths_m2, valid_from, valid_to FROM property_unit "
+    "WHERE code = ANY(:codes)"
+)
+_OWNERSHIPS = sa.text(
+    "SELECT unit_id, person_id, organisation_id, valid_from, valid_to FROM ownership "
+    "WHERE unit_id = ANY(:ids) AND valid_to IS NULL ORDER BY unit_id, owner_id"
+)
+
+
+class _Standing(NamedTuple):
+    community: str
+    began: date
+
+
+def is_alone(connection: Connection) -> bool:
+    """Return whether no other file is being imported. Then none will be until the transaction ends."""
+    return bool(connection.execute(_IS_ALONE).scalar_one())
+
+
+def property_of(connection: Connection, deeds: Sequence[Deed]) -> Estate:
+    """Return the units and owners on record that a file refers to."""
+    rows = connection.execute(_PLACES, {"codes": _possible(each.place for each in deeds)})
+    places = {row[0]: _Standing(row[1], row[2]) for row in rows}
+    codes = _possible(each.code for each in deeds)
+    found = [msgspec.convert(row, Unit) for row in connection.execute(_UNITS, {"codes": codes}).mappings()]
+    owned: dict[UUID, list[Ownership]] = defaultdict(list)
+    ids = {"ids": [each.unit_id for each in found]}
+    for row in connection.execute(_OWNERSHIPS, ids).mappings():
+        owned[row["unit_id"]].append(msgspec.convert(row, Ownership))
+    return Estate(
+        communities={code: standing.community for code, standing in places.items()},
+        units={each.code: each for each in found},
+        ownerships={each.unit_id: owned[each.unit_id] for each in found},
+        persons=persons_of(connection, deeds),
+        began={code: standing.began for code, standing in places.items()},
+    )
+
+
+def persons_of(connection: Connection, deeds: Sequence[Deed]) -> dict[str, UUID]:
+    """Return the persons with these identity numbers."""
+    vault = person_settings().vault
+    numbers = {owner.id_number for deed in deeds for owner in deed.owners if owner.id_number is not None}
+    indexes = {
+        index: number for number in numbers for index in vault.person_indexes(number, column="id_number")
+    }
+    return {
+        indexes[index]: person_id
+        for index, person_id in people.holders(connection, indexes.keys()).items()
+        if index in indexes
+    }
+
+
+def _possible(codes: Iterable[str]) -> list[str]:
+    """PostgreSQL rejects null characters even in comparisons."""
+    return sorted({code for code in codes if "\0" not in code})

@@ -1,0 +1,84 @@
+"""The result of an import as a table: how each column was read, and the rows that were not imported.
+
+They stand there as in the file, with their number and what is wrong, so that they can be put right and
+imported again. Pure.
+"""
+
+import csv
+import io
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+
+from chassis.spreadsheet import cell
+from contracts.intake.commands.exports import Language
+from contracts.registry.views.people import ImportReport, RowFault
+from contracts.row_faults import COLUMNS, row_fault
+from contracts.text import Text
+from services.registry.residents.imports.job import Job
+from services.registry.tables.cells import Cell
+from services.registry.tables.heading import Column
+from services.registry.tables.reader import Line, Table
+
+# Spreadsheets keep fifteen digits of a number.
+_DIGITS = 15
+_MARK = "\ufeff"
+_NUMBER, _WRONG = Text("row of the file", "原文件行号"), Text("what is wrong", "原因")
+_READ_AS = Text("read as", "这一列读作")
+_IGNORED = Text("(not used)", "（未使用）")
+_QUOTED = Text("“{}”", "“{}”")
+_DONE = Text(
+    "Rows: {rows}. New: {new}, corrected: {corrected}, on record before: {known}, not imported: {faulty}",
+    "共{rows}行：新登记{new}，更正{corrected}，原已登记{known}，未导入{faulty}",
+)
+_REFUSED = Text(
+    "Rows: {rows}. {faulty} of them have errors, so nothing was imported",
+    "共{rows}行，其中{faulty}行有错误，因此一行也没有导入",
+)
+_TRIED = Text("Checked only, nothing was imported. ", "仅核对，没有导入。")
+
+
+def result_file(table: Table, lines: Iterable[Line], report: ImportReport, job: Job) -> bytes:
+    """Return a CSV file that spreadsheets open; `lines` are the rows of the table, as they were read."""
+    chinese = job.language is Language.ZH
+    faults: dict[int, list[RowFault]] = defaultdict(list)
+    for each in report.faults:
+        faults[each.row].append(each)
+    stream = io.StringIO()
+    write = csv.writer(stream, lineterminator="\r\n").writerow
+    write([_summary(report, len(faults), job, chinese=chinese)])
+    write([_READ_AS[chinese], "", *(_read_as(column, chinese=chinese) for column in table.columns)])
+    write([_NUMBER[chinese], _WRONG[chinese], *(cell(column.heading) for column in table.columns)])
+    for line in lines:
+        if line.number in faults:
+            wrong = ("；" if chinese else "; ").join(
+                row_fault(each.column, each.code, chinese=chinese) for each in faults[line.number]
+            )
+            write([line.number, wrong, *(_content(line, column) for column in table.columns)])
+    return (_MARK + stream.getvalue()).encode()
+
+
+def _summary(report: ImportReport, faulty: int, job: Job, *, chinese: bool) -> str:
+    said = _REFUSED if faulty and not job.skip_faulty else _DONE
+    counts = {name: getattr(report, name) for name in ("rows", "new", "corrected", "known")}
+    return (_TRIED[chinese] if job.dry_run else "") + said[chinese].format(faulty=faulty, **counts)
+
+
+def _read_as(column: Column, *, chinese: bool) -> str:
+    if column.name is None:
+        return _IGNORED[chinese]
+    return _QUOTED[chinese].format(COLUMNS[column.name][chinese])
+
+
+def _content(line: Line, column: Column) -> str:
+    """Return a cell as it stood there, and in an empty one what was read from a merged cell."""
+    found = _at(line.row, column.position)
+    if not found.text and column.name is not None:
+        found = line.cells.get(column.name, found)
+    if found.numeric and found.text.isdigit() and len(found.text) > _DIGITS:
+        # Its last digits are lost. As a plain text it would look like a number that is complete.
+        return f"{int(found.text):.{_DIGITS - 1}E}"
+    return cell(found.text)
+
+
+def _at(row: Sequence[Cell], position: int) -> Cell:
+    return row[position] if position < len(row) else Cell("")

@@ -1,0 +1,78 @@
+"""A workbook to begin with: an empty table with the headings of an import, and a sheet that explains them."""
+
+import csv
+import io
+from collections.abc import Sequence
+from importlib import resources
+from typing import TYPE_CHECKING
+
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from contracts.registry.queries.imports import GetImportSample
+from contracts.registry.views.imports import ImportSample
+from contracts.registry.views.people import ImportKind
+from services.registry.residents.imports.layouts import LAYOUTS
+
+# openpyxl takes 8 MB, and few processes ever write a workbook.
+if TYPE_CHECKING:
+    from openpyxl.worksheet.worksheet import Worksheet
+
+_TITLES = {ImportKind.PERSONS: "居民", ImportKind.UNITS: "房屋"}
+_EXPLAINED = ("列 Column", "怎样填写", "How to fill it in", "示例一 Example 1", "示例二 Example 2")
+_WIDTHS = (20, 46, 46, 24, 24)
+_WIDTH = 22
+# The format of a text: a spreadsheet drops the last digits of identity numbers in others.
+_TEXT = "@"
+
+
+def sample(kind: ImportKind) -> bytes:
+    """Return the workbook (.xlsx) of a kind of import.
+
+    The examples stand in columns on the second sheet, so that nobody imports them by mistake.
+    """
+    from openpyxl import Workbook  # noqa: PLC0415
+
+    book, stream = Workbook(), io.BytesIO()
+    table = book.worksheets[0]
+    table.title = _TITLES[kind]
+    rows = [row for row in _rows() if row["kind"] == kind]
+    headings = [LAYOUTS[kind].called(row["column"]) for row in rows]
+    _fill(table, [headings], [_WIDTH] * len(headings))
+    explained = [
+        [heading, row["zh"], row["en"], row["first"], row["second"]]
+        for heading, row in zip(headings, rows, strict=True)
+    ]
+    _fill(book.create_sheet("填写说明"), [_EXPLAINED, *explained], _WIDTHS)
+    book.save(stream)
+    return stream.getvalue()
+
+
+def _rows() -> list[dict[str, str]]:
+    text = resources.files("services.registry").joinpath("data", "import-samples.csv").read_text("utf-8")
+    return list(csv.DictReader(io.StringIO(text)))
+
+
+def _fill(sheet: "Worksheet", rows: Sequence[Sequence[str]], widths: Sequence[int]) -> None:
+    from openpyxl.styles import Alignment, Font  # noqa: PLC0415
+    from openpyxl.utils import get_column_letter  # noqa: PLC0415
+
+    for number, width in enumerate(widths, start=1):
+        column = sheet.column_dimensions[get_column_letter(number)]
+        column.width, column.number_format = width, _TEXT
+    for row in rows:
+        sheet.append(row)
+    for cells in sheet.iter_rows():
+        for cell in cells:
+            cell.number_format, cell.alignment = _TEXT, Alignment(wrap_text=True, vertical="top")
+    for cell in sheet[1]:
+        cell.font = Font(bold=True)
+    sheet.freeze_panes = "A2"
+
+
+def import_sample(_database: Database, _principal: Principal, query: GetImportSample) -> ImportSample:
+    """Return the workbook with which an import begins."""
+    return ImportSample(content=sample(query.kind))
+
+
+QUERIES = (answer(GetImportSample, import_sample),)

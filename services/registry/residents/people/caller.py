@@ -1,0 +1,44 @@
+"""A caller who is not on record. Pure."""
+
+from datetime import datetime
+from uuid import UUID
+
+import msgspec
+
+from chassis.refusal import Invalid
+from contracts.retention import period_of
+from services.registry.residents.people.person import LONGEST_NAME, is_phone, is_words
+from services.registry.tables.errors import Unreadable
+from services.registry.tables.values import name_of, phone_of
+
+KEPT_FOR = period_of("registry", "noted_caller")
+
+
+class Caller(msgspec.Struct, frozen=True, kw_only=True):
+    """Whom to call about a report."""
+
+    caller_id: UUID
+    phone: str
+    name: str | None
+    noted_by: str
+    expires_at: datetime
+
+
+def typed_phone(text: str, *, demo: bool) -> str:
+    """Return a phone number as digits, however it was typed. Raises: Invalid."""
+    try:
+        digits = phone_of(text)
+    except Unreadable as error:
+        raise Invalid(field="phone", reason=error.code) from error
+    if not is_phone(digits, demo=demo):
+        raise Invalid(field="phone", reason="not_a_phone")
+    return digits
+
+
+def noted(caller_id: UUID, *, phone: str, name: str | None, by: str, demo: bool, now: datetime) -> Caller:
+    """Return a new caller. Raises: Invalid for what is no phone, and no name."""
+    digits = typed_phone(phone, demo=demo)
+    given = None if name is None else name_of(name)
+    if given is not None and not is_words(given, LONGEST_NAME):
+        raise Invalid(field="name", reason="length")
+    return Caller(caller_id=caller_id, phone=digits, name=given, noted_by=by, expires_at=now + KEPT_FOR)

@@ -1,0 +1,72 @@
+"""Noting callers, telling whom the return visit calls, and forgetting them."""
+
+import structlog
+
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.processing.commands import CommandRoute, command
+from chassis.refusal import Forbidden
+from contracts.registry.commands.people import NoteCaller
+from contracts.registry.queries.people import RevealPerson
+from contracts.registry.views.people import CallerNoted, PersonRevealed, Revealable
+from contracts.vocabulary import Role
+from services.registry import metrics
+from services.registry.residents.people import caller_repository
+from services.registry.residents.people.caller import noted
+from services.registry.residents.people.caller_repository import Callers
+from services.registry.residents.people.errors import UnknownPerson
+from services.registry.residents.people.settings import person_settings
+
+log = structlog.get_logger()
+_KEPT = (Revealable.NAME, Revealable.PHONE)
+
+
+def note_caller(asked: NoteCaller, uow: UnitOfWork) -> CallerNoted:
+    """登记来电人. Raises: Forbidden, Invalid."""
+    if not uow.principal.has(Role.HOTLINE, Role.CLERK):
+        raise Forbidden
+    caller = noted(
+        asked.caller_id,
+        phone=asked.phone,
+        name=asked.name,
+        by=uow.principal.subject,
+        demo=person_settings().demo,
+        now=uow.now,
+    )
+    uow.store(Callers).put(caller.caller_id, caller)
+    return CallerNoted(caller=caller.caller_id, kept_until=caller.expires_at)
+
+
+def reveal(uow: UnitOfWork, asked: RevealPerson, reason: str) -> PersonRevealed:
+    """Return a caller's name and phone, and put on record who was told, and why.
+
+    Raises: Forbidden for others than a clerk or a dispatcher, UnknownPerson.
+    """
+    if not uow.principal.has(Role.CLERK, Role.DISPATCHER):
+        raise Forbidden
+    caller = uow.store(Callers).get(asked.person_id)
+    if caller is None or caller.expires_at <= uow.now:
+        raise UnknownPerson
+    fields = sorted({*asked.fields} & {*_KEPT})
+    caller_repository.note_reveal(
+        uow.connection,
+        caller_id=caller.caller_id,
+        revealed_to=uow.principal.subject,
+        fields=fields,
+        reason=reason,
+    )
+    uow.after_commit(metrics.REVEALS.inc)
+    return PersonRevealed(
+        person_id=caller.caller_id, **{str(field): getattr(caller, field) for field in fields}
+    )
+
+
+def forget_old_callers(database: Database) -> None:
+    """Delete the callers who have been kept long enough."""
+    with database.engine.begin() as connection:
+        number = caller_repository.drop_expired(connection)
+    if number:
+        log.info("callers.forgotten", callers=number)
+
+
+COMMANDS: tuple[CommandRoute, ...] = (command(NoteCaller, note_caller),)

@@ -1,0 +1,58 @@
+"""Callers who are not on record, in PostgreSQL. Name and phone are encrypted."""
+
+from collections.abc import Sequence
+from uuid import UUID
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import BYTEA, TIMESTAMP
+
+from services.registry.residents.people.caller import Caller
+from services.registry.residents.sealed_store import SealedStore
+from services.registry.tables.values import name_of
+
+metadata = sa.MetaData()
+
+callers = sa.Table(
+    "noted_caller",
+    metadata,
+    sa.Column("caller_id", sa.UUID, primary_key=True),
+    sa.Column("phone", BYTEA, nullable=False),
+    sa.Column("name", BYTEA),
+    sa.Column("noted_by", sa.Text, nullable=False),
+    sa.Column("expires_at", TIMESTAMP(timezone=True), nullable=False),
+)
+
+_DROP_EXPIRED = sa.text("DELETE FROM noted_caller WHERE expires_at <= cell_now()")
+_REVEAL = sa.text(
+    "INSERT INTO caller_reveal (caller_id, revealed_to, fields, reason) "
+    "VALUES (:caller_id, :revealed_to, :fields, :reason)"
+)
+
+
+class Callers(SealedStore[UUID, Caller], table=callers, upsert=True):
+    """Callers by id, encrypted in the database."""
+
+    sealed = ("phone", "name")
+
+
+def note_reveal(
+    connection: Connection, *, caller_id: UUID, revealed_to: str, fields: Sequence[str], reason: str
+) -> None:
+    """Record that a caller's data was shown to somebody."""
+    given = {"caller_id": caller_id, "revealed_to": revealed_to, "fields": list(fields), "reason": reason}
+    connection.execute(_REVEAL, given)
+
+
+def callers_with(connection: Connection, *, phone: str | None, name: str) -> tuple[UUID, ...]:
+    """Return the callers with a phone who gave this name or none. Phones have no index here."""
+    return tuple(
+        each.caller_id
+        for each in Callers.read(connection, "", {})
+        if each.phone == phone and each.name in (None, name_of(name))
+    )
+
+
+def drop_expired(connection: Connection) -> int:
+    """Delete those who have been kept long enough; return how many."""
+    return connection.execute(_DROP_EXPIRED).rowcount

@@ -1,0 +1,78 @@
+"""Putting right what was written down wrongly about a person. Pure."""
+
+from datetime import date, timedelta
+from typing import Any
+from uuid import UUID
+
+import msgspec
+
+from contracts.registry.commands.people import CorrectPerson
+from services.registry.residents.people import masking
+from services.registry.residents.people.person import Person, Residence
+
+_OF_PERSON = ("name", "birthday", "id_number", "phone", "address", "died_on")
+_OF_RESIDENCE = {"household": "household", "relation": "relation", "since": "valid_from"}
+_MASKS = {
+    "name": masking.name,
+    "id_number": masking.id_number,
+    "phone": masking.phone,
+    "address": masking.address,
+}
+
+Earlier = dict[str, str | None]
+
+
+class Correction(msgspec.Struct, frozen=True, kw_only=True):
+    """The values that a correction replaced, by whom and why."""
+
+    correction_id: UUID
+    person_id: UUID
+    corrected_by: str
+    reason: str
+    earlier: Earlier
+
+
+def corrected_person(person: Person, asked: CorrectPerson) -> Person:
+    """Return a person as they should have been written down."""
+    said = {name: getattr(asked, name) for name in _OF_PERSON if getattr(asked, name) is not None}
+    return msgspec.structs.replace(person, **said | dict.fromkeys(map(str, asked.remove)))
+
+
+def corrected_residence(
+    latest: Residence, asked: CorrectPerson, *, died: date | None, dies: date | None
+) -> Residence:
+    """Return the latest residence as it should have been written down.
+
+    It ends where somebody has died: on `dies`, by mistake written down as `died`.
+    """
+    said = {name: getattr(asked, given) for given, name in _OF_RESIDENCE.items()}
+    after = msgspec.structs.replace(latest, **{name: each for name, each in said.items() if each is not None})
+    return ended_by_death(after, latest, died=died, dies=dies)
+
+
+def ended_by_death(after: Residence, latest: Residence, *, died: date | None, dies: date | None) -> Residence:
+    """Return a corrected residence with the end that a corrected date of death gives it."""
+    had_ended_so = died is not None and latest.valid_to == _last_day(latest, died)
+    if died == dies or (latest.valid_to is not None and not had_ended_so):
+        return after
+    return msgspec.structs.replace(after, valid_to=None if dies is None else _last_day(after, dies))
+
+
+def replaced(before: Person | Residence, after: Person | Residence) -> Earlier:
+    """Return the values that differ, as they were before."""
+    names = _OF_PERSON if isinstance(before, Person) else _OF_RESIDENCE.values()
+    found = {name: getattr(before, name) for name in names if getattr(before, name) != getattr(after, name)}
+    return {name: None if value is None else str(value) for name, value in found.items()}
+
+
+def masked(field: str, value: str | None) -> str | None:
+    """Return an earlier value behind its mask; of a birthday the year."""
+    if value is None or field == "birthday":
+        return value and value[:4]
+    mask: Any = _MASKS.get(field, str)
+    return str(mask(value))
+
+
+def _last_day(residence: Residence, died_on: date) -> date:
+    """Return the first day on which somebody who died no longer lives there."""
+    return max(died_on, residence.valid_from + timedelta(days=1))

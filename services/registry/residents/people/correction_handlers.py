@@ -1,0 +1,124 @@
+"""Corrections of persons, and the record of what they replaced."""
+
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.principal import Principal
+from chassis.processing.commands import CommandRoute, command
+from chassis.processing.queries import answer
+from contracts.registry.commands.people import CorrectPerson
+from contracts.registry.queries.people import ListCorrections
+from contracts.registry.views.people import (
+    CorrectionPage,
+    CorrectionView,
+    EarlierValue,
+    PersonReceipt,
+    Relation,
+)
+from services.registry.accounts.sessions.handlers import save_person
+from services.registry.residents.people import reads, repository
+from services.registry.residents.people.authority import kept_community, sees
+from services.registry.residents.people.correction import (
+    Correction,
+    Earlier,
+    corrected_person,
+    corrected_residence,
+    masked,
+    replaced,
+)
+from services.registry.residents.people.errors import HeadKnown, MovedBefore, PersonKnown, UnknownPerson
+from services.registry.residents.people.handlers import check_household, today
+from services.registry.residents.people.person import Person, Residence, check, fit_reason
+from services.registry.residents.people.repository import Corrections, PersonStore
+from services.registry.residents.people.sealed import indexes
+from services.registry.residents.people.settings import person_settings
+
+MOST = 100
+
+
+def correct_person(message: CorrectPerson, uow: UnitOfWork) -> PersonReceipt:
+    """更正.
+
+    Raises: Forbidden, UnknownPerson, UnfitPerson, PersonKnown, UnknownHousehold, HeadKnown, MovedBefore.
+    """
+    community, reason = kept_community(uow.principal), fit_reason(message.reason)
+    before = uow.store(PersonStore).get(message.person_id)
+    if before is None or reads.community_of(uow.connection, message.person_id) != community:
+        raise UnknownPerson
+    person = corrected_person(before, message)
+    check(person, demo=person_settings().demo, today=today(uow))
+    _check_number(person, uow)
+    earlier, lives_in = replaced(before, person), None
+    residences = repository.residences_of(uow.connection, person.person_id)
+    if residences:
+        latest = corrected_residence(residences[0], message, died=before.died_on, dies=person.died_on)
+        if latest != residences[0]:
+            _check_residence(latest, residences[1:], person, community, uow)
+            repository.correct_residence(uow.connection, residences[0], latest)
+            earlier |= replaced(residences[0], latest)
+        lives_in = latest.household if latest.valid_to is None else None
+    save_person(person, uow)
+    _record(message, earlier, reason, uow)
+    return PersonReceipt(person_id=person.person_id, household=lives_in)
+
+
+def _check_number(person: Person, uow: UnitOfWork) -> None:
+    """Check that nobody else has the identity number. Raises: PersonKnown."""
+    holders = repository.holders(
+        uow.connection, indexes(person, person_settings().vault).get("id_number", ())
+    )
+    if set(holders.values()) - {person.person_id}:
+        raise PersonKnown("somebody else has this identity number", field="id_number")
+
+
+def _check_residence(
+    latest: Residence, earlier: list[Residence], person: Person, community: str, uow: UnitOfWork
+) -> None:
+    """Check a corrected residence. Raises: UnknownHousehold, MovedBefore, HeadKnown."""
+    check_household(uow, latest.household, community, latest.valid_from)
+    overlaps = bool(earlier) and latest.valid_from < (earlier[0].valid_to or latest.valid_from)
+    if (
+        overlaps
+        or latest.valid_from < person.birthday
+        or latest.valid_from >= (latest.valid_to or latest.valid_from.max)
+    ):
+        raise MovedBefore
+    heads = set(repository.heads(uow.connection, [latest.household]).values())
+    if latest.relation is Relation.HEAD and latest.valid_to is None and heads - {person.person_id}:
+        raise HeadKnown
+
+
+def _record(message: CorrectPerson, earlier: Earlier, reason: str, uow: UnitOfWork) -> None:
+    if earlier:
+        correction = Correction(
+            correction_id=message.command_id,
+            person_id=message.person_id,
+            corrected_by=uow.principal.subject,
+            reason=reason,
+            earlier=earlier,
+        )
+        uow.store(Corrections).append(correction)
+
+
+def list_corrections(database: Database, principal: Principal, query: ListCorrections) -> CorrectionPage:
+    """Return what was put right about a person. Raises: Forbidden, UnknownPerson."""
+    with database.reading() as connection:
+        if not sees(principal, reads.community_of(connection, query.person_id)):
+            raise UnknownPerson
+        found = repository.corrections_of(connection, query.person_id, limit=MOST)
+    return CorrectionPage(
+        items=tuple(
+            CorrectionView(
+                at=row.at,
+                corrected_by=row.corrected_by,
+                reason=row.reason,
+                earlier=tuple(
+                    EarlierValue(field=field, value=masked(field, value)) for field, value in earlier.items()
+                ),
+            )
+            for row, earlier in found
+        )
+    )
+
+
+COMMANDS: tuple[CommandRoute, ...] = (command(CorrectPerson, correct_person),)
+QUERIES = (answer(ListCorrections, list_corrections),)

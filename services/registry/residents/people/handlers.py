@@ -1,0 +1,133 @@
+"""Registering persons and moving them. No event is published about persons."""
+
+from datetime import date
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
+from chassis.processing.commands import CommandRoute, command
+from contracts.registry.commands.people import MovePerson, RegisterPerson
+from contracts.registry.views.people import PersonReceipt, Relation
+from contracts.registry.views.sessions import SignOutCause
+from services.registry.accounts.sessions.handlers import note_change, save_person
+from services.registry.residents.people import reads, repository
+from services.registry.residents.people.authority import kept_community
+from services.registry.residents.people.errors import (
+    HeadKnown,
+    MovedBefore,
+    PersonKnown,
+    UnknownHousehold,
+    UnknownPerson,
+)
+from services.registry.residents.people.identity import DoubtfulPerson, Known
+from services.registry.residents.people.person import Person, Residence, Resident, check, move, renewed
+from services.registry.residents.people.repository import EndedResidences, PersonStore, ResidenceStore
+from services.registry.residents.people.settings import person_settings
+
+
+def today(uow: UnitOfWork) -> date:
+    """Return today's date on the cell clock."""
+    return local_day(uow.now)
+
+
+def register_person(message: RegisterPerson, uow: UnitOfWork) -> PersonReceipt:
+    """登记居民, also of somebody who comes back and keeps their id.
+
+    Raises: Forbidden, UnfitPerson, UnknownHousehold, HeadKnown, PersonKnown, MovedBefore.
+    """
+    community = kept_community(uow.principal)
+    person = Person(
+        person_id=message.person_id,
+        name=message.name,
+        birthday=message.birthday,
+        id_number=message.id_number,
+        phone=message.phone,
+        address=message.address,
+    )
+    check(person, demo=person_settings().demo, today=today(uow))
+    check_household(uow, message.household, community, message.since)
+    _check_head(uow, message.household, message.relation)
+    known = _who(person, message.household, uow)
+    if known is not None:
+        person = renewed(known.person, person)
+        if known.latest is not None and message.since < (known.latest.valid_to or date.max):
+            raise MovedBefore
+    residence = Residence(
+        person_id=person.person_id,
+        household=message.household,
+        relation=message.relation,
+        valid_from=message.since,
+    )
+    save_person(person, uow)
+    uow.store(ResidenceStore).put(person.person_id, residence)
+    return PersonReceipt(person_id=person.person_id, household=residence.household)
+
+
+def _who(person: Person, household: str, uow: UnitOfWork) -> Known | None:
+    """Return somebody on record who lives nowhere here and is meant, or None for a new person.
+
+    Raises: PersonKnown.
+    """
+    try:
+        known = repository.register_of(uow.connection, [person], [household]).find(person, household)
+    except DoubtfulPerson as doubt:
+        raise PersonKnown("somebody like this is already on record", field=doubt.column) from doubt
+    if known is None and uow.store(PersonStore).get(person.person_id) is None:
+        return None
+    if known is None or known.household is not None or known.person.died_on is not None:
+        raise PersonKnown("this person is already on record")
+    return known
+
+
+def move_person(message: MovePerson, uow: UnitOfWork) -> PersonReceipt:
+    """搬家. Raises: Forbidden, UnknownPerson, UnknownHousehold, HeadKnown, MovedBefore."""
+    community = kept_community(uow.principal)
+    person = uow.store(PersonStore).get(message.person_id)
+    if person is None or reads.community_of(uow.connection, message.person_id) != community:
+        raise UnknownPerson
+    if person.died_on is not None:
+        raise MovedBefore("this person has died")
+    if message.household is not None:
+        check_household(uow, message.household, None, message.on)
+        _check_head(uow, message.household, message.relation)
+    resident = Resident(
+        person=person,
+        residence=uow.store(ResidenceStore).get(message.person_id),
+        left=repository.left_on(uow.connection, message.person_id),
+    )
+    for residence in move(
+        resident, to=message.household, relation=message.relation, on=message.on, today=today(uow)
+    ):
+        if residence.valid_to is None:
+            uow.store(ResidenceStore).put(message.person_id, residence)
+        else:
+            uow.store(EndedResidences).append(residence)
+    leaves = message.household is None and resident.residence is not None
+    note_change(message.person_id, uow, cause=SignOutCause.LEFT if leaves else None)
+    return PersonReceipt(person_id=message.person_id, household=message.household)
+
+
+def check_household(uow: UnitOfWork, code: str, community: str | None, on: date) -> None:
+    """Check that a household exists on a day, and in `community` if given."""
+    found = repository.households(uow.connection, [code]).get(code)
+    if found is None or not found.exists_on(on) or community not in (None, found.community):
+        raise UnknownHousehold(household=code)
+    if on > today(uow):
+        raise UnknownHousehold("a residence cannot begin in the future", household=code)
+
+
+def _check_head(uow: UnitOfWork, code: str, relation: Relation) -> None:
+    if relation is Relation.HEAD and repository.heads(uow.connection, [code]):
+        raise HeadKnown(household=code)
+
+
+COMMANDS: tuple[CommandRoute, ...] = (
+    command(RegisterPerson, register_person, loads=((PersonStore, lambda asked: asked.person_id),)),
+    command(
+        MovePerson,
+        move_person,
+        loads=(
+            (PersonStore, lambda asked: asked.person_id),
+            (ResidenceStore, lambda asked: asked.person_id),
+        ),
+    ),
+)

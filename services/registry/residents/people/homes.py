@@ -1,0 +1,80 @@
+"""Finding homes of a community by their address, in the words in which people write it."""
+
+import re
+import unicodedata
+
+import sqlalchemy as sa
+
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from chassis.refusal import Invalid, NotFound
+from contracts.registry.queries.people import FindHomes, ListHomes
+from contracts.registry.views.people import Homes, HomeView
+from services.registry.residents.people.authority import kept_community, sees
+from services.registry.residents.people.reads import community_of_place
+
+MOST_FOUND, MOST_WITHIN = 50, 1_000
+_PARTS = re.compile(r"[0-9]+|[^\W\d_]+")
+_BUILDING = "(号楼|栋|幢|座)"
+_IS_BUILDING = re.compile(_BUILDING)
+# `101室`: what people add to the number of a flat.
+_AFTER_A_NUMBER = frozenset({"室", "户", "号"})
+_HOMES = sa.text("""
+WITH RECURSIVE below AS (
+    SELECT code FROM place WHERE code = :place
+    UNION ALL SELECT p.code FROM place p JOIN below ON p.parent = below.code
+)
+SELECT p.code, p.tier, p.name_zh, p.name_en,
+       CASE WHEN p.tier = 'household' THEN
+           (SELECT count(*) FROM residence r WHERE r.household = p.code AND r.valid_to IS NULL)
+       END AS residents
+FROM place p JOIN below USING (code)
+WHERE p.tier IN ('building', 'doorway', 'household')
+  AND (p.valid_to IS NULL OR (cell_now() AT TIME ZONE 'Asia/Shanghai')::date < p.valid_to)
+  AND (p.name_zh ~* :like OR p.name_en ~* :like)
+ORDER BY array_position(ARRAY['building', 'doorway', 'household'], p.tier), p.code LIMIT :limit
+""")
+
+
+def find_homes(database: Database, principal: Principal, query: FindHomes) -> Homes:
+    """Return the homes of the caller's community with an address. Raises: Forbidden, Invalid."""
+    return _homes(database, kept_community(principal), pattern_of(query.address), limit=MOST_FOUND)
+
+
+def list_homes(database: Database, principal: Principal, query: ListHomes) -> Homes:
+    """Return a home and those within it. Raises: Forbidden, NotFound."""
+    with database.reading() as connection:
+        community = community_of_place(connection, query.place)
+    if not sees(principal, community) or community is None:
+        raise NotFound
+    return _homes(database, query.place, "", limit=MOST_WITHIN)
+
+
+def pattern_of(address: str) -> str:
+    """Return a regular expression for an address: its words and its whole numbers, in this order.
+
+    `四矿1-2-101`, `1号楼101` and `1栋2单元101室` all match `四矿小区1号楼2单元101`. Raises: Invalid.
+    """
+    parts = _PARTS.findall(unicodedata.normalize("NFKC", address))
+    if len(parts) > 1 and parts[-1] in _AFTER_A_NUMBER:
+        parts.pop()
+    if not parts:
+        raise Invalid("a word or a number", field="address")
+    return ".*".join(_part(each) for each in parts)
+
+
+def _part(part: str) -> str:
+    if part.isdecimal():
+        return f"(?<![0-9]){part}(?![0-9])"
+    return _IS_BUILDING.sub(lambda _: _BUILDING, part)
+
+
+def _homes(database: Database, place: str, like: str, *, limit: int) -> Homes:
+    given = {"place": place, "like": like, "limit": limit + 1}
+    with database.reading() as connection:
+        rows = connection.execute(_HOMES, given).mappings().all()
+    return Homes(items=tuple(HomeView(**row) for row in rows[:limit]), more=len(rows) > limit)
+
+
+QUERIES = (answer(FindHomes, find_homes), answer(ListHomes, list_homes))

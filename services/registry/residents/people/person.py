@@ -1,0 +1,139 @@
+"""Persons and where they live. Pure."""
+
+import re
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID
+
+import msgspec
+
+from contracts.registry.views.people import Relation
+from services.registry.residents.people import id_number as numbers
+from services.registry.residents.people.errors import MovedBefore, ReasonMissing, UnfitPerson
+
+LONGEST_NAME, LONGEST_ADDRESS = 64, 200
+SHORTEST_REASON, LONGEST_REASON = 5, 200
+# A mobile number, or a landline number with its area code; digits only.
+_PHONE = re.compile(r"1[3-9][0-9]{9}|0[0-9]{9,11}")
+# An unassigned prefix for demo cells.
+_DEMO_PHONE = re.compile(r"120[0-9]{8}")
+
+
+class Person(msgspec.Struct, frozen=True, kw_only=True):
+    """A person. `person_id` is also the id of their account."""
+
+    person_id: UUID
+    name: str
+    birthday: date
+    id_number: str | None = None
+    phone: str | None = None
+    address: str | None = None
+    died_on: date | None = None
+
+
+class Residence(msgspec.Struct, frozen=True, kw_only=True):
+    """Where a person lives, from `valid_from` up to, not including, `valid_to`; `household` is a place."""
+
+    person_id: UUID
+    household: str
+    relation: Relation
+    valid_from: date
+    valid_to: date | None = None
+
+
+class Resident(msgspec.Struct, frozen=True, kw_only=True):
+    """A person and their present residence, if any.
+
+    `left` is the last day on which one of their residences ended.
+    """
+
+    person: Person
+    residence: Residence | None = None
+    left: date | None = None
+
+
+class Household(NamedTuple):
+    """A household 户 as a place, and its community."""
+
+    code: str
+    valid_from: date
+    valid_to: date | None
+    community: str
+
+    def exists_on(self, day: date) -> bool:
+        """Return whether it exists on `day`."""
+        return self.valid_from <= day and (self.valid_to is None or day < self.valid_to)
+
+
+def renewed(person: Person, said: Person) -> Person:
+    """Return a person on record with what is said of them now; what is left out stays."""
+    said_now = {name: value for name, value in msgspec.structs.asdict(said).items() if value is not None}
+    return msgspec.structs.replace(person, **said_now | {"person_id": person.person_id})
+
+
+def check(person: Person, *, demo: bool, today: date) -> None:
+    """Check a person's data. Raises: UnfitPerson."""
+    if faults := faults_of(person, demo=demo, today=today):
+        raise UnfitPerson(faults)
+
+
+def faults_of(person: Person, *, demo: bool, today: date) -> dict[str, str]:
+    """Return a code word for each invalid field, for clients to translate."""
+    number = person.id_number
+    found = {
+        "name": None if is_words(person.name, LONGEST_NAME) else "length",
+        "birthday": _birthday_fault(person, today=today),
+        "died_on": _death_fault(person, today=today),
+        "id_number": None if number is None else numbers.fault_of(number, demo=demo, today=today),
+        "phone": None if person.phone is None or is_phone(person.phone, demo=demo) else "not_a_phone",
+        "address": None if person.address is None or is_words(person.address, LONGEST_ADDRESS) else "length",
+    }
+    return {field: fault for field, fault in found.items() if fault is not None}
+
+
+def _death_fault(person: Person, *, today: date) -> str | None:
+    is_possible = person.died_on is None or person.birthday <= person.died_on <= today
+    return None if is_possible else "out_of_range"
+
+
+def _birthday_fault(person: Person, *, today: date) -> str | None:
+    if not date(1880, 1, 1) <= person.birthday <= today:
+        return "out_of_range"
+    number = person.id_number
+    if number is None or numbers.fault_of(number, demo=True, today=today) is not None:
+        return None
+    return None if numbers.birthday_of(number) == person.birthday else "differs_from_id_number"
+
+
+def move(resident: Resident, *, to: str | None, relation: Relation, on: date, today: date) -> list[Residence]:
+    """搬家: return the residence that ends and the one that begins, as far as there are any.
+
+    `to` is None for a person who leaves the district. Raises: MovedBefore.
+    """
+    before = resident.residence
+    back_before = resident.left is not None and on < resident.left
+    if on > today or back_before or (before is not None and on <= before.valid_from):
+        raise MovedBefore
+    ended = [] if before is None else [msgspec.structs.replace(before, valid_to=on)]
+    if to is None:
+        return ended
+    person_id = resident.person.person_id
+    return [*ended, Residence(person_id=person_id, household=to, relation=relation, valid_from=on)]
+
+
+def is_phone(text: str, *, demo: bool) -> bool:
+    """Return whether `text` is a valid phone number, or an invented one if `demo`."""
+    return _PHONE.fullmatch(text) is not None or (demo and _DEMO_PHONE.fullmatch(text) is not None)
+
+
+def is_words(text: str, longest: int) -> bool:
+    """Return whether `text` is a printable line of limited length without surrounding blanks."""
+    return 1 <= len(text) <= longest and text == text.strip() and text.isprintable()
+
+
+def fit_reason(text: str) -> str:
+    """Return the reason for seeing personal data. Raises: ReasonMissing."""
+    reason = text.strip()
+    if len(reason) < SHORTEST_REASON or not is_words(reason, LONGEST_REASON):
+        raise ReasonMissing
+    return reason

@@ -1,0 +1,25 @@
+"""Changes of the register, and which of them sign a person out. Pure."""
+
+from uuid import UUID
+
+import msgspec
+
+from contracts.registry.views.sessions import SignOutCause
+from services.registry.residents.people.person import Person
+
+
+class RegisterChange(msgspec.Struct, frozen=True):
+    """A change of what is on record of a person. With a `cause` it signs them out."""
+
+    person_id: UUID
+    cause: SignOutCause | None = None
+    changed_by: str = ""
+
+
+def cause_of(before: Person, after: Person) -> SignOutCause | None:
+    """Return why a correction signs somebody out, None if it does not."""
+    if before.died_on is None and after.died_on is not None:
+        return SignOutCause.DIED
+    if before.phone is not None and after.phone != before.phone:
+        return SignOutCause.PHONE_CHANGED
+    return None

@@ -1,0 +1,216 @@
+"""Persons, residences and the record of disclosures in PostgreSQL."""
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from datetime import date
+from typing import Any, ClassVar
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.crypto.sealing import Spot
+from chassis.data import bulk
+from chassis.data.store import Change, Journal, Store
+from chassis.data.table_store import TableJournal, TableStore
+from chassis.yielding import considerately
+from services.registry.residents.people.correction import Correction, Earlier
+from services.registry.residents.people.identity import Known, Register
+from services.registry.residents.people.models import corrections, persons, residences
+from services.registry.residents.people.person import Household, Person, Residence
+from services.registry.residents.people.sealed import indexes, person_of, row_of
+from services.registry.residents.people.settings import person_settings
+
+_LIVING = sa.text(
+    "SELECT person_id, household, relation, valid_from, valid_to FROM residence "
+    "WHERE person_id = ANY(:ids) AND valid_to IS NULL ORDER BY person_id FOR UPDATE"
+)
+_HOLDERS = sa.text("SELECT id_number_index, person_id FROM person WHERE id_number_index = ANY(:indexes)")
+# Each part of the union has an index of its own.
+_KNOWN_BY = sa.text("""
+SELECT p.person_id, p.name, p.birthday, p.id_number, p.phone, p.address, p.died_on,
+    r.household, r.relation, r.valid_from, r.valid_to,
+    ARRAY(SELECT household FROM residence WHERE person_id = p.person_id) AS homes
+FROM person p LEFT JOIN LATERAL (
+    SELECT * FROM residence WHERE person_id = p.person_id ORDER BY valid_from DESC LIMIT 1
+) r ON true
+WHERE p.person_id IN (
+    SELECT person_id FROM person WHERE id_number_index = ANY(:indexes)
+    UNION SELECT person_id FROM person WHERE phone_index = ANY(:indexes)
+    UNION SELECT person_id FROM residence WHERE household = ANY(:households)
+)
+""")
+_HEADS = sa.text(
+    "SELECT household, person_id FROM residence "
+    "WHERE household = ANY(:households) AND relation = 'head' AND valid_to IS NULL"
+)
+_HOUSEHOLDS = sa.text(
+    "SELECT code, valid_from, valid_to, place_above(code, 'community') AS community FROM place "
+    "WHERE code = ANY(:codes) AND tier = 'household'"
+)
+_LEFT = sa.text("SELECT max(valid_to) FROM residence WHERE person_id = :person_id")
+_KNOWN = sa.text("SELECT count(*) FROM person WHERE person_id = ANY(:ids)")
+_REVEAL = sa.text(
+    "INSERT INTO reveal (person_id, revealed_to, fields, reason, confidential) "
+    "VALUES (:person_id, :revealed_to, :fields, :reason, :confidential)"
+)
+_END = "ON CONFLICT (person_id, valid_from) DO UPDATE SET valid_to = EXCLUDED.valid_to"
+
+
+_RESIDENCES = sa.text(
+    "SELECT person_id, household, relation, valid_from, valid_to FROM residence "
+    "WHERE person_id = :person_id ORDER BY valid_from DESC FOR UPDATE"
+)
+_CORRECT_RESIDENCE = sa.text(
+    "UPDATE residence SET household = :household, relation = :relation, valid_from = :valid_from, "
+    "valid_to = :valid_to WHERE person_id = :person_id AND valid_from = :before"
+)
+_CORRECTIONS = sa.text(
+    "SELECT correction_id, at, corrected_by, reason, earlier FROM person_correction "
+    "WHERE person_id = :person_id ORDER BY at DESC, correction_id LIMIT :limit"
+)
+_EARLIER = Spot(corrections.name, UUID(int=0), "earlier")
+
+
+class Corrections(TableJournal[Correction], table=corrections):
+    """Corrections of persons, with what they replaced encrypted."""
+
+    flush_order: ClassVar[int] = 7
+
+    @classmethod
+    def to_row(cls, value: Correction) -> dict[str, Any]:
+        """Encrypt the earlier values."""
+        text = msgspec.json.encode(value.earlier).decode()
+        sealed = person_settings().vault.seal(text, _EARLIER._replace(row=value.correction_id))
+        return super().to_row(value) | {"earlier": sealed}
+
+
+class PersonStore(TableStore[UUID, Person], table=persons, lock="UPDATE", upsert=True):
+    """Persons by id, encrypted in the database."""
+
+    flush_order: ClassVar[int] = 4
+
+    @classmethod
+    def from_row(cls, row: Mapping[str, Any]) -> Person:
+        """Decrypt a person. Raises: UnsealableError."""
+        return person_of(row, person_settings().vault)
+
+    @classmethod
+    def to_row(cls, value: Person) -> dict[str, Any]:
+        """Encrypt a person."""
+        return row_of(value, person_settings().vault)
+
+
+class ResidenceStore(Store[UUID, Residence]):
+    """Present residences by person."""
+
+    flush_order: ClassVar[int] = 6
+
+    def load_many(self, keys: list[UUID]) -> dict[UUID, Residence]:
+        """Read and lock the residences that have not ended."""
+        rows = self.connection.execute(_LIVING, {"ids": keys}).mappings()
+        return {row["person_id"]: msgspec.convert(row, Residence) for row in rows}
+
+    def save_many(self, changes: list[Change[UUID, Residence]]) -> None:
+        """Write residences, after those that have ended."""
+        _write(self.connection, [change.new for change in changes])
+
+
+class EndedResidences(Journal[Residence]):
+    """Residences that end."""
+
+    flush_order: ClassVar[int] = 5
+
+    def write_many(self, rows: list[Residence]) -> None:
+        """Store their last days."""
+        _write(self.connection, rows)
+
+
+def _write(connection: Connection, values: Sequence[Residence]) -> None:
+    rows = [msgspec.structs.asdict(value) for value in values]
+    bulk.insert(connection, residences, rows, on_conflict=_END)
+
+
+def households(connection: Connection, codes: Collection[str]) -> dict[str, Household]:
+    """Return the households with these codes."""
+    rows = connection.execute(_HOUSEHOLDS, {"codes": [code for code in codes if "\0" not in code]})
+    return {row.code: Household(*row) for row in rows}
+
+
+def holders(connection: Connection, numbers: Collection[bytes]) -> dict[bytes, UUID]:
+    """Return the persons with these identity numbers."""
+    rows = connection.execute(_HOLDERS, {"indexes": list(numbers)})
+    return {bytes(index): person_id for index, person_id in rows}
+
+
+def register_of(connection: Connection, persons: Iterable[Person], households: Collection[str]) -> Register:
+    """Return who is on record of these households, or under the numbers and phones of these persons."""
+    vault = person_settings().vault
+    found = {
+        index
+        for person in considerately(persons)
+        for each in indexes(person, vault).values()
+        for index in each
+    }
+    given = {"indexes": list(found), "households": [code for code in households if "\0" not in code]}
+    rows = connection.execute(_KNOWN_BY, given).mappings()
+    return Register(_known(row) for row in considerately(rows))
+
+
+def _known(row: sa.RowMapping) -> Known:
+    person = person_of(row, person_settings().vault)
+    latest = None if row["household"] is None else msgspec.convert(dict(row), Residence)
+    return Known(person, latest, frozenset(row["homes"]))
+
+
+def heads(connection: Connection, codes: Collection[str]) -> dict[str, UUID]:
+    """Return the heads of these households."""
+    return {row[0]: row[1] for row in connection.execute(_HEADS, {"households": list(codes)})}
+
+
+def residences_of(connection: Connection, person_id: UUID) -> list[Residence]:
+    """Return and lock all residences of a person, newest first."""
+    rows = connection.execute(_RESIDENCES, {"person_id": person_id}).mappings()
+    return [msgspec.convert(dict(row), Residence) for row in rows]
+
+
+def correct_residence(connection: Connection, before: Residence, after: Residence) -> None:
+    """Write a residence as it should have been."""
+    connection.execute(_CORRECT_RESIDENCE, msgspec.structs.asdict(after) | {"before": before.valid_from})
+
+
+def corrections_of(
+    connection: Connection, person_id: UUID, *, limit: int
+) -> list[tuple[sa.Row[Any], Earlier]]:
+    """Return the corrections of a person with what they replaced, newest first."""
+    found = []
+    for row in connection.execute(_CORRECTIONS, {"person_id": person_id, "limit": limit}):
+        text = person_settings().vault.open(bytes(row.earlier), _EARLIER._replace(row=row.correction_id))
+        found.append((row, msgspec.json.decode(text, type=Earlier)))
+    return found
+
+
+def left_on(connection: Connection, person_id: UUID) -> date | None:
+    """Return when a person last moved out, or None."""
+    found: date | None = connection.execute(_LEFT, {"person_id": person_id}).scalar_one()
+    return found
+
+
+def are_known(connection: Connection, person_ids: Collection[UUID]) -> bool:
+    """Return whether all of these persons are on record."""
+    found = connection.execute(_KNOWN, {"ids": list(person_ids)}).scalar_one()
+    return int(found) == len(person_ids)
+
+
+def note_reveal(
+    connection: Connection,
+    *,
+    person_id: UUID,
+    revealed_to: str,
+    fields: Sequence[str],
+    reason: str,
+    confidential: bool = False,
+) -> None:
+    """Record that personal data was shown to somebody, perhaps for a `confidential` report."""
+    given = {"person_id": person_id, "revealed_to": revealed_to, "fields": list(fields), "reason": reason}
+    connection.execute(_REVEAL, given | {"confidential": confidential or None})

@@ -1,0 +1,51 @@
+"""Encrypts and decrypts the columns that identify a person."""
+
+from typing import Any
+from uuid import UUID
+
+from chassis.crypto.sealing import Spot, Vault
+from services.registry.residents.people.person import Person
+
+TABLE = "person"
+SEALED = ("name", "id_number", "phone", "address")
+FOUND = ("id_number", "phone")
+
+
+def row_of(person: Person, vault: Vault) -> dict[str, Any]:
+    """Convert a person to an encrypted row."""
+    row: dict[str, Any] = {
+        "person_id": person.person_id,
+        "birthday": person.birthday,
+        "died_on": person.died_on,
+    }
+    for column in SEALED:
+        text = getattr(person, column)
+        row[column] = None if text is None else vault.seal(text, Spot(TABLE, person.person_id, column))
+    for column in FOUND:
+        text = getattr(person, column)
+        row[f"{column}_index"] = None if text is None else vault.person_index(text, column=column)
+    return row
+
+
+def person_of(row: Any, vault: Vault) -> Person:
+    """Convert an encrypted row to a person. Raises: UnsealableError."""
+    return Person(
+        person_id=row["person_id"],
+        birthday=row["birthday"],
+        died_on=row["died_on"],
+        **{column: opened(row[column], row["person_id"], column, vault) for column in SEALED},
+    )
+
+
+def opened(sealed: bytes | None, person_id: UUID, column: str, vault: Vault) -> Any:
+    """Decrypt one column. Raises: UnsealableError."""
+    return None if sealed is None else vault.open(bytes(sealed), Spot(TABLE, person_id, column))
+
+
+def indexes(person: Person, vault: Vault) -> dict[str, tuple[bytes, ...]]:
+    """Return the keyed hashes to find a person by, per column."""
+    return {
+        column: vault.person_indexes(text, column=column)
+        for column in FOUND
+        if (text := getattr(person, column)) is not None
+    }

@@ -1,0 +1,68 @@
+"""Finding persons of a community by what is known of them."""
+
+from collections.abc import Iterable, Iterator
+from uuid import UUID
+
+from sqlalchemy import Connection
+
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from chassis.refusal import Invalid
+from contracts.registry.queries.people import FindPersons
+from contracts.registry.views.people import PersonPage
+from services.registry.residents.people import reads
+from services.registry.residents.people.authority import kept_community
+from services.registry.residents.people.queries import view_of
+from services.registry.residents.people.sealed import opened
+from services.registry.residents.people.settings import person_settings
+from services.registry.tables.errors import Unreadable
+from services.registry.tables.values import id_number_of, name_of, phone_of
+
+MOST = 50
+_SHORTEST_NAME = 2
+
+
+def find_persons(database: Database, principal: Principal, query: FindPersons) -> PersonPage:
+    """Return the persons with a name, a phone or an identity number. Raises: Forbidden, Invalid."""
+    community = kept_community(principal)
+    given = {name: text for name in ("name", "phone", "id_number") if (text := getattr(query, name))}
+    if len(given) != 1:
+        raise Invalid("a name, a phone or an identity number", field="name")
+    ((column, text),) = given.items()
+    with database.reading() as connection:
+        found = (
+            _named(connection, community, text) if column == "name" else _numbered(connection, column, text)
+        )
+        rows = [reads.person(connection, each) for each in _of_community(connection, found, community)]
+    return PersonPage(items=tuple(view_of(row) for row in rows if row is not None), next_cursor=None)
+
+
+def _numbered(connection: Connection, column: str, text: str) -> Iterable[UUID]:
+    try:
+        number = phone_of(text) if column == "phone" else id_number_of(text)
+    except Unreadable as error:
+        raise Invalid("one number", field=column) from error
+    return reads.with_number(connection, person_settings().vault.person_indexes(number, column=column))
+
+
+def _named(connection: Connection, community: str, text: str) -> Iterator[UUID]:
+    """Yield who has a part in their name. Names have no index, so those of the community are decrypted."""
+    wanted, vault = name_of(text), person_settings().vault
+    if len(wanted) < _SHORTEST_NAME:
+        raise Invalid(f"at least {_SHORTEST_NAME} characters", field="name")
+    for person_id, sealed in reads.names(connection, community):
+        if wanted in name_of(opened(sealed, person_id, "name", vault)):
+            yield person_id
+
+
+def _of_community(connection: Connection, found: Iterable[UUID], community: str) -> list[UUID]:
+    """Return the first fifty who still belong to the community."""
+    own: list[UUID] = []
+    for person_id in found:
+        if len(own) < MOST and reads.community_of(connection, person_id) == community:
+            own.append(person_id)
+    return own
+
+
+QUERIES = (answer(FindPersons, find_persons),)

@@ -1,0 +1,44 @@
+"""Answers requests for rolls, in chunks."""
+
+from uuid import uuid4
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.processing.events import EventRoute, on
+from contracts.governance.events import RollRequested
+from contracts.vocabulary import RollKind
+from services.registry import metrics
+from services.registry.residents.roll import repository
+from services.registry.residents.roll.repository import Electors, Listed, Listings, OnRoll, RollStore
+from services.registry.residents.roll.roll import Line, adults, chunked, households, owners, summed
+
+
+def roll_requested(event: RollRequested, uow: UnitOfWork) -> None:
+    """名册: publish the roll as it is on record now. Later moves do not change it."""
+    rolls = uow.store(RollStore)
+    if rolls.get(event.roll_id) is not None:
+        return
+    lines = _lines(event, uow)
+    entries = [line.entry for line in lines]
+    roll = summed(event, entries, now=uow.now)
+    rolls.put(roll.roll_id, roll)
+    for person_id in {elector for entry in entries for elector in entry.electors}:
+        uow.store(Electors).append(OnRoll(person_id, roll.roll_id))
+    for line in lines:
+        uow.store(Listings).append(Listed.of(roll.roll_id, line))
+    subject = str(roll.roll_id)
+    for chunk in chunked(roll, entries):
+        uow.outbox.event(chunk, subject=subject, sequence=chunk.chunk, ordering_key=subject)
+    uow.after_commit(metrics.ROLLS.labels(event.kind.value).inc)
+
+
+def _lines(event: RollRequested, uow: UnitOfWork) -> list[Line]:
+    # The ids are random: ids derived from a person or a time would reveal who is behind an entry.
+    if event.kind is RollKind.OWNERS:
+        return owners(repository.shares(uow.connection, event.place, as_of=event.as_of), uuid4)
+    found = repository.adults(uow.connection, event.place, as_of=event.as_of)
+    return adults(found, uuid4) if event.kind is RollKind.ADULTS else households(found, uuid4)
+
+
+EVENTS: tuple[EventRoute, ...] = (
+    on(RollRequested, roll_requested, loads=((RollStore, lambda event: event.roll_id),)),
+)

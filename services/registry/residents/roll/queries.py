@@ -1,0 +1,106 @@
+"""Answers who is on a roll, and what changed since the last one of its place."""
+
+from uuid import UUID
+
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from chassis.refusal import Invalid, MalformedCursor, NotFound
+from contracts.registry.queries.people import ListRollChanges, ListRollEntries
+from contracts.registry.views.people import RollChange, RollChanges, RollEntryPage, RollEntryView
+from contracts.vocabulary import Role, RollKind
+from services.registry.places.organisation.place import is_code
+from services.registry.residents.people import masking, reads
+from services.registry.residents.people.authority import sees
+from services.registry.residents.roll import repository
+from services.registry.residents.roll.changes import reason_of
+
+MOST, MOST_ENTRIES = 500, 100
+_FIRST = ("", UUID(int=0))
+# In the place of the name of a person whose data was deleted.
+DELETED = "—"
+_STAFF = (Role.COMMITTEE, Role.CLERK, Role.DISPATCHER, Role.INSPECTOR)
+
+
+def roll_changes(database: Database, principal: Principal, query: ListRollChanges) -> RollChanges:
+    """Return who joined and who left since the last roll, and why. Raises: Forbidden, NotFound."""
+    with database.reading() as connection:
+        pair = repository.compared(connection, query.roll_id)
+        if pair is None or not _sees(principal, reads.community_of_place(connection, pair.place)):
+            raise NotFound
+        if pair.before is None or pair.as_of is None or pair.made_on is None:
+            return RollChanges(before=None, joined=0, left=0, items=())
+        found = repository.changed_electors(connection, query.roll_id, pair.before)
+    items = tuple(
+        RollChange(
+            person_id=each.person_id,
+            name=masking.name(each.name),
+            joined=each.joined,
+            reason=reason_of(each, pair.as_of, made_on=pair.made_on, owners=pair.kind == RollKind.OWNERS),
+        )
+        for each in found[:MOST]
+    )
+    joined = sum(each.joined for each in found)
+    return RollChanges(before=pair.before, joined=joined, left=len(found) - joined, items=items)
+
+
+def roll_entries(database: Database, principal: Principal, query: ListRollEntries) -> RollEntryPage:
+    """Return a page of a roll: to electors what is theirs, to staff everything.
+
+    Raises: NotFound, Invalid, MalformedCursor.
+    """
+    if not 1 <= query.limit <= MOST_ENTRIES:
+        raise Invalid(f"1 to {MOST_ENTRIES}", field="limit")
+    after = _FIRST if query.cursor is None else _after(query.cursor)
+    with database.reading() as connection:
+        place = repository.place_of(connection, query.roll_id)
+        if place is None:
+            raise NotFound
+        community = reads.community_of_place(connection, place)
+        found = repository.listed(
+            connection,
+            query.roll_id,
+            elector=None if _keeps(principal, community) else UUID(principal.subject),
+            place=query.place,
+            after=after,
+            limit=query.limit + 1,
+        )
+        names = repository.names(connection, found)
+    items = tuple(_view(each, names) for each in found[: query.limit])
+    last = found[query.limit - 1] if len(found) > query.limit else None
+    return RollEntryPage(
+        items=items, next_cursor=None if last is None else f"{last.places[0]}~{last.entitlement_id}"
+    )
+
+
+def _keeps(principal: Principal, community: str | None) -> bool:
+    return principal.has(*_STAFF) and _sees(principal, community)
+
+
+def _sees(principal: Principal, community: str | None) -> bool:
+    """Return whether somebody sees the rolls of a community, as its heir does too. Raises: Forbidden."""
+    return sees(principal, community) or community in principal.communities
+
+
+def _after(cursor: str) -> tuple[str, UUID]:
+    place, _, entitlement = cursor.partition("~")
+    try:
+        after = (place, UUID(entitlement))
+    except ValueError as error:
+        raise MalformedCursor from error
+    if not is_code(place):
+        raise MalformedCursor
+    return after
+
+
+def _view(entry: repository.Listed, names: dict[UUID, str]) -> RollEntryView:
+    return RollEntryView(
+        entitlement_id=entry.entitlement_id,
+        places=entry.places,
+        electors=tuple(names.get(each, DELETED) for each in entry.electors),
+        organisations=tuple(names[each] for each in entry.organisations),
+        area_hundredths_m2=entry.area_hundredths_m2,
+    )
+
+
+QUERIES = (answer(ListRollChanges, roll_changes), answer(ListRollEntries, roll_entries))

@@ -1,0 +1,226 @@
+"""The persons and owners of a roll, read in a single statement, and the rolls that were answered."""
+
+from collections.abc import Iterable
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import ARRAY, TIMESTAMP
+
+from chassis.data.table_store import TableJournal, TableStore
+from services.registry.residents.people import masking
+from services.registry.residents.people.sealed import opened
+from services.registry.residents.people.settings import person_settings
+from services.registry.residents.roll.changes import Elector
+from services.registry.residents.roll.roll import Adult, Line, Roll, Share
+
+metadata = sa.MetaData()
+
+# Without their entries, which are in the published events.
+rolls = sa.Table(
+    "roll",
+    metadata,
+    sa.Column("roll_id", sa.UUID, primary_key=True),
+    sa.Column("vote_id", sa.UUID, nullable=False),
+    sa.Column("place", sa.Text, nullable=False),
+    sa.Column("kind", sa.Text, nullable=False),
+    sa.Column("as_of", sa.Date, nullable=False),
+    sa.Column("count", sa.Integer, nullable=False),
+    sa.Column("area_hundredths_m2", sa.BigInteger, nullable=False),
+    sa.Column("root", sa.Text, nullable=False),
+    sa.Column("answered_at", TIMESTAMP(timezone=True), nullable=False),
+)
+
+electors = sa.Table(
+    "roll_elector",
+    metadata,
+    sa.Column("person_id", sa.UUID, primary_key=True),
+    sa.Column("roll_id", sa.UUID, primary_key=True),
+)
+
+listings = sa.Table(
+    "roll_listing",
+    metadata,
+    sa.Column("roll_id", sa.UUID, primary_key=True),
+    sa.Column("entitlement_id", sa.UUID, primary_key=True),
+    sa.Column("places", ARRAY(sa.Text), nullable=False),
+    sa.Column("electors", ARRAY(sa.UUID), nullable=False),
+    sa.Column("organisations", ARRAY(sa.UUID), nullable=False),
+    sa.Column("area_hundredths_m2", sa.BigInteger, nullable=False),
+)
+
+_COMPARED = sa.text("""
+SELECT r.place, r.kind, b.roll_id, b.as_of, (b.answered_at AT TIME ZONE 'Asia/Shanghai')::date
+FROM roll r LEFT JOIN LATERAL (
+    SELECT roll_id, as_of, answered_at FROM roll
+    WHERE place = r.place AND kind = r.kind AND answered_at < r.answered_at
+    AND EXISTS (SELECT FROM roll_elector e WHERE e.roll_id = roll.roll_id)
+    ORDER BY answered_at DESC LIMIT 1
+) b ON true WHERE r.roll_id = :roll_id
+""")
+_CHANGED = sa.text("""
+SELECT p.person_id, p.name, p.birthday, p.died_on, r.valid_from, r.valid_to, min(e.roll_id::text) = :roll_id
+FROM roll_elector e JOIN person p USING (person_id) LEFT JOIN LATERAL (
+    SELECT valid_from, valid_to FROM residence
+    WHERE person_id = p.person_id ORDER BY valid_from DESC LIMIT 1
+) r ON true
+WHERE e.roll_id = ANY(:roll_ids)
+GROUP BY p.person_id, r.valid_from, r.valid_to HAVING count(*) = 1
+ORDER BY 7 DESC, p.birthday DESC, p.person_id
+""")
+_BELOW = """
+WITH RECURSIVE below AS (
+    SELECT code FROM place WHERE code = :place AND tier IN ('community', 'grid')
+    UNION ALL SELECT p.code FROM place p JOIN below ON p.parent = below.code
+)
+"""
+# If a month lacks the day, PostgreSQL takes its last one: persons born on 29 February come of age on 1 March.
+_ADULTS = sa.text(f"""
+{_BELOW} SELECT r.household, r.person_id
+FROM below JOIN residence r ON r.household = below.code JOIN person p USING (person_id)
+WHERE r.valid_from <= :as_of AND (r.valid_to IS NULL OR :as_of < r.valid_to)
+AND p.birthday <= CAST(CAST(:as_of AS date) - interval '18 years' AS date)
+""")  # noqa: S608 - nothing that is given is written into it
+_SHARES = sa.text(f"""
+{_BELOW} SELECT u.unit_id, u.place, u.area_hundredths_m2, o.owner_id, o.person_id
+FROM below JOIN property_unit u ON u.place = below.code JOIN ownership o USING (unit_id)
+WHERE u.use <> 'parking' AND u.valid_from <= :as_of AND (u.valid_to IS NULL OR :as_of < u.valid_to)
+AND o.valid_from <= :as_of AND (o.valid_to IS NULL OR :as_of < o.valid_to)
+ORDER BY u.unit_id, o.owner_id
+""")  # noqa: S608
+
+
+_PLACE = sa.text("SELECT place FROM roll WHERE roll_id = :roll_id")
+_LISTED = """
+WHERE roll_id = %(roll_id)s AND (%(elector)s::uuid IS NULL OR %(elector)s::uuid = ANY(electors))
+AND (places[1], entitlement_id) > (%(home)s, %(after)s)
+AND (%(place)s::text IS NULL OR places && ARRAY(
+    WITH RECURSIVE below AS (
+        SELECT code FROM place WHERE code = %(place)s
+        UNION ALL SELECT p.code FROM place p JOIN below ON p.parent = below.code
+    ) SELECT code FROM below))
+ORDER BY places[1], entitlement_id LIMIT %(limit)s
+"""
+_PERSONS = sa.text("SELECT person_id, name FROM person WHERE person_id = ANY(:ids)")
+_ORGANISATIONS = sa.text(
+    "SELECT organisation_id, name FROM organisation_owner WHERE organisation_id = ANY(:ids)"
+)
+
+
+class OnRoll(msgspec.Struct, frozen=True):
+    """A person on a roll."""
+
+    person_id: UUID
+    roll_id: UUID
+
+
+class Electors(TableJournal[OnRoll], table=electors):
+    """Who is on the rolls."""
+
+
+class Listed(msgspec.Struct, frozen=True, kw_only=True):
+    """An entry of a roll as it can be read: whose it is, and where they live or own."""
+
+    roll_id: UUID
+    entitlement_id: UUID
+    places: tuple[str, ...]
+    electors: tuple[UUID, ...]
+    organisations: tuple[UUID, ...]
+    area_hundredths_m2: int
+
+    @classmethod
+    def of(cls, roll_id: UUID, line: Line) -> "Listed":
+        """Return a line of a roll as it is stored."""
+        return cls(
+            roll_id=roll_id,
+            entitlement_id=line.entry.entitlement_id,
+            places=line.places,
+            electors=line.entry.electors,
+            organisations=line.organisations,
+            area_hundredths_m2=line.entry.area_hundredths_m2,
+        )
+
+
+class Listings(TableJournal[Listed], table=listings):
+    """The entries of rolls; they never change."""
+
+
+class Compared(NamedTuple):
+    """The place and kind of a roll, and the last one before it."""
+
+    place: str
+    kind: str
+    before: UUID | None
+    as_of: date | None
+    made_on: date | None
+
+
+class RollStore(TableStore[UUID, Roll], table=rolls):
+    """The answered rolls by id. Each is answered once."""
+
+
+def compared(connection: Connection, roll_id: UUID) -> Compared | None:
+    """Return with which earlier roll a roll can be compared."""
+    row = connection.execute(_COMPARED, {"roll_id": roll_id}).one_or_none()
+    return None if row is None else Compared(*row)
+
+
+def changed_electors(connection: Connection, roll_id: UUID, before: UUID) -> list[Elector]:
+    """Return who is on one of two rolls alone, those who joined first."""
+    given = {"roll_id": str(roll_id), "roll_ids": [roll_id, before]}
+    vault = person_settings().vault
+    return [
+        Elector(row[0], opened(row[1], row[0], "name", vault), *row[2:])
+        for row in connection.execute(_CHANGED, given)
+    ]
+
+
+def place_of(connection: Connection, roll_id: UUID) -> str | None:
+    """Return the place of a roll, None if there is no such roll."""
+    found: str | None = connection.scalar(_PLACE, {"roll_id": roll_id})
+    return found
+
+
+def listed(
+    connection: Connection,
+    roll_id: UUID,
+    *,
+    elector: UUID | None,
+    place: str | None,
+    after: tuple[str, UUID],
+    limit: int,
+) -> list[Listed]:
+    """Return entries in the order of their first places, of one `elector` or below one `place` if given."""
+    given = {
+        "roll_id": roll_id,
+        "elector": elector,
+        "place": place,
+        "home": after[0],
+        "after": after[1],
+        "limit": limit,
+    }
+    return Listings.read(connection, _LISTED, given)
+
+
+def names(connection: Connection, found: Iterable[Listed]) -> dict[UUID, str]:
+    """Return the masked names of persons, and the names of organisations, by id."""
+    entries, vault = list(found), person_settings().vault
+    people = [each for entry in entries for each in entry.electors]
+    others = [each for entry in entries for each in entry.organisations]
+    persons = connection.execute(_PERSONS, {"ids": people})
+    return {row[0]: masking.name(opened(row[1], row[0], "name", vault)) for row in persons} | {
+        row[0]: row[1] for row in connection.execute(_ORGANISATIONS, {"ids": others})
+    }
+
+
+def adults(connection: Connection, place: str, *, as_of: date) -> list[Adult]:
+    """Return the adults who lived below a place on a day."""
+    return [Adult(*row) for row in connection.execute(_ADULTS, {"place": place, "as_of": as_of})]
+
+
+def shares(connection: Connection, place: str, *, as_of: date) -> list[Share]:
+    """Return the ownerships below a place on a day, without parking spaces."""
+    return [Share(*row) for row in connection.execute(_SHARES, {"place": place, "as_of": as_of})]

@@ -1,0 +1,49 @@
+"""Stores of tables with encrypted columns."""
+
+from collections.abc import Mapping
+from typing import Any, ClassVar, Generic, TypeVar
+
+import msgspec
+
+from chassis.crypto.sealing import Spot
+from chassis.data.table_store import TableStore
+from services.registry.residents.people.settings import person_settings
+
+K = TypeVar("K")
+V = TypeVar("V")
+
+
+class SealedStore(TableStore[K, V], Generic[K, V]):
+    """Values whose columns `sealed` are encrypted in the database; such a store needs `upsert`.
+
+    Those that are no text are among `as_json`.
+    """
+
+    sealed: ClassVar[tuple[str, ...]]
+    as_json: ClassVar[tuple[str, ...]] = ()
+
+    @classmethod
+    def from_row(cls, row: Mapping[str, Any]) -> V:
+        """Decrypt a value. Raises: UnsealableError."""
+        vault = person_settings().vault
+        opened = {}
+        for column in cls.sealed:
+            sealed = row[column]
+            text = None if sealed is None else vault.open(bytes(sealed), cls._spot(row, column))
+            opened[column] = msgspec.json.decode(text) if text and column in cls.as_json else text
+        return super().from_row({**row, **opened})
+
+    @classmethod
+    def to_row(cls, value: Any) -> dict[str, Any]:
+        """Encrypt a value."""
+        row = super().to_row(value)
+        vault = person_settings().vault
+        for column in cls.sealed:
+            if row[column] is not None:
+                text = msgspec.json.encode(row[column]).decode() if column in cls.as_json else row[column]
+                row[column] = vault.seal(text, cls._spot(row, column))
+        return row
+
+    @classmethod
+    def _spot(cls, row: Mapping[str, Any], column: str) -> Spot:
+        return Spot(cls.table.name, row[next(iter(cls.table.primary_key)).name], column)
