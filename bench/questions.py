@@ -9,7 +9,7 @@ from uuid import UUID
 from chassis.principal import Principal
 from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import Role
-from services.intake.case.cursor import CURSORS, Cursor
+from services.intake.case.lists.filters import CURSORS, Cursor
 from services.registry.demo import account_id_of
 
 COMMON = ("路灯", "垃圾", "小区", "居民")

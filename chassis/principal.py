@@ -4,6 +4,8 @@ from uuid import UUID
 
 import msgspec
 
+from chassis.refusal import Forbidden
+
 SYSTEM = "system"
 # In the scope of a resident who signed in by a phone that others share, without a further proof.
 SHARED_PHONE = {"phone": "shared"}
@@ -52,3 +54,11 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True):
 def the_system() -> Principal:
     """Return the principal for timers and for events of other services."""
     return Principal(subject=SYSTEM, roles=frozenset({SYSTEM}))
+
+
+def own_account(principal: Principal) -> UUID:
+    """Return the account that is asking. Raises: Forbidden where a part of the system is."""
+    account = principal.account
+    if account is None:
+        raise Forbidden("only an account may do this")
+    return account

@@ -8,11 +8,11 @@ from typing import Any
 from uuid import NAMESPACE_URL, uuid5
 
 from contracts.registry.views.people import Relation
+from demo.district.people import person_id_of
 from demo.plans.slots import Slot
 from demo.users import API, Users
 from ops.cell import Cell
 from ops.ports import LOOPBACK
-from services.registry.demo_people import person_id_of
 
 COMMUNITIES = ("c01", "c02", "c03", "c04", "c05")
 GRIDS = tuple(f"{community}-g{number:02}" for community in COMMUNITIES for number in range(1, 11))

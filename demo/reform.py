@@ -7,12 +7,12 @@ from itertools import cycle
 from typing import Any
 from uuid import NAMESPACE_URL, uuid5
 
+from demo.district.before_reform import LEADERS, NEW, OFFICE, OFFICE_STAFF, OLD
 from demo.users import API, Users
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.ports import LOOPBACK
 from ops.waiting import wait_until
-from services.registry.before_reform import LEADERS, NEW, OFFICE, OFFICE_STAFF, OLD
 from services.registry.demo import account_id_of
 from services.registry.places import reference_data
 

@@ -24,13 +24,25 @@ from contracts.registry.views.accounts import AccountView
 from contracts.registry.views.sessions import SessionStatus
 from contracts.rpc import Query
 from contracts.vocabulary import Name
-from gateway import document, errors, limits, open311, requests
+from gateway import open311
 from gateway.app_services import AppServices, Rpc, install
-from gateway.cached import Cached
+from gateway.auth import limits
+from gateway.auth.register import Register
+from gateway.auth.reorganised import Reorganisations
+from gateway.auth.repository import SqlFilters, SqlSessions
+from gateway.auth.sessions import SessionRepository, Sessions
+from gateway.caches.cached import Cached
+from gateway.caches.finished import FinishedPages
+from gateway.caches.places import Places
+from gateway.caches.shared import Shared
 from gateway.clock import SystemClock
 from gateway.filters import Filters
 from gateway.health import Health
 from gateway.holds import Holds, SqlHolds
+from gateway.http import errors
+from gateway.http.method_override import MethodOverride
+from gateway.http.request_log import RequestLog
+from gateway.http.security import Protected
 from gateway.identity.provider import IdentityProvider
 from gateway.identity.settings import provider_settings
 from gateway.identity.ticket import Tickets
@@ -43,19 +55,10 @@ from gateway.media.storage import Storage
 from gateway.media.transfer import TransferRepository, Transfers
 from gateway.media.upload import UploadRepository, Uploads
 from gateway.media.video import Videos
-from gateway.method_override import MethodOverride
-from gateway.places import Places
 from gateway.policy import compile_policy
-from gateway.register import Register
-from gateway.reorganised import Reorganisations
-from gateway.repository import SqlFilters, SqlSessions
-from gateway.request_log import RequestLog
 from gateway.routes import ALL
-from gateway.security import Protected
-from gateway.sessions import SessionRepository, Sessions
+from gateway.routing import document, hooks
 from gateway.settings import GatewaySettings
-from gateway.shared import Shared
-from gateway.site.finished import FinishedPages
 from gateway.site.routes import site
 from gateway.thread_pool import ThreadPool
 from gateway.web_client import WebClient
@@ -79,7 +82,7 @@ def create_app(settings: GatewaySettings, rpc: Rpc) -> Flask:
     prepare_types()
     app = Flask("gateway", static_folder=None)
     app.config.update(
-        MAX_CONTENT_LENGTH=requests.JSON_MAX_BYTES,
+        MAX_CONTENT_LENGTH=hooks.JSON_MAX_BYTES,
         MAX_FORM_PARTS=_MOST_FORM_PARTS,
         PROVIDE_AUTOMATIC_OPTIONS=False,
         PROPAGATE_EXCEPTIONS=False,
@@ -91,7 +94,7 @@ def create_app(settings: GatewaySettings, rpc: Rpc) -> Flask:
     app.register_blueprint(site)
     app.register_blueprint(open311.blueprint)
     limits.register(app, login_rate=settings.login_rate)
-    requests.register(app, compile_policy(app), threads=settings.threads)
+    hooks.register(app, compile_policy(app), threads=settings.threads)
     errors.register(app)
     _wrap(app, settings)
     return app

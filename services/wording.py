@@ -16,3 +16,8 @@ def fit_text(text: str, field: str, at_least: int, at_most: int) -> str:
     if len(text) > at_most:
         raise TextTooLong(field=field, at_most=at_most)
     return text
+
+
+def is_words(text: str, longest: int) -> bool:
+    """Return whether `text` is a printable line of limited length without surrounding blanks."""
+    return 1 <= len(text) <= longest and text == text.strip() and text.isprintable()

@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ops.compatibility.breaks import Break, gone
-from ops.compatibility.operations import Document, operations
+from devtools.compatibility.breaks import Break, gone
+from devtools.compatibility.operations import Document, operations
 
 # The names at each place of a document, such as `POST /api/v1/cases body` or `CasePage.items`.
 Names = dict[str, list[str]]

@@ -9,8 +9,6 @@ _NAME = re.compile(r"\b(?:QIAOTOU_[A-Z][A-Z0-9_]*[A-Z0-9]|DATABASE_URL|AMQP_URI|
 _FOLDERS = ("chassis", "clients", "deploy", "gateway", "ops", "services")
 _FILES = ("Dockerfile", "docker-compose.yml")
 _READ = (".py", ".mjs", ".yml")
-# What tests are told, and this folder, where names stand that are only looked for.
-_NOT_PRODUCT = ("devtools/checks.py", "devtools/compatibility/")
 
 
 def variables() -> list[str]:
@@ -21,6 +19,5 @@ def variables() -> list[str]:
     ]
     found = {f"QIAOTOU_{field.upper()}" for field in GatewaySettings.__struct_fields__}
     for path in texts:
-        if not str(path.relative_to(REPOSITORY)).startswith(_NOT_PRODUCT):
-            found.update(_NAME.findall(path.read_text(encoding="utf-8")))
+        found.update(_NAME.findall(path.read_text(encoding="utf-8")))
     return sorted(found)

@@ -11,8 +11,8 @@ from webargs.flaskparser import FlaskParser
 from werkzeug.datastructures import FileStorage, MultiDict
 
 from chassis.refusal import MalformedRequest, NotFound
-from gateway.refusals import PayloadTooLarge, UnsupportedMediaType, invalid
-from gateway.responses import FORM
+from gateway.http.refusals import PayloadTooLarge, UnsupportedMediaType, invalid
+from gateway.http.responses import FORM
 
 _MOST_FIELDS = 20
 _LONGEST_NAME = 64

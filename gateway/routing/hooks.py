@@ -9,14 +9,14 @@ from flask import Flask, Response, g, request
 
 from chassis.refusal import MalformedRequest, Unavailable
 from gateway import metrics
-from gateway.access import Access
 from gateway.app_services import app_services
-from gateway.auth import authorize
-from gateway.headers import REQUEST_ID, SYSTEM_TIME, request_id
+from gateway.auth.access import Access
+from gateway.http.headers import REQUEST_ID, SYSTEM_TIME, request_id
+from gateway.http.refusals import PayloadTooLarge
+from gateway.http.responses import PREFIX
 from gateway.media.inspection import LARGEST_BYTES
-from gateway.paced_socket import SHORT_BODY_BYTES, SILENCE_S
-from gateway.refusals import PayloadTooLarge
-from gateway.responses import PREFIX
+from gateway.routing.authentication import authorize
+from gateway.server.paced_socket import SHORT_BODY_BYTES, SILENCE_S
 from gateway.settings import MIB
 
 JSON_MAX_BYTES = MIB

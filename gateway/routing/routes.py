@@ -15,10 +15,10 @@ from flask import Response, request
 from flask_smorest import Blueprint
 
 from contracts.rpc import Command, Query
-from gateway.access import Access
-from gateway.forwarding import Check, Finish, WorkOut, command_view, filled_in, query_view
-from gateway.parsing import Parser
-from gateway.responses import PREFIX, has_version
+from gateway.auth.access import Access
+from gateway.http.parsing import Parser
+from gateway.http.responses import PREFIX, has_version
+from gateway.routing.forwarding import Check, Finish, WorkOut, command_view, filled_in, query_view
 from gateway.schemas.derived import body_of, query_of
 
 View = TypeVar("View", bound=Callable[..., Response])

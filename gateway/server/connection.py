@@ -7,8 +7,8 @@ from typing import Any
 
 from gunicorn.http import get_parser, wsgi
 
-from gateway.errors import report
-from gateway.paced_socket import SILENCE_S, PacedSocket
+from gateway.http.errors import report
+from gateway.server.paced_socket import SILENCE_S, PacedSocket
 
 _PIECE_BYTES = 64 * 1024
 # The rest of a body that is discarded after the answer, so that the connection can be kept.

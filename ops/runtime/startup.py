@@ -204,5 +204,6 @@ def migrate(servers: Servers) -> None:
 
 def seed(cell: Cell, servers: Servers, *, mode: str) -> None:
     """Load the reference data into the registry, with the cell's own departments. Raises: OperatorError."""
-    module = ("services.registry.seed", "--amendments", str(DepartmentList(cell).path))
+    loader = "services.registry.seed" if mode == PRODUCTION else "demo.district.seed"
+    module = (loader, "--amendments", str(DepartmentList(cell).path))
     run_module(module, environment(cell, servers, "registry", mode=mode), log=cell.logs / "seed.log")

@@ -39,16 +39,10 @@ from services.governance.task import handlers as task
 from services.governance.task import queries as tasks
 from services.governance.topic import handlers as topic
 from services.governance.topic import queries as topics
-from services.governance.vote import (
-    casting_handlers,
-    own_votes,
-    paper_handlers,
-    paper_queries,
-    reminders,
-    result_handlers,
-)
+from services.governance.vote import casting_handlers, paper_handlers, paper_queries, result_handlers
 from services.governance.vote import handlers as vote
 from services.governance.vote import queries as vote_queries
+from services.governance.vote import timers as reminders
 from services.governance.vote import timers as vote_timers
 from services.governance.vote.bundle import queries as bundle_queries
 from services.governance.vote.bundle import timers
@@ -87,7 +81,6 @@ QUERIES = QueryProcessor(
         *rules.QUERIES,
         *vote_queries.QUERIES,
         *bundle_queries.QUERIES,
-        *own_votes.QUERIES,
         *own_statements.QUERIES,
         *paper_queries.QUERIES,
         *elections.QUERIES,

@@ -20,7 +20,7 @@ from services import parked, traces
 from services.intake import metrics
 from services.intake.archive import queries as archive_queries
 from services.intake.archive.keeping import append_all_seals
-from services.intake.case import danger_handlers, handlers, queries, reorganisation_handlers, timers, week
+from services.intake.case import danger_handlers, handlers, queries, reorganisation_handlers, timers
 from services.intake.case.lists import desk_counts, own_reports, workload
 from services.intake.danger import handlers as danger_rules
 from services.intake.export import handlers as export_handlers
@@ -153,7 +153,7 @@ class IntakeService:
     @every(seconds=600.0)
     def sum_up_week(self) -> None:
         """Publish the figures of last week."""
-        week.sum_up(self.database)
+        workload.sum_up(self.database)
 
     @every(seconds=60.0)
     def drop_expired_exports(self) -> None:

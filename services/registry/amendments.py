@@ -1,11 +1,9 @@
 """The changes that one cell makes to the reviewed reference data."""
 
-from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 import msgspec
 
-from services.registry.demo import DemoAccount
 from services.registry.places.organisation.department import Department, check_departments
 from services.registry.places.reference_data import ReferenceData
 
@@ -25,10 +23,6 @@ class Amendments(msgspec.Struct, frozen=True, omit_defaults=True):
         """Return the reference data including the cell's own departments. Raises: UnfitDepartmentError."""
         check_departments(self.added, known={each.code for each in data.departments})
         return data._replace(departments=[*data.departments, *self.added])
-
-    def still_there(self, accounts: Iterable[DemoAccount]) -> Iterator[DemoAccount]:
-        """Yield the accounts that do not belong to a removed department."""
-        return (each for each in accounts if each.account.department not in self.removed)
 
 
 def read(path: Path | None) -> Amendments:

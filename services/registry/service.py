@@ -59,7 +59,7 @@ from services.registry.places.organisation import queries as organisation
 from services.registry.places.outlines import queries as outlines
 from services.registry.places.reference import handlers as reference
 from services.registry.places.reference import queries as reference_queries
-from services.registry.privacy import deletion, own_data
+from services.registry.privacy import deletion, key_rotation, own_data
 from services.registry.privacy import handlers as data_requests
 from services.registry.privacy import queries as data_request_queries
 from services.registry.reorganisation import chart, enactment
@@ -316,4 +316,4 @@ class RegistryService:
     @every(seconds=60.0)
     def reseal(self) -> None:
         """Seal persons again who are still sealed under an older key."""
-        people_queries.reseal(self.database)
+        key_rotation.reseal(self.database)

@@ -10,7 +10,7 @@ from chassis.cursors import Cursors
 from contracts.intake.views.cases import PageOrder
 from services.dispatch.work_order import queries as orders
 from services.governance import paging
-from services.intake.case import cursor as cases
+from services.intake.case.lists import filters as cases
 from services.intake.figures import queries as figures
 from services.notify.message import repository as messages
 

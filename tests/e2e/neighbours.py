@@ -6,9 +6,9 @@ from concurrent.futures import ThreadPoolExecutor
 from itertools import islice
 from typing import Any
 
-from contracts.events.registry import Tier
-from services.registry import reference_data
-from services.registry.demo_people import FEW, Home, homes
+from contracts.registry.events import Tier
+from demo.district.people import FEW, Home, homes
+from services.registry.places import reference_data
 from tests.e2e import http_client
 from tests.e2e.district import Person, eventually
 from tests.e2e.phone import Handset

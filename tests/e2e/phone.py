@@ -12,8 +12,8 @@ import psutil
 from axe_playwright_python.base import AXE_SCRIPT, AxeResults
 from playwright.sync_api import Browser, BrowserContext, Error, Page, Playwright
 
-from gateway.auth import COOKIE
-from ops.debian import CHROMIUM, HEADLESS_SHELL
+from gateway.routing.authentication import COOKIE
+from ops.servers.debian import CHROMIUM, HEADLESS_SHELL
 from tests.e2e.district import PASSWORD, Person, new_session
 
 SIZE = {"width": 360, "height": 780}

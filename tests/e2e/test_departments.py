@@ -8,12 +8,12 @@ import pytest
 import requests
 from click.testing import CliRunner, Result
 
-from ops.broker_access import accepts_login
+from ops.admin.departments import DepartmentAdmin
 from ops.cli import main
-from ops.department_admin import DepartmentAdmin
-from ops.department_settings import settings_path
-from ops.display import Display
 from ops.errors import OperatorError
+from ops.runtime.department_settings import settings_path
+from ops.runtime.display import Display
+from ops.servers.broker_access import accepts_login
 from tests.e2e import http_client
 from tests.e2e.district import PASSWORD, WORKER, a_report
 from tests.support import clock

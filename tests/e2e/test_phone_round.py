@@ -11,7 +11,7 @@ from playwright.sync_api import Browser, Page, expect
 from chassis.local_time import first_moment, local_day
 from contracts.registry.views.people import Relation
 from demo.community_life import community_life
-from services.registry.demo_people import person_id_of
+from demo.district.people import person_id_of
 from tests.e2e.conftest import District
 from tests.e2e.desk import PICTURES, check, picture
 from tests.e2e.district import Person, eventually

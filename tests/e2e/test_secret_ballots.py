@@ -12,8 +12,8 @@ import pytest
 from qiaotou_verifier.bundle import read
 from qiaotou_verifier.votes import Asked, Kept, State, verify_vote
 
+from devtools.compatibility.baselines import baselines
 from ops.cell import DATABASES, PROCESSES
-from ops.compatibility.baselines import baselines
 from tests.e2e import http_client
 from tests.e2e.conftest import District
 from tests.e2e.district import Person, eventually

@@ -13,9 +13,9 @@ import pytest
 
 from bench.sms_sink import SmsSink
 from chassis.processing.parking import SUSPECTED
+from demo.district.people import homes
 from ops.parked.repository import ParkingLot
 from services.quiet_hours import next_at
-from services.registry.demo_people import homes
 from services.registry.places import reference_data
 from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk, picture

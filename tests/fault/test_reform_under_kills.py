@@ -5,8 +5,8 @@ from contextlib import ExitStack, suppress
 import psycopg
 import pytest
 
+from demo.district.before_reform import NEW
 from ops.waiting import wait_until
-from services.registry.before_reform import NEW
 from tests.support import reform
 
 # A table that each service writes late in the transaction by which it follows, and for nothing else.

@@ -11,8 +11,8 @@ import pytest
 import requests
 from playwright.sync_api import expect
 
+from demo.district.before_reform import LEADERS, NEW
 from ops.cell import REPOSITORY
-from services.registry.before_reform import LEADERS, NEW
 from services.registry.demo import account_id_of
 from tests.e2e.desk import check, open_desk, picture
 from tests.e2e.phone import handset, has_no_barriers, show_as

@@ -20,7 +20,7 @@ from services.governance.rule.deciding import decide
 from services.governance.rule.rules import rule_of
 from services.governance.vote.ballot import Ballot, receipt_of
 from services.governance.vote.bundle.format import Closed, Named, Question, Roll, bundle, root_of, written
-from services.governance.vote.electing import elect
+from services.governance.vote.counting import elect
 from services.governance.vote.tally import tally
 
 Object = dict[str, Any]

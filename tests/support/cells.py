@@ -16,15 +16,15 @@ from fault.links import Links
 from fault.startup import target_of, wiring_through
 from fault.target import Target
 from ops.cell import Cell
-from ops.department_settings import api_url, settings
-from ops.display import Display
 from ops.errors import OperatorError
-from ops.mode import PRODUCTION
-from ops.processes import DIRECT, Wiring
-from ops.servers import Servers, servers_from_environment
-from ops.startup import Startup
-from ops.status import OK, components
-from ops.supervision import Supervisor
+from ops.runtime.department_settings import api_url, settings
+from ops.runtime.display import Display
+from ops.runtime.mode import PRODUCTION
+from ops.runtime.processes import DIRECT, Wiring
+from ops.runtime.startup import Startup
+from ops.runtime.status import OK, components
+from ops.runtime.supervision import Supervisor
+from ops.servers.servers import Servers, servers_from_environment
 from ops.waiting import wait_until
 from tests.support.servers import remove, temporary_cell
 from tests.support.templates import TemplateStartup

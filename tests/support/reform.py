@@ -12,13 +12,13 @@ import psycopg
 
 from bench.participants import a_photo
 from chassis.local_time import local_day
+from demo.district.before_reform import LEADERS, NEW, OFFICE, OLD
 from demo.http_client import RefusedError
 from demo.reform import Reform
 from demo.users import API, Users
 from ops.department_list import DepartmentList
 from ops.ports import LOOPBACK
 from ops.waiting import wait_until
-from services.registry.before_reform import LEADERS, NEW, OFFICE, OLD
 from tests.e2e.district import eventually
 from tests.support import clock
 from tests.support.cells import RunningCell, own_cell, start

@@ -16,12 +16,12 @@ from pathlib import Path
 
 from ops.cell import REPOSITORY, Cell
 from ops.department_list import DepartmentList
-from ops.display import Display
-from ops.postgres import PostgresServer
-from ops.processes import DIRECT, Wiring
 from ops.program import RunningProgram
-from ops.servers import Servers
-from ops.startup import Startup, migrate, seed
+from ops.runtime.display import Display
+from ops.runtime.processes import DIRECT, Wiring
+from ops.runtime.startup import Startup, migrate, seed
+from ops.servers.postgres import PostgresServer
+from ops.servers.servers import Servers
 from tests.support.servers import hash_passwords_cheaply, remove, temporary_cell
 
 FOLDER = REPOSITORY / "var" / "test-templates"

@@ -18,13 +18,13 @@ from services.dispatch import metrics
 from services.dispatch.deadline.clock import clock_of
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.responsibility.repository import Departments
-from services.dispatch.work_order import handling, requests, result, statement
+from services.dispatch.work_order import handling, requests, result
 from services.dispatch.work_order.callers import department_of
 from services.dispatch.work_order.errors import ResultConflict, StatementConflict, UnknownOrder
 from services.dispatch.work_order.lifecycle import Step
 from services.dispatch.work_order.persistence import settle, to_move
 from services.dispatch.work_order.repository import Cases, Orders, Results, Statements
-from services.dispatch.work_order.statement import NamedStatement
+from services.dispatch.work_order.result import NamedStatement
 from services.dispatch.work_order.work_order import known_to
 
 
@@ -126,7 +126,7 @@ def hand_in_statement(asked: HandInStatement, uow: UnitOfWork) -> StatementRecei
     department = department_of(uow.principal)
     order = known_to(uow.store(Orders).get(asked.order_id), department)
     statements = uow.store(Statements)
-    new = statement.hand_in(asked, department=department, by=uow.principal.account, now=uow.now)
+    new = result.hand_in_statement(asked, department=department, by=uow.principal.account, now=uow.now)
     known = statements.get(new.id)
     if known is not None and (known.sha256, known.department) != (new.sha256, new.department):
         raise StatementConflict

@@ -9,9 +9,7 @@ from contracts.dispatch.commands import StatementKind
 from contracts.vocabulary import Kind, MediaKind, Urgency
 from services.dispatch.work_order import errors
 from services.dispatch.work_order.party import PartState, RequestKind
-from services.dispatch.work_order.result import Result
-from services.dispatch.work_order.statement import Statement
-from services.dispatch.work_order.wording import check_fit, check_length
+from services.dispatch.work_order.result import Result, Statement, check_fit, check_length
 from services.refusals import EvidenceMissing, UnknownDepartment
 
 LONGEST_SUSPENSION = timedelta(days=30)

@@ -20,8 +20,7 @@ from services.dispatch.work_order.decision import Decided, changed, event, moved
 from services.dispatch.work_order.errors import NotTheLead, PartNotOpen
 from services.dispatch.work_order.lifecycle import OPEN, State, Step
 from services.dispatch.work_order.party import Ending, PartState, Party
-from services.dispatch.work_order.result import CLOCK_TOLERANCE, Result
-from services.dispatch.work_order.statement import NamedStatement
+from services.dispatch.work_order.result import CLOCK_TOLERANCE, NamedStatement, Result
 from services.dispatch.work_order.work_order import CaseMemory, WorkOrder
 from services.offline import counted_at
 

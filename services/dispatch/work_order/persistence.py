@@ -10,7 +10,6 @@ from chassis.lifecycle import Trigger
 from contracts.dispatch.views import OrderReceipt
 from services.dispatch import metrics
 from services.dispatch.deadline.repository import Ledger, Schedule, Timetable
-from services.dispatch.deadline.timers import timers_of
 from services.dispatch.work_order import timers as cards
 from services.dispatch.work_order.callers import Caller, caller_of
 from services.dispatch.work_order.decision import Decided, ToDepartment
@@ -18,6 +17,7 @@ from services.dispatch.work_order.errors import NotTheSandbox, UnknownOrder
 from services.dispatch.work_order.lifecycle import By, Step
 from services.dispatch.work_order.records import Entry, Timeline
 from services.dispatch.work_order.repository import EventCounts, Orders
+from services.dispatch.work_order.timers import timers_of
 from services.dispatch.work_order.work_order import WorkOrder, check_version, known_to
 
 

@@ -15,8 +15,7 @@ from services.dispatch.work_order.models import (
     work_order_statement,
     work_order_told,
 )
-from services.dispatch.work_order.result import Result
-from services.dispatch.work_order.statement import Statement
+from services.dispatch.work_order.result import Result, Statement
 from services.dispatch.work_order.work_order import CaseMemory, WorkOrder
 
 # Locking the orders is enough: their timers in `due` are only written together with them.

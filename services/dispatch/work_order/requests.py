@@ -24,7 +24,7 @@ from services.dispatch.work_order.callers import SYSTEM, Caller
 from services.dispatch.work_order.decision import Decided, changed, event, facts, moved, permitted, renewed
 from services.dispatch.work_order.lifecycle import Row, Step, transition
 from services.dispatch.work_order.party import Request, RequestKind
-from services.dispatch.work_order.statement import NamedStatement
+from services.dispatch.work_order.result import NamedStatement
 from services.dispatch.work_order.work_order import WorkOrder
 
 

@@ -1,22 +1,42 @@
-"""A department's result: what was done, the contact with the reporter's side, the evidence. Pure."""
+"""What a department hands in: its result 办结 and its statements 说明. Pure."""
 
+from collections.abc import Mapping
 from datetime import UTC, datetime, timedelta
 from hashlib import sha256
+from typing import NamedTuple
 from uuid import UUID
 
 import msgspec
 import rfc8785
 
-from contracts.dispatch.commands import ContactRecord, HandInResult
+from chassis.refusal import Invalid
+from contracts.dispatch.commands import ContactRecord, HandInResult, HandInStatement, StatementKind
+from contracts.limits import LONGEST_TEXT
 from contracts.vocabulary import Evidence
-from services.dispatch.work_order.errors import ContactInvalid, EvidenceInvalid
-from services.dispatch.work_order.wording import check_fit, check_length
+from services.dispatch.work_order.errors import ContactInvalid, EvidenceInvalid, LegalBasisUnfit
+from services.refusals import TextTooLong, TextTooShort
 
 LONGEST_CHANNEL, LONGEST_NOTE = 40, 1_000
 MOST_EVIDENCE = 20
 SHA256_HEX_DIGITS = 64
 # A department's clock may run ahead of ours by this much.
 CLOCK_TOLERANCE = timedelta(minutes=5)
+LONGEST_BASIS = 500
+
+
+def check_fit(texts: Mapping[str, str]) -> None:
+    """Check that PostgreSQL can store these texts, given by field name. Raises: Invalid."""
+    for field, text in texts.items():
+        if "\0" in text:
+            raise Invalid("contains a null character", field=field)
+
+
+def check_length(text: str) -> None:
+    """Check a text of 1 to 5,000 characters. Raises: TextTooShort, TextTooLong."""
+    if not text.strip():
+        raise TextTooShort("write a few words", at_least=1)
+    if len(text) > LONGEST_TEXT:
+        raise TextTooLong(at_most=LONGEST_TEXT)
 
 
 class Result(msgspec.Struct, frozen=True, kw_only=True):
@@ -96,3 +116,64 @@ def _check_evidence(evidence: tuple[Evidence, ...]) -> None:
 
 def _is_sha256(text: str) -> bool:
     return len(text) == SHA256_HEX_DIGITS and set(text) <= set("0123456789abcdef")
+
+
+class Statement(msgspec.Struct, frozen=True, kw_only=True):
+    """A statement as it was handed in. Its text stays in this database.
+
+    `handed_in_by` is the account of the person who did, None where a machine did.
+    """
+
+    id: UUID
+    order_id: UUID
+    department: str
+    kind: StatementKind
+    text: str
+    legal_basis: str
+    sha256: str
+    handed_in_at: datetime
+    handed_in_by: UUID | None
+
+
+class NamedStatement(NamedTuple):
+    """A statement as a step names it, and what was handed in under that id."""
+
+    id: UUID | None
+    sha256: str
+    statement: Statement | None
+
+
+def hand_in_statement(
+    command: HandInStatement, *, department: str, by: UUID | None, now: datetime
+) -> Statement:
+    """Return the statement that `command` hands in. Raises: what is wrong with it."""
+    check_fit({"text": command.text, "legal_basis": command.legal_basis})
+    text, basis = command.text.strip(), command.legal_basis.strip()
+    check_length(text)
+    if len(basis) > LONGEST_BASIS or (command.kind is StatementKind.RETURN and not basis):
+        raise LegalBasisUnfit(
+            f"a return needs one, of at most {LONGEST_BASIS} characters", field="legal_basis"
+        )
+    return Statement(
+        id=command.statement_id,
+        order_id=command.order_id,
+        department=department,
+        kind=command.kind,
+        text=text,
+        legal_basis=basis,
+        sha256=_digest(command, text=text, basis=basis),
+        handed_in_at=now,
+        handed_in_by=by,
+    )
+
+
+def _digest(command: HandInStatement, *, text: str, basis: str) -> str:
+    """Return the SHA-256 (hex) over the RFC 8785 JSON of a statement's five parts."""
+    parts = {
+        "statement_id": command.statement_id,
+        "order_id": command.order_id,
+        "kind": command.kind,
+        "text": text,
+        "legal_basis": basis,
+    }
+    return sha256(rfc8785.dumps(msgspec.to_builtins(parts))).hexdigest()

@@ -12,14 +12,14 @@ from contracts.envelope import uuid7
 from services.dispatch.deadline.clock import clock_of
 from services.dispatch.deadline.deadline import Clock
 from services.dispatch.deadline.repository import Schedule, Timetable
-from services.dispatch.deadline.timers import Timer, TimerKind, timers_of
+from services.dispatch.deadline.timers import Timer, TimerKind
 from services.dispatch.work_order import offering, requests
 from services.dispatch.work_order.callers import SYSTEM
 from services.dispatch.work_order.decision import Decided
 from services.dispatch.work_order.lifecycle import Step
 from services.dispatch.work_order.persistence import Move, settle
 from services.dispatch.work_order.repository import Orders
-from services.dispatch.work_order.timers import CARD_SHOWN, show_card
+from services.dispatch.work_order.timers import CARD_SHOWN, show_card, timers_of
 from services.dispatch.work_order.work_order import WorkOrder
 
 log = structlog.get_logger()

@@ -1,4 +1,4 @@
-"""黄牌, 红牌: a party's due time is near, or has passed. No state changes. Pure."""
+"""The timers of an order, and the yellow and red cards 黄牌, 红牌 that they show. Pure."""
 
 from datetime import datetime
 
@@ -7,11 +7,14 @@ import msgspec
 from contracts.dispatch.events import WorkOrderCardShown
 from contracts.vocabulary import Card
 from services.dispatch.deadline.deadline import next_card
+from services.dispatch.deadline.timers import Timer, TimerKind
 from services.dispatch.work_order.decision import Decided, event
+from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.work_order import WorkOrder
 
 # Not a step of the table, as the state stays the same.
 CARD_SHOWN = "card_shown"  # 亮牌
+_OF_CARD = {Card.YELLOW: TimerKind.YELLOW, Card.RED: TimerKind.RED}
 
 
 def show_card(order: WorkOrder, department: str, *, now: datetime) -> Decided | None:
@@ -35,3 +38,21 @@ def show_card(order: WorkOrder, department: str, *, now: datetime) -> Decided | 
     )
     events = event(WorkOrderCardShown, shown, at=now, party=department, card=card, due_at=term.due_at)
     return Decided(shown, events, detail={"party": department, "card": card.value})
+
+
+def timers_of(order: WorkOrder) -> tuple[Timer, ...]:
+    """Return the timers of an order, the next first.
+
+    Offering again while it is not signed, the next card of each open part while the clocks run, the
+    review while they stand.
+    """
+    timers = []
+    if order.state is State.OFFERED and order.again_at is not None:
+        timers.append(Timer(order.again_at, TimerKind.OFFER_AGAIN, order.lead))
+    if order.state is State.SUSPENDED and order.review_at is not None:
+        timers.append(Timer(order.review_at, TimerKind.RESUME, order.lead))
+    for party in order.parties if order.is_running else ():
+        card = next_card(party.term) if party.is_open else None
+        if card is not None:
+            timers.append(Timer(card[1], _OF_CARD[card[0]], party.department))
+    return tuple(sorted(timers))

@@ -11,9 +11,9 @@ from contracts.governance.commands.assemblies import Action
 from contracts.governance.events import ResolutionCertified
 from contracts.intake import events
 from contracts.intake.events import CaseEvent
-from services.governance.meeting.certifying import case_id_of
-from services.governance.meeting.meeting import LONGEST_TEXT, SHORTEST_TEXT
 from services.wording import fit_text
+
+SHORTEST_TEXT, LONGEST_TEXT = 2, 5_000
 
 
 class Origin(StrEnum):
@@ -129,3 +129,8 @@ def followed(item: WorkItem, event: CaseEvent) -> WorkItem:
     """Return a work item after an event of its case."""
     state = STATE_AFTER[type(event)]
     return msgspec.structs.replace(item, number=event.number, case_state=state, moved_at=event.at)
+
+
+def case_id_of(resolution_id: UUID) -> UUID:
+    """Return the id of the case that a resolution becomes: always the same."""
+    return uuid5(resolution_id, "case")

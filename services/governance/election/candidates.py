@@ -6,7 +6,7 @@ from uuid import UUID
 
 from contracts.governance.commands.elections import Candidate
 from contracts.governance.views.elections import NominatedBy, RunOff
-from services.governance.election.errors import (
+from services.governance.vote.errors import (
     CandidateTwice,
     CodeUnfit,
     NotEligible,
@@ -16,7 +16,6 @@ from services.governance.election.errors import (
 )
 
 FEWEST_NOMINATORS = 10
-MOST_SEATS = 9
 _CODE = re.compile(r"[a-z0-9][a-z0-9-]{0,19}")
 # The answers to a question cannot be codes of candidates.
 _ANSWERS = frozenset({"yes", "no", "abstain"})

@@ -12,13 +12,13 @@ from contracts.governance.commands.elections import (
 )
 from contracts.governance.views.votes import VoteReceipt
 from services.governance.election import mandates, naming
-from services.governance.election.repository import (
+from services.governance.roll.repository import Entries
+from services.governance.vote.mandate_repository import (
     MandateStore,
     RevokedMandates,
     electors_among,
     has_voted,
 )
-from services.governance.roll.repository import Entries
 from services.governance.vote.persistence import keep, known, wanted
 from services.governance.vote.repository import Votes
 from services.governance.vote.vote import Vote

@@ -8,39 +8,19 @@ from collections.abc import Collection
 from datetime import datetime
 from uuid import UUID
 
-import msgspec
-
 from chassis.principal import Principal
 from chassis.refusal import NotFound
 from contracts.governance.commands.elections import GiveMandate, RevokeMandate
 from contracts.governance.views.rules import DecisionRule
 from services.governance.authority import account_of
-from services.governance.election.errors import (
-    HolderUnfit,
-    MandateGiven,
-    NoMandates,
-    NotWritten,
-    TooManyMandates,
-)
 from services.governance.election.naming import LONGEST_NAME
+from services.governance.vote.casting import Mandate
+from services.governance.vote.errors import HolderUnfit, MandateGiven, NoMandates, NotWritten, TooManyMandates
 from services.governance.vote.lifecycle import By, Step
 from services.governance.vote.vote import SHORTEST, Moved, Vote, moved, permitted, role_in
 from services.wording import fit_text
 
 _SHA256 = re.compile(r"[0-9a-f]{64}")
-
-
-class Mandate(msgspec.Struct, frozen=True, kw_only=True):
-    """An elector who is away lets another elector vote; `sha256` (hex) is that of the written mandate's scan.
-
-    The names are published: the list of mandates is public.
-    """
-
-    giver: UUID
-    holder: UUID
-    giver_name: str
-    holder_name: str
-    sha256: str
 
 
 def give(

@@ -12,8 +12,8 @@ from contracts.governance.commands.elections import Candidate, NameCandidates, W
 from contracts.governance.views.rules import Subject
 from services.governance.authority import account_of
 from services.governance.election.candidates import slate, stand_again
-from services.governance.election.errors import HoldsMandate, NamedAlready, NoRunOff
 from services.governance.vote.drafting import left_to_run_off
+from services.governance.vote.errors import HoldsMandate, NamedAlready, NoRunOff
 from services.governance.vote.lifecycle import State, Step
 from services.governance.vote.vote import SHORTEST, Moved, Vote, moved, permitted
 from services.wording import fit_text

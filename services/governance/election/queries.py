@@ -4,9 +4,9 @@ from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
 from contracts.governance.queries import ListMandates
 from contracts.governance.views.elections import Mandates
-from services.governance.election.repository import published
 from services.governance.vote import reads
 from services.governance.vote.errors import UnknownVote
+from services.governance.vote.mandate_repository import published
 
 
 def mandates(database: Database, query: ListMandates) -> Mandates:

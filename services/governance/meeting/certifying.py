@@ -2,14 +2,15 @@
 
 from datetime import date, datetime
 from typing import NamedTuple
-from uuid import UUID, uuid5
+from uuid import UUID
 
 import msgspec
 
 from contracts.governance.commands.conference import CertifyResolution
 from contracts.governance.events import ResolutionCertified
+from services.governance.decided_work.work import LONGEST_TEXT, SHORTEST_TEXT, case_id_of
 from services.governance.meeting.errors import DueBeforeMeeting, UnknownMeeting
-from services.governance.meeting.meeting import LONGEST_TEXT, SHORTEST_TEXT, Meeting
+from services.governance.meeting.meeting import Meeting
 from services.wording import fit_text
 
 
@@ -32,11 +33,6 @@ class Certified(NamedTuple):
 
     certification: Certification
     event: ResolutionCertified
-
-
-def case_id_of(resolution_id: UUID) -> UUID:
-    """Return the id of the case that a resolution becomes: always the same."""
-    return uuid5(resolution_id, "case")
 
 
 def certify(meeting: Meeting | None, command: CertifyResolution, *, by: UUID, now: datetime) -> Certified:

@@ -10,13 +10,13 @@ from chassis.lifecycle import Trigger
 from contracts.governance.commands.conference import AdoptResolution, ConveneMeeting, DeclineItem
 from contracts.governance.events import ResolutionAdopted, ResolutionDeclined
 from contracts.intake.events import CaseEscalated
+from services.governance.decided_work.work import LONGEST_TEXT, SHORTEST_TEXT
 from services.governance.errors import AlreadyResolved
 from services.governance.meeting.errors import UnknownItem
 from services.governance.meeting.lifecycle import RESOLVED, By, Facts, State, Step, transition
 from services.wording import fit_text
 
 SHORTEST_TITLE, LONGEST_TITLE = 2, 200
-SHORTEST_TEXT, LONGEST_TEXT = 2, 5_000
 
 
 class Meeting(msgspec.Struct, frozen=True, kw_only=True):

@@ -16,7 +16,7 @@ from services.governance.roll.roll import Roll
 from services.governance.rule.rules import rules_in_force
 from services.governance.topic.wording import Recognised
 from services.governance.vote.errors import SlipsMissing, TooFewElectors
-from services.governance.vote.facts import Facts
+from services.governance.vote.guards import Facts
 from services.governance.vote.lifecycle import VOTE, State, Step
 from services.governance.vote.results import AllObjected, roll_was_upheld_late
 from services.governance.vote.vote import Vote, facts_of, role_in

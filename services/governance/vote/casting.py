@@ -175,3 +175,16 @@ def _named(
     )
     standing = Standing.QUARANTINED if conflicting else Standing.COUNTED
     return Cast(standing, participation, named=named)
+
+
+class Mandate(msgspec.Struct, frozen=True, kw_only=True):
+    """An elector who is away lets another elector vote; `sha256` (hex) is that of the written mandate's scan.
+
+    The names are published: the list of mandates is public.
+    """
+
+    giver: UUID
+    holder: UUID
+    giver_name: str
+    holder_name: str
+    sha256: str

@@ -9,7 +9,6 @@ from contracts.governance.views.votes import BallotMode, BallotReceipt, Standing
 from contracts.registry.events import RollEntry
 from services.governance import metrics
 from services.governance.authority import account_of
-from services.governance.election.repository import MandateStore
 from services.governance.roll.repository import Electorate
 from services.governance.vote.ballots import (
     Agreed,
@@ -21,6 +20,7 @@ from services.governance.vote.ballots import (
 )
 from services.governance.vote.casting import Cast, cast
 from services.governance.vote.errors import BallotExists, UnknownVote
+from services.governance.vote.mandate_repository import MandateStore
 from services.governance.vote.repository import RunningVotes
 
 

@@ -14,7 +14,7 @@ from contracts.governance.views.rules import Subject
 from services.governance.topic import wording
 from services.governance.topic.subjects import subject_of
 from services.governance.topic.topic import Topic
-from services.governance.vote.facts import Facts
+from services.governance.vote.guards import Facts
 from services.governance.vote.lifecycle import Row, State, Step, transition
 from services.governance.vote.vote import (
     ABSTAIN,

@@ -2,17 +2,18 @@
 
 from contracts.governance.views.elections import ELECTING
 from contracts.governance.views.rules import Subject
-from services.governance.election.candidates import MOST_SEATS
-from services.governance.election.errors import (
+from services.governance.vote.errors import (
     NoCandidates,
     NoElection,
     NoRunOff,
+    Participated,
     RunOffDiffers,
     RunOffExists,
     TooManySeats,
 )
-from services.governance.vote.errors import Participated
-from services.governance.vote.facts import Facts
+from services.governance.vote.guards import Facts
+
+MOST_SEATS = 9
 
 
 def seats_are_an_elections(facts: Facts) -> None:

@@ -3,15 +3,19 @@
 Days are those of the vote's rule, each of 24 hours.
 """
 
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from itertools import pairwise
 
-from contracts.governance.views.rules import DecisionRule, Subject
+import msgspec
+
+from contracts.governance.views.elections import RunOff
+from contracts.governance.views.rules import DecisionRule, Outcome, Subject
 from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import RollKind
 from services.governance.errors import AlreadyResolved, ObjectionsOpen, RuleUnfit, TooEarly
-from services.governance.roll.roll import for_whom
+from services.governance.roll.roll import Roll, for_whom
 from services.governance.topic.errors import HearingRequired, SubjectNeeded
+from services.governance.topic.wording import Recognised
 from services.governance.vote.errors import (
     NothingDecided,
     NotRepeatable,
@@ -22,7 +26,6 @@ from services.governance.vote.errors import (
     TimesNotInOrder,
     TooLate,
 )
-from services.governance.vote.facts import Facts
 from services.refusals import OccurredInFuture
 
 # What a vote may be held again after: nothing was decided, or what was decided does not count.
@@ -30,6 +33,57 @@ from services.refusals import OccurredInFuture
 _SHORT, _FAR = timedelta(hours=1), timedelta(days=183)
 _MAJOR = "CN-OWNERS.major"
 _REPEATABLE = frozenset({"failed_quorum", "rejected", "voided"})
+
+
+class Facts(msgspec.Struct, frozen=True, kw_only=True):
+    """What the guards look at; a decision fills in what its step needs.
+
+    `by` is who acts, as the table names it; `on` is the day that the step is about, `today` that of Shanghai;
+    `difference` names what of the roll does not match its entries; `upheld_at` is when an objection to the
+    roll or the result was last upheld. `left` is what the election before has left to a run-off, `differs`
+    names what of the run-off is not as it was there; `papers` counts the paper ballots, which can be read
+    again if they are `marked`, `items` the work items that are named.
+    """
+
+    by: str
+    now: datetime
+    today: date
+    on: date | None = None
+    repeats: str | None = None
+    seats: int | None = None
+    left: RunOff | None = None
+    differs: str | None = None
+    run_off_exists: bool = False
+    options: tuple[str, ...] = ()
+    important: bool = False
+    studied: bool = False
+    confirmed: bool = False
+    subject: Subject = Subject.QUESTION
+    mode: BallotMode = BallotMode.OPEN
+    roll_kind: RollKind | None = None
+    rule: DecisionRule | None = None
+    rule_in_force: bool = False
+    about: Recognised = Recognised()
+    heard: bool = False
+    upheld: bool = False
+    roll: Roll | None = None
+    difference: str | None = None
+    entitlements: int = 0
+    open_objections: int = 0
+    answered: bool = False
+    upheld_at: datetime | None = None
+    roll_upheld: bool = False
+    opens_at: datetime | None = None
+    closes_at: datetime | None = None
+    extended_until: datetime | None = None
+    quorum_met: bool = True
+    outcome: Outcome | None = None
+    counted_at: datetime | None = None
+    published_at: datetime | None = None
+    papers: int = 0
+    marked: bool = True
+    mandate_used: bool = False
+    items: int = 0
 
 
 def opening_due(facts: Facts) -> bool:

@@ -26,11 +26,10 @@ from services.governance.topic.repository import Topics
 from services.governance.topic.topic import Topic, decidable, of_community
 from services.governance.vote import drafting, reads, results
 from services.governance.vote import vote as decisions
-from services.governance.vote.corrections import Correction, Corrections, notice_of
 from services.governance.vote.errors import ObjectionExists, UnknownObjection, VoteExists
 from services.governance.vote.lifecycle import By, State, Step, transition
 from services.governance.vote.persistence import keep, known, roll_if_any, tell_voters, wanted
-from services.governance.vote.repository import ObjectionStore, Votes
+from services.governance.vote.repository import Correction, Corrections, ObjectionStore, Votes, notice_of
 from services.governance.vote.vote import Moved, Vote, facts_of, moved
 from services.refusals import UnknownPlace
 from services.wording import fit_text

@@ -20,7 +20,7 @@ from contracts.governance.events import (
 from services.governance.vote import election_guards as election
 from services.governance.vote import guards
 from services.governance.vote import roll_guards as rolls
-from services.governance.vote.facts import Facts
+from services.governance.vote.guards import Facts
 
 
 class State(StrEnum):

@@ -16,7 +16,7 @@ from contracts.governance.views.paper import HandInReceipt, HandOutReceipt, Pape
 from services.governance import metrics
 from services.governance.authority import account_of
 from services.governance.roll.repository import Electorate
-from services.governance.vote import hand_ins, hand_outs, paper, paper_repository
+from services.governance.vote import paper, paper_repository
 from services.governance.vote.ballot import Ballot
 from services.governance.vote.ballots import BallotBox, InBox, OpenBallots, Participations
 from services.governance.vote.casting import OpenBallot
@@ -34,8 +34,8 @@ def record_hand_out(asked: RecordHandOut, uow: UnitOfWork) -> HandOutReceipt:
     paper.hand_out(
         vote, asked, uow.principal, handed_in=paper_repository.progress(uow.connection, vote.id).handed_in
     )
-    uow.store(hand_outs.HandOuts).append(
-        hand_outs.HandOut(
+    uow.store(paper_repository.HandOuts).append(
+        paper_repository.HandOut(
             vote_id=vote.id, handed_out=asked.handed_out, at=uow.now, by=account_of(uow.principal)
         )
     )
@@ -75,8 +75,8 @@ def correct_hand_in(asked: CorrectHandIn, uow: UnitOfWork) -> HandInReceipt:
         opened=paper_repository.any_entered(uow.connection, vote.id),
     )
     assert used is not None, "it was handed in"
-    uow.store(hand_ins.Undone).append(
-        hand_ins.CorrectedHandIn(
+    uow.store(paper_repository.Undone).append(
+        paper_repository.CorrectedHandIn(
             vote_id=vote.id,
             entitlement_id=asked.entitlement_id,
             instead=asked.instead,

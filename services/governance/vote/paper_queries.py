@@ -10,7 +10,7 @@ from contracts.governance.queries import ListSlips
 from contracts.governance.views.paper import Entered, Slips, SlipStage, SlipView
 from contracts.vocabulary import Role
 from services.governance.authority import account_of
-from services.governance.vote import hand_ins, hand_outs, paper_repository, reads
+from services.governance.vote import paper_repository, reads
 from services.governance.vote.errors import UnknownVote
 from services.governance.vote.paper import Slip
 
@@ -32,8 +32,8 @@ def slips_of(database: Database, principal: Principal, query: ListSlips) -> Slip
             raise Forbidden("only those who count the paper ballots can see them")
         progress = paper_repository.progress(connection, vote_id)
         found = paper_repository.of_vote(connection, vote_id)
-        handed_out = hand_outs.latest(connection, vote_id)
-        corrected = hand_ins.corrected(connection, vote_id)
+        handed_out = paper_repository.latest(connection, vote_id)
+        corrected = paper_repository.corrected(connection, vote_id)
     return Slips(
         vote_id=vote_id,
         handed_in=progress.handed_in,

@@ -1,14 +1,18 @@
-"""Paper ballots in PostgreSQL."""
+"""Paper ballots in PostgreSQL: those handed out, their slips, and withdrawn envelopes."""
 
+from datetime import datetime
 from typing import ClassVar, NamedTuple
 from uuid import UUID
 
+import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data.table_store import TableStore
+from chassis.data import direct
+from chassis.data.table_store import TableJournal, TableStore
+from contracts.governance.views import paper
 from contracts.governance.views.votes import BallotMode
-from services.governance.vote.models import paper_slip
+from services.governance.vote.models import hand_in_correction, hand_out, paper_slip
 from services.governance.vote.paper import Slip
 from services.governance.vote.tally import Total
 from services.governance.vote.vote import Vote
@@ -32,6 +36,17 @@ JOIN roll_entry e ON e.roll_id = v.roll_id AND e.entitlement_id = p.entitlement_
 WHERE p.vote_id = :vote_id AND p.channel <> 'online' AND NOT EXISTS (
     SELECT 1 FROM open_ballot b WHERE (b.vote_id, b.entitlement_id) = (p.vote_id, p.entitlement_id))
 """)
+# What was entered of an open vote's slip was entered for somebody else, too.
+_UNDO = (
+    "DELETE FROM participation WHERE vote_id = %(vote_id)s AND entitlement_id = %(entitlement_id)s",
+    "DELETE FROM open_ballot WHERE vote_id = %(vote_id)s AND entitlement_id = %(entitlement_id)s",
+    "DELETE FROM paper_slip WHERE vote_id = %(vote_id)s AND entitlement_id = %(entitlement_id)s",
+)
+_OF_VOTE = (
+    "SELECT entitlement_id, instead, reason, at FROM hand_in_correction WHERE vote_id = %(vote_id)s "
+    "ORDER BY position"
+)
+_LATEST = sa.text("SELECT handed_out FROM hand_out WHERE vote_id = :vote_id ORDER BY position DESC LIMIT 1")
 
 
 class Progress(NamedTuple):
@@ -88,3 +103,49 @@ def waiting(connection: Connection, vote_id: UUID) -> Total:
     """Return the papers that are not ballots yet but already count towards the quorum."""
     row = connection.execute(_WAITING, {"vote_id": vote_id}).one()
     return Total(heads=int(row[0]), area_hundredths_m2=int(row[1]))
+
+
+class CorrectedHandIn(paper.CorrectedHandIn, frozen=True, kw_only=True):
+    """A correction of a hand-in, its vote, and the clerk who made it."""
+
+    vote_id: UUID
+    by: UUID
+
+
+class Undone(TableJournal[CorrectedHandIn], table=hand_in_correction):
+    """Hand-ins that are undone; each stays on record."""
+
+    # Before the right one is written: an envelope can be given back to whom it was taken from.
+    flush_order: ClassVar[int] = -1
+
+    def write_many(self, rows: list[CorrectedHandIn]) -> None:
+        """Remove the participations, and note why."""
+        super().write_many(rows)
+        for each in rows:
+            for statement in _UNDO:
+                given = {"vote_id": each.vote_id, "entitlement_id": each.entitlement_id}
+                direct.execute(self.connection, statement, given)
+
+
+def corrected(connection: sa.Connection, vote_id: UUID) -> tuple[paper.CorrectedHandIn, ...]:
+    """Return the hand-ins of a vote that were corrected, oldest first."""
+    return tuple(direct.values(connection, paper.CorrectedHandIn, _OF_VOTE, {"vote_id": vote_id}))
+
+
+class HandOut(msgspec.Struct, frozen=True, kw_only=True):
+    """The number of all ballots that were handed out until then, as a clerk has recorded it."""
+
+    vote_id: UUID
+    handed_out: int
+    at: datetime
+    by: UUID
+
+
+class HandOuts(TableJournal[HandOut], table=hand_out):
+    """Each number that was recorded; the last one counts."""
+
+
+def latest(connection: sa.Connection, vote_id: UUID) -> int | None:
+    """Return how many ballots of a vote were handed out, or None if nobody has recorded it."""
+    found: int | None = connection.scalar(_LATEST, {"vote_id": vote_id})
+    return found

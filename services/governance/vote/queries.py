@@ -5,6 +5,7 @@ from uuid import UUID
 
 import sqlalchemy as sa
 
+from chassis.data import direct
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.principal import Principal
@@ -15,11 +16,13 @@ from contracts.governance.queries import (
     GetVote,
     ListEntitlements,
     ListObjections,
+    ListOwnVotes,
     ListVoteActions,
     ListVotes,
     ListVotesForCaller,
 )
 from contracts.governance.views.elections import CandidateView
+from contracts.governance.views.privacy import OwnVote, OwnVotes
 from contracts.governance.views.votes import (
     About,
     Entitlements,
@@ -36,7 +39,7 @@ from services.governance.decided_work import reads as works
 from services.governance.paging import checked, decode
 from services.governance.roll.repository import Rolls
 from services.governance.topic.repository import Topics
-from services.governance.vote import corrections, reads
+from services.governance.vote import reads, repository
 from services.governance.vote.actions import Known, actions_of, next_of
 from services.governance.vote.drafting import about, doubted
 from services.governance.vote.errors import UnknownVote
@@ -73,6 +76,17 @@ _SAME = (
 )
 _ANSWERS_OBJECTIONS = (Role.COMMITTEE,)
 _READS_OBJECTIONS = (Role.DISPATCHER, Role.INSPECTOR)
+# An open ballot is told once its vote is counted, as to the other owners. Nothing leads to a secret one.
+_VOTES = """
+SELECT v.id AS vote_id, v.title, v.community, v.mode, v.state, v.opens_at, v.closes_at, e.entitlement_id,
+       p.vote_id IS NOT NULL AS used, CASE WHEN v.counted_at IS NOT NULL THEN b.choice END AS choice
+FROM roll_entry e JOIN vote v ON v.roll_id = e.roll_id
+LEFT JOIN participation p ON p.vote_id = v.id AND p.entitlement_id = e.entitlement_id
+LEFT JOIN open_ballot b
+    ON b.vote_id = v.id AND b.entitlement_id = e.entitlement_id AND b.cast_by = %(account)s
+WHERE e.electors @> ARRAY[CAST(%(account)s AS uuid)]
+ORDER BY v.drafted_at DESC, v.id, e.entitlement_id
+"""
 
 
 def list_votes(database: Database, query: ListVotes) -> VotePage:
@@ -176,7 +190,7 @@ def _view(connection: sa.Connection, vote: Vote) -> VoteView:
         ),
         objections=reads.answered_objections(connection, vote.id),
         steps=reads.steps(connection, vote.id),
-        corrections=corrections.of_vote(connection, vote.id),
+        corrections=repository.of_vote(connection, vote.id),
         **{name: getattr(vote, name) for name in _SAME},
     )
 
@@ -197,6 +211,13 @@ def _candidate(candidate: Candidate, vote: Vote) -> CandidateView:
     )
 
 
+def own_votes(database: Database, principal: Principal, _query: ListOwnVotes) -> OwnVotes:
+    """Return the votes that the caller is on the roll of. Raises: Forbidden."""
+    given = {"account": account_of(principal)}
+    with database.reading() as connection:
+        return OwnVotes(items=tuple(direct.values(connection, OwnVote, _VOTES, given)))
+
+
 QUERIES = (
     answer_anyone(ListVotes, list_votes),
     answer(ListVotesForCaller, votes_for_caller),
@@ -204,4 +225,5 @@ QUERIES = (
     answer(ListVoteActions, vote_actions),
     answer(ListEntitlements, entitlements),
     answer(ListObjections, objections),
+    answer(ListOwnVotes, own_votes),
 )

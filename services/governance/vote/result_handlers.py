@@ -20,10 +20,9 @@ from services.governance.topic.topic import decide
 from services.governance.vote import counting, paper, paper_repository, results
 from services.governance.vote.ballots import OpenBallots, Reopened, Shuffled, TakenOut, ballots_of
 from services.governance.vote.bundle import repository
-from services.governance.vote.corrections import Correction, Corrections, count_of
 from services.governance.vote.lifecycle import By
 from services.governance.vote.persistence import keep, roll_if_any, wanted
-from services.governance.vote.repository import ObjectionStore, Votes
+from services.governance.vote.repository import Correction, Corrections, ObjectionStore, Votes, count_of
 from services.governance.vote.vote import Moved, Vote
 
 

@@ -13,8 +13,7 @@ from services.governance.vote.errors import (
     TooFewElectors,
     TooLate,
 )
-from services.governance.vote.facts import Facts
-from services.governance.vote.guards import not_before, rule_of
+from services.governance.vote.guards import Facts, not_before, rule_of
 
 FEWEST_ELECTORS = 10
 # A roll is published at least twenty days before the vote, and can be made again.

@@ -19,7 +19,7 @@ from services.governance.authority import account_of, acting_in
 from services.governance.roll.roll import Roll
 from services.governance.rule.rules import rule_hash
 from services.governance.topic.wording import Recognised
-from services.governance.vote.facts import Facts
+from services.governance.vote.guards import Facts
 from services.governance.vote.lifecycle import By, Row, State, Step, roles_of, transition
 from services.wording import fit_text
 

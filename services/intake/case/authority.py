@@ -29,14 +29,6 @@ class AccessScope(msgspec.Struct, frozen=True, kw_only=True):
     departments: tuple[str, ...] = ()
 
 
-def own_account(principal: Principal) -> UUID:
-    """Return the account that is asking. Raises: Forbidden where a part of the system is."""
-    account = principal.account
-    if account is None:
-        raise Forbidden("only an account may do this")
-    return account
-
-
 def roles_for(step: Step, state: State, *, confidential: bool) -> frozenset[By]:
     """Return who may take a step; the return visit of a confidential case is not for the clerk."""
     roles = roles_of(step, state)

@@ -6,10 +6,11 @@ from uuid import UUID
 import msgspec
 
 from chassis.local_time import local_day
-from chassis.refusal import Invalid
+from chassis.refusal import Invalid, NotFound
 from contracts.intake.events import Closure
 from contracts.limits import LONGEST_TEXT
 from contracts.vocabulary import Evidence, Kind, MediaKind, Point, Role, Urgency
+from services.distance import distance_m
 from services.intake.case.errors import (
     DangerWouldBeLost,
     HandlerMayNotCheck,
@@ -19,6 +20,7 @@ from services.intake.case.errors import (
     PlaceUnclear,
     ReporterUnknown,
     SameCase,
+    TooFarAway,
     TooFewAttempts,
     TooLateToReopen,
 )
@@ -43,6 +45,7 @@ VISIBLE_KINDS = frozenset({Kind.EVENT, Kind.COMPONENT})
 # The reporter has nothing to add: is satisfied or anonymous, or is the grid worker who has settled the matter
 # on the spot, as the resident has confirmed.
 NOTHING_TO_ADD = frozenset({Closure.SATISFIED, Closure.ANONYMOUS, Closure.SELF})
+REACH_M = 200.0
 
 
 class Facts(msgspec.Struct, frozen=True, kw_only=True):
@@ -326,3 +329,43 @@ def _has_photo(evidence: tuple[Evidence, ...]) -> bool:
 
 def _has_picture(evidence: tuple[Evidence, ...]) -> bool:
     return any(each.kind in {MediaKind.PHOTO, MediaKind.VIDEO} for each in evidence)
+
+
+def from_afar(facts: Facts) -> bool:
+    """Return whether an event or component with a point is checked elsewhere, or nobody knows where."""
+    if facts.kind not in VISIBLE_KINDS or facts.place is None:
+        return False
+    return facts.own_point is None or distance_m(facts.place, facts.own_point) > REACH_M
+
+
+def within_reach(facts: Facts) -> None:
+    """The grid worker is within 200 m of an event or component with a point, or says why not.
+
+    Raises: EvidenceMissing, TooFarAway, TextTooShort, TextTooLong.
+    """
+    if not from_afar(facts):
+        return
+    if facts.afar_reason:
+        check_length(facts.afar_reason)
+    elif facts.own_point is None:
+        raise EvidenceMissing(missing="point")
+    else:
+        raise TooFarAway(reach_m=REACH_M)
+
+
+def public_matter(facts: Facts) -> None:
+    """An event or a component, which is not confidential. Raises: NotFound."""
+    if facts.kind not in VISIBLE_KINDS or facts.confidential:
+        raise NotFound
+
+
+def new_grid_known(facts: Facts) -> None:
+    """A new grid exists. Raises: UnknownGrid."""
+    if "grid" in facts.corrected and facts.grid is None:
+        raise UnknownGrid
+
+
+def another_place(facts: Facts) -> None:
+    """A point, an address or a grid that is another one. Raises: EvidenceMissing."""
+    if not facts.corrected:
+        raise EvidenceMissing(missing="place")

@@ -19,7 +19,7 @@ from contracts.intake.commands import cases as asks
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import LONGEST_TEXT
 from contracts.registry.events import WatchEscalated
-from services.intake.case import adding, confidentiality_handlers, supporting
+from services.intake.case import confidentiality_handlers
 from services.intake.case.case import Decided
 from services.intake.case.errors import UnknownPlaceError
 from services.intake.case.lifecycle import State
@@ -102,7 +102,7 @@ def support(asked: asks.SupportCase, uow: UnitOfWork) -> CaseReceipt:
     supporters = uow.store(SupporterStore)
     case = case_of_command(uow, asked.case_id)
     joined = SupportedCase(case, supporters.get(asked.case_id) or ())
-    outcome = supporting.support(joined, asked, uow.principal, now=uow.now)
+    outcome = merging.support(joined, asked, uow.principal, now=uow.now)
     if outcome is None:
         return case.receipt()
     supporters.put(asked.case_id, outcome.supporters)
@@ -235,7 +235,7 @@ _NEW = (_OF_CASE, _PLACE, _CATEGORY)
 _REPORT = (_OF_CASE, (PlaceStore, lambda asked: possible(asked.grid_code)), _CATEGORY)
 _DECISIONS: dict[type[asks.CaseCommand], Callable[..., Decided]] = {
     asks.WithdrawCase: triage.withdraw,
-    asks.AddEvidence: adding.add_evidence,
+    asks.AddEvidence: corrections.add_evidence,
     asks.RefuseCase: triage.refuse,
     asks.PassCheck: checking.pass_check,
     asks.FailCheck: checking.fail_check,

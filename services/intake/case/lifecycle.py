@@ -9,7 +9,7 @@ from functools import partial
 from chassis import lifecycle
 from chassis.lifecycle import LifeCycle, Trigger
 from contracts.intake import events
-from services.intake.case import guards, place_guards
+from services.intake.case import guards
 from services.intake.case.guards import Facts
 
 
@@ -115,7 +115,7 @@ _DISPATCH = frozenset({By.DISPATCH})
 _GOVERNANCE = frozenset({By.GOVERNANCE})
 _SYSTEM = frozenset({By.SYSTEM})
 _MERGE_GUARD = (guards.another_case, guards.master_open, guards.danger_kept)
-_CHECK_GUARD = (guards.not_the_handler, place_guards.within_reach)
+_CHECK_GUARD = (guards.not_the_handler, guards.within_reach)
 _CHECK_LIMIT = "1wd (urgent 4h)"
 _ON_THE_WAY = (
     State.REPORTED,
@@ -212,11 +212,11 @@ TABLE: tuple[Row, ...] = (
     *(command(state, Step.ADD_EVIDENCE, state, _TAKING_PART, guard=(guards.few_files,),
               evidence=(guards.new_file,)) for state in (*_ON_THE_WAY, State.CLOSED)),
     # 附议 support
-    *(command(state, Step.SUPPORT, state, _NEIGHBOURS, guard=(place_guards.public_matter,),
+    *(command(state, Step.SUPPORT, state, _NEIGHBOURS, guard=(guards.public_matter,),
               emits=events.CaseSupported) for state in _CLASSIFIED),
     # 更正地点 correct the place
-    *(command(state, Step.CORRECT_PLACE, state, _AT_THE_PLACE, guard=(place_guards.new_grid_known,),
-              evidence=(place_guards.another_place, guards.text_length), emits=events.CasePlaceCorrected)
+    *(command(state, Step.CORRECT_PLACE, state, _AT_THE_PLACE, guard=(guards.new_grid_known,),
+              evidence=(guards.another_place, guards.text_length), emits=events.CasePlaceCorrected)
       for state in _ON_THE_WAY),
     # 确认危险 confirm a danger, 排除危险 dismiss it
     *(command(state, Step.CONFIRM_DANGER, state, _DISPATCHER, when=guards.danger_unconfirmed,

@@ -24,7 +24,6 @@ from contracts.intake.queries import (
     ListCases,
     ListEvidence,
     ListExcerpts,
-    ListNearbyCases,
 )
 from contracts.intake.views.cases import (
     CaseExcerpts,
@@ -47,16 +46,14 @@ from services.intake.case.authority import (
     visibility_of,
 )
 from services.intake.case.case import Case
-from services.intake.case.cursor import CURSORS, Cursor
 from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Depth, department_depth, depth_of
 from services.intake.case.errors import ReporterUnknown
 from services.intake.case.lifecycle import CASE, Step
 from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.department_search import handled_cases
-from services.intake.case.lists.filters import asked_for
+from services.intake.case.lists.filters import CURSORS, Cursor, asked_for
 from services.intake.case.views import entry_shown, evidence_held, evidence_shown, excerpt_of, view_of
-from services.intake.triage.nearby import nearby_cases
 
 WAIT_S = 2.0
 _LOOK_AGAIN_S = 0.03
@@ -265,7 +262,6 @@ QUERIES = (
     answer(GetCase, get_case),
     answer(ListCases, list_cases),
     answer(ListExcerpts, case_excerpts),
-    answer(ListNearbyCases, nearby_cases),
     answer(GetTimeline, case_timeline),
     answer(GetSeal, case_seal),
     answer(CountSupporters, supporters),

@@ -2,7 +2,7 @@
 
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import Principal
+from chassis.principal import Principal, own_account
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, NotFound, StaleVersion
@@ -10,7 +10,6 @@ from contracts.intake.commands.danger import SaveDangerRules
 from contracts.intake.queries import GetDangerRules, TryDangerRules
 from contracts.intake.views.danger import DangerRules, DangerRulesReceipt, DangerRulesView, DangerTrial
 from contracts.vocabulary import Role
-from services.intake.case.authority import own_account
 from services.intake.danger.defaults import default_rules
 from services.intake.danger.repository import (
     BUILT_IN,

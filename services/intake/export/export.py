@@ -6,16 +6,15 @@ from uuid import UUID
 
 import msgspec
 
-from chassis.principal import Principal
+from chassis.principal import Principal, own_account
 from chassis.refusal import Forbidden, Refusal
 from contracts.intake.commands.exports import ExportFilters, Language, MakeExport
 from contracts.intake.views.cases import PageOrder
 from contracts.intake.views.exports import Encoding, ExportReceipt, ExportState, ExportView
 from contracts.vocabulary import Role
-from services.intake.case.authority import COMMUNITY, Visibility, own_account, places_known_to, visibility_of
-from services.intake.case.cursor import Cursor
+from services.intake.case.authority import COMMUNITY, Visibility, places_known_to, visibility_of
 from services.intake.case.lists.conditions import Listing
-from services.intake.case.lists.filters import Filters, asked_for
+from services.intake.case.lists.filters import Cursor, Filters, asked_for
 
 AT_A_TIME = 3
 KEPT_FOR = timedelta(hours=24)

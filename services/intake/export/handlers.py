@@ -9,14 +9,14 @@ from sqlalchemy import Connection
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
+from chassis.principal import own_account
 from chassis.processing.commands import command
 from chassis.processing.faults import is_contention
 from contracts.intake.commands.exports import MakeExport
 from contracts.intake.views.cases import PageOrder
 from contracts.intake.views.exports import ExportReceipt, ExportState
-from services.intake.case.authority import own_account
-from services.intake.case.cursor import Cursor
 from services.intake.case.lists import reads
+from services.intake.case.lists.filters import Cursor
 from services.intake.case.lists.reads import Line
 from services.intake.export import export as exports
 from services.intake.export import repository, table

@@ -1,12 +1,11 @@
 """What can be asked about exports: by whoever asked for them, and nobody else."""
 
 from chassis.data.engine import Database
-from chassis.principal import Principal
+from chassis.principal import Principal, own_account
 from chassis.processing.queries import answer
 from chassis.refusal import NotFound
 from contracts.intake.queries import GetExport, GetExportChunk
 from contracts.intake.views.exports import ExportChunk, ExportView
-from services.intake.case.authority import own_account
 from services.intake.export import repository
 
 

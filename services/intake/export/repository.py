@@ -13,7 +13,7 @@ from chassis.data import bulk, direct
 from chassis.data.store import Change, Store
 from chassis.data.table_store import TableStore
 from contracts.intake.views.cases import PageOrder
-from services.intake.case.cursor import Cursor
+from services.intake.case.lists.filters import Cursor
 from services.intake.export.export import Export
 
 metadata = sa.MetaData()

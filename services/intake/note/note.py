@@ -5,12 +5,12 @@ from uuid import UUID
 
 import msgspec
 
-from chassis.principal import Principal
+from chassis.principal import Principal, own_account
 from chassis.refusal import Invalid, NotFound
 from contracts.intake.commands.notes import AddNote
 from contracts.intake.events import CaseEvent, CaseHandedOver
 from contracts.limits import LONGEST_TEXT
-from services.intake.case.authority import own_account, works_at
+from services.intake.case.authority import works_at
 from services.intake.case.case import Case, event_of
 from services.intake.case.validation import cleaned
 

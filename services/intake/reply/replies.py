@@ -4,13 +4,12 @@ from operator import attrgetter
 
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import Principal
+from chassis.principal import Principal, own_account
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from contracts.intake.commands.notes import DropReply, WriteReply
 from contracts.intake.queries import ListReplies
 from contracts.intake.views.notes import ReadyReplies, ReadyReply, ReplyReceipt
-from services.intake.case.authority import own_account
 from services.intake.reply import reply
 from services.intake.reply.repository import Replies, known_to
 

@@ -5,12 +5,11 @@ from uuid import UUID
 
 import msgspec
 
-from chassis.principal import Principal
+from chassis.principal import Principal, own_account
 from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
 from contracts.intake.commands.notes import WriteReply
 from contracts.limits import LONGEST_TEXT
 from contracts.vocabulary import Role
-from services.intake.case.authority import own_account
 from services.intake.case.validation import cleaned
 
 

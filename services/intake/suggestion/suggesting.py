@@ -12,17 +12,22 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data.engine import Database
+from chassis.data.table_store import TableStore
 from contracts.intake.views.cases import Suggestion
 from services.intake.reference.repository import CategoryStore
 from services.intake.reference.values import Category
 from services.intake.suggestion.bayes import Knowledge, Learned, parts_of
-from services.intake.triage.learning import LearnedStore
+from services.intake.suggestion.models import learned
 
 MOST = 3
 READ_AGAIN_S = 60.0
 # The words of a category count as much as so many of its cases.
 _AS_CASES = 20
 _COUNTS = sa.text("SELECT category, cases FROM learned_category")
+
+
+class LearnedStore(TableStore[str, Learned], table=learned, upsert=True):
+    """What was learned, by the code of the category."""
 
 
 class Suggester:

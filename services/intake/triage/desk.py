@@ -15,23 +15,23 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
-from contracts.intake.queries import ListCases, ListTriage
+from contracts.intake.queries import ListCases, ListNearbyCases, ListTriage
 from contracts.intake.views.cases import CaseSummary, PageOrder, TriageItem, TriagePage
 from services.intake.case import reads
 from services.intake.case.authority import places_known_to, visibility_of
 from services.intake.case.case import Case
-from services.intake.case.cursor import Cursor
 from services.intake.case.disclosure import Depth
 from services.intake.case.lifecycle import SIX_STEPS, State, Step, roles_of
 from services.intake.case.lists import conditions as terms
 from services.intake.case.lists import reads as list_reads
-from services.intake.case.lists.filters import asked_for
+from services.intake.case.lists.filters import Cursor, asked_for
 from services.intake.case.queries import LIMIT_MAX
 from services.intake.case.repository import WaitStore
 from services.intake.case.time_limits import Wait, due_of
 from services.intake.case.views import excerpt_of
 from services.intake.suggestion.suggesting import suggester_of
 from services.intake.triage.duplicates import alike
+from services.intake.triage.nearby import nearby_cases
 
 _WAITING = """
 SELECT c.case_id FROM cases AS c WHERE {passing} AND (
@@ -150,4 +150,4 @@ def _item(case: Case, principal: Principal, wait: Wait | None) -> dict[str, Any]
     }
 
 
-QUERIES = (answer(ListTriage, list_triage),)
+QUERIES = (answer(ListTriage, list_triage), answer(ListNearbyCases, nearby_cases))

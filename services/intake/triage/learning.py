@@ -6,13 +6,13 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data.engine import Database
-from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.yielding import Considerate
 from services.intake.case.lifecycle import By, Step
 from services.intake.case.timeline_feed import WITHIN, Follower, Window
 from services.intake.suggestion.bayes import Learned
-from services.intake.suggestion.models import cursor, learned
+from services.intake.suggestion.models import cursor
+from services.intake.suggestion.suggesting import LearnedStore
 
 # Each category is written once a window, however many of its cases there are.
 _BATCH = 20_000
@@ -24,10 +24,6 @@ SELECT entry.detail ->> 'category', cases.text
 FROM case_timeline AS entry JOIN cases ON cases.case_id = entry.case_id
 WHERE {WITHIN} AND entry.step = ANY(:steps) AND (entry.role <> :rule OR cases.reported_by = ANY(:staff))
 """)  # noqa: S608 - our own words
-
-
-class LearnedStore(TableStore[str, Learned], table=learned, upsert=True):
-    """What was learned, by the code of the category."""
 
 
 def learn_all(database: Database) -> None:

@@ -27,6 +27,7 @@ _LOGIN = re.compile(r"[a-z0-9][a-z0-9._-]{2,63}")
 COMMUNITY, GRID, DEPARTMENT = "community", "grid", "department"
 
 # The place that a role requires; the other roles apply to the whole district.
+COMMUNITY_STAFF = frozenset({Role.GRID_WORKER, Role.CLERK, Role.COMMITTEE})
 PLACE_OF: dict[Role, frozenset[str]] = {
     Role.RESIDENT: frozenset(),
     Role.GRID_WORKER: frozenset({COMMUNITY, GRID}),
@@ -196,3 +197,11 @@ def _check_place_exists(held: _Held, posting: Posting) -> None:
 
 def _stands(place: Place | None, tier: Tier, day: date) -> bool:
     return place is not None and place.tier is tier and place.exists_on(day)
+
+
+def unit_of(account: Account, day: date) -> str | None:
+    """Return the community or the department that somebody works for on a day."""
+    standing = account.on(day)
+    if COMMUNITY_STAFF.intersection(standing.roles):
+        return standing.community
+    return standing.department

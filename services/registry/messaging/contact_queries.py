@@ -19,7 +19,6 @@ from contracts.registry.queries.accounts import (
 )
 from contracts.registry.views.accounts import ContactView, LinkBegun, OwnContacts, UndeliveredList
 from contracts.vocabulary import Role
-from services.registry.accounts.codes.errors import ProofNeeded
 from services.registry.messaging.delivery import contact_repository, repository
 from services.registry.messaging.delivery.contact_repository import Contact
 from services.registry.messaging.delivery.message import Channel, Outcome
@@ -30,6 +29,7 @@ from services.registry.messaging.notices.contacts import contacts_of
 from services.registry.messaging.notices.handlers import tell_reach
 from services.registry.messaging.sender import clients
 from services.registry.residents.people import masking
+from services.registry.residents.people.errors import ProofNeeded
 from services.registry.residents.people.settings import person_settings
 
 LIFETIME = timedelta(minutes=10)

@@ -10,7 +10,6 @@ from chassis.refusal import Forbidden, NotFound
 from contracts.registry.commands.privacy import AnswerDataRequest, AskAboutOwnData, NoteDataRequest
 from contracts.registry.views.privacy import DataRequestReceipt, DataWish, StillNeeded
 from contracts.registry.views.privacy import DataRequestState as State
-from services.registry.accounts.codes.errors import ProofNeeded
 from services.registry.privacy import repository
 from services.registry.privacy.deletion import delete_person
 from services.registry.privacy.errors import AskedBefore, DataStillNeeded
@@ -18,7 +17,7 @@ from services.registry.privacy.repository import DataRequests
 from services.registry.privacy.request import DataRequest, answered, fit_text
 from services.registry.residents.people import reads
 from services.registry.residents.people.authority import kept_community
-from services.registry.residents.people.errors import UnknownPerson
+from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
 
 
 def ask_about_own_data(asked: AskAboutOwnData, uow: UnitOfWork) -> DataRequestReceipt:

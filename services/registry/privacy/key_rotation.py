@@ -3,12 +3,36 @@
 from typing import NamedTuple
 
 import sqlalchemy as sa
+import structlog
 from sqlalchemy import Connection
 
+from chassis.context import Context
 from chassis.crypto.sealing import Spot, Vault
+from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
+from chassis.principal import the_system
+from contracts.envelope import uuid7
 from services.registry.residents.people.repository import PersonStore
 from services.registry.residents.people.settings import person_settings
+
+log = structlog.get_logger()
+AT_A_TIME = 1_000
+
+
+def reseal(database: Database) -> int:
+    """Seal up to a thousand persons again who are sealed under an older key; return how many.
+
+    Once there are none, the keys that nothing needs any more are destroyed.
+    """
+    vault = person_settings().vault
+    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+        period = vault.follow(uow.now)
+        number = _reseal_batch(uow, limit=AT_A_TIME)
+    if number:
+        log.info("persons.resealed", persons=number, version=vault.version)
+    else:
+        vault.settle(period)
+    return number
 
 
 class _Sealed(NamedTuple):
@@ -38,7 +62,7 @@ _OLDER_PERSONS = (
 )
 
 
-def reseal(uow: UnitOfWork, *, limit: int) -> int:
+def _reseal_batch(uow: UnitOfWork, *, limit: int) -> int:
     """Encrypt up to `limit` persons again, and as many rows of other tables; return how many there were."""
     vault = person_settings().vault
     store = uow.store(PersonStore)

@@ -17,7 +17,6 @@ from contracts.registry.views.people import CorrectionView, EarlierValue
 from contracts.registry.views.privacy import HomeOfPerson, PersonDetails, PersonRecord, PropertyOfPerson
 from contracts.vocabulary import Name
 from services.registry import metrics
-from services.registry.accounts.codes.errors import ProofNeeded
 from services.registry.care.party import queries as party_queries
 from services.registry.care.party import repository as party
 from services.registry.care.rounds import repository as rounds
@@ -26,7 +25,7 @@ from services.registry.care.volunteers.repository import services_of
 from services.registry.privacy.queries import requests_of
 from services.registry.residents.people import reads, repository
 from services.registry.residents.people.authority import kept_community
-from services.registry.residents.people.errors import UnknownPerson
+from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
 from services.registry.residents.people.person import fit_reason
 from services.registry.residents.people.sealed import person_of
 from services.registry.residents.people.settings import person_settings

@@ -7,9 +7,9 @@ from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, TIMESTAMP
 
 from contracts.registry.views.privacy import DataWish, StillNeeded
-from services.registry.accounts.codes.repository import VOTE_LASTS
 from services.registry.privacy.request import DataRequest
-from services.registry.residents.sealed_store import SealedStore
+from services.registry.residents.people.reads import VOTE_LASTS
+from services.registry.residents.people.sealed_store import SealedStore
 
 metadata = sa.MetaData()
 _TIME = TIMESTAMP(timezone=True)

@@ -26,13 +26,12 @@ from contracts.registry.views.organisation import (
 )
 from contracts.vocabulary import Name, Role
 from services.registry.accounts import staff_reads
-from services.registry.accounts.account import Account
+from services.registry.accounts.account import Account, unit_of
 from services.registry.care.community.listing import is_in_use
 from services.registry.care.party import repository as party
 from services.registry.places.organisation.place import Place
 from services.registry.reorganisation import repository as reorganisations
 from services.registry.reorganisation.lifecycle import WAITING
-from services.registry.reorganisation.staff import unit_of
 from services.registry.reorganisation.tree import community_in, grids_in
 
 # Fewer would tell in which building members live.

@@ -13,6 +13,7 @@ from contracts.envelope import Payload
 from contracts.registry.commands import organisation as asks
 from contracts.registry.events import RepresentativesElected
 from contracts.registry.views.organisation import ReorganisationPlan, ReorganisationReceipt
+from services.registry.accounts.account import unit_of
 from services.registry.places.organisation.repository import define_alone
 from services.registry.reorganisation import reorganisation as decisions
 from services.registry.reorganisation import repository
@@ -20,7 +21,7 @@ from services.registry.reorganisation.lifecycle import WAITING, Facts, Step
 from services.registry.reorganisation.outcome import Outcome
 from services.registry.reorganisation.reorganisation import Reorganisation, acting
 from services.registry.reorganisation.repository import Reorganisations
-from services.registry.reorganisation.staff import is_concerned, unit_of
+from services.registry.reorganisation.staff import is_concerned
 
 # All have one subject, so that the other services follow them in their order.
 _SUBJECT = "reorganisations"

@@ -19,11 +19,11 @@ from contracts.registry.views.organisation import (
     UnitChange,
     UnitSize,
 )
-from services.registry.accounts.account import Account
+from services.registry.accounts.account import Account, unit_of
 from services.registry.care.community.listing import Listed, is_in_use
 from services.registry.places.organisation.place import Place
 from services.registry.reorganisation.errors import UnfitPlan
-from services.registry.reorganisation.staff import check_moves, reposted, unit_of
+from services.registry.reorganisation.staff import check_moves, reposted
 from services.registry.reorganisation.tree import Reshaped, community_in, grids_in
 
 

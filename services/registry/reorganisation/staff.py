@@ -9,20 +9,10 @@ from msgspec.structs import replace
 from contracts.appointments import Appointment
 from contracts.registry.views.organisation import StaffMove
 from contracts.vocabulary import Role
-from services.registry.accounts.account import Account
+from services.registry.accounts.account import COMMUNITY_STAFF, Account, unit_of
 from services.registry.accounts.staff import terms_of
 from services.registry.reorganisation.errors import UnfitPlan
 from services.registry.reorganisation.tree import Reshaped
-
-_OF_A_COMMUNITY = frozenset({Role.GRID_WORKER, Role.CLERK, Role.COMMITTEE})
-
-
-def unit_of(account: Account, day: date) -> str | None:
-    """Return the community or the department that somebody works for on a day."""
-    standing = account.on(day)
-    if _OF_A_COMMUNITY.intersection(standing.roles):
-        return standing.community
-    return standing.department
 
 
 def check_moves(
@@ -89,7 +79,7 @@ def _terms(
 
 
 def _moved(term: Appointment, tree: Reshaped, move: StaffMove | None, elected_in: str | None) -> Appointment:
-    others = tuple(each for each in term.roles if each not in {*_OF_A_COMMUNITY, Role.DEPARTMENT})
+    others = tuple(each for each in term.roles if each not in {*COMMUNITY_STAFF, Role.DEPARTMENT})
     grid = term.grid and tree.heir_of(term.grid)
     if grid is not None:
         community = tree.after[grid].parent if grid in tree.after else term.community

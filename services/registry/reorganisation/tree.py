@@ -12,7 +12,7 @@ from contracts.registry.views.organisation import Ending, Founding, Moving, Rena
 from services.registry.places.organisation.errors import MisplacedError
 from services.registry.places.organisation.place import ABOVE, Place, check_tree, is_code
 from services.registry.reorganisation.errors import UnfitPlan
-from services.registry.residents.people.person import is_words
+from services.wording import is_words
 
 _LONGEST_NAME = 120
 _UNITS = (Tier.COMMUNITY, Tier.GRID)

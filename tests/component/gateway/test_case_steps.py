@@ -12,6 +12,7 @@ from gateway.policy import POLICY
 from tests.component.gateway.cell import CASE_ID, THEN, Cell, a_receipt, code_of
 from tests.component.gateway.pictures import a_photo
 from tests.component.gateway.steps import Bad, Taken, named
+from tests.support.contracts import commands_in
 
 CASE = f"/cases/{CASE_ID}"
 MASTER = UUID("33333333-3333-5333-8333-333333333333")
@@ -154,7 +155,7 @@ def test_a_second_case_of_a_report_has_an_address_of_its_own(cell: Cell) -> None
 def test_every_command_on_a_case_has_a_route() -> None:
     made = {intake.ReportCase, intake.SettleOnSpot, intake.SplitCase}
     by_route = {*(step.message for step in STEPS), *made}
-    assert by_route == set(intake.COMMANDS)
+    assert by_route == set(commands_in(intake))
 
 
 @pytest.mark.parametrize("bad", BAD, ids=named)

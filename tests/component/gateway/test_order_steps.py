@@ -9,6 +9,7 @@ from contracts.dispatch import commands as dispatch
 from contracts.vocabulary import SuspensionReason
 from tests.component.gateway.cell import ORDER_ID, THEN, Cell, an_order_receipt, code_of
 from tests.component.gateway.steps import Bad, Taken, named
+from tests.support.contracts import commands_in
 
 HANDED_IN = UUID("44444444-4444-5444-8444-444444444444")
 SHA256 = "a" * 64
@@ -142,7 +143,7 @@ def test_every_command_on_an_order_has_a_route() -> None:
         dispatch.RedirectOrder,
         dispatch.MakeSandboxOrder,
     }
-    assert {step.message for step in STEPS} | others == set(dispatch.COMMANDS)
+    assert {step.message for step in STEPS} | others == set(commands_in(dispatch))
 
 
 @pytest.mark.parametrize("step", STEPS, ids=named)

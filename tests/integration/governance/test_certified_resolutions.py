@@ -16,8 +16,8 @@ from contracts.governance.queries import CountReferences, GetAgenda, ListDecided
 from contracts.registry.events import CategoryDefined, DepartmentDefined, PlaceDefined, Tier
 from contracts.vocabulary import Kind, Urgency
 from services.governance.decided_work import queries as works
+from services.governance.decided_work.work import case_id_of
 from services.governance.meeting import queries
-from services.governance.meeting.certifying import case_id_of
 from services.governance.reference.queries import reference_counts
 from services.governance.service import COMMANDS, EVENTS
 from tests.support.messages import a_command, an_event, answer_of, data_of, rows, sent

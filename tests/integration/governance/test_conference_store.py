@@ -20,7 +20,6 @@ from contracts.registry.events import DepartmentDefined
 from services.governance import record as record_tables
 from services.governance.assembly import repository as assembly_tables
 from services.governance.decided_work import repository as work_tables
-from services.governance.election import repository as election_tables
 from services.governance.hearing import models as hearing_tables
 from services.governance.ledger import repository as fund_tables
 from services.governance.meeting import models as meeting_tables
@@ -33,6 +32,7 @@ from services.governance.roll import repository as roll_tables
 from services.governance.service import COMMANDS, EVENTS
 from services.governance.task import repository as task_tables
 from services.governance.topic import repository as topic_tables
+from services.governance.vote import mandate_repository as election_tables
 from services.governance.vote import models as vote_tables
 from tests.support.messages import a_command, an_event, answer_of, data_of, rows, sent
 from tests.unit.governance.builders import (

@@ -18,7 +18,7 @@ from contracts.vocabulary import RollKind
 from services.governance.service import COMMANDS
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import Topic
-from services.governance.vote import own_votes, queries, timers
+from services.governance.vote import queries, timers
 from tests.support.messages import data_of, rows, sent
 from tests.support.voting import (
     RESIDENTS,
@@ -469,11 +469,11 @@ def test_an_elector_is_told_of_their_votes_and_of_an_open_choice_once_it_is_coun
 ) -> None:
     open_vote(database, mode=BallotMode.OPEN)
     cast(database, 0)
-    counted = lambda: own_votes.own_votes(database, elector(0), ListOwnVotes()).items  # noqa: E731
+    counted = lambda: queries.own_votes(database, elector(0), ListOwnVotes()).items  # noqa: E731
     (before,) = counted()
     assert (before.vote_id, before.entitlement_id, before.used) == (VOTE, entitlement(0), True)
     assert before.choice is None
     count(database)
     assert [each.choice for each in counted()] == [("yes",)]
-    (other,) = own_votes.own_votes(database, elector(1), ListOwnVotes()).items
+    (other,) = queries.own_votes(database, elector(1), ListOwnVotes()).items
     assert (other.used, other.choice) == (False, None)

@@ -8,7 +8,7 @@ import pytest
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
 from contracts.governance.commands import votes as asks
-from services.governance.vote import reminders, timers
+from services.governance.vote import timers
 from tests.support.messages import data_of, sent
 from tests.support.voting import bind, cast, count, freeze, hear_roll, notice, now, open_vote, pass_time, step
 from tests.unit.governance.a_vote import DAY, ROLL, VOTE, elector, entries
@@ -61,11 +61,11 @@ def test_a_committee_is_reminded_once_of_a_vote_that_closed_a_day_ago(database: 
     pass_time(database, 2 * DAY)
     timers.run_all(database)
     pass_time(database, DAY - HOUR)
-    reminders.remind_all(database)
+    timers.remind_all(database)
     assert told(database, "not_counted") == []
     pass_time(database, HOUR)
     for _ in range(2):
-        reminders.remind_all(database)
+        timers.remind_all(database)
     (reminder,) = told(database, "not_counted")
     assert (reminder["vote_id"], reminder["community"]) == (str(VOTE), "c01")
 
@@ -76,7 +76,7 @@ def test_nobody_is_reminded_of_a_count_that_has_begun(database: Database) -> Non
     timers.run_all(database)
     step(database, asks.BeginCount)
     pass_time(database, 2 * DAY)
-    reminders.remind_all(database)
+    timers.remind_all(database)
     assert told(database, "not_counted") == []
 
 

@@ -8,8 +8,7 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.dispatch.events import WorkOrderOffered
 from contracts.intake.queries import GetWorkload
 from contracts.intake.views.figures import GroupWork
-from services.intake.case.lists.workload import workload
-from services.intake.case.week import sum_up
+from services.intake.case.lists.workload import sum_up, workload
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,

@@ -9,13 +9,14 @@ from click.testing import CliRunner, Result
 
 from chassis.data.engine import Database
 from contracts.registry.views.accounts import AccountView
+from demo.district.seed import seed as seed_demo
 from gateway.answers import Account
 from gateway.auth.repository import SqlSessions
 from gateway.auth.sessions import STAFF, Session, Sessions
 from ops.admin import accounts
 from ops.admin.accounts import AccountAdmin
 from ops.commands.account import commands
-from services.registry import demo, seed
+from services.registry import demo
 from services.registry.accounts.passwords import passwords
 from services.registry.residents.people.settings import person_settings
 from tests.integration.registry.staffing import accept, sign_in
@@ -76,7 +77,7 @@ def district(database: Callable[[str], str], monkeypatch: pytest.MonkeyPatch) ->
     for cached in (passwords, person_settings):
         cached.cache_clear()
     made = District({service: database(service) for service in ("registry", "gateway")})
-    seed.seed(made.registry, mode="test", district="140303")
+    seed_demo(made.registry, mode="test", district="140303")
     yield made
     made.registry.close()
     made.gateway.close()

@@ -1,4 +1,4 @@
-"""Tests copy their cells from a template: it is never stale, and a second attempt to start is never silent."""
+"""Tests copy their cells from a template: it is never stale, and a second attempt to start is printed."""
 
 from pathlib import Path
 

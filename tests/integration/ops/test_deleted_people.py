@@ -27,8 +27,8 @@ from ops.runtime.processes import keys_for_persons
 from ops.servers.servers import Servers
 from services.registry import seed
 from services.registry.privacy.deletion import delete_person, keep_deleted
+from services.registry.privacy.key_rotation import reseal
 from services.registry.residents.people import reads
-from services.registry.residents.people.queries import reseal
 from services.registry.residents.people.settings import person_settings
 from services.registry.service import COMMANDS
 from tests.integration.ops.test_recovery import databases_of

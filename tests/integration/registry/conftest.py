@@ -3,6 +3,7 @@ from collections.abc import Callable, Iterator
 import pytest
 
 from chassis.data.engine import Database
+from demo.district.seed import seed as seed_demo
 from ops.servers.databases import Databases
 from services.registry import seed
 from services.registry.accounts.passwords import passwords
@@ -73,7 +74,7 @@ def _seeded(databases: Databases) -> Iterator[Callable[[str], str]]:
             databases.migrate("registry")
             url = databases.copy(databases.name("registry"), made[mode], owner="registry")
             database = Database(url, source="registry", pool_size=1)
-            seed.seed(database, mode=mode, district="140303")
+            (seed.seed if mode == "production" else seed_demo)(database, mode=mode, district="140303")
             # PostgreSQL copies no database that is in use.
             database.close()
         return made[mode]

@@ -19,10 +19,10 @@ from contracts.registry.queries.sessions import ListPhoneHolders, RequestCode, S
 from contracts.registry.views.accounts import AccountView
 from contracts.registry.views.people import Relation
 from contracts.vocabulary import Role, RollKind
+from demo.district.people import person_id_of
 from services.registry.accounts import queries as accounts
 from services.registry.accounts.codes import queries
 from services.registry.accounts.codes.sink import sink
-from services.registry.demo_people import person_id_of
 from services.registry.service import COMMANDS, EVENTS
 from tests.support.messages import a_command, an_event, data_of, rows, sent
 from tests.unit.registry.neighbours import an_id_number, moving, registering

@@ -11,6 +11,7 @@ from contracts.registry.commands.people import ImportRows
 from contracts.registry.queries.people import ListCorrections, RevealPerson
 from contracts.registry.views.people import ImportKind, Relation, Revealable
 from contracts.vocabulary import Role
+from services.registry.privacy.key_rotation import reseal
 from services.registry.residents.people import queries
 from services.registry.residents.people.correction_handlers import list_corrections
 from services.registry.residents.people.settings import person_settings
@@ -125,7 +126,7 @@ def test_corrections_are_sealed_again_under_a_new_key(
     do(estate, correcting(flower, phone="19900000000"))
     monkeypatch.setenv("QIAOTOU_SEALING_KEYS", f"1:{'1' * 64},2:{'2' * 64}")
     person_settings.cache_clear()
-    assert [queries.reseal(estate), queries.reseal(estate)] == [2, 0]
+    assert [reseal(estate), reseal(estate)] == [2, 0]
     monkeypatch.setenv("QIAOTOU_SEALING_KEYS", f"2:{'2' * 64}")
     person_settings.cache_clear()
     try:

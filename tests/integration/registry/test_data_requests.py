@@ -21,8 +21,8 @@ from contracts.registry.views.privacy import DataWish, PersonRecord
 from contracts.vocabulary import Role
 from services.registry.privacy import own_data
 from services.registry.privacy.deletion import keep_deleted
+from services.registry.privacy.key_rotation import reseal
 from services.registry.privacy.queries import list_data_requests
-from services.registry.residents.people.queries import reseal
 from services.registry.residents.people.settings import person_settings
 from services.registry.service import COMMANDS
 from tests.support.messages import a_command, answer_of, rows

@@ -11,8 +11,8 @@ from chassis.data.engine import Database
 from contracts.registry.queries.sessions import RequestCode, SignInByCode
 from contracts.registry.views.accounts import AccountView
 from contracts.registry.views.people import Relation
+from demo.district.people import person_id_of
 from services.registry.accounts.codes import queries
-from services.registry.demo_people import person_id_of
 from services.registry.messaging import sender
 from services.registry.messaging.delivery import repository
 from services.registry.messaging.delivery.message import Channel, Delivery, Email, State

@@ -11,6 +11,7 @@ from contracts.registry.commands.people import NoteCaller
 from contracts.registry.queries.people import ListReveals, RevealPerson
 from contracts.registry.views.people import PersonRevealed, Revealable
 from contracts.vocabulary import Role
+from services.registry.privacy.key_rotation import reseal
 from services.registry.residents.people import queries
 from services.registry.residents.people.caller_handlers import forget_old_callers
 from services.registry.residents.people.errors import UnknownPerson
@@ -84,7 +85,7 @@ def test_callers_are_sealed_again_under_a_new_key(estate: Database, monkeypatch:
     for keys, resealed in ((f"1:{'1' * 64},2:{'2' * 64}", [1, 0]), (f"2:{'2' * 64}", [0, 0])):
         monkeypatch.setenv("QIAOTOU_SEALING_KEYS", keys)
         person_settings.cache_clear()
-        assert [queries.reseal(estate), queries.reseal(estate)] == resealed
+        assert [reseal(estate), reseal(estate)] == resealed
     assert told(estate, caller).phone == "13903530001"
     monkeypatch.undo()
     person_settings.cache_clear()

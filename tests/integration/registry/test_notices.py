@@ -11,7 +11,7 @@ from contracts.notify.events import Notice, NoticesChosen, NoticesDue
 from contracts.registry.events import Reach, ReachChanged
 from contracts.registry.views.people import Relation
 from contracts.vocabulary import DeliveryChannel
-from services.registry.demo_people import person_id_of
+from demo.district.people import person_id_of
 from services.registry.messaging import sender as delivery
 from services.registry.messaging.notices import handlers as notices
 from services.registry.service import COMMANDS, EVENTS

@@ -18,7 +18,7 @@ from contracts.registry.queries.reference import CheckReference, ListOutlines
 from contracts.registry.views.outlines import Coordinates
 from contracts.registry.views.reference import ReferenceChange, ReferenceChanges
 from contracts.vocabulary import Role
-from services.registry import seed
+from demo.district.seed import seed as seed_demo
 from services.registry.places.outlines.queries import outlines
 from services.registry.places.reference import queries
 from services.registry.service import COMMANDS
@@ -64,7 +64,7 @@ def test_a_demo_draws_each_community_and_grid_until_the_district_brings_its_own(
 
     assert load(staffed, "c01-g01") == (looked,)
     assert load(staffed, "c01-g01") == ()
-    seed.seed(staffed, mode="test", district="140303")
+    seed_demo(staffed, mode="test", district="140303")
     assert drawn(staffed) == before | {"c01-g01": (False, 113.5)}
 
 

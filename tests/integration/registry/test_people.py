@@ -17,6 +17,7 @@ from contracts.registry.views.people import CallerFound, PersonRevealed, Relatio
 from contracts.vocabulary import Point, Role
 from services.registry.places.organisation import locating
 from services.registry.privacy import key_rotation
+from services.registry.privacy.key_rotation import reseal
 from services.registry.residents.people import queries
 from services.registry.residents.people.sealed import SEALED
 from services.registry.residents.people.settings import person_settings
@@ -223,7 +224,7 @@ def test_everybody_is_sealed_again_under_a_new_key(estate: Database, monkeypatch
     person_settings.cache_clear()
     with estate.writing(Context(correlation_id="t")) as uow:
         assert key_rotation.reseal(uow, limit=1) == 1
-    assert [queries.reseal(estate), queries.reseal(estate)] == [1, 0]
+    assert [reseal(estate), reseal(estate)] == [1, 0]
     monkeypatch.setenv("QIAOTOU_SEALING_KEYS", f"2:{'2' * 64}")
     person_settings.cache_clear()
     try:

@@ -20,6 +20,7 @@ from contracts.envelope import decode_data
 from contracts.registry.events import CategoryDefined, DepartmentDefined, PlaceDefined, Tier
 from contracts.registry.queries.people import GetCommunity
 from contracts.registry.queries.reference import ListCategories, ListDepartments, ListPlaces
+from demo.district.seed import seed as seed_demo
 from ops.errors import OperatorError
 from ops.program import run_module
 from services.registry import demo, seed
@@ -48,14 +49,14 @@ DISTRICT = "140303"
 
 
 def seeded(database: Database, mode: str = "production") -> Seeded:
-    return seed.seed(database, mode=mode, district=DISTRICT)
+    return (seed.seed if mode == "production" else seed_demo)(database, mode=mode, district=DISTRICT)
 
 
 def test_a_cells_own_department_is_told_and_has_an_officer(staffed: Database) -> None:
     before = len(sent(staffed))
     forestry = Department(code="LYJ", name_zh="林业局", name_en="Forestry")
     amended = Amendments(added=(forestry,))
-    defined = seed.seed(staffed, mode="test", district=DISTRICT, amended=amended)
+    defined = seed_demo(staffed, mode="test", district=DISTRICT, amended=amended)
     assert (defined.departments, defined.accounts, sum(defined)) == (1, 1, 2)
     told = {event.subject: event for event in sent(staffed)[before:]}
     assert decode_data(told["department:LYJ"].data, DepartmentDefined).name_zh == "林业局"
@@ -65,7 +66,7 @@ def test_a_cells_own_department_is_told_and_has_an_officer(staffed: Database) ->
 
 def test_nobody_signs_in_for_a_removed_department_and_it_stays_on_record(staffed: Database) -> None:
     before = len(sent(staffed))
-    seed.seed(staffed, mode="test", district=DISTRICT, amended=Amendments(removed=("CGJ",)))
+    seed_demo(staffed, mode="test", district=DISTRICT, amended=Amendments(removed=("CGJ",)))
     officers = "SELECT login FROM credential WHERE login LIKE 'officer-%' ORDER BY login LIMIT 2"
     assert rows(staffed, officers) == [("officer-clh",), ("officer-com",)]
     assert rows(staffed, "SELECT count(*) FROM department, account WHERE department = 'CGJ'")[0][0] > 0
@@ -108,7 +109,7 @@ def test_a_production_cell_never_starts_with_a_moved_clock(database: Database) -
 
 def define(database: Database, data: ReferenceData) -> Seeded:
     with database.writing(Context(principal=the_system(), correlation_id="t")) as uow:
-        return seed.define(data, (), uow)
+        return seed.define(data, uow)
 
 
 def test_the_migration_makes_the_tables_that_the_code_declares(database: Database) -> None:
@@ -216,7 +217,7 @@ def test_a_heading_changes_in_silence(founded: Database) -> None:
 
 def test_the_files_of_another_district_are_refused(database: Database) -> None:
     with pytest.raises(WrongCellError, match="140303"):
-        seed.seed(database, mode="demo", district="140302")
+        seed_demo(database, mode="demo", district="140302")
     assert rows(database, "SELECT count(*) FROM place") == [(0,)]
 
 
@@ -299,7 +300,7 @@ def test_the_command_says_one_line_and_no_secret(
     url = database.engine.url.set(drivername="postgresql").render_as_string(hide_password=False)
     told = {"QIAOTOU_DATABASE_URL": url, "QIAOTOU_MODE": mode, "QIAOTOU_DISTRICT": district}
     done = subprocess.run(
-        [sys.executable, "-m", "services.registry.seed"],
+        [sys.executable, "-m", "services.registry.seed" if mode == "production" else "demo.district.seed"],
         env=os.environ | told,
         capture_output=True,
         text=True,

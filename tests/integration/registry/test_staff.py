@@ -21,7 +21,8 @@ from contracts.registry.queries.accounts import (
 )
 from contracts.registry.views.accounts import AccountView
 from contracts.vocabulary import Role
-from services.registry import demo, seed
+from demo.district.seed import seed as seed_demo
+from services.registry import demo
 from services.registry.accounts import invitations, staff_handlers, staff_queries
 from services.registry.accounts.attempts import LIMIT
 from tests.integration.registry.staffing import (
@@ -297,7 +298,7 @@ def test_the_next_start_of_a_demo_cell_keeps_what_an_operator_has_changed(staffe
     moved, closed = demo.account_id_of("worker-c01-g01"), demo.account_id_of("worker-c01-g02")
     change(staffed, moved, appointments=(Appointment(roles=(Role.CLERK,), community="c02"),))
     close(staffed, closed, unattended=True)
-    seed.seed(staffed, mode="test", district="140303")
+    seed_demo(staffed, mode="test", district="140303")
     signed_in = sign_in(staffed, "worker-c01-g01", demo.PASSWORD)
     assert isinstance(signed_in, AccountView)
     assert signed_in.roles == ("clerk",)

@@ -32,9 +32,11 @@ from contracts.registry.views.community import Premises, PremisesUse, Tenure
 from contracts.registry.views.people import Relation
 from contracts.streams import follows
 from contracts.vocabulary import Role
+from demo.district.accounts import demo_accounts
+from demo.district.seed import define_accounts
 from services.intake.case.reorganisation_handlers import move_all
 from services.registry import seed
-from services.registry.demo import account_id_of, demo_accounts
+from services.registry.demo import account_id_of
 from services.registry.places import reference_data
 from services.registry.places.organisation.place import Place
 from services.registry.reorganisation.enactment import enter_due
@@ -114,7 +116,8 @@ class Town:
         categories = [each for each in _DATA.categories if each.code in {"12", "1201"}]
         data = _DATA._replace(places=_places(), departments=departments, categories=categories, years=[])
         with databases["registry"].writing(Context(principal=the_system(), correlation_id="t")) as uow:
-            seed.define(data, [_at_home(each) for each in demo_accounts(data.places, departments)], uow)
+            seed.define(data, uow)
+            define_accounts([_at_home(each) for each in demo_accounts(data.places, departments)], uow)
         self.deliver()
 
     def wait(self, days):

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from devtools.compatibility.baselines import Baseline, baselines, frozen_names
+from devtools.compatibility.names import breaks, names
 from gateway import openapi
-from ops.compatibility.baselines import Baseline, baselines, frozen_names
-from ops.compatibility.names import breaks, names
 
 UPGRADE_NOTES = Path(__file__).parents[3] / "docs" / "integrator" / "upgrading.md"
 TODAY = openapi.PATH.read_text("utf-8")

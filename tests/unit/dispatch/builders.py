@@ -29,9 +29,7 @@ from services.dispatch.work_order.handling import complete, return_order, sign
 from services.dispatch.work_order.lifecycle import By, Step
 from services.dispatch.work_order.offering import Handlers, Terms, offer, recall, remember
 from services.dispatch.work_order.requests import ask_extension, ask_suspension, grant_suspension
-from services.dispatch.work_order.result import Result, hand_in
-from services.dispatch.work_order.statement import NamedStatement, Statement
-from services.dispatch.work_order.statement import hand_in as hand_in_statement
+from services.dispatch.work_order.result import NamedStatement, Result, Statement, hand_in, hand_in_statement
 from services.dispatch.work_order.work_order import CaseMemory, WorkOrder
 from tests.unit.chassis.calendars import MONDAY_TO_FRIDAY
 

@@ -8,12 +8,12 @@ from contracts.department import OrderOffered
 from contracts.dispatch.events import WorkOrderCardShown, WorkOrderOffered, WorkOrderOfferedAgain
 from contracts.vocabulary import Card, DeadlineReason, Urgency
 from services.dispatch.deadline.deadline import Clock, afresh, granted, next_card, review_at, sign_by
-from services.dispatch.deadline.timers import TimerKind, timers_of
+from services.dispatch.deadline.timers import TimerKind
 from services.dispatch.work_order.handling import sign
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.offering import Terms, offer_again
 from services.dispatch.work_order.party import Waiting
-from services.dispatch.work_order.timers import show_card
+from services.dispatch.work_order.timers import show_card, timers_of
 from services.dispatch.work_order.work_order import WorkOrder
 from tests.unit.chassis.calendars import CHINA, MONDAY_TO_FRIDAY
 from tests.unit.dispatch.builders import (

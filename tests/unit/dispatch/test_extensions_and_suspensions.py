@@ -22,7 +22,7 @@ from services.dispatch.work_order.decision import Decided
 from services.dispatch.work_order.handling import complete
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.party import Request, RequestKind, Waiting
-from services.dispatch.work_order.statement import NamedStatement
+from services.dispatch.work_order.result import NamedStatement
 from services.dispatch.work_order.work_order import WorkOrder
 from services.refusals import TextTooShort
 from tests.unit.chassis.calendars import CHINA

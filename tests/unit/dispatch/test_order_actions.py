@@ -16,7 +16,7 @@ from services.dispatch.work_order.actions import actions_of
 from services.dispatch.work_order.callers import CENTRE
 from services.dispatch.work_order.lifecycle import TABLE, Step
 from services.dispatch.work_order.reads import Found, Papers
-from services.dispatch.work_order.statement import NamedStatement
+from services.dispatch.work_order.result import NamedStatement
 from services.dispatch.work_order.work_order import CaseMemory, WorkOrder
 from tests.unit.dispatch.builders import (
     CO_HANDLER,

@@ -13,14 +13,14 @@ from chassis.refusal import Refusal
 from contracts.dispatch.commands import StatementKind
 from contracts.vocabulary import Card, SuspensionReason
 from services.dispatch.deadline.deadline import Clock, Deadline
-from services.dispatch.deadline.timers import TimerKind, timers_of
+from services.dispatch.deadline.timers import TimerKind
 from services.dispatch.work_order import handling, offering, requests
 from services.dispatch.work_order.callers import CENTRE, Caller
 from services.dispatch.work_order.decision import Decided
 from services.dispatch.work_order.lifecycle import OPEN, By, State
 from services.dispatch.work_order.party import RequestKind, Waiting
-from services.dispatch.work_order.statement import NamedStatement
-from services.dispatch.work_order.timers import show_card
+from services.dispatch.work_order.result import NamedStatement
+from services.dispatch.work_order.timers import show_card, timers_of
 from services.dispatch.work_order.work_order import WorkOrder
 from tests.support.examples import examples
 from tests.unit.chassis.calendars import CHINA

@@ -15,7 +15,7 @@ from services.dispatch.work_order.handling import return_order
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.offering import Redirected, case_merged, recall, redirect
 from services.dispatch.work_order.party import Ending, PartState, Waiting
-from services.dispatch.work_order.statement import NamedStatement
+from services.dispatch.work_order.result import NamedStatement
 from services.dispatch.work_order.work_order import CaseMemory, WorkOrder, order_id_of
 from services.refusals import TextTooLong, TextTooShort, UnknownDepartment
 from tests.unit.dispatch.builders import (

@@ -7,7 +7,7 @@ import pytest
 from chassis.refusal import Invalid
 from contracts.dispatch.commands import StatementKind
 from services.dispatch.work_order.errors import LegalBasisUnfit
-from services.dispatch.work_order.statement import Statement
+from services.dispatch.work_order.result import Statement
 from services.refusals import TextTooLong, TextTooShort
 from tests.unit.dispatch.builders import REASON, a_statement, an_id, an_order
 

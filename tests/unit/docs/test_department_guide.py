@@ -10,7 +10,7 @@ from qiaotou_department.texts import WORDS, say, word
 from chassis.refusal import Refusal
 from contracts import department
 from contracts.errors import CODES
-from services.dispatch.work_order import errors, guards, wording
+from services.dispatch.work_order import errors, guards, result
 
 ROOT = Path(__file__).parents[3]
 GOLDEN = ROOT / "tests" / "contract" / "golden"
@@ -62,7 +62,7 @@ def test_every_code_is_a_public_one_and_every_refusal_of_a_step_is_explained(gui
     attributes = {"id", "source", "type", "subject", "time", "sequence", "epoch", "orderingkey"}
     explained = told - states - attributes - {"correlationid", "causationid"}
     assert explained <= CODES.keys()
-    named = [each for module in (errors, guards, wording) for each in vars(module).values()]
+    named = [each for module in (errors, guards, result) for each in vars(module).values()]
     refusals = [each for each in named if isinstance(each, type) and issubclass(each, Refusal)]
     assert len(refusals) > 25
     assert {each.code for each in refusals} - DISPATCHERS <= explained

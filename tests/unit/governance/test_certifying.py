@@ -5,7 +5,8 @@ import msgspec
 import pytest
 
 from chassis.refusal import Invalid
-from services.governance.meeting.certifying import case_id_of, certify
+from services.governance.decided_work.work import case_id_of
+from services.governance.meeting.certifying import certify
 from services.governance.meeting.errors import DueBeforeMeeting, UnknownMeeting
 from services.governance.reference.repository import Category, Grid
 from services.refusals import TextTooLong, TextTooShort

@@ -6,13 +6,14 @@ import pytest
 from contracts.governance.commands.elections import Candidate
 from contracts.governance.views.elections import NominatedBy, RunOff
 from contracts.governance.views.rules import Counts, Subject
-from services.governance.election import errors
 from services.governance.election.candidates import slate
-from services.governance.election.mandates import Mandate, give
+from services.governance.election.mandates import give
 from services.governance.rule.rules import RULES, rule_of
-from services.governance.vote.electing import elect, run_off, run_off_rule
+from services.governance.vote import errors
+from services.governance.vote.casting import Mandate
+from services.governance.vote.counting import elect, run_off, run_off_rule
 from services.governance.vote.election_guards import seats_are_an_elections
-from services.governance.vote.facts import Facts
+from services.governance.vote.guards import Facts
 from services.governance.vote.tally import Total
 from tests.unit.governance.builders import NOW
 

@@ -4,7 +4,7 @@ import pytest
 
 from chassis.lifecycle import Trigger
 from chassis.refusal import Forbidden, IllegalTransition
-from services.governance.vote.facts import Facts
+from services.governance.vote.guards import Facts
 from services.governance.vote.lifecycle import (
     CASTING,
     FINAL,

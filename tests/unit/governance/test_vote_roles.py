@@ -17,7 +17,7 @@ from contracts.governance.commands.elections import (
 )
 from contracts.governance.views.rules import Outcome, Subject
 from contracts.governance.views.votes import About
-from services.governance.election.mandates import Mandate, give_mandate, revoke_mandate
+from services.governance.election.mandates import give_mandate, revoke_mandate
 from services.governance.election.naming import name_candidates, withdraw_candidate
 from services.governance.roll.repository import Entries, Rolls
 from services.governance.rule.rules import rule_of
@@ -26,6 +26,7 @@ from services.governance.vote import counting, results
 from services.governance.vote import drafting as drafts
 from services.governance.vote import vote as decisions
 from services.governance.vote.ballot import Ballot
+from services.governance.vote.casting import Mandate
 from services.governance.vote.drafting import Before
 from services.governance.vote.handlers import roll_answered
 from services.governance.vote.lifecycle import TABLE, VOTE, State, Step

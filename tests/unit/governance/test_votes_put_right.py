@@ -17,12 +17,11 @@ from services.governance.errors import ObjectionsOpen, RuleUnfit, TooEarly
 from services.governance.roll.repository import Entries
 from services.governance.rule.rules import rule_of
 from services.governance.topic.errors import HearingRequired, SubjectNeeded
-from services.governance.vote.corrections import Corrections
 from services.governance.vote.drafting import doubted
 from services.governance.vote.errors import ObjectionUpheld, PleaseConfirm
 from services.governance.vote.handlers import COMMANDS, roll_answered
 from services.governance.vote.lifecycle import State
-from services.governance.vote.repository import ObjectionStore, Votes
+from services.governance.vote.repository import Corrections, ObjectionStore, Votes
 from services.governance.vote.vote import Objected, Vote, freeze_roll
 from tests.support.memory import MemoryService
 from tests.unit.governance.a_vote import COMMITTEE, DAY, VOTE, a_roll, a_vote, answers, drafting, entries

@@ -5,7 +5,6 @@ from datetime import datetime
 from typing import Protocol
 
 from contracts.dispatch.events import WorkOrderEvent, WorkOrderOffered
-from services.intake.case import adding, supporting
 from services.intake.case.case import Case, Decided, Entry
 from services.intake.case.lifecycle import Step
 from services.intake.case.steps import (
@@ -101,7 +100,7 @@ def failed(life: Going) -> Decided:
 
 def added(life: Going) -> Decided:
     asked = more_evidence(evidence=(a_photo(life.a_photo()),))
-    return adding.add_evidence(life.case, asked, RESIDENT, now=life.clock)
+    return corrections.add_evidence(life.case, asked, RESIDENT, now=life.clock)
 
 
 def corrected(life: Going) -> Decided:
@@ -110,7 +109,7 @@ def corrected(life: Going) -> Decided:
 
 
 def supported(life: Going) -> Decided | None:
-    outcome = supporting.support(SupportedCase(life.case, ()), a_support(), NEIGHBOUR, now=life.clock)
+    outcome = merging.support(SupportedCase(life.case, ()), a_support(), NEIGHBOUR, now=life.clock)
     return None if outcome is None else outcome.decided
 
 

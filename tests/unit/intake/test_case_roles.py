@@ -10,7 +10,6 @@ from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from contracts.intake.events import Closure
 from contracts.intake.views.danger import DangerStatus
-from services.intake.case import adding
 from services.intake.case.case import Case
 from services.intake.case.lifecycle import CASE, TABLE, State, Step
 from services.intake.case.steps import (
@@ -23,10 +22,9 @@ from services.intake.case.steps import (
     return_visit,
     triage,
 )
-from services.intake.case.steps.merging import SupportedCase, merge
+from services.intake.case.steps.merging import SupportedCase, merge, support
 from services.intake.case.steps.reporting import ReportContext
 from services.intake.case.steps.splitting import split
-from services.intake.case.supporting import support
 from services.intake.case.time_limits import wait_of
 from tests.support.roles import check_roles_count
 from tests.unit.chassis.calendars import CHINA
@@ -83,7 +81,7 @@ COMMANDS: dict[Step, tuple[Principal, Move]] = {
     ),
     Step.ADD_EVIDENCE: (
         RESIDENT,
-        lambda case, who: adding.add_evidence(case, asked.more_evidence(), who, now=NOW),
+        lambda case, who: corrections.add_evidence(case, asked.more_evidence(), who, now=NOW),
     ),
     Step.SUPPORT: (
         NEIGHBOUR,

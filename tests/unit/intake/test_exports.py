@@ -13,7 +13,7 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.intake.commands.exports import ExportFilters, Language, MakeExport
 from contracts.intake.views.cases import CaseSummary, PageOrder
 from contracts.intake.views.exports import Encoding, ExportState
-from services.intake.case.cursor import Cursor
+from services.intake.case.lists.filters import Cursor
 from services.intake.export import export as exports
 from services.intake.export import table
 from services.intake.export.export import TooManyExports

@@ -101,7 +101,7 @@ def test_no_file_with_secrets_gets_into_an_image_or_into_git(path: str, tmp_path
 
 
 def test_an_image_has_every_package_and_the_files_that_they_read() -> None:
-    packages = [path for path in REPOSITORY.glob("*/__init__.py") if path.parent.name != "tests"]
+    packages = [path for path in REPOSITORY.glob("*/__init__.py") if path.parent.name != "devtools"]
     read = [RUNBOOK, RULES, DIST, REPOSITORY / "pyproject.toml", REPOSITORY / "requirements" / "runtime.txt"]
     needed = [str(path.relative_to(REPOSITORY)) for path in (*packages, *read, *REPOSITORY.glob("clients/*"))]
     assert [path for path in needed if not is_in_build_context(path)] == []

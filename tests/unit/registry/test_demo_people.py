@@ -4,8 +4,8 @@ import pytest
 
 from contracts.registry.events import Tier
 from contracts.registry.views.people import Relation
-from services.registry import demo_people
-from services.registry.demo_people import Home
+from demo.district import people as demo_people
+from demo.district.people import Home
 from services.registry.places import reference_data
 from services.registry.residents.people.person import faults_of
 

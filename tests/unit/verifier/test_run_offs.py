@@ -9,7 +9,7 @@ from qiaotou_verifier.run_offs import run_off as second
 
 from contracts.governance.views.rules import Counts, Subject
 from services.governance.rule.rules import RULES
-from services.governance.vote.electing import elect, run_off
+from services.governance.vote.counting import elect, run_off
 from services.governance.vote.tally import Total
 from tests.support.examples import examples
 

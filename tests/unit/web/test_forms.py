@@ -7,13 +7,14 @@ from typing import Any
 import pytest
 
 from chassis.lifecycle import Trigger
-from contracts.governance.views import conference as governance
+from contracts.governance.commands import conference
 from devtools import forms
 from services.dispatch.work_order import lifecycle as work_order
 from services.governance.hearing import lifecycle as hearing
 from services.governance.topic import lifecycle as topic
 from services.governance.vote import lifecycle as vote
 from services.intake.case import lifecycle as case
+from tests.support.contracts import commands_in
 from tests.unit.web.test_texts import SOURCE, texts_of_list
 
 FORMS = forms.forms_of(json.loads(forms.API.read_text("utf-8")))
@@ -23,7 +24,7 @@ MADE_BY_HAND = {
     case.Step.REPORT: "phone/Report.vue: there is no case yet that could offer it",
     case.Step.SETTLE_ON_SPOT: "phone/Report.vue: a report that is settled at once",
 }
-OF_A_MEETING = dict.fromkeys(command.method for command in governance.COMMANDS)
+OF_A_MEETING = dict.fromkeys(command.method for command in commands_in(conference))
 ELECTIONS = {
     vote.Step.NAME_CANDIDATES,
     vote.Step.WITHDRAW_CANDIDATE,

@@ -14,7 +14,8 @@ from chassis.processing.faults import is_infrastructure_error
 from contracts.envelope import uuid7
 from contracts.governance.views.votes import EarlierCount, VoteCorrection
 from services.governance.roll.repository import Entries
-from services.governance.vote import corrections, reads
+from services.governance.vote import reads
+from services.governance.vote import repository as corrections
 from services.governance.vote.ballot import Ballot
 from services.governance.vote.ballots import ballots_of
 from services.governance.vote.bundle import repository

@@ -10,9 +10,8 @@ from contracts.intake.views.cases import PageOrder
 from services.intake.case import guards
 from services.intake.case.authority import Visibility, own_part
 from services.intake.case.case import WRONGDOING
-from services.intake.case.cursor import Cursor
 from services.intake.case.lifecycle import STILL_OPEN, State
-from services.intake.case.lists.filters import Filters
+from services.intake.case.lists.filters import Cursor, Filters
 from services.intake.case.masking import INDEXED_NUMBER
 from services.intake.case.search.tags import tag
 from services.intake.case.search.terms import CONFIDENTIAL, SET_ASIDE, Sought, in_numbers, place_key

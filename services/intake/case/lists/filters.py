@@ -1,16 +1,18 @@
-"""Which cases somebody asks for, of those that they may see. Pure."""
+"""The filters and cursors of case lists, within what the caller may see. Pure."""
 
 from datetime import datetime
+from typing import NamedTuple
 from uuid import UUID
 
 import msgspec
 
+from chassis.cursors import Cursors
 from chassis.local_time import first_moment
-from chassis.principal import Principal
+from chassis.principal import Principal, own_account
 from chassis.refusal import Invalid
 from contracts.intake.commands.exports import ExportFilters
 from contracts.intake.queries import ListCases
-from services.intake.case.authority import own_account
+from contracts.intake.views.cases import CaseSummary, PageOrder
 from services.intake.case.lifecycle import State
 from services.intake.case.search import terms
 from services.intake.case.search.terms import Sought
@@ -85,3 +87,26 @@ def _code(value: str | None, field: str) -> str | None:
     if value is not None and not is_code(value):
         raise Invalid(field=field)
     return value
+
+
+class Cursor(NamedTuple):
+    """The last case of a page; the next page begins after it, in the same order.
+
+    `danger` and `due_at` are those of a list by due time.
+    """
+
+    reported_at: datetime
+    case_id: UUID
+    order: PageOrder
+    danger: bool | None = None
+    due_at: datetime | None = None
+
+    @classmethod
+    def of(cls, last: CaseSummary, order: PageOrder) -> "Cursor":
+        """Return the cursor of a page by its last case."""
+        if order is PageOrder.DUE:
+            return cls(last.reported_at, last.case_id, order, last.danger, last.due_at)
+        return cls(last.reported_at, last.case_id, order)
+
+
+CURSORS = Cursors(Cursor)

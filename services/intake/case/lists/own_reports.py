@@ -7,11 +7,10 @@ from uuid import UUID
 from chassis.cursors import Cursors
 from chassis.data import direct
 from chassis.data.engine import Database
-from chassis.principal import Principal
+from chassis.principal import Principal, own_account
 from chassis.processing.queries import answer
 from contracts.intake.queries import ListOwnReports
 from contracts.intake.views.cases import JoinedReport, OwnReport, OwnReports
-from services.intake.case.authority import own_account
 from services.intake.case.case import Case, Stage
 from services.intake.case.lists.conditions import IS_CONFIDENTIAL
 from services.intake.case.repository import CaseStore

@@ -17,10 +17,10 @@ from sqlalchemy import Connection
 
 from chassis.data import direct
 from contracts.intake.views.cases import CaseSummary, PageOrder
-from services.intake.case.cursor import Cursor
 from services.intake.case.lifecycle import SIX_STEPS, State
 from services.intake.case.lists import conditions as terms
 from services.intake.case.lists.conditions import Listing
+from services.intake.case.lists.filters import Cursor
 from services.intake.case.search.tags import Stretch, stretches
 from services.intake.case.time_limits import DUE_BY_DEPARTMENT, Wait, due_of
 

@@ -1,18 +1,22 @@
-"""What came in and what was closed in a period, and what is open and late now."""
+"""Cases reported, closed, open and overdue in a period, and the weekly summary of them."""
 
 from collections.abc import Iterable
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
+from chassis.context import Context
 from chassis.data import direct
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.local_time import first_moment, local_day
-from chassis.principal import Principal
+from chassis.principal import Principal, the_system
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
+from contracts.envelope import uuid7
+from contracts.intake.events import WeekSummed
 from contracts.intake.queries import GetWorkload
 from contracts.intake.views.figures import GroupWork, Workload
 from services.intake.case.authority import visibility_of
@@ -41,6 +45,8 @@ SELECT community, lead, handled, count(*) FILTER (WHERE reported), count(*) FILT
     count(*) FILTER (WHERE open), count(*) FILTER (WHERE open AND late)
 FROM counted GROUP BY community, lead, handled
 """
+_MORNING = timedelta(hours=8)
+_FIRST = sa.text("INSERT INTO summed_week (monday) VALUES (:monday) ON CONFLICT DO NOTHING RETURNING monday")
 
 
 class _Counted(NamedTuple):
@@ -108,3 +114,25 @@ def _grouped(counted: Iterable[tuple[str, _Counted]]) -> tuple[GroupWork, ...]:
 
 
 QUERIES = (answer(GetWorkload, workload),)
+
+
+def sum_up(database: Database) -> None:
+    """Publish the figures of last week from Monday morning on, unless nothing happened in it."""
+    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+        day = local_day(uow.now - _MORNING)
+        monday = day - timedelta(days=day.weekday()) - A_WEEK
+        if uow.connection.scalar(_FIRST, {"monday": monday}) is None:
+            return
+        communities = workload_in(
+            uow.connection, since=monday, until=monday + A_WEEK, now=uow.now
+        ).communities
+        week = WeekSummed(
+            monday=monday,
+            reported=sum(each.reported for each in communities),
+            closed=sum(each.closed for each in communities),
+            open=sum(each.open for each in communities),
+            late=sum(each.late for each in communities),
+            at=uow.now,
+        )
+        if week.reported or week.closed:
+            uow.outbox.event(week, subject=f"week:{monday}", sequence=1, ordering_key=f"week:{monday}")

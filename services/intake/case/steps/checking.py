@@ -3,13 +3,12 @@
 from datetime import datetime
 from typing import NamedTuple
 
-from chassis.principal import Principal
+from chassis.principal import Principal, own_account
 from contracts.intake.commands.cases import FailCheck, PassCheck
 from contracts.intake.events import Closure
 from contracts.vocabulary import Evidence
 from services.distance import distance_m
 from services.intake.case import validation
-from services.intake.case.authority import own_account
 from services.intake.case.case import (
     Case,
     Decided,
@@ -21,9 +20,8 @@ from services.intake.case.case import (
     not_yet_in,
     with_documents,
 )
-from services.intake.case.guards import Facts
+from services.intake.case.guards import Facts, from_afar
 from services.intake.case.lifecycle import Row, State, Step, transition
-from services.intake.case.place_guards import from_afar
 
 
 class Checked(NamedTuple):

@@ -1,14 +1,23 @@
-"""更正地点: a case that was reported at the wrong place is put right. Pure."""
+"""更正地点 and 补充佐证: correcting a case's place, and adding files after their step. Pure."""
 
 from datetime import datetime
 
 from chassis.principal import Principal
-from contracts.intake.commands.cases import CorrectPlace
+from contracts.intake.commands.cases import AddEvidence, CorrectPlace
 from services.distance import distance_m
 from services.intake.case import validation
-from services.intake.case.case import Case, Decided, advance, mover_of
+from services.intake.case.case import (
+    Case,
+    Decided,
+    Mover,
+    Stage,
+    advance,
+    mover_of,
+    not_yet_in,
+    with_documents,
+)
 from services.intake.case.guards import Facts
-from services.intake.case.lifecycle import Step, transition
+from services.intake.case.lifecycle import By, Step, transition
 from services.intake.reference.values import Grid
 
 
@@ -32,3 +41,27 @@ def correct_place(
         detail["moved_m"] = str(round(distance_m(case.point, point)))
     from_grid = case.grid if "grid" in changes else None
     return advance(case, row, mover, changes=changes, detail=detail, event_fields={"from_grid": from_grid})
+
+
+def add_evidence(case: Case, asked: AddEvidence, principal: Principal, *, now: datetime) -> Decided:
+    """补充佐证: the case keeps its state, and nobody is told."""
+    mover = mover_of(case, Step.ADD_EVIDENCE, principal, asked.expected_version, now=now)
+    evidence = not_yet_in(case, validation.checked_evidence(asked.evidence))
+    facts = Facts(by=mover.by, now=now, evidence=evidence, files=len(case.documents) + len(evidence))
+    row = transition(case.state, Step.ADD_EVIDENCE, facts)
+    stage = _stage(case, mover)
+    return advance(
+        case,
+        row,
+        mover,
+        changes={"documents": with_documents(case, evidence, stage)},
+        detail={"files": str(len(evidence)), "stage": stage},
+        event_fields={},
+    )
+
+
+def _stage(case: Case, mover: Mover) -> Stage:
+    """Return what files of somebody belong to: the reporter's to the report, a department's to its result."""
+    if mover.account is not None and mover.account == case.reporter_id:
+        return Stage.REPORT
+    return Stage.RESULT if mover.by is By.DEPARTMENT else Stage.CHECK

@@ -1,4 +1,4 @@
-"""并案: a case is merged into its main case, and its reporter supports that one from then on. Pure."""
+"""并案 and 附议: duplicate reports are merged, and their reporters support the main case. Pure."""
 
 from collections.abc import Iterable
 from datetime import datetime
@@ -7,8 +7,8 @@ from uuid import UUID
 
 import msgspec
 
-from chassis.principal import Principal
-from contracts.intake.commands.cases import MergeCase
+from chassis.principal import Principal, own_account
+from contracts.intake.commands.cases import MergeCase, SupportCase
 from services.intake.case.case import Case, Decided, advance, mover_of
 from services.intake.case.guards import Facts
 from services.intake.case.lifecycle import STILL_OPEN, UNRESOLVED, Step, transition
@@ -89,3 +89,19 @@ def _with(master: SupportedCase, coming: Iterable[Supporter], *, now: datetime) 
         if each.account_id != master.case.reporter_id:
             known.setdefault(each.account_id, msgspec.structs.replace(each, since=now))
     return tuple(known.values())
+
+
+def support(
+    joined: SupportedCase, asked: SupportCase, principal: Principal, *, now: datetime
+) -> MergeOutcome | None:
+    """附议: the state stays; None for its reporter and for who supports the case already."""
+    case = joined.case
+    mover = mover_of(case, Step.SUPPORT, principal, asked.expected_version, now=now)
+    facts = Facts(by=mover.by, now=now, kind=case.kind, confidential=case.confidential)
+    row = transition(case.state, Step.SUPPORT, facts)
+    account = own_account(principal)
+    if account in {case.reporter_id, *(each.account_id for each in joined.supporters)}:
+        return None
+    new = Supporter(account_id=account, since=now, from_case=case.case_id)
+    decided = advance(case, row, mover, changes={}, detail={}, event_fields={"supporter_id": account})
+    return MergeOutcome(decided, (*joined.supporters, new))

@@ -7,7 +7,7 @@ from uuid import UUID
 import msgspec
 
 from chassis.lifecycle import Trigger
-from chassis.principal import Principal
+from chassis.principal import Principal, own_account
 from chassis.refusal import Invalid
 from contracts.governance.events import ResolutionCertified
 from contracts.intake.commands.cases import ReportCase, SettleOnSpot
@@ -17,7 +17,7 @@ from contracts.intake.views.danger import DangerStatus
 from contracts.registry.events import WatchEscalated
 from contracts.vocabulary import Evidence
 from services.intake.case import validation
-from services.intake.case.authority import AccessScope, acting, own_account
+from services.intake.case.authority import AccessScope, acting
 from services.intake.case.case import (
     WRONGDOING,
     Case,

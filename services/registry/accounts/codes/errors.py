@@ -12,18 +12,6 @@ class WrongCode(Refusal):
     code = "wrong_code"
 
 
-class SeveralPersons(Refusal):
-    """Several residents have this phone, and none of them was chosen. The code stays valid."""
-
-    code = "several_persons"
-
-
-class ProofNeeded(Refusal):
-    """The phone belongs to people of several households, so the code alone does not tell who signs in."""
-
-    code = "proof_needed"
-
-
 class WrongProof(Refusal):
     """The end of the identity number is wrong. The code is used up, so that nobody can go on guessing."""
 

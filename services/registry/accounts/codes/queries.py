@@ -23,13 +23,7 @@ from contracts.retention import period_of
 from services.registry import metrics
 from services.registry.accounts.account import check
 from services.registry.accounts.codes import repository
-from services.registry.accounts.codes.errors import (
-    ProofNeeded,
-    SeveralPersons,
-    TooManyCodes,
-    WrongCode,
-    WrongProof,
-)
+from services.registry.accounts.codes.errors import TooManyCodes, WrongCode, WrongProof
 from services.registry.accounts.codes.sink import sink
 from services.registry.accounts.handlers import define_account, posting_of
 from services.registry.accounts.repository import AccountStore
@@ -39,6 +33,8 @@ from services.registry.messaging.delivery.message import Channel, Delivery, Temp
 from services.registry.messaging.delivery.repository import Deliveries
 from services.registry.messaging.delivery.settings import configured
 from services.registry.residents.people import masking
+from services.registry.residents.people import reads as reads_people
+from services.registry.residents.people.errors import ProofNeeded, SeveralPersons
 from services.registry.residents.people.person import Person, is_phone
 from services.registry.residents.people.repository import PersonStore
 from services.registry.residents.people.settings import person_settings
@@ -66,7 +62,7 @@ def request_code(database: Database, context: Context, query: RequestCode) -> Co
         asked = repository.asked(uow.connection, phone_index, window=DAY)
         if asked.number >= CODES_A_DAY:
             raise TooManyCodes(retry_after_s=max(1, ceil(asked.oldest_counts_for_s)))
-        holders = repository.holders(uow.connection, phone_index, on=local_day(uow.now))
+        holders = reads_people.holders(uow.connection, phone_index, on=local_day(uow.now))
         made = repository.add(
             uow.connection,
             request_id,
@@ -116,7 +112,7 @@ def _sign_in(query: SignInByCode, uow: UnitOfWork) -> AccountView | Refusal:
 
 def _still_holds(person: Person, request_id: UUID, uow: UnitOfWork) -> bool:
     phone_index = repository.phone_of(uow.connection, request_id)
-    return person.person_id in repository.holders(uow.connection, phone_index, on=local_day(uow.now))
+    return person.person_id in reads_people.holders(uow.connection, phone_index, on=local_day(uow.now))
 
 
 def phone_holders(database: Database, context: Context, query: ListPhoneHolders) -> PhoneHolders:
@@ -140,7 +136,7 @@ def _holders(request_id: UUID, code: str, uow: UnitOfWork) -> dict[UUID, str | N
     tried = repository.try_code(uow.connection, request_id, tries=TRIES, lifetime=LIFETIME)
     if tried is None or not hmac.compare_digest(tried.code_hash, _hash(request_id, code)):
         return {}
-    return repository.holders(uow.connection, tried.phone_index, on=local_day(uow.now))
+    return reads_people.holders(uow.connection, tried.phone_index, on=local_day(uow.now))
 
 
 def forget_old_codes(database: Database) -> None:

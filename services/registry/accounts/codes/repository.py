@@ -1,14 +1,12 @@
 """Sign-in codes in PostgreSQL. They expire in real time, not by the cell clock."""
 
-from datetime import date, datetime, timedelta
+from datetime import datetime, timedelta
 from typing import NamedTuple
 from uuid import UUID
 
 import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, TIMESTAMP
-
-from chassis.crypto.sealing import HASH_BYTES
 
 metadata = sa.MetaData()
 _TIME = TIMESTAMP(timezone=True)
@@ -31,18 +29,6 @@ _LOCK = sa.text("SELECT pg_advisory_xact_lock(:key)")
 _ASKED = sa.text(
     "SELECT count(*), coalesce(extract(epoch FROM min(requested_at) + :window - clock_timestamp()), 0) "
     "FROM login_code WHERE phone_index = :phone_index AND requested_at > clock_timestamp() - :window"
-)
-# Until then the result of a vote stands, whatever objections, extensions and recounts there are.
-VOTE_LASTS = timedelta(days=180)
-# People who no longer live or own property here can sign in while they are on the roll of a vote.
-_HOLDERS = sa.text(
-    "SELECT p.person_id, r.household FROM person p "
-    "LEFT JOIN residence r ON r.person_id = p.person_id AND r.valid_to IS NULL "
-    "WHERE phone_index = ANY(:indexes) AND died_on IS NULL AND (r.household IS NOT NULL OR "
-    "EXISTS (SELECT FROM ownership o WHERE o.person_id = p.person_id AND o.valid_to IS NULL) OR "
-    "EXISTS (SELECT FROM roll_elector e JOIN roll USING (roll_id) "
-    "WHERE e.person_id = p.person_id AND roll.as_of > :voted_after)) "
-    "ORDER BY birthday, p.person_id"
 )
 _ADD = sa.text(
     "INSERT INTO login_code (request_id, phone_index, person_id, code_hash) "
@@ -80,16 +66,6 @@ def asked(connection: Connection, phone_index: bytes, *, window: timedelta) -> A
     """Return how many codes a phone has asked for within `window`."""
     row = connection.execute(_ASKED, {"phone_index": phone_index, "window": window}).one()
     return Asked(int(row[0]), float(row[1]))
-
-
-def holders(connection: Connection, phone_index: bytes, *, on: date = date.max) -> dict[UUID, str | None]:
-    """Return who has this phone, and their households, the oldest first.
-
-    With `on` also those who have left, as long as they can take part in a vote on that day.
-    """
-    indexes = [phone_index[start : start + HASH_BYTES] for start in range(0, len(phone_index), HASH_BYTES)]
-    given = {"indexes": indexes, "voted_after": on - VOTE_LASTS}
-    return {row[0]: row[1] for row in connection.execute(_HOLDERS, given)}
 
 
 def add(

@@ -17,32 +17,19 @@ from services.registry.accounts.account import Account
 from services.registry.accounts.handlers import define_account
 from services.registry.accounts.repository import AccountStore
 from services.registry.accounts.sessions import repository
-from services.registry.accounts.sessions.repository import ChangedAccounts, RegisterChanges, Review, Standing
+from services.registry.accounts.sessions.repository import ChangedAccounts, Review, Standing
 from services.registry.messaging.delivery import contact_repository
 from services.registry.messaging.delivery.message import Channel
 from services.registry.residents.people import masking, reads
 from services.registry.residents.people.authority import kept_community
 from services.registry.residents.people.errors import UnknownPerson
+from services.registry.residents.people.persistence import note_change
 from services.registry.residents.people.person import Person
-from services.registry.residents.people.register_change import RegisterChange, cause_of
-from services.registry.residents.people.repository import PersonStore, corrections_of
+from services.registry.residents.people.register_change import RegisterChange
+from services.registry.residents.people.repository import PersonStore, RegisterChanges, corrections_of
 
 REVIEWS_AT_ONCE = 200
 _MOST_CORRECTIONS = 100
-
-
-def save_person(person: Person, uow: UnitOfWork) -> None:
-    """Store a person. Another phone or a death signs them out."""
-    persons = uow.store(PersonStore)
-    before = persons.get(person.person_id)
-    persons.put(person.person_id, person)
-    if before is not None:
-        note_change(person.person_id, uow, cause=cause_of(before, person))
-
-
-def note_change(person_id: UUID, uow: UnitOfWork, *, cause: SignOutCause | None = None) -> None:
-    """Let a person's account follow the register; with a `cause`, end their sessions and WeChat link."""
-    uow.store(RegisterChanges).append(RegisterChange(person_id, cause, uow.principal.subject))
 
 
 def sign_out_person(message: SignOutPerson, uow: UnitOfWork) -> SignedOut:

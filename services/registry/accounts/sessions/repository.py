@@ -10,35 +10,9 @@ from sqlalchemy import Connection
 from chassis.data import direct
 from chassis.data.store import Journal
 from contracts.registry.views.sessions import SignOutView
-from services.registry.accounts.codes.repository import VOTE_LASTS
-from services.registry.residents.people.register_change import RegisterChange
+from services.registry.residents.people.reads import VOTE_LASTS
+from services.registry.residents.people.repository import advance_revision
 
-_CHANGES = "json_to_recordset(%(rows)s::json) AS change (person_id uuid, cause text, changed_by text)"
-_REVIEW = f"""
-INSERT INTO account_review (person_id, signed_out) SELECT person_id, cause IS NOT NULL FROM {_CHANGES}
-"""  # noqa: S608 - our own words
-_SIGN_OUT = (
-    # Whoever has never signed in has no session to end.
-    f"""INSERT INTO sign_out (person_id, cause, signed_out_by)
-        SELECT person_id, cause, changed_by FROM {_CHANGES} JOIN person USING (person_id)
-        WHERE cause = 'requested' OR EXISTS (SELECT FROM account WHERE account_id = person_id)""",  # noqa: S608
-    f"DELETE FROM contact USING {_CHANGES} WHERE account_id = person_id AND channel = 'wechat'",  # noqa: S608
-    # A message that waits for its vendor has the earlier address in it. An urgent one stays unsettled, so
-    # that it goes to the next channel.
-    f"""UPDATE delivery SET state = CASE WHEN fallback_at IS NULL THEN 'expired' ELSE 'unknown' END,
-        reason = '', sealed = NULL, next_at = NULL FROM {_CHANGES}
-        WHERE state = 'waiting' AND next_at IS NOT NULL AND notice->>'person_id' = person_id::text
-        AND (channel = 'wechat' OR cause IN ('phone_changed', 'died'))""",  # noqa: S608
-    # A locked code is being used: that sign-in waits for the person's row, and then reads the register again.
-    f"""UPDATE login_code SET used_at = clock_timestamp() WHERE request_id IN (
-        SELECT request_id FROM {_CHANGES} JOIN person p USING (person_id)
-        JOIN login_code c ON position(p.phone_index IN c.phone_index) > 0
-        WHERE used_at IS NULL FOR UPDATE OF c SKIP LOCKED)""",  # noqa: S608
-)
-_REVISE = """
-INSERT INTO account_revision (revision) VALUES (1)
-ON CONFLICT (is_only) DO UPDATE SET revision = account_revision.revision + 1
-"""
 _REVISION = "SELECT coalesce(max(revision), 0) FROM account_revision"
 _LAST = "SELECT coalesce(max(position), 0) FROM sign_out WHERE person_id = %(person_id)s"
 _SIGN_OUTS = """
@@ -91,21 +65,6 @@ class Standing(msgspec.Struct, frozen=True):
     may_sign_in: bool
 
 
-class RegisterChanges(Journal[RegisterChange]):
-    """Changes of persons, applied after everything else about them has been written."""
-
-    flush_order: ClassVar[int] = 20
-
-    def write_many(self, rows: list[RegisterChange]) -> None:
-        """Have their accounts reviewed, and sign out those with a cause."""
-        direct.execute(self.connection, _REVIEW, {"rows": msgspec.json.encode(rows).decode()})
-        if signed_out := [each for each in rows if each.cause is not None]:
-            given = {"rows": msgspec.json.encode(signed_out).decode()}
-            for statement in _SIGN_OUT:
-                direct.execute(self.connection, statement, given)
-            direct.execute(self.connection, _REVISE, {})
-
-
 class ChangedAccounts(Journal[UUID]):
     """Accounts of residents whose sessions have to be checked again."""
 
@@ -114,7 +73,7 @@ class ChangedAccounts(Journal[UUID]):
 
     def write_many(self, rows: list[UUID]) -> None:  # noqa: ARG002 - one revision serves all
         """Begin a new revision."""
-        direct.execute(self.connection, _REVISE, {})
+        advance_revision(self.connection)
 
 
 def revision(connection: Connection) -> int:

@@ -13,7 +13,7 @@ from sqlalchemy.dialects.postgresql import BYTEA
 from contracts.registry.views.agreements import AgreementState
 from services.registry.care.rounds.commitment import Commitment
 from services.registry.care.rounds.repository import Commitments
-from services.registry.residents.sealed_store import SealedStore
+from services.registry.residents.people.sealed_store import SealedStore
 
 metadata = sa.MetaData()
 

@@ -8,8 +8,8 @@ from sqlalchemy import Connection
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.vocabulary import Role
-from services.registry.accounts.codes.errors import ProofNeeded
 from services.registry.care.party.repository import secretaries
+from services.registry.residents.people.errors import ProofNeeded
 
 
 class Led(NamedTuple):

@@ -14,6 +14,7 @@ from contracts.registry.events import Tier
 from contracts.registry.views.party import OfferState, PartyReceipt, PartyService
 from contracts.vocabulary import Role
 from services.refusals import UnknownDepartment
+from services.registry.accounts.account import unit_of
 from services.registry.accounts.repository import AccountStore
 from services.registry.care.party import repository
 from services.registry.care.party.authority import led_by, member
@@ -30,7 +31,6 @@ from services.registry.care.rounds import residents
 from services.registry.care.volunteers.repository import Service, Services
 from services.registry.places.organisation.place import is_code
 from services.registry.places.organisation.repository import DepartmentStore
-from services.registry.reorganisation.staff import unit_of
 from services.registry.residents.people.errors import UnknownPerson
 from services.wording import fit_text
 

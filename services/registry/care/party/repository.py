@@ -16,7 +16,7 @@ from chassis.data.table_store import TableStore
 from contracts.registry.events import Tier
 from contracts.registry.views.organisation import BranchView
 from contracts.registry.views.party import OfferState, PartyService
-from services.registry.residents.sealed_store import SealedStore
+from services.registry.residents.people.sealed_store import SealedStore
 
 metadata = sa.MetaData()
 

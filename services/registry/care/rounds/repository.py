@@ -14,7 +14,7 @@ from contracts.registry.views.rounds import Doorstep
 from contracts.vocabulary import Name
 from services.registry.care.rounds.commitment import Commitment, Home
 from services.registry.care.rounds.entry import Entry, Version
-from services.registry.residents.sealed_store import SealedStore
+from services.registry.residents.people.sealed_store import SealedStore
 
 metadata = sa.MetaData()
 _TIME = TIMESTAMP(timezone=True)

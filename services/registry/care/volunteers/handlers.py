@@ -22,7 +22,6 @@ from contracts.registry.views.rounds import CommitmentKind as Kind
 from contracts.registry.views.rounds import CommitmentReceipt
 from contracts.registry.views.volunteers import TeamReceipt
 from contracts.vocabulary import Role
-from services.registry.accounts.codes.errors import ProofNeeded
 from services.registry.care.community.authority import own_community
 from services.registry.care.rounds import residents
 from services.registry.care.rounds.authority import Carer
@@ -50,7 +49,7 @@ from services.registry.care.volunteers.repository import (
     Teams,
     members_of,
 )
-from services.registry.residents.people.errors import UnknownPerson
+from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
 from services.wording import fit_text
 
 _LONGEST_NAME, _LONGEST_TASK = 40, 100

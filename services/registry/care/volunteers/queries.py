@@ -15,7 +15,6 @@ from contracts.registry.queries.rounds import GetCertificate, GetVolunteering
 from contracts.registry.views.rounds import Dweller
 from contracts.registry.views.volunteers import Certificate, HelpView, MemberView, TeamView, Volunteering
 from contracts.vocabulary import Name, Role
-from services.registry.accounts.codes.errors import ProofNeeded
 from services.registry.care.community.authority import own_community
 from services.registry.care.rounds import repository as rounds
 from services.registry.care.rounds import residents
@@ -24,7 +23,7 @@ from services.registry.care.rounds.queries import grids_in_care
 from services.registry.care.rounds.repository import Commitments
 from services.registry.care.volunteers import repository
 from services.registry.care.volunteers.repository import Member, Team
-from services.registry.residents.people.errors import UnknownPerson
+from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
 from services.registry.residents.people.repository import PersonStore, note_reveal
 
 _TASKS = f"""

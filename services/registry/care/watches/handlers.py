@@ -21,8 +21,6 @@ from contracts.registry.views.rounds import CommitmentKind as Kind
 from contracts.registry.views.rounds import CommitmentReceipt
 from contracts.registry.views.watches import WatchEnding, WatchRole
 from contracts.vocabulary import Role
-from services.registry.accounts.codes.errors import ProofNeeded
-from services.registry.accounts.codes.repository import holders
 from services.registry.care.community.counts import Count, Counts
 from services.registry.care.rounds import repository, residents, watch
 from services.registry.care.rounds.authority import Carer, carer
@@ -34,7 +32,8 @@ from services.registry.care.rounds.repository import Commitments
 from services.registry.care.rounds.watch_events import report_alarm, report_change, report_end
 from services.registry.care.rounds.watch_participants import neighbours_of, takes_part
 from services.registry.residents.people.caller import typed_phone
-from services.registry.residents.people.errors import UnknownPerson
+from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
+from services.registry.residents.people.reads import holders
 from services.registry.residents.people.settings import person_settings
 
 _DUE = f"""

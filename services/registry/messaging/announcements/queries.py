@@ -14,9 +14,8 @@ from contracts.vocabulary import Role
 from services.quiet_hours import by_day, is_day
 from services.registry.messaging.announcements import repository
 from services.registry.messaging.announcements.handlers import dispatcher
-from services.registry.messaging.delivery.message import Channel
+from services.registry.messaging.delivery.message import ANNOUNCED, WARNED, Channel, variable
 from services.registry.messaging.delivery.settings import delivery_settings
-from services.registry.messaging.notices.composing import ANNOUNCED, WARNED, variable
 
 
 def announcements(database: Database, principal: Principal, _query: ListAnnouncements) -> Announcements:

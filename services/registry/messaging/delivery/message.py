@@ -13,6 +13,9 @@ from contracts.vocabulary import DeliveryChannel
 Channel = DeliveryChannel
 # How long a channel has to accept an urgent message before the next one is tried.
 FALLBACK_AFTER = timedelta(seconds=60)
+ANNOUNCED, WARNED = "announcement.made", "announcement.danger"
+# Characters in a variable of an approved template, and in the subject of an e-mail.
+_LONGEST = {Channel.SMS: 35, Channel.WECHAT: 20, Channel.EMAIL: 60}
 
 
 class Template(StrEnum):
@@ -153,3 +156,9 @@ def pause_before(
     if outcome.state in {State.ACCEPTED, State.UNKNOWN} and confirmed and inquiries < len(_INQUIRIES_S):
         return timedelta(seconds=_INQUIRIES_S[inquiries])
     return None
+
+
+def variable(text: str, channel: Channel) -> str:
+    """Return as much of a text as fits into one line of a channel."""
+    line, longest = " ".join(text.split()), _LONGEST[channel]
+    return line if len(line) <= longest else f"{line[: longest - 1]}…"

@@ -15,12 +15,10 @@ from services.registry.messaging.delivery.message import (
     StaffMessage,
     TemplateMessage,
     TextMessage,
+    variable,
 )
 
 Contacts = Mapping[Channel, str]
-ANNOUNCED, WARNED = "announcement.made", "announcement.danger"
-# Characters in a variable of an approved template, and in the subject of an e-mail.
-_LONGEST = {Channel.SMS: 35, Channel.WECHAT: 20, Channel.EMAIL: 60}
 
 
 class Composing(NamedTuple):
@@ -90,9 +88,3 @@ def _values(notice: Notice) -> dict[str, str]:
         return {"text": variable(notice.text_zh, Channel.SMS)}
     district, _, rest = notice.number.partition("-")
     return {"number": rest or district} if notice.number else {}
-
-
-def variable(text: str, channel: Channel) -> str:
-    """Return as much of a text as fits into one line of a channel."""
-    line, longest = " ".join(text.split()), _LONGEST[channel]
-    return line if len(line) <= longest else f"{line[: longest - 1]}…"

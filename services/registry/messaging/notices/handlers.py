@@ -17,10 +17,10 @@ from contracts.notify.events import Notice, NoticesChosen, NoticesDue
 from contracts.registry.events import ReachChanged
 from services.registry import metrics
 from services.registry.messaging.announcements.repository import AnnouncementStore
-from services.registry.messaging.delivery.message import Channel, Delivery
+from services.registry.messaging.delivery.message import ANNOUNCED, WARNED, Channel, Delivery
 from services.registry.messaging.delivery.repository import Declined, Deliveries
 from services.registry.messaging.delivery.settings import delivery_settings
-from services.registry.messaging.notices.composing import ANNOUNCED, WARNED, Composing, composed
+from services.registry.messaging.notices.composing import Composing, composed
 from services.registry.messaging.notices.contacts import changed, contacts_of
 from services.registry.residents.people.settings import person_settings
 

@@ -5,7 +5,7 @@ from sqlalchemy import Connection
 
 from chassis.working_calendar import Year
 from services.registry.definitions import DefinitionStore
-from services.registry.places.calendar.hours import WorkingHours
+from services.registry.places.organisation.hours import WorkingHours
 
 metadata = sa.MetaData()
 

@@ -8,9 +8,9 @@ from typing import Any, NamedTuple, TypeVar
 import msgspec
 
 from contracts.registry.views.reference import ChangedField, EarlierName, ReferenceChange, ReferenceKind
-from services.registry.places.calendar.hours import WorkingHours
 from services.registry.places.organisation.category import Category, check_categories
 from services.registry.places.organisation.department import Department, check_departments
+from services.registry.places.organisation.hours import WorkingHours
 from services.registry.places.organisation.place import Place, check_tree
 
 # What was in force before the first change.

@@ -19,7 +19,7 @@ from services.registry.places.organisation.version_repository import Versions, p
 from services.registry.places.reference import change as changing
 from services.registry.places.reference.errors import UnfitReference
 from services.registry.places.reference.publishing import publish_versions
-from services.registry.residents.people.person import is_words
+from services.wording import is_words
 
 _LONGEST_NAME = 120
 

@@ -16,11 +16,11 @@ from contracts.registry.views.reference import CalendarView, ReferenceChange, Re
 from contracts.vocabulary import Role
 from services.refusals import UnknownDepartment
 from services.registry.places.calendar.handlers import publish_year
-from services.registry.places.calendar.hours import WorkingHours, is_hours
 from services.registry.places.calendar.published import year_of_file
 from services.registry.places.calendar.queries import view
 from services.registry.places.calendar.repository import YearStore, district_hours
 from services.registry.places.organisation.errors import ReferenceDataError
+from services.registry.places.organisation.hours import WorkingHours, is_hours
 from services.registry.places.organisation.repository import define_alone
 from services.registry.places.organisation.version_repository import Versions, is_due, last_number
 from services.registry.places.outlines.handlers import is_geojson, load_outlines

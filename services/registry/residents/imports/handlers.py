@@ -18,7 +18,6 @@ from contracts.registry.commands.people import ImportRows
 from contracts.registry.queries.people import CheckRows
 from contracts.registry.views.people import ImportReport, Relation
 from services.registry import metrics
-from services.registry.accounts.sessions.handlers import note_change, save_person
 from services.registry.residents.imports import repository
 from services.registry.residents.imports.changes import Change
 from services.registry.residents.imports.errors import BrokenRows
@@ -28,6 +27,7 @@ from services.registry.residents.people.authority import kept_community
 from services.registry.residents.people.correction import Correction
 from services.registry.residents.people.id_number import birthday_of
 from services.registry.residents.people.identity import Known
+from services.registry.residents.people.persistence import note_change, save_person
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.repository import (
     Corrections,

@@ -7,9 +7,10 @@ import msgspec
 
 from chassis.refusal import Invalid
 from contracts.retention import period_of
-from services.registry.residents.people.person import LONGEST_NAME, is_phone, is_words
+from services.registry.residents.people.person import LONGEST_NAME, is_phone
 from services.registry.tables.errors import Unreadable
 from services.registry.tables.values import name_of, phone_of
+from services.wording import is_words
 
 KEPT_FOR = period_of("registry", "noted_caller")
 

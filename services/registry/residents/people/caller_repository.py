@@ -8,7 +8,7 @@ from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, TIMESTAMP
 
 from services.registry.residents.people.caller import Caller
-from services.registry.residents.sealed_store import SealedStore
+from services.registry.residents.people.sealed_store import SealedStore
 from services.registry.tables.values import name_of
 
 metadata = sa.MetaData()

@@ -14,7 +14,6 @@ from contracts.registry.views.people import (
     PersonReceipt,
     Relation,
 )
-from services.registry.accounts.sessions.handlers import save_person
 from services.registry.residents.people import reads, repository
 from services.registry.residents.people.authority import kept_community, sees
 from services.registry.residents.people.correction import (
@@ -27,6 +26,7 @@ from services.registry.residents.people.correction import (
 )
 from services.registry.residents.people.errors import HeadKnown, MovedBefore, PersonKnown, UnknownPerson
 from services.registry.residents.people.handlers import check_household, today
+from services.registry.residents.people.persistence import save_person
 from services.registry.residents.people.person import Person, Residence, check, fit_reason
 from services.registry.residents.people.repository import Corrections, PersonStore
 from services.registry.residents.people.sealed import indexes

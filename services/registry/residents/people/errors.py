@@ -43,3 +43,15 @@ class ReasonMissing(Invalid):
 
     def __init__(self) -> None:
         super().__init__("", reason="length")
+
+
+class SeveralPersons(Refusal):
+    """Several residents have this phone, and none of them was chosen. The code stays valid."""
+
+    code = "several_persons"
+
+
+class ProofNeeded(Refusal):
+    """The phone belongs to people of several households, so the code alone does not tell who signs in."""
+
+    code = "proof_needed"

@@ -8,7 +8,6 @@ from chassis.processing.commands import CommandRoute, command
 from contracts.registry.commands.people import MovePerson, RegisterPerson
 from contracts.registry.views.people import PersonReceipt, Relation
 from contracts.registry.views.sessions import SignOutCause
-from services.registry.accounts.sessions.handlers import note_change, save_person
 from services.registry.residents.people import reads, repository
 from services.registry.residents.people.authority import kept_community
 from services.registry.residents.people.errors import (
@@ -19,6 +18,7 @@ from services.registry.residents.people.errors import (
     UnknownPerson,
 )
 from services.registry.residents.people.identity import DoubtfulPerson, Known
+from services.registry.residents.people.persistence import note_change, save_person
 from services.registry.residents.people.person import Person, Residence, Resident, check, move, renewed
 from services.registry.residents.people.repository import EndedResidences, PersonStore, ResidenceStore
 from services.registry.residents.people.settings import person_settings

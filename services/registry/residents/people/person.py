@@ -10,6 +10,7 @@ import msgspec
 from contracts.registry.views.people import Relation
 from services.registry.residents.people import id_number as numbers
 from services.registry.residents.people.errors import MovedBefore, ReasonMissing, UnfitPerson
+from services.wording import is_words
 
 LONGEST_NAME, LONGEST_ADDRESS = 64, 200
 SHORTEST_REASON, LONGEST_REASON = 5, 200
@@ -124,11 +125,6 @@ def move(resident: Resident, *, to: str | None, relation: Relation, on: date, to
 def is_phone(text: str, *, demo: bool) -> bool:
     """Return whether `text` is a valid phone number, or an invented one if `demo`."""
     return _PHONE.fullmatch(text) is not None or (demo and _DEMO_PHONE.fullmatch(text) is not None)
-
-
-def is_words(text: str, longest: int) -> bool:
-    """Return whether `text` is a printable line of limited length without surrounding blanks."""
-    return 1 <= len(text) <= longest and text == text.strip() and text.isprintable()
 
 
 def fit_reason(text: str) -> str:

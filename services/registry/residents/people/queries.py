@@ -4,14 +4,11 @@ import re
 from typing import Any
 from uuid import UUID
 
-import structlog
-
 from chassis.context import Context
 from chassis.data.engine import Database
-from chassis.principal import Principal, the_system
+from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_in_context
 from chassis.refusal import Forbidden, Invalid, MalformedCursor, NotFound
-from contracts.envelope import uuid7
 from contracts.registry.queries.people import FindCaller, GetPerson, ListPersons, ListReveals, RevealPerson
 from contracts.registry.views.people import (
     CallerFound,
@@ -23,24 +20,19 @@ from contracts.registry.views.people import (
 )
 from contracts.vocabulary import Role
 from services.registry import metrics
-from services.registry.accounts.codes.errors import SeveralPersons
-from services.registry.accounts.codes.repository import holders
 from services.registry.places.organisation.repository import home_grid_of
-from services.registry.privacy import key_rotation
 from services.registry.residents.people import caller_handlers as callers
 from services.registry.residents.people import masking, reads, repository
 from services.registry.residents.people.authority import kept_community, sees
 from services.registry.residents.people.caller import typed_phone
-from services.registry.residents.people.errors import UnknownPerson
+from services.registry.residents.people.errors import SeveralPersons, UnknownPerson
 from services.registry.residents.people.person import fit_reason
+from services.registry.residents.people.reads import holders
 from services.registry.residents.people.sealed import person_of
 from services.registry.residents.people.settings import person_settings
 from services.registry.tables.values import name_of
 
-log = structlog.get_logger()
-
 MOST_PERSONS, MOST_REVEALS = 100, 100
-AT_A_TIME = 1_000
 _CURSOR = re.compile(r"([A-Za-z0-9-]{1,32})~([0-9a-f-]{36})")
 _FIRST = ("", UUID(int=0))
 
@@ -147,22 +139,6 @@ def reveals(database: Database, principal: Principal, query: ListReveals) -> Rev
         return RevealPage(
             items=reads.reveals(connection, query.person_id, limit=MOST_REVEALS, confidential=audits)
         )
-
-
-def reseal(database: Database) -> int:
-    """Seal up to a thousand persons again who are sealed under an older key; return how many.
-
-    Once there are none, the keys that nothing needs any more are destroyed.
-    """
-    vault = person_settings().vault
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
-        period = vault.follow(uow.now)
-        number = key_rotation.reseal(uow, limit=AT_A_TIME)
-    if number:
-        log.info("persons.resealed", persons=number, version=vault.version)
-    else:
-        vault.settle(period)
-    return number
 
 
 def _after(cursor: str) -> tuple[str, UUID]:

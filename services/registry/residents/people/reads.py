@@ -1,6 +1,7 @@
 """Read-only queries about persons."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from datetime import date, timedelta
 from typing import Any
 from uuid import UUID
 
@@ -8,6 +9,7 @@ import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
+from chassis.crypto.sealing import HASH_BYTES
 from contracts.registry.views.people import RevealView
 
 _PERSON = """
@@ -61,6 +63,18 @@ SELECT seen.*, display_name AS name FROM seen
 LEFT JOIN account ON account_id = CASE WHEN revealed_to ~ '^[0-9a-f-]{36}$' THEN revealed_to::uuid END
 ORDER BY at DESC
 """)
+# Until then the result of a vote stands, whatever objections, extensions and recounts there are.
+VOTE_LASTS = timedelta(days=180)
+# People who no longer live or own property here can sign in while they are on the roll of a vote.
+_HOLDERS = sa.text(
+    "SELECT p.person_id, r.household FROM person p "
+    "LEFT JOIN residence r ON r.person_id = p.person_id AND r.valid_to IS NULL "
+    "WHERE phone_index = ANY(:indexes) AND died_on IS NULL AND (r.household IS NOT NULL OR "
+    "EXISTS (SELECT FROM ownership o WHERE o.person_id = p.person_id AND o.valid_to IS NULL) OR "
+    "EXISTS (SELECT FROM roll_elector e JOIN roll USING (roll_id) "
+    "WHERE e.person_id = p.person_id AND roll.as_of > :voted_after)) "
+    "ORDER BY birthday, p.person_id"
+)
 
 
 def person(connection: Connection, person_id: UUID) -> Any | None:
@@ -106,3 +120,13 @@ def reveals(
     given = {"person_id": person_id, "limit": limit, "confidential": confidential}
     rows = connection.execute(_REVEALS, given).mappings()
     return tuple(msgspec.convert(row, RevealView) for row in rows)
+
+
+def holders(connection: Connection, phone_index: bytes, *, on: date = date.max) -> dict[UUID, str | None]:
+    """Return who has this phone, and their households, the oldest first.
+
+    With `on` also those who have left, as long as they can take part in a vote on that day.
+    """
+    indexes = [phone_index[start : start + HASH_BYTES] for start in range(0, len(phone_index), HASH_BYTES)]
+    given = {"indexes": indexes, "voted_after": on - VOTE_LASTS}
+    return {row[0]: row[1] for row in connection.execute(_HOLDERS, given)}

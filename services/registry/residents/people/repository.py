@@ -10,7 +10,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.crypto.sealing import Spot
-from chassis.data import bulk
+from chassis.data import bulk, direct
 from chassis.data.store import Change, Journal, Store
 from chassis.data.table_store import TableJournal, TableStore
 from chassis.yielding import considerately
@@ -18,6 +18,7 @@ from services.registry.residents.people.correction import Correction, Earlier
 from services.registry.residents.people.identity import Known, Register
 from services.registry.residents.people.models import corrections, persons, residences
 from services.registry.residents.people.person import Household, Person, Residence
+from services.registry.residents.people.register_change import RegisterChange
 from services.registry.residents.people.sealed import indexes, person_of, row_of
 from services.registry.residents.people.settings import person_settings
 
@@ -70,6 +71,28 @@ _CORRECTIONS = sa.text(
     "WHERE person_id = :person_id ORDER BY at DESC, correction_id LIMIT :limit"
 )
 _EARLIER = Spot(corrections.name, UUID(int=0), "earlier")
+_CHANGES = "json_to_recordset(%(rows)s::json) AS change (person_id uuid, cause text, changed_by text)"
+_REVIEW = f"""
+INSERT INTO account_review (person_id, signed_out) SELECT person_id, cause IS NOT NULL FROM {_CHANGES}
+"""  # noqa: S608 - our own words
+_SIGN_OUT = (
+    # Whoever has never signed in has no session to end.
+    f"""INSERT INTO sign_out (person_id, cause, signed_out_by)
+        SELECT person_id, cause, changed_by FROM {_CHANGES} JOIN person USING (person_id)
+        WHERE cause = 'requested' OR EXISTS (SELECT FROM account WHERE account_id = person_id)""",  # noqa: S608
+    f"DELETE FROM contact USING {_CHANGES} WHERE account_id = person_id AND channel = 'wechat'",  # noqa: S608
+    # A message that waits for its vendor has the earlier address in it. An urgent one stays unsettled, so
+    # that it goes to the next channel.
+    f"""UPDATE delivery SET state = CASE WHEN fallback_at IS NULL THEN 'expired' ELSE 'unknown' END,
+        reason = '', sealed = NULL, next_at = NULL FROM {_CHANGES}
+        WHERE state = 'waiting' AND next_at IS NOT NULL AND notice->>'person_id' = person_id::text
+        AND (channel = 'wechat' OR cause IN ('phone_changed', 'died'))""",  # noqa: S608
+    # A locked code is being used: that sign-in waits for the person's row, and then reads the register again.
+    f"""UPDATE login_code SET used_at = clock_timestamp() WHERE request_id IN (
+        SELECT request_id FROM {_CHANGES} JOIN person p USING (person_id)
+        JOIN login_code c ON position(p.phone_index IN c.phone_index) > 0
+        WHERE used_at IS NULL FOR UPDATE OF c SKIP LOCKED)""",  # noqa: S608
+)
 
 
 class Corrections(TableJournal[Correction], table=corrections):
@@ -214,3 +237,29 @@ def note_reveal(
     """Record that personal data was shown to somebody, perhaps for a `confidential` report."""
     given = {"person_id": person_id, "revealed_to": revealed_to, "fields": list(fields), "reason": reason}
     connection.execute(_REVEAL, given | {"confidential": confidential or None})
+
+
+_REVISE = """
+INSERT INTO account_revision (revision) VALUES (1)
+ON CONFLICT (is_only) DO UPDATE SET revision = account_revision.revision + 1
+"""
+
+
+def advance_revision(connection: Connection) -> None:
+    """Advance the revision of all accounts, so that gateways check their sessions again."""
+    direct.execute(connection, _REVISE, {})
+
+
+class RegisterChanges(Journal[RegisterChange]):
+    """Changes of persons, applied after everything else about them has been written."""
+
+    flush_order: ClassVar[int] = 20
+
+    def write_many(self, rows: list[RegisterChange]) -> None:
+        """Have their accounts reviewed, and sign out those with a cause."""
+        direct.execute(self.connection, _REVIEW, {"rows": msgspec.json.encode(rows).decode()})
+        if signed_out := [each for each in rows if each.cause is not None]:
+            given = {"rows": msgspec.json.encode(signed_out).decode()}
+            for statement in _SIGN_OUT:
+                direct.execute(self.connection, statement, given)
+            advance_revision(self.connection)

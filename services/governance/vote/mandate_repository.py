@@ -10,7 +10,7 @@ from chassis.data import bulk, direct
 from chassis.data.store import Change, Journal, Store
 from chassis.data.table_store import columns
 from contracts.governance.views.elections import MandateView
-from services.governance.election.mandates import Mandate
+from services.governance.vote.casting import Mandate
 
 metadata = sa.MetaData()
 

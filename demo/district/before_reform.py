@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from contracts.registry.events import Tier
 from contracts.vocabulary import Role
-from services.registry.demo import DemoAccount, demo_account
+from demo.district.accounts import DemoAccount, demo_account
 from services.registry.places.organisation.place import Place
 
 SINCE = date(2012, 1, 1)

@@ -1,0 +1,1 @@
+"""The invented accounts and residents of demo and test cells."""

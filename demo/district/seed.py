@@ -1,0 +1,119 @@
+"""`python -m demo.district.seed [--amendments FILE]`: loads a demo or test cell. Can be repeated."""
+
+import sys
+from collections.abc import Sequence
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from contracts.registry.events import Tier
+from contracts.registry.views.people import Relation
+from demo.district import before_reform, people
+from demo.district.accounts import DemoAccount, demo_accounts
+from services.registry import demo
+from services.registry.accounts.account import Account, check
+from services.registry.accounts.handlers import define_account, posting_of
+from services.registry.accounts.passwords import passwords
+from services.registry.accounts.repository import (
+    AccountStore,
+    Credential,
+    CredentialStore,
+)
+from services.registry.amendments import Amendments
+from services.registry.places.outlines.handlers import outline_demo
+from services.registry.places.reference_data import ReferenceData
+from services.registry.residents.people.repository import PersonStore, ResidenceStore, are_known
+from services.registry.residents.property.repository import OrganisationStore, Ownerships, UnitStore
+from services.registry.residents.property.unit import organisation_id_of
+from services.registry.seed import (
+    AS_REVIEWED,
+    MixedCellError,
+    Seeded,
+    data_of,
+    define,
+    has_demo_accounts,
+    main,
+    seeding,
+)
+
+_HAS_ACCOUNTS = sa.text("SELECT EXISTS (SELECT FROM account)")
+
+
+def seed(database: Database, *, mode: str, district: str, amended: Amendments = AS_REVIEWED) -> Seeded:
+    """Load the reference data with the demo's accounts, outlines and residents.
+
+    Raises: WrongCellError, ReferenceDataError.
+    """
+    data = data_of(district, amended)
+    accounts = list(demo_accounts(data.places, data.departments))
+    if amended.before_reform:
+        accounts = list(before_reform.accounts(accounts, data.places))
+        data = data._replace(places=before_reform.places(data.places))
+    accounts = [each for each in accounts if each.account.department not in amended.removed]
+    with seeding(database, amended) as uow:
+        _refuse_real_district(uow.connection, mode=mode)
+        seeded = define(data, uow)._replace(accounts=define_accounts(accounts, uow))
+        outline_demo(uow)
+        return seeded._replace(persons=_add_residents(data, uow, few=mode == demo.FEW_PEOPLE))
+
+
+def _refuse_real_district(connection: Connection, *, mode: str) -> None:
+    """Check that demo accounts are never added to a real district. Raises: MixedCellError."""
+    if mode not in demo.MODES or (connection.scalar(_HAS_ACCOUNTS) and not has_demo_accounts(connection)):
+        raise MixedCellError(
+            "These databases hold the accounts of a real district, and a demo would open them to everybody. "
+            "Start the cell with --mode production."
+        )
+
+
+def define_accounts(accounts: Sequence[DemoAccount], uow: UnitOfWork) -> int:
+    """Store accounts with the demo's password; return how many were new or changed."""
+    uow.store(AccountStore).prefetch(each.account.account_id for each in accounts)
+    logins = uow.store(CredentialStore)
+    logins.prefetch(each.login for each in accounts)
+    without = [each for each in accounts if logins.get(each.login) is None]
+    password_hash = passwords().hash(demo.PASSWORD) if without else ""
+    for each in without:
+        logins.put(each.login, Credential(each.account.account_id, password_hash))
+    untouched = [each.account for each in accounts if not _is_administered(each.account, uow)]
+    for account in untouched:
+        check(account, posting_of(account, uow))
+    return sum(define_account(account, uow) for account in untouched)
+
+
+def _is_administered(account: Account, uow: UnitOfWork) -> bool:
+    """Return whether an operator or a reorganisation has changed or closed a demo account."""
+    known = uow.store(AccountStore).get(account.account_id)
+    if known is None:
+        return False
+    has_moved = known.value.community not in (None, account.community)
+    return has_moved or bool(known.value.appointments) or known.value.closed_at is not None
+
+
+def _add_residents(data: ReferenceData, uow: UnitOfWork, *, few: bool) -> int:
+    """Add the residents of a demo cell, unless they exist: some may have moved since."""
+    beginnings = people.FEW if few else ("",)
+    places = [
+        each for each in data.places if each.tier is Tier.HOUSEHOLD and each.code.startswith(beginnings)
+    ]
+    visitor = people.visitor_of(places)
+    residents = [] if are_known(uow.connection, [visitor.person.person_id]) else [visitor]
+    first = [people.person_id_of(each.code, Relation.HEAD) for each in places[:1]]
+    homes = [] if are_known(uow.connection, first) else list(people.homes(places))
+    residents += [resident for home in homes for resident in home.residents]
+    uow.store(OrganisationStore).put(organisation_id_of(people.LANDLORD), people.LANDLORD)
+    for home in homes:
+        uow.store(UnitStore).put(home.unit.unit_id, home.unit)
+        for ownership in home.ownerships:
+            uow.store(Ownerships).append(ownership)
+    for person, residence in ((each.person, each.residence) for each in residents):
+        uow.store(PersonStore).put(person.person_id, person)
+        if residence is not None:
+            uow.store(ResidenceStore).put(person.person_id, residence)
+    return len(residents)
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:], seed))
