@@ -44,7 +44,7 @@ class AccountAdmin:
 
     def invite(self, login: str, name: str, appointment: Appointment) -> InvitationIssued:
         """Open an account, and return the invitation to set its password. Raises: OperatorError."""
-        asked = InviteAccount(
+        command = InviteAccount(
             command_id=uuid7(),
             account_id=uuid7(),
             login=login,
@@ -52,8 +52,8 @@ class AccountAdmin:
             appointments=(appointment,),
         )
         with self._registry() as database:
-            _carry_out(database, lambda uow: staff_handlers.invite(asked, uow))
-            return self._issue(database, asked.account_id)
+            _carry_out(database, lambda uow: staff_handlers.invite(command, uow))
+            return self._issue(database, command.account_id)
 
     def reset_password(self, login: str, *, remove_second_factor: bool) -> InvitationIssued:
         """End the password and the sessions of an account; return an invitation. Raises: OperatorError."""
@@ -66,26 +66,26 @@ class AccountAdmin:
     def close(self, login: str, *, successor: str | None, unattended: bool) -> StaffAccount:
         """Close an account, and end its sessions. Raises: OperatorError."""
         with self._registry() as database:
-            asked = CloseAccount(
+            command = CloseAccount(
                 command_id=uuid7(),
                 account_id=_account(database, login),
                 successor=None if successor is None else _account(database, successor),
                 unattended=unattended,
             )
-            closed = _carry_out(database, lambda uow: staff_handlers.close(asked, uow))
-            if asked.successor is not None:
-                query = GetStaffAccount(account_id=asked.successor)
+            closed = _carry_out(database, lambda uow: staff_handlers.close(command, uow))
+            if command.successor is not None:
+                query = GetStaffAccount(account_id=command.successor)
                 self._appoint(staff_queries.staff_account(database, AT_THE_MACHINE, query))
-        self._end_sessions(asked.account_id, SqlSessions.close_account)
+        self._end_sessions(command.account_id, SqlSessions.close_account)
         return closed
 
     def _issue(
         self, database: Database, account_id: UUID, *, remove_second_factor: bool = False
     ) -> InvitationIssued:
-        asked = IssueInvitation(
+        query = IssueInvitation(
             account_id=account_id, site=self.site, remove_second_factor=remove_second_factor
         )
-        return invitations.issue(database, context_of_operator(), asked)
+        return invitations.issue(database, context_of_operator(), query)
 
     def _appoint(self, account: StaffAccount) -> None:
         with self._sessions() as sessions:

@@ -55,7 +55,7 @@ class PeopleAdmin:
         language: str,
     ) -> UUID:
         """Hand in a file, and return the id of its import."""
-        asked = StartImport(
+        command = StartImport(
             command_id=uuid7(),
             import_id=uuid7(),
             kind=ImportKind(kind),
@@ -65,9 +65,9 @@ class PeopleAdmin:
             dry_run=dry_run,
             language=Language(language),
         )
-        context = Context(principal=self._principal, correlation_id=str(asked.command_id))
+        context = Context(principal=self._principal, correlation_id=str(command.command_id))
         with service_database(self._databases, "registry") as database, database.writing(context) as uow:
-            return background.start(asked, uow).import_id
+            return background.start(command, uow).import_id
 
     def follow(self, import_id: UUID) -> Iterator[ImportView]:
         """Yield how far an import is, until it has ended."""
@@ -82,7 +82,7 @@ class PeopleAdmin:
     def result(self, import_id: UUID) -> bytes:
         """Return the result file."""
         reader = Recipient()
-        asked = GetImportFile(import_id=import_id, reader=reader.public)
+        query = GetImportFile(import_id=import_id, reader=reader.public)
         with service_database(self._databases, "registry") as database:
-            found = background.import_file(database, self._principal, asked)
+            found = background.import_file(database, self._principal, query)
         return reader.open(found.content, largest=4 * LARGEST_BYTES)

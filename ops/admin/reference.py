@@ -25,18 +25,18 @@ class ReferenceAdmin:
             if dry_run:
                 query = CheckReference(content=content, on=on, coordinates=coordinates)
                 return queries.check_reference(database, context_of_operator(), query)
-            asked = LoadReference(command_id=uuid7(), content=content, on=on, coordinates=coordinates)
+            command = LoadReference(command_id=uuid7(), content=content, on=on, coordinates=coordinates)
             with database.writing(context_of_operator()) as uow:
-                return handlers.load(asked, uow)
+                return handlers.load(command, uow)
 
     def set_hours(self, hours: str, *, on: date) -> ReferenceChange:
         """Change the working hours from a day on."""
-        asked = SetWorkingHours(command_id=uuid7(), on=on, hours=hours)
+        command = SetWorkingHours(command_id=uuid7(), on=on, hours=hours)
         with (
             service_database(self._databases, "registry") as database,
             database.writing(context_of_operator()) as uow,
         ):
-            return handlers.set_working_hours(asked, uow)
+            return handlers.set_working_hours(command, uow)
 
     def changes(self) -> ReferenceChanges:
         """Return the version and every change, the latest first."""

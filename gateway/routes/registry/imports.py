@@ -70,8 +70,8 @@ def start_import(form: dict[str, Any]) -> Response:
     content = sealed_for(key.public, only_file(request).stream.read())
     if len(content) > _LARGEST_PACKED_BYTES:
         raise PayloadTooLarge(limit_bytes=_LARGEST_PACKED_BYTES)
-    asked = StartImport(command_id=command, import_id=made_by(command, "import"), content=content, **form)
-    receipt = carry_out(asked, timeout_s=_TIMEOUT_S)
+    message = StartImport(command_id=command, import_id=made_by(command, "import"), content=content, **form)
+    receipt = carry_out(message, timeout_s=_TIMEOUT_S)
     return answer(receipt, status=202, location=f"/people/import-jobs/{receipt.import_id}")
 
 

@@ -100,8 +100,8 @@ def load_reference(form: dict[str, Any]) -> Response:
     how = {"on": form["on"], "coordinates": form["coordinates"]}
     if form["dry_run"]:
         return answer(ask(CheckReference(content=content, **how), timeout_s=_TIMEOUT_S))
-    asked = reference.LoadReference(command_id=command, content=content, **how)
-    return answer(carry_out(asked, timeout_s=_TIMEOUT_S))
+    message = reference.LoadReference(command_id=command, content=content, **how)
+    return answer(carry_out(message, timeout_s=_TIMEOUT_S))
 
 
 @routes.view("GET", "/reference/tables/<table>", _OPERATOR, binary=(_CSV,), problems=("not_found",))

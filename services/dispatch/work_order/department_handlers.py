@@ -28,16 +28,16 @@ from services.dispatch.work_order.result import NamedStatement
 from services.dispatch.work_order.work_order import known_to
 
 
-def sign_order(asked: SignOrder, uow: UnitOfWork) -> OrderReceipt:
+def sign_order(command: SignOrder, uow: UnitOfWork) -> OrderReceipt:
     """签收."""
-    order, move = to_move(asked, Step.SIGN, uow)
-    decided = handling.sign(order, by=move.by, now=uow.now, done_at=asked.done_at)
+    order, move = to_move(command, Step.SIGN, uow)
+    decided = handling.sign(order, by=move.by, now=uow.now, done_at=command.done_at)
     return settle(decided, uow, move)
 
 
-def return_order(asked: ReturnOrder, uow: UnitOfWork) -> OrderReceipt:
+def return_order(command: ReturnOrder, uow: UnitOfWork) -> OrderReceipt:
     """退回."""
-    order, move = to_move(asked, Step.RETURN, uow)
+    order, move = to_move(command, Step.RETURN, uow)
     cases = uow.store(Cases)
     memory = cases.get(order.case_id)
     if memory is None:
@@ -45,9 +45,9 @@ def return_order(asked: ReturnOrder, uow: UnitOfWork) -> OrderReceipt:
     decided, remembered = handling.return_order(
         order,
         memory,
-        _named_statement(asked.statement_id, asked.statement_sha256, uow),
-        suggested=asked.suggested,
-        suggested_is_known=is_department(asked.suggested, uow),
+        _named_statement(command.statement_id, command.statement_sha256, uow),
+        suggested=command.suggested,
+        suggested_is_known=is_department(command.suggested, uow),
         by=move.by,
         now=uow.now,
     )
@@ -55,62 +55,62 @@ def return_order(asked: ReturnOrder, uow: UnitOfWork) -> OrderReceipt:
     return settle(decided, uow, move)
 
 
-def ask_extension(asked: AskExtension, uow: UnitOfWork) -> OrderReceipt:
+def ask_extension(command: AskExtension, uow: UnitOfWork) -> OrderReceipt:
     """申请延期."""
-    order, move = to_move(asked, Step.ASK_EXTENSION, uow)
-    named = _named_statement(asked.statement_id, asked.statement_sha256, uow)
-    decided = requests.ask_extension(order, named, days=asked.days, by=move.by, now=uow.now)
+    order, move = to_move(command, Step.ASK_EXTENSION, uow)
+    named = _named_statement(command.statement_id, command.statement_sha256, uow)
+    decided = requests.ask_extension(order, named, days=command.days, by=move.by, now=uow.now)
     return settle(decided, uow, move)
 
 
-def ask_suspension(asked: AskSuspension, uow: UnitOfWork) -> OrderReceipt:
+def ask_suspension(command: AskSuspension, uow: UnitOfWork) -> OrderReceipt:
     """申请挂起."""
-    order, move = to_move(asked, Step.ASK_SUSPENSION, uow)
+    order, move = to_move(command, Step.ASK_SUSPENSION, uow)
     decided = requests.ask_suspension(
         order,
-        _named_statement(asked.statement_id, asked.statement_sha256, uow),
-        reason=asked.reason,
-        review_on=asked.review_on,
+        _named_statement(command.statement_id, command.statement_sha256, uow),
+        reason=command.reason,
+        review_on=command.review_on,
         by=move.by,
         clock=clock_of(uow),
     )
     return settle(decided, uow, move)
 
 
-def complete_part(asked: CompletePart, uow: UnitOfWork) -> OrderReceipt:
+def complete_part(command: CompletePart, uow: UnitOfWork) -> OrderReceipt:
     """协办办结."""
-    order, move = to_move(asked, Step.COMPLETE_PART, uow)
+    order, move = to_move(command, Step.COMPLETE_PART, uow)
     decided = handling.complete_part(
         order,
-        uow.store(Results).get(asked.result_id),
-        result_sha256=asked.result_sha256,
+        uow.store(Results).get(command.result_id),
+        result_sha256=command.result_sha256,
         by=move.by,
         now=uow.now,
-        done_at=asked.done_at,
+        done_at=command.done_at,
     )
     return settle(decided, uow, move)
 
 
-def complete_order(asked: CompleteOrder, uow: UnitOfWork) -> OrderReceipt:
+def complete_order(command: CompleteOrder, uow: UnitOfWork) -> OrderReceipt:
     """办结反馈."""
-    order, move = to_move(asked, Step.COMPLETE, uow)
+    order, move = to_move(command, Step.COMPLETE, uow)
     decided = handling.complete(
         order,
-        uow.store(Results).get(asked.result_id),
-        result_sha256=asked.result_sha256,
+        uow.store(Results).get(command.result_id),
+        result_sha256=command.result_sha256,
         by=move.by,
         now=uow.now,
-        done_at=asked.done_at,
+        done_at=command.done_at,
     )
     return settle(decided, uow, move)
 
 
-def hand_in_result(asked: HandInResult, uow: UnitOfWork) -> ResultReceipt:
+def hand_in_result(command: HandInResult, uow: UnitOfWork) -> ResultReceipt:
     """Keep a department's result and answer its hash; the same result again gets the same answer."""
     department = department_of(uow.principal)
-    order = known_to(uow.store(Orders).get(asked.order_id), department)
+    order = known_to(uow.store(Orders).get(command.order_id), department)
     results = uow.store(Results)
-    new = result.hand_in(asked, department=department, by=uow.principal.account, now=uow.now)
+    new = result.hand_in(command, department=department, by=uow.principal.account, now=uow.now)
     known = results.get(new.id)
     if known is not None and (known.sha256, known.department) != (new.sha256, new.department):
         raise ResultConflict
@@ -121,12 +121,12 @@ def hand_in_result(asked: HandInResult, uow: UnitOfWork) -> ResultReceipt:
     return ResultReceipt(result_id=new.id, order_id=order.id, sha256=new.sha256)
 
 
-def hand_in_statement(asked: HandInStatement, uow: UnitOfWork) -> StatementReceipt:
+def hand_in_statement(command: HandInStatement, uow: UnitOfWork) -> StatementReceipt:
     """Keep a lead's statement and answer its hash; the same statement again gets the same answer."""
     department = department_of(uow.principal)
-    order = known_to(uow.store(Orders).get(asked.order_id), department)
+    order = known_to(uow.store(Orders).get(command.order_id), department)
     statements = uow.store(Statements)
-    new = result.hand_in_statement(asked, department=department, by=uow.principal.account, now=uow.now)
+    new = result.hand_in_statement(command, department=department, by=uow.principal.account, now=uow.now)
     known = statements.get(new.id)
     if known is not None and (known.sha256, known.department) != (new.sha256, new.department):
         raise StatementConflict

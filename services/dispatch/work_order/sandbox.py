@@ -26,17 +26,17 @@ from services.refusals import UnknownCategory
 _NOWHERE = "sandbox"
 
 
-def make_sandbox_order(asked: MakeSandboxOrder, uow: UnitOfWork) -> OrderReceipt:
+def make_sandbox_order(command: MakeSandboxOrder, uow: UnitOfWork) -> OrderReceipt:
     """Make an order in a real category, as if intake had classified a case.
 
     Raises: Forbidden, NotTheSandbox, OrderConflict, UnknownCategory.
     """
     if department_of(uow.principal) != SANDBOX:
         raise NotTheSandbox
-    if uow.store(Orders).get(asked.order_id) is not None:
+    if uow.store(Orders).get(command.order_id) is not None:
         raise OrderConflict
-    assignment = _assignment(asked, uow)
-    case = _case(asked, assignment, uow)
+    assignment = _assignment(command, uow)
+    case = _case(command, assignment, uow)
     terms = Terms(assignment.limit, DeadlineReason.INITIAL)
     decided = offering.offer(
         case,
@@ -45,7 +45,7 @@ def make_sandbox_order(asked: MakeSandboxOrder, uow: UnitOfWork) -> OrderReceipt
         handlers=Handlers(SANDBOX),
         terms=terms,
         clock=clock_of(uow),
-        sandbox_id=asked.order_id,
+        sandbox_id=command.order_id,
     )
     assert decided is not None, "the order does not exist yet"
     memory = offering.remember(decided.order, terms, None, case)
@@ -70,25 +70,25 @@ def grant_requests(receipt: OrderReceipt, uow: UnitOfWork) -> None:
     settle(decided, uow, Move(step, SYSTEM))
 
 
-def _assignment(asked: MakeSandboxOrder, uow: UnitOfWork) -> Assignment:
-    known = "\0" not in asked.category
-    matrix = uow.store(Responsibilities).get(asked.category) if known else None
+def _assignment(command: MakeSandboxOrder, uow: UnitOfWork) -> Assignment:
+    known = "\0" not in command.category
+    matrix = uow.store(Responsibilities).get(command.category) if known else None
     assignment = assigned_on(matrix, local_day(uow.now))
     if assignment is None:
         raise UnknownCategory
     return assignment
 
 
-def _case(asked: MakeSandboxOrder, assignment: Assignment, uow: UnitOfWork) -> CaseClassified:
+def _case(command: MakeSandboxOrder, assignment: Assignment, uow: UnitOfWork) -> CaseClassified:
     return CaseClassified(
-        case_id=uuid5(asked.order_id, "sandbox case"),
-        number=f"{SANDBOX}-{local_day(uow.now):%Y%m%d}-{asked.order_id.hex[-6:]}",
+        case_id=uuid5(command.order_id, "sandbox case"),
+        number=f"{SANDBOX}-{local_day(uow.now):%Y%m%d}-{command.order_id.hex[-6:]}",
         community=_NOWHERE,
         grid=_NOWHERE,
         cycle=1,
         reporter_id=None,
         at=uow.now,
-        category=asked.category,
+        category=command.category,
         kind=Kind(assignment.kind),
         urgency=Urgency(assignment.urgency),
         lead=SANDBOX,

@@ -24,12 +24,12 @@ from services.governance.vote.repository import Votes
 from services.governance.vote.vote import Vote
 
 
-def name_candidates(asked: NameCandidates, uow: UnitOfWork) -> VoteReceipt:
+def name_candidates(command: NameCandidates, uow: UnitOfWork) -> VoteReceipt:
     """公布候选人. Raises: UnknownVote, and as `naming.name_candidates`."""
-    vote = wanted(asked, uow)
+    vote = wanted(command, uow)
     named = naming.name_candidates(
         vote,
-        asked,
+        command,
         uow.principal,
         electors=_electors(vote, uow),
         holders={each.holder for each in uow.store(MandateStore).get(vote.id) or ()},
@@ -39,37 +39,37 @@ def name_candidates(asked: NameCandidates, uow: UnitOfWork) -> VoteReceipt:
     return keep(named, uow)
 
 
-def give_mandate(asked: GiveMandate, uow: UnitOfWork) -> VoteReceipt:
+def give_mandate(command: GiveMandate, uow: UnitOfWork) -> VoteReceipt:
     """登记委托. Raises: UnknownVote, and as `mandates.give_mandate`."""
-    vote = wanted(asked, uow)
+    vote = wanted(command, uow)
     given = uow.store(MandateStore).get(vote.id) or ()
-    both = (asked.giver, asked.holder)
+    both = (command.giver, command.holder)
     electors = () if vote.roll_id is None else electors_among(uow.connection, vote.roll_id, both)
     step, mandate = mandates.give_mandate(
-        vote, asked, uow.principal, given=given, electors=electors, now=uow.now
+        vote, command, uow.principal, given=given, electors=electors, now=uow.now
     )
     uow.store(MandateStore).put(vote.id, (*given, mandate))
     return keep(step, uow)
 
 
-def revoke_mandate(asked: RevokeMandate, uow: UnitOfWork) -> VoteReceipt:
+def revoke_mandate(command: RevokeMandate, uow: UnitOfWork) -> VoteReceipt:
     """撤回委托. Raises: UnknownVote, and as `mandates.revoke_mandate`."""
-    vote = wanted(asked, uow)
+    vote = wanted(command, uow)
     step = mandates.revoke_mandate(
         vote,
-        asked,
+        command,
         uow.principal,
         given=uow.store(MandateStore).get(vote.id) or (),
-        used=has_voted(uow.connection, vote.id, asked.giver),
+        used=has_voted(uow.connection, vote.id, command.giver),
         now=uow.now,
     )
-    uow.store(RevokedMandates).append((vote.id, asked.giver))
+    uow.store(RevokedMandates).append((vote.id, command.giver))
     return keep(step, uow)
 
 
-def withdraw_candidate(asked: WithdrawCandidate, uow: UnitOfWork) -> VoteReceipt:
+def withdraw_candidate(command: WithdrawCandidate, uow: UnitOfWork) -> VoteReceipt:
     """候选人退出. Raises: UnknownVote, and as `naming.withdraw_candidate`."""
-    return keep(naming.withdraw_candidate(wanted(asked, uow), asked, uow.principal, now=uow.now), uow)
+    return keep(naming.withdraw_candidate(wanted(command, uow), command, uow.principal, now=uow.now), uow)
 
 
 def _electors(vote: Vote, uow: UnitOfWork) -> frozenset[UUID]:
@@ -77,7 +77,7 @@ def _electors(vote: Vote, uow: UnitOfWork) -> frozenset[UUID]:
     return frozenset(account for entry in entries for account in entry.electors)
 
 
-_OF_VOTE = (Votes, lambda asked: asked.vote_id)
+_OF_VOTE = (Votes, lambda command: command.vote_id)
 
 COMMANDS: tuple[CommandRoute, ...] = (
     command(NameCandidates, name_candidates, loads=(_OF_VOTE,)),

@@ -53,7 +53,7 @@ def give(
 
 def give_mandate(
     vote: Vote,
-    asked: GiveMandate,
+    command: GiveMandate,
     principal: Principal,
     *,
     given: Collection[Mandate],
@@ -67,11 +67,11 @@ def give_mandate(
     row = permitted(vote, Step.GIVE_MANDATE, principal, now=now)
     assert vote.rule is not None, "a vote whose roll is frozen has its rule"
     mandate = Mandate(
-        giver=asked.giver,
-        holder=asked.holder,
-        giver_name=fit_text(asked.giver_name, "giver_name", SHORTEST, LONGEST_NAME),
-        holder_name=fit_text(asked.holder_name, "holder_name", SHORTEST, LONGEST_NAME),
-        sha256=asked.sha256,
+        giver=command.giver,
+        holder=command.holder,
+        giver_name=fit_text(command.giver_name, "giver_name", SHORTEST, LONGEST_NAME),
+        holder_name=fit_text(command.holder_name, "holder_name", SHORTEST, LONGEST_NAME),
+        sha256=command.sha256,
     )
     candidates = [each.account for each in vote.candidates]
     taken = give(mandate, vote.rule, given=given, electors=electors, candidates=candidates)
@@ -80,7 +80,7 @@ def give_mandate(
 
 def revoke_mandate(
     vote: Vote,
-    asked: RevokeMandate,
+    command: RevokeMandate,
     principal: Principal,
     *,
     given: Collection[Mandate],
@@ -92,8 +92,8 @@ def revoke_mandate(
     Raises: Forbidden, IllegalTransition, Participated, NotFound.
     """
     row = permitted(vote, Step.REVOKE_MANDATE, principal, now=now, mandate_used=used)
-    own = account_of(principal) == asked.giver
+    own = account_of(principal) == command.giver
     by = role_in(principal, vote.community, Step.REVOKE_MANDATE, vote.state)
-    if not any(each.giver == asked.giver for each in given) or (by is By.RESIDENT and not own):
+    if not any(each.giver == command.giver for each in given) or (by is By.RESIDENT and not own):
         raise NotFound("there is no such mandate")
     return moved(vote, row)

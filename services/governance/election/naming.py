@@ -23,7 +23,7 @@ LONGEST_NAME = 60
 
 def name_candidates(
     vote: Vote,
-    asked: NameCandidates,
+    command: NameCandidates,
     principal: Principal,
     *,
     electors: Collection[UUID],
@@ -39,10 +39,10 @@ def name_candidates(
     """
     row = permitted(vote, Step.NAME_CANDIDATES, principal, now=now)
     if vote.subject is Subject.RUN_OFF:
-        candidates = _left(asked, election, electors=electors)
+        candidates = _left(command, election, electors=electors)
     else:
-        running = {*asked.running, account_of(principal)}
-        fit = [_with_name(each) for each in asked.candidates]
+        running = {*command.running, account_of(principal)}
+        fit = [_with_name(each) for each in command.candidates]
         candidates = slate(fit, seats=vote.seats, electors=electors, running=running)
     for each in candidates:
         if each.account in holders:
@@ -51,24 +51,26 @@ def name_candidates(
     return moved(vote, row, candidates=candidates, options=options)
 
 
-def withdraw_candidate(vote: Vote, asked: WithdrawCandidate, principal: Principal, *, now: datetime) -> Moved:
+def withdraw_candidate(
+    vote: Vote, command: WithdrawCandidate, principal: Principal, *, now: datetime
+) -> Moved:
     """候选人退出: off the ballot until the vote opens if enough others stand, else marked.
 
     Raises: Forbidden, IllegalTransition, NoElection, Invalid.
     """
     row = permitted(vote, Step.WITHDRAW_CANDIDATE, principal, now=now)
-    others = tuple(each for each in vote.candidates if each.code != asked.candidate)
-    if len(others) == len(vote.candidates) or asked.candidate in vote.withdrawn:
+    others = tuple(each for each in vote.candidates if each.code != command.candidate)
+    if len(others) == len(vote.candidates) or command.candidate in vote.withdrawn:
         raise Invalid("nobody stands under this code", field="candidate")
     if vote.state is State.NOTICED and len(others) > vote.seats:
         return moved(vote, row, candidates=others, options=tuple(each.code for each in others))
-    return moved(vote, row, withdrawn=(*vote.withdrawn, asked.candidate))
+    return moved(vote, row, withdrawn=(*vote.withdrawn, command.candidate))
 
 
 def _left(
-    asked: NameCandidates, election: Vote | None, *, electors: Collection[UUID]
+    command: NameCandidates, election: Vote | None, *, electors: Collection[UUID]
 ) -> tuple[Candidate, ...]:
-    if asked.candidates:
+    if command.candidates:
         raise NamedAlready(field="candidates")
     left = left_to_run_off(election)
     if election is None or left is None:

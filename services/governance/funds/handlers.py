@@ -29,70 +29,72 @@ from services.wording import fit_text
 _SHORTEST, _LONGEST, _LONGEST_NAME = 2, 200, 100
 
 
-def grant_budget(asked: asks.GrantBudget, uow: UnitOfWork) -> LedgerReceipt:
+def grant_budget(command: asks.GrantBudget, uow: UnitOfWork) -> LedgerReceipt:
     """拨付工作经费. Raises: Forbidden, UnknownCommunity, Invalid, a text's length."""
     if not uow.principal.has(Role.DISPATCHER):
         raise Forbidden
     uow.store(Ledger).hold()
-    if not is_standing(uow.connection, asked.community):
-        raise UnknownCommunity(community=asked.community)
-    shares = ledger.budget_by_fund(asked.amount_fen, asked.party_percent)
-    whole = _transfer(asked, EntryKind.BUDGET, uow, giver=DISTRICT, taker=asked.community, fund=Fund.WORK)
+    if not is_standing(uow.connection, command.community):
+        raise UnknownCommunity(community=command.community)
+    shares = ledger.budget_by_fund(command.amount_fen, command.party_percent)
+    whole = _transfer(command, EntryKind.BUDGET, uow, giver=DISTRICT, taker=command.community, fund=Fund.WORK)
     return _enter([replace(whole, fund=fund, amount_fen=part) for fund, part in shares.items()], uow)
 
 
-def record_arrival(asked: asks.RecordArrival, uow: UnitOfWork) -> LedgerReceipt:
+def record_arrival(command: asks.RecordArrival, uow: UnitOfWork) -> LedgerReceipt:
     """到账. Raises: Forbidden, NotFound, Invalid, a text's length."""
-    task, today = _own_task(asked.task_id, uow), local_day(uow.now)
+    task, today = _own_task(command.task_id, uow), local_day(uow.now)
     missing = task.funding_fen - uow.store(Ledger).arrived_fen(task.id)
-    if asked.amount_fen > missing:
+    if command.amount_fen > missing:
         raise Invalid("more than is still to come for this task", field="amount_fen")
-    day = asked.day or today
+    day = command.day or today
     if not local_day(task.proposed_at) <= day <= today:
         raise Invalid(field="day")
-    if asked.amount_fen == missing:
+    if command.amount_fen == missing:
         uow.store(Tasks).put(task.id, replace(task, paused=False))
     parties = {"giver": of_department(task.department), "taker": task.community}
-    arrival = _transfer(asked, EntryKind.ARRIVAL, uow, **parties, fund=Fund.TASK, task_id=task.id)
+    arrival = _transfer(command, EntryKind.ARRIVAL, uow, **parties, fund=Fund.TASK, task_id=task.id)
     return _enter([replace(arrival, day=day)], uow)
 
 
-def record_spending(asked: asks.RecordSpending, uow: UnitOfWork) -> LedgerReceipt:
+def record_spending(command: asks.RecordSpending, uow: UnitOfWork) -> LedgerReceipt:
     """支出. Raises: Forbidden, NotFound, Invalid, NotEnoughMoney, a text's length."""
     community = _own_community(uow)
-    if (asked.fund is Fund.TASK) != (asked.task_id is not None):
+    if (command.fund is Fund.TASK) != (command.task_id is not None):
         raise Invalid(field="task_id")
     paid = replace(
-        _transfer(asked, EntryKind.SPENDING, uow, giver=community, taker=PAYEES, fund=asked.fund),
-        task_id=asked.task_id and _own_task(asked.task_id, uow).id,
-        purpose=fit_text(asked.purpose, "purpose", _SHORTEST, _LONGEST),
-        payee=fit_text(asked.payee, "payee", _SHORTEST, _LONGEST_NAME),
-        to_person=asked.to_person,
+        _transfer(command, EntryKind.SPENDING, uow, giver=community, taker=PAYEES, fund=command.fund),
+        task_id=command.task_id and _own_task(command.task_id, uow).id,
+        purpose=fit_text(command.purpose, "purpose", _SHORTEST, _LONGEST),
+        payee=fit_text(command.payee, "payee", _SHORTEST, _LONGEST_NAME),
+        to_person=command.to_person,
     )
     return _enter([paid], uow)
 
 
-def return_money(asked: asks.ReturnMoney, uow: UnitOfWork) -> LedgerReceipt:
+def return_money(command: asks.ReturnMoney, uow: UnitOfWork) -> LedgerReceipt:
     """退回结余. Raises: Forbidden, NotFound, Invalid, NotEnoughMoney, a text's length."""
-    task = _own_task(asked.task_id, uow)
+    task = _own_task(command.task_id, uow)
     parties = {"giver": task.community, "taker": of_department(task.department)}
-    return _enter([_transfer(asked, EntryKind.RETURN, uow, **parties, fund=Fund.TASK, task_id=task.id)], uow)
+    return _enter(
+        [_transfer(command, EntryKind.RETURN, uow, **parties, fund=Fund.TASK, task_id=task.id)], uow
+    )
 
 
-def reverse_entry(asked: asks.ReverseEntry, uow: UnitOfWork) -> LedgerReceipt:
+def reverse_entry(command: asks.ReverseEntry, uow: UnitOfWork) -> LedgerReceipt:
     """冲正: a budget by the district, else by the committee. Raises: NotFound, Conflict, NotEnoughMoney."""
     uow.store(Ledger).hold()
-    known = uow.store(Ledger).about(asked.reverses)
-    wrong = [_of_the_heir(each, uow.principal) for each in known if each.entry_id == asked.reverses]
+    known = uow.store(Ledger).about(command.reverses)
+    wrong = [_of_the_heir(each, uow.principal) for each in known if each.entry_id == command.reverses]
     if not wrong or not _may_reverse(wrong[0], uow):
         raise NotFound
     if any(each.reverses for each in known):
         raise Conflict(field="reverses")
     changes: dict[str, Any] = {
-        "entry_id": asked.entry_id,
-        "reverses": asked.reverses,
+        "entry_id": command.entry_id,
+        "reverses": command.reverses,
         "day": local_day(uow.now),
-        "purpose": fit_text(asked.reason, "reason", _SHORTEST, _LONGEST),
+        "purpose": fit_text(command.reason, "reason", _SHORTEST, _LONGEST),
         "made_by": account_of(uow.principal),
     }
     return _enter([replace(each, giver=each.taker, taker=each.giver, **changes) for each in wrong], uow)
@@ -113,9 +115,9 @@ def _may_reverse(wrong: Transfer, uow: UnitOfWork) -> bool:
     return is_own and wrong.kind is not EntryKind.REORGANISATION
 
 
-def pause_task(asked: asks.PauseTask, uow: UnitOfWork) -> TaskReceipt:
+def pause_task(command: asks.PauseTask, uow: UnitOfWork) -> TaskReceipt:
     """暂停. Raises: Forbidden, NotFound, MoneyNotLate."""
-    task = _own_task(asked.task_id, uow)
+    task = _own_task(command.task_id, uow)
     if not task.is_late(uow.store(Ledger).arrived_fen(task.id), local_day(uow.now)):
         raise MoneyNotLate
     uow.store(Tasks).put(task.id, replace(task, paused=True))
@@ -139,17 +141,17 @@ def _own_task(task_id: UUID, uow: UnitOfWork) -> Task:
 
 
 def _transfer(
-    asked: asks.GrantBudget | asks.RecordArrival | asks.RecordSpending | asks.ReturnMoney,
+    command: asks.GrantBudget | asks.RecordArrival | asks.RecordSpending | asks.ReturnMoney,
     kind: EntryKind,
     uow: UnitOfWork,
     **accounts: Any,
 ) -> Transfer:
     return Transfer(
-        entry_id=asked.entry_id,
+        entry_id=command.entry_id,
         day=local_day(uow.now),
         kind=kind,
-        amount_fen=checked(asked.amount_fen),
-        document=fit_text(asked.document, "document", _SHORTEST, _LONGEST),
+        amount_fen=checked(command.amount_fen),
+        document=fit_text(command.document, "document", _SHORTEST, _LONGEST),
         made_by=account_of(uow.principal),
         **accounts,
     )

@@ -68,7 +68,7 @@ class Cast(NamedTuple):
 def cast(
     vote: Vote,
     entry: RollEntry | None,
-    asked: CastBallot,
+    command: CastBallot,
     principal: Principal,
     *,
     used: Participation | None,
@@ -89,20 +89,20 @@ def cast(
         raise ProofNeeded
     if entry is None or not {account, *givers} & set(entry.electors):
         raise NotOnRoll
-    refuse_unfit(vote, asked)
-    participation = Participation(vote.id, asked.entitlement_id, Channel.ONLINE)
+    refuse_unfit(vote, command)
+    participation = Participation(vote.id, command.entitlement_id, Channel.ONLINE)
     if vote.mode is BallotMode.SECRET:
         if used is not None:
             raise Participated
-        ballot = Ballot(id=asked.ballot_id, choice=asked.choice, nonce=asked.nonce)
+        ballot = Ballot(id=command.ballot_id, choice=command.choice, nonce=command.nonce)
         return Cast(Standing.COUNTED, participation, secret=ballot)
-    return _named(vote, entry, asked, account, used=used, before=before, now=now)
+    return _named(vote, entry, command, account, used=used, before=before, now=now)
 
 
-def _agrees(asked: CastBallot, account: UUID, before: Sequence[OpenBallot]) -> bool:
+def _agrees(command: CastBallot, account: UUID, before: Sequence[OpenBallot]) -> bool:
     others = [each for each in before if each.cast_by != account]
     # Two ballots contradict each other, and one of them is the caller's.
-    return len(before) == 2 and len(others) == 1 and {*others[0].ballot.choice} == {*asked.choice}  # noqa: PLR2004
+    return len(before) == 2 and len(others) == 1 and {*others[0].ballot.choice} == {*command.choice}  # noqa: PLR2004
 
 
 def refuse_unless_open(vote: Vote, now: datetime) -> None:
@@ -114,13 +114,13 @@ def refuse_unless_open(vote: Vote, now: datetime) -> None:
         raise NotOpen(opens_at=opens_at.isoformat(), closes_at=closes_at.isoformat())
 
 
-def refuse_unfit(vote: Vote, asked: CastBallot) -> None:
+def refuse_unfit(vote: Vote, command: CastBallot) -> None:
     """Refuse a ballot that could not be counted. Raises: BallotUnfit, UnknownOption."""
-    if asked.ballot_id.version != _RANDOM:
+    if command.ballot_id.version != _RANDOM:
         raise BallotUnfit("a random UUID, version 4", field="ballot_id")
-    if not _NONCE.fullmatch(asked.nonce):
+    if not _NONCE.fullmatch(command.nonce):
         raise BallotUnfit("32 random bytes, as 64 hex digits", field="nonce")
-    refuse_choice(vote, asked.choice)
+    refuse_choice(vote, command.choice)
 
 
 def refuse_choice(vote: Vote, choice: tuple[str, ...]) -> None:
@@ -134,7 +134,7 @@ def refuse_choice(vote: Vote, choice: tuple[str, ...]) -> None:
 def _named(
     vote: Vote,
     entry: RollEntry,
-    asked: CastBallot,
+    command: CastBallot,
     account: UUID,
     *,
     used: Participation | None,
@@ -148,7 +148,7 @@ def _named(
     # A co-owner's ballot may have arrived after the participation was read. Inserting that again fails, and
     # the transaction is retried with both.
     participation = Participation(vote.id, entry.entitlement_id, Channel.ONLINE) if used is None else None
-    if _agrees(asked, account, before):
+    if _agrees(command, account, before):
         return Cast(Standing.AGREED, participation)
     conflicting = bool(before)
     if (used is not None or conflicting) and not (
@@ -157,14 +157,14 @@ def _named(
         and before[0].cast_by != account
         # The holder of a mandate is not a co-owner, so the first ballot stands.
         and {before[0].cast_by, account} <= set(entry.electors)
-        and set(before[0].ballot.choice) != set(asked.choice)
+        and set(before[0].ballot.choice) != set(command.choice)
     ):
         raise Participated
     named = OpenBallot(
         ballot=Ballot(
-            id=asked.ballot_id,
-            choice=asked.choice,
-            nonce=asked.nonce,
+            id=command.ballot_id,
+            choice=command.choice,
+            nonce=command.nonce,
             entitlement_id=entry.entitlement_id,
             area_hundredths_m2=entry.area_hundredths_m2,
         ),

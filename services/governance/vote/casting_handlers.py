@@ -24,18 +24,18 @@ from services.governance.vote.mandate_repository import MandateStore
 from services.governance.vote.repository import RunningVotes
 
 
-def cast_ballot(asked: CastBallot, uow: UnitOfWork) -> BallotReceipt:
+def cast_ballot(command: CastBallot, uow: UnitOfWork) -> BallotReceipt:
     """投票. Raises: UnknownVote, BallotExists, and as `casting.cast`."""
-    vote = uow.store(RunningVotes).get(asked.vote_id)
+    vote = uow.store(RunningVotes).get(command.vote_id)
     if vote is None:
         raise UnknownVote
-    key = _key(asked)
+    key = _key(command)
     before = uow.store(OpenBallots).get(key) or () if vote.mode is BallotMode.OPEN else ()
     entry = uow.store(Electorate).get(key)
     taken = cast(
         vote,
         entry,
-        asked,
+        command,
         uow.principal,
         used=uow.store(Participations).get(key),
         before=before,
@@ -48,7 +48,7 @@ def cast_ballot(asked: CastBallot, uow: UnitOfWork) -> BallotReceipt:
     if taken.named is not None:
         uow.store(OpenBallots).put(key, (*before, taken.named))
     uow.after_commit(metrics.BALLOTS.labels(vote.mode.value).inc)
-    return BallotReceipt(vote_id=vote.id, entitlement_id=asked.entitlement_id, standing=taken.standing)
+    return BallotReceipt(vote_id=vote.id, entitlement_id=command.entitlement_id, standing=taken.standing)
 
 
 def _put(taken: Cast, vote_id: UUID, uow: UnitOfWork) -> None:
@@ -71,8 +71,8 @@ def _givers(vote_id: UUID, entry: RollEntry | None, uow: UnitOfWork) -> frozense
     return frozenset(each.giver for each in mandates if each.holder == account)
 
 
-def _key(asked: CastBallot) -> tuple[UUID, UUID]:
-    return (asked.vote_id, asked.entitlement_id)
+def _key(command: CastBallot) -> tuple[UUID, UUID]:
+    return (command.vote_id, command.entitlement_id)
 
 
 COMMANDS: tuple[CommandRoute, ...] = (
@@ -81,10 +81,10 @@ COMMANDS: tuple[CommandRoute, ...] = (
         cast_ballot,
         kept=False,
         loads=(
-            (RunningVotes, lambda asked: asked.vote_id),
+            (RunningVotes, lambda command: command.vote_id),
             (Electorate, _key),
             (Participations, _key),
-            (BallotBox, lambda asked: asked.ballot_id),
+            (BallotBox, lambda command: command.ballot_id),
         ),
     ),
 )

@@ -50,27 +50,27 @@ class Before(NamedTuple):
 
 
 def draft(
-    asked: asks.VoteContent, principal: Principal, *, community: str, before: Before, now: datetime
+    command: asks.VoteContent, principal: Principal, *, community: str, before: Before, now: datetime
 ) -> Moved:
     """草拟, for a place in `community`.
 
     Raises: Forbidden, NotRepeatable, RuleUnfit, a text's length; for elections TooManySeats, NoElection,
     NoRunOff, RunOffDiffers, RunOffExists.
     """
-    row = _draftable(asked, principal, None, Step.DRAFT, community, before=before, now=now)
+    row = _draftable(command, principal, None, Step.DRAFT, community, before=before, now=now)
     vote = Vote(
-        id=asked.vote_id,
+        id=command.vote_id,
         community=community,
         drafted_at=now,
         drafted_by=principal.subject,
         state=row.target,
-        **_content(asked, before),
+        **_content(command, before),
     )
     return Moved(vote, row)
 
 
 def _draftable(
-    asked: asks.VoteContent,
+    command: asks.VoteContent,
     principal: Principal,
     state: State | None,
     step: Step,
@@ -87,41 +87,43 @@ def _draftable(
         now=now,
         today=local_day(now),
         repeats=None if before.repeats is None else before.repeats.state.value,
-        subject=asked.subject,
-        roll_kind=asked.roll_kind,
-        mode=asked.mode,
-        seats=asked.seats,
+        subject=command.subject,
+        roll_kind=command.roll_kind,
+        mode=command.mode,
+        seats=command.seats,
         left=left_to_run_off(before.election),
-        differs=_differs(asked, before.election),
+        differs=_differs(command, before.election),
         run_off_exists=before.run_off_exists,
     )
     return transition(state, step, facts)
 
 
-def _content(asked: asks.VoteContent, before: Before) -> dict[str, Any]:
+def _content(command: asks.VoteContent, before: Before) -> dict[str, Any]:
     """Return what a draft says. Raises: UnknownSubject, a text's length."""
     left = left_to_run_off(before.election)
     return {
-        "place": asked.place,
-        "subject": asked.subject,
-        "roll_kind": asked.roll_kind,
-        "mode": asked.mode,
-        "title": fit_text(asked.title, "title", SHORTEST, LONGEST_TITLE),
-        "text": fit_text(asked.text, "text", SHORTEST, LONGEST_TEXT),
-        "options": () if asked.subject in ELECTING else (YES, NO, ABSTAIN),
-        "seats": asked.seats or (1 if left is None else left.seats),
-        "important": asked.important,
-        "topic_id": asked.topic_id,
-        "topic_subject": None if asked.topic_subject is None else subject_of(asked.topic_subject).code,
-        "repeats": asked.repeats,
-        "run_off_of": asked.run_off_of,
+        "place": command.place,
+        "subject": command.subject,
+        "roll_kind": command.roll_kind,
+        "mode": command.mode,
+        "title": fit_text(command.title, "title", SHORTEST, LONGEST_TITLE),
+        "text": fit_text(command.text, "text", SHORTEST, LONGEST_TEXT),
+        "options": () if command.subject in ELECTING else (YES, NO, ABSTAIN),
+        "seats": command.seats or (1 if left is None else left.seats),
+        "important": command.important,
+        "topic_id": command.topic_id,
+        "topic_subject": None if command.topic_subject is None else subject_of(command.topic_subject).code,
+        "repeats": command.repeats,
+        "run_off_of": command.run_off_of,
     }
 
 
-def edit(vote: Vote, asked: asks.EditDraft, principal: Principal, *, before: Before, now: datetime) -> Moved:
+def edit(
+    vote: Vote, command: asks.EditDraft, principal: Principal, *, before: Before, now: datetime
+) -> Moved:
     """修改草案: replace what a draft says. Raises: IllegalTransition, and as `draft`."""
-    row = _draftable(asked, principal, vote.state, Step.EDIT, vote.community, before=before, now=now)
-    return moved(vote, row, **_content(asked, before))
+    row = _draftable(command, principal, vote.state, Step.EDIT, vote.community, before=before, now=now)
+    return moved(vote, row, **_content(command, before))
 
 
 def take_back(vote: Vote, principal: Principal, *, now: datetime) -> Moved:
@@ -138,13 +140,13 @@ def left_to_run_off(election: Vote | None) -> RunOff | None:
     return election.run_off if election is not None and final else None
 
 
-def _differs(asked: asks.VoteContent, election: Vote | None) -> str | None:
+def _differs(command: asks.VoteContent, election: Vote | None) -> str | None:
     if election is None:
         return None
     same = {
-        "run_off_of": asked.subject is Subject.RUN_OFF,
-        "place": asked.place == election.place,
-        "roll_kind": asked.roll_kind is election.roll_kind,
+        "run_off_of": command.subject is Subject.RUN_OFF,
+        "place": command.place == election.place,
+        "roll_kind": command.roll_kind is election.roll_kind,
     }
     return next((name for name, holds in same.items() if not holds), None)
 
@@ -160,9 +162,9 @@ def about(vote: Vote, topic: Topic | None) -> wording.Recognised:
     return wording.read(f"{vote.title}\n{vote.text}") if code is None else wording.named(code)
 
 
-def newly_about(vote: Vote, asked: asks.CorrectNotice, topic: Topic | None) -> wording.Recognised:
+def newly_about(vote: Vote, command: asks.CorrectNotice, topic: Topic | None) -> wording.Recognised:
     """Return what corrected words are about; nothing where they stay as they are, and were judged before."""
-    said = msgspec.structs.replace(vote, title=asked.title or vote.title, text=asked.text or vote.text)
+    said = msgspec.structs.replace(vote, title=command.title or vote.title, text=command.text or vote.text)
     return wording.Recognised() if said == vote else about(said, topic)
 
 

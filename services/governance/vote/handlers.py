@@ -35,40 +35,40 @@ from services.refusals import UnknownPlace
 from services.wording import fit_text
 
 
-def draft_vote(asked: asks.DraftVote, uow: UnitOfWork) -> VoteReceipt:
+def draft_vote(command: asks.DraftVote, uow: UnitOfWork) -> VoteReceipt:
     """草拟.
 
     Raises: VoteExists, UnknownPlace, UnknownVote, UnknownTopic, and as `vote.draft`.
     """
-    if uow.store(Votes).get(asked.vote_id) is not None:
+    if uow.store(Votes).get(command.vote_id) is not None:
         raise VoteExists
-    community = _community_of(asked.place, uow)
+    community = _community_of(command.place, uow)
     refuse_if_ended(community, uow)
-    before = _before(asked, community, uow)
-    return keep(drafting.draft(asked, uow.principal, community=community, before=before, now=uow.now), uow)
+    before = _before(command, community, uow)
+    return keep(drafting.draft(command, uow.principal, community=community, before=before, now=uow.now), uow)
 
 
-def edit_draft(asked: asks.EditDraft, uow: UnitOfWork) -> VoteReceipt:
+def edit_draft(command: asks.EditDraft, uow: UnitOfWork) -> VoteReceipt:
     """修改草案. Raises: UnknownVote, StaleVersion, UnknownPlace, and as `drafting.edit`."""
-    vote = wanted(asked, uow)
-    if _community_of(asked.place, uow) != vote.community:
-        raise UnknownPlace(place=asked.place)
-    before = _before(asked, vote.community, uow, run_off_of=vote.run_off_of)
-    return keep(drafting.edit(vote, asked, uow.principal, before=before, now=uow.now), uow)
+    vote = wanted(command, uow)
+    if _community_of(command.place, uow) != vote.community:
+        raise UnknownPlace(place=command.place)
+    before = _before(command, vote.community, uow, run_off_of=vote.run_off_of)
+    return keep(drafting.edit(vote, command, uow.principal, before=before, now=uow.now), uow)
 
 
 def _before(
-    asked: asks.VoteContent, community: str, uow: UnitOfWork, *, run_off_of: UUID | None = None
+    command: asks.VoteContent, community: str, uow: UnitOfWork, *, run_off_of: UUID | None = None
 ) -> drafting.Before:
     """Return what a draft refers to; it is itself the run-off of the election `run_off_of`.
 
     Raises: UnknownVote, UnknownTopic.
     """
-    if asked.topic_id is not None:
-        of_community(uow.store(Topics).get(asked.topic_id), community)
-    election = None if asked.run_off_of is None else known(asked.run_off_of, uow)
+    if command.topic_id is not None:
+        of_community(uow.store(Topics).get(command.topic_id), community)
+    election = None if command.run_off_of is None else known(command.run_off_of, uow)
     return drafting.Before(
-        repeats=None if asked.repeats is None else known(asked.repeats, uow),
+        repeats=None if command.repeats is None else known(command.repeats, uow),
         election=election,
         run_off_exists=election is not None
         and election.id != run_off_of
@@ -76,9 +76,9 @@ def _before(
     )
 
 
-def take_back(asked: asks.TakeBack, uow: UnitOfWork) -> VoteReceipt:
+def take_back(command: asks.TakeBack, uow: UnitOfWork) -> VoteReceipt:
     """退回上一步. People who move may be on the next roll, so a frozen one is open again."""
-    vote = wanted(asked, uow)
+    vote = wanted(command, uow)
     step = drafting.take_back(vote, uow.principal, now=uow.now)
     _unfreeze(vote, uow)
     return keep(step, uow)
@@ -90,15 +90,15 @@ def _unfreeze(vote: Vote, uow: UnitOfWork) -> None:
         uow.store(Rolls).put(roll.id, msgspec.structs.replace(roll, frozen_at=None))
 
 
-def record_study(asked: asks.RecordStudy, uow: UnitOfWork) -> VoteReceipt:
+def record_study(command: asks.RecordStudy, uow: UnitOfWork) -> VoteReceipt:
     """党组织研究."""
-    vote = wanted(asked, uow)
-    return keep(decisions.record_study(vote, asked, uow.principal, now=uow.now), uow)
+    vote = wanted(command, uow)
+    return keep(decisions.record_study(vote, command, uow.principal, now=uow.now), uow)
 
 
-def bind_rule(asked: asks.BindRule, uow: UnitOfWork) -> VoteReceipt:
+def bind_rule(command: asks.BindRule, uow: UnitOfWork) -> VoteReceipt:
     """确定规则. Raises: UnknownRule, HearingRequired where the topic's hearing has not been held."""
-    vote, rule = wanted(asked, uow), rule_of(asked.rule)
+    vote, rule = wanted(command, uow), rule_of(command.rule)
     topic = _topic_of(vote, uow)
     if topic is not None:
         decidable(topic, topic.community)
@@ -118,10 +118,10 @@ def _topic_of(vote: Vote, uow: UnitOfWork) -> Topic | None:
     return None if vote.topic_id is None else uow.store(Topics).get(vote.topic_id)
 
 
-def request_roll(asked: asks.RequestRoll, uow: UnitOfWork) -> VoteReceipt:
+def request_roll(command: asks.RequestRoll, uow: UnitOfWork) -> VoteReceipt:
     """编制名册: an event asks registry for the roll. Raises: UnknownPlace where nobody lives any more."""
-    vote = wanted(asked, uow)
-    step, roll = decisions.request_roll(vote, roll_if_any(vote, uow), asked, uow.principal, now=uow.now)
+    vote = wanted(command, uow)
+    step, roll = decisions.request_roll(vote, roll_if_any(vote, uow), command, uow.principal, now=uow.now)
     grid = uow.store(Grids).get(vote.place)
     if has_ended(vote.place, uow) if grid is None else not grid.exists(uow.now):
         raise UnknownPlace(place=vote.place)
@@ -151,9 +151,9 @@ def roll_answered(fact: RollAnswered, uow: UnitOfWork) -> None:
         keep(moved(vote, row), uow, by=By.REGISTRY)
 
 
-def freeze_roll(asked: asks.FreezeRoll, uow: UnitOfWork) -> VoteReceipt:
+def freeze_roll(command: asks.FreezeRoll, uow: UnitOfWork) -> VoteReceipt:
     """锁定名册: the stored entries are checked once more."""
-    vote = wanted(asked, uow)
+    vote = wanted(command, uow)
     roll = roll_if_any(vote, uow)
     whole = None if roll is None else difference(roll, uow.store(Entries).all_of(roll.id))
     step, frozen = decisions.freeze_roll(
@@ -168,23 +168,23 @@ def freeze_roll(asked: asks.FreezeRoll, uow: UnitOfWork) -> VoteReceipt:
     return keep(step, uow)
 
 
-def give_notice(asked: asks.GiveNotice, uow: UnitOfWork) -> VoteReceipt:
+def give_notice(command: asks.GiveNotice, uow: UnitOfWork) -> VoteReceipt:
     """公告."""
-    vote = wanted(asked, uow)
+    vote = wanted(command, uow)
     roll = roll_if_any(vote, uow)
-    return keep(decisions.give_notice(vote, roll, asked, uow.principal, now=uow.now), uow)
+    return keep(decisions.give_notice(vote, roll, command, uow.principal, now=uow.now), uow)
 
 
-def correct_notice(asked: asks.CorrectNotice, uow: UnitOfWork) -> VoteReceipt:
+def correct_notice(command: asks.CorrectNotice, uow: UnitOfWork) -> VoteReceipt:
     """更正公告. What was announced before stays on record, with the reason."""
-    vote = wanted(asked, uow)
+    vote = wanted(command, uow)
     topic = _topic_of(vote, uow)
     step = decisions.correct_notice(
         vote,
         roll_if_any(vote, uow),
-        asked,
+        command,
         uow.principal,
-        about=drafting.newly_about(vote, asked, topic),
+        about=drafting.newly_about(vote, command, topic),
         heard=topic is not None and topic.hearing_id is not None,
         now=uow.now,
     )
@@ -193,31 +193,31 @@ def correct_notice(asked: asks.CorrectNotice, uow: UnitOfWork) -> VoteReceipt:
         notice=notice_of(vote),
         decided_at=uow.now,
         decided_by=By.COMMITTEE,
-        reason=fit_text(asked.reason, "reason", decisions.SHORTEST, decisions.LONGEST_TEXT),
+        reason=fit_text(command.reason, "reason", decisions.SHORTEST, decisions.LONGEST_TEXT),
     )
     uow.store(Corrections).append(correction)
     return keep(step, uow)
 
 
-def object_to(asked: asks.ObjectToVote, uow: UnitOfWork) -> ObjectionReceipt:
+def object_to(command: asks.ObjectToVote, uow: UnitOfWork) -> ObjectionReceipt:
     """提出异议. Raises: ObjectionExists."""
-    vote = known(asked.vote_id, uow)
-    if uow.store(ObjectionStore).get(asked.objection_id) is not None:
+    vote = known(command.vote_id, uow)
+    if uow.store(ObjectionStore).get(command.objection_id) is not None:
         raise ObjectionExists
     elector = bool(reads.entitlements(uow.connection, vote.id, of=account_of(uow.principal)))
     roll = roll_if_any(vote, uow)
     return _keep_objection(
-        *results.object_to(vote, roll, asked, uow.principal, elector=elector, now=uow.now), uow
+        *results.object_to(vote, roll, command, uow.principal, elector=elector, now=uow.now), uow
     )
 
 
-def answer_objection(asked: asks.AnswerObjection, uow: UnitOfWork) -> ObjectionReceipt:
+def answer_objection(command: asks.AnswerObjection, uow: UnitOfWork) -> ObjectionReceipt:
     """答复异议. Raises: UnknownObjection."""
-    vote = wanted(asked, uow)
-    objection = uow.store(ObjectionStore).get(asked.objection_id)
+    vote = wanted(command, uow)
+    objection = uow.store(ObjectionStore).get(command.objection_id)
     if objection is None or objection.vote_id != vote.id:
         raise UnknownObjection
-    step, answered = results.answer_objection(vote, objection, asked, uow.principal, now=uow.now)
+    step, answered = results.answer_objection(vote, objection, command, uow.principal, now=uow.now)
     if step.vote.state is State.ROLL_PUBLISHED:
         _unfreeze(vote, uow)
         if vote.state is State.NOTICED:
@@ -245,8 +245,8 @@ def _community_of(place: str, uow: UnitOfWork) -> str:
     return grid.community
 
 
-_OF_VOTE = (Votes, lambda asked: asked.vote_id)
-_OBJECTION = (ObjectionStore, lambda asked: asked.objection_id)
+_OF_VOTE = (Votes, lambda command: command.vote_id)
+_OBJECTION = (ObjectionStore, lambda command: command.objection_id)
 _STEPS: tuple[tuple[type[Command[VoteReceipt]], Callable[[Any, UnitOfWork], Any]], ...] = (
     (asks.EditDraft, edit_draft),
     (asks.TakeBack, take_back),

@@ -120,26 +120,26 @@ class Slip(Reading, frozen=True, kw_only=True):
         return frozenset(each.by for each in (self.first, self.second, self.third) if each is not None)
 
 
-def slip_id_of(asked: SlipEntry) -> UUID:
+def slip_id_of(command: SlipEntry) -> UUID:
     """Return a slip's id, which is always the same for the same slip."""
-    return uuid5(asked.vote_id, f"slip {asked.entitlement_id or asked.number}")
+    return uuid5(command.vote_id, f"slip {command.entitlement_id or command.number}")
 
 
-def hand_out(vote: Vote, asked: RecordHandOut, principal: Principal, *, handed_in: int) -> None:
+def hand_out(vote: Vote, command: RecordHandOut, principal: Principal, *, handed_in: int) -> None:
     """发出选票. Raises: Forbidden, IllegalTransition, Invalid if more have come back."""
     acting_in(principal, vote.community, Role.CLERK)
     if vote.state not in _HANDED_OUT:
         raise IllegalTransition(
             vote.state, "record_hand_out", life_cycle=VOTE.name, possible=VOTE.ways_on(vote.state)
         )
-    if asked.handed_out < handed_in:
+    if command.handed_out < handed_in:
         raise Invalid(f"{handed_in} have come back", field="handed_out")
 
 
 def hand_in(
     vote: Vote,
     entry: RollEntry | None,
-    asked: HandInPaper,
+    command: HandInPaper,
     principal: Principal,
     *,
     used: Participation | None,
@@ -155,12 +155,12 @@ def hand_in(
         raise NotOnRoll
     if used is not None:
         raise Participated("if another envelope was registered here by mistake, correct that first")
-    return Participation(vote.id, asked.entitlement_id, Channel(asked.channel.value))
+    return Participation(vote.id, command.entitlement_id, Channel(command.channel.value))
 
 
 def correct_hand_in(
     vote: Vote,
-    asked: CorrectHandIn,
+    command: CorrectHandIn,
     principal: Principal,
     *,
     used: Participation | None,
@@ -179,7 +179,7 @@ def correct_hand_in(
         raise IllegalTransition(vote.state, "correct_hand_in", life_cycle=VOTE.name, possible=possible)
     if used is None or used.channel is Channel.ONLINE:
         raise NotHandedIn
-    if asked.instead is None:
+    if command.instead is None:
         if opened and vote.mode is BallotMode.SECRET:
             raise EnvelopesOpened
         return None
@@ -188,13 +188,13 @@ def correct_hand_in(
     if instead_used is not None:
         mixed = opened and vote.mode is BallotMode.SECRET
         raise Participated(_VOTED_TWICE if mixed else "give the envelope back, and name no other household")
-    return Participation(vote.id, asked.instead, used.channel)
+    return Participation(vote.id, command.instead, used.channel)
 
 
 def enter(
     vote: Vote,
     slip: Slip | None,
-    asked: EnterSlip,
+    command: EnterSlip,
     principal: Principal,
     *,
     handed_in: int,
@@ -205,14 +205,14 @@ def enter(
     `handed_in` counts the envelopes, `used` is the participation of an open slip's entitlement. Raises:
     Forbidden, SlipsNotTaken, SlipUnfit, UnknownOption, TooManySlips, NotHandedIn, AnotherClerk, NotDisputed.
     """
-    entry = _entry(vote, asked, principal)
-    _refuse_unknown(asked, handed_in=handed_in, used=used)
+    entry = _entry(vote, command, principal)
+    _refuse_unknown(command, handed_in=handed_in, used=used)
     if slip is None or slip.reading < vote.readings:
         return Slip(
-            id=slip_id_of(asked),
+            id=slip_id_of(command),
             vote_id=vote.id,
-            number=asked.number,
-            entitlement_id=asked.entitlement_id,
+            number=command.number,
+            entitlement_id=command.entitlement_id,
             first=entry,
             reading=vote.readings,
             earlier=() if slip is None else (*slip.earlier, _reading(slip)),
@@ -224,12 +224,12 @@ def enter(
     return msgspec.structs.replace(slip, second=entry)
 
 
-def resolve(vote: Vote, slip: Slip | None, asked: ResolveSlip, principal: Principal) -> Slip:
+def resolve(vote: Vote, slip: Slip | None, command: ResolveSlip, principal: Principal) -> Slip:
     """核定, by a third clerk.
 
     Raises: Forbidden, SlipsNotTaken, SlipUnfit, UnknownOption, NotDisputed, AnotherClerk.
     """
-    entry = _entry(vote, asked, principal)
+    entry = _entry(vote, command, principal)
     if slip is None or slip.reading < vote.readings:
         raise NotDisputed(_NEXT[SlipStage.ENTERED_ONCE], stage="-" if slip is None else slip.stage.value)
     if slip.stage is not SlipStage.DISPUTED:
@@ -249,23 +249,23 @@ def _reading(slip: Slip) -> Reading:
     return Reading(first=slip.first, second=slip.second, third=slip.third)
 
 
-def _entry(vote: Vote, asked: SlipEntry, principal: Principal) -> Entry:
+def _entry(vote: Vote, command: SlipEntry, principal: Principal) -> Entry:
     acting_in(principal, vote.community, Role.CLERK)
     if vote.state not in _TAKEN_IN[vote.mode]:
         possible = ", ".join(VOTE.ways_on(vote.state))
         raise SlipsNotTaken(state=vote.state.value, life_cycle=VOTE.name, possible=possible)
-    named = asked.entitlement_id is not None
-    if named == (asked.number is not None) or named != (vote.mode is BallotMode.OPEN):
+    named = command.entitlement_id is not None
+    if named == (command.number is not None) or named != (vote.mode is BallotMode.OPEN):
         raise SlipUnfit(field="entitlement_id" if vote.mode is BallotMode.OPEN else "number")
-    if not _SHA256.fullmatch(asked.scan_sha256):
+    if not _SHA256.fullmatch(command.scan_sha256):
         raise SlipUnfit("64 hex digits", field="scan_sha256")
-    if asked.choice:
-        refuse_choice(vote, asked.choice)
-    return Entry(by=account_of(principal), choice=asked.choice, scan_sha256=asked.scan_sha256)
+    if command.choice:
+        refuse_choice(vote, command.choice)
+    return Entry(by=account_of(principal), choice=command.choice, scan_sha256=command.scan_sha256)
 
 
-def _refuse_unknown(asked: EnterSlip, *, handed_in: int, used: Participation | None) -> None:
-    if asked.number is not None and not 1 <= asked.number <= handed_in:
+def _refuse_unknown(command: EnterSlip, *, handed_in: int, used: Participation | None) -> None:
+    if command.number is not None and not 1 <= command.number <= handed_in:
         raise TooManySlips(field="number", at_most=handed_in)
-    if asked.entitlement_id is not None and (used is None or used.channel is Channel.ONLINE):
+    if command.entitlement_id is not None and (used is None or used.channel is Channel.ONLINE):
         raise NotHandedIn

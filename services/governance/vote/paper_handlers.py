@@ -28,46 +28,46 @@ from services.governance.vote.vote import LONGEST_TEXT, SHORTEST, Vote
 from services.wording import fit_text
 
 
-def record_hand_out(asked: RecordHandOut, uow: UnitOfWork) -> HandOutReceipt:
+def record_hand_out(command: RecordHandOut, uow: UnitOfWork) -> HandOutReceipt:
     """发出选票. Raises: UnknownVote, and as `paper.hand_out`."""
-    vote = known(asked.vote_id, uow)
+    vote = known(command.vote_id, uow)
     paper.hand_out(
-        vote, asked, uow.principal, handed_in=paper_repository.progress(uow.connection, vote.id).handed_in
+        vote, command, uow.principal, handed_in=paper_repository.progress(uow.connection, vote.id).handed_in
     )
     uow.store(paper_repository.HandOuts).append(
         paper_repository.HandOut(
-            vote_id=vote.id, handed_out=asked.handed_out, at=uow.now, by=account_of(uow.principal)
+            vote_id=vote.id, handed_out=command.handed_out, at=uow.now, by=account_of(uow.principal)
         )
     )
-    return HandOutReceipt(vote_id=vote.id, handed_out=asked.handed_out)
+    return HandOutReceipt(vote_id=vote.id, handed_out=command.handed_out)
 
 
-def hand_in_paper(asked: HandInPaper, uow: UnitOfWork) -> HandInReceipt:
+def hand_in_paper(command: HandInPaper, uow: UnitOfWork) -> HandInReceipt:
     """交票. Raises: UnknownVote, and as `paper.hand_in`."""
-    vote = uow.store(RunningVotes).get(asked.vote_id)
+    vote = uow.store(RunningVotes).get(command.vote_id)
     if vote is None:
         raise UnknownVote
-    key = (asked.vote_id, asked.entitlement_id)
+    key = (command.vote_id, command.entitlement_id)
     taken = paper.hand_in(
         vote,
         uow.store(Electorate).get(key),
-        asked,
+        command,
         uow.principal,
         used=uow.store(Participations).get(key),
         now=uow.now,
     )
     uow.store(Participations).put(key, taken)
-    return HandInReceipt(vote_id=vote.id, entitlement_id=asked.entitlement_id, channel=asked.channel)
+    return HandInReceipt(vote_id=vote.id, entitlement_id=command.entitlement_id, channel=command.channel)
 
 
-def correct_hand_in(asked: CorrectHandIn, uow: UnitOfWork) -> HandInReceipt:
+def correct_hand_in(command: CorrectHandIn, uow: UnitOfWork) -> HandInReceipt:
     """更正交票. Raises: UnknownVote, and as `paper.correct_hand_in`."""
-    vote, participations = known(asked.vote_id, uow), uow.store(Participations)
-    wrong, right = (vote.id, asked.entitlement_id), (vote.id, asked.instead or asked.entitlement_id)
+    vote, participations = known(command.vote_id, uow), uow.store(Participations)
+    wrong, right = (vote.id, command.entitlement_id), (vote.id, command.instead or command.entitlement_id)
     used = participations.get(wrong)
     moved = paper.correct_hand_in(
         vote,
-        asked,
+        command,
         uow.principal,
         used=used,
         instead=uow.store(Electorate).get(right),
@@ -78,9 +78,9 @@ def correct_hand_in(asked: CorrectHandIn, uow: UnitOfWork) -> HandInReceipt:
     uow.store(paper_repository.Undone).append(
         paper_repository.CorrectedHandIn(
             vote_id=vote.id,
-            entitlement_id=asked.entitlement_id,
-            instead=asked.instead,
-            reason=fit_text(asked.reason, "reason", SHORTEST, LONGEST_TEXT),
+            entitlement_id=command.entitlement_id,
+            instead=command.instead,
+            reason=fit_text(command.reason, "reason", SHORTEST, LONGEST_TEXT),
             at=uow.now,
             by=account_of(uow.principal),
         )
@@ -90,16 +90,16 @@ def correct_hand_in(asked: CorrectHandIn, uow: UnitOfWork) -> HandInReceipt:
     return HandInReceipt(vote_id=vote.id, entitlement_id=right[1], channel=PaperChannel(used.channel.value))
 
 
-def enter_slip(asked: EnterSlip, uow: UnitOfWork) -> SlipReceipt:
+def enter_slip(command: EnterSlip, uow: UnitOfWork) -> SlipReceipt:
     """录票. Raises: UnknownVote, and as `paper.enter`."""
-    vote = known(asked.vote_id, uow)
+    vote = known(command.vote_id, uow)
     used = None
-    if asked.entitlement_id is not None:
-        used = uow.store(Participations).get((vote.id, asked.entitlement_id))
+    if command.entitlement_id is not None:
+        used = uow.store(Participations).get((vote.id, command.entitlement_id))
     slip = paper.enter(
         vote,
-        uow.store(paper_repository.Slips).get(paper.slip_id_of(asked)),
-        asked,
+        uow.store(paper_repository.Slips).get(paper.slip_id_of(command)),
+        command,
         uow.principal,
         handed_in=paper_repository.progress(uow.connection, vote.id).handed_in,
         used=used,
@@ -107,11 +107,11 @@ def enter_slip(asked: EnterSlip, uow: UnitOfWork) -> SlipReceipt:
     return _keep(slip, vote, uow)
 
 
-def resolve_slip(asked: ResolveSlip, uow: UnitOfWork) -> SlipReceipt:
+def resolve_slip(command: ResolveSlip, uow: UnitOfWork) -> SlipReceipt:
     """核定. Raises: UnknownVote, and as `paper.resolve`."""
-    vote = known(asked.vote_id, uow)
-    slip = uow.store(paper_repository.Slips).get(paper.slip_id_of(asked))
-    return _keep(paper.resolve(vote, slip, asked, uow.principal), vote, uow)
+    vote = known(command.vote_id, uow)
+    slip = uow.store(paper_repository.Slips).get(paper.slip_id_of(command))
+    return _keep(paper.resolve(vote, slip, command, uow.principal), vote, uow)
 
 
 def _keep(slip: Slip, vote: Vote, uow: UnitOfWork) -> SlipReceipt:
@@ -148,7 +148,7 @@ def _named(ballot: Ballot, entitlement_id: UUID, counted: Entry, vote: Vote, uow
     return OpenBallot(ballot=weighed, vote_id=vote.id, cast_by=counted.by, cast_at=uow.now)
 
 
-_OF_VOTE = (Votes, lambda asked: asked.vote_id)
+_OF_VOTE = (Votes, lambda command: command.vote_id)
 _OF_SLIP = (paper_repository.Slips, paper.slip_id_of)
 
 COMMANDS: tuple[CommandRoute, ...] = (
@@ -157,9 +157,9 @@ COMMANDS: tuple[CommandRoute, ...] = (
         HandInPaper,
         hand_in_paper,
         loads=(
-            (RunningVotes, lambda asked: asked.vote_id),
-            (Electorate, lambda asked: (asked.vote_id, asked.entitlement_id)),
-            (Participations, lambda asked: (asked.vote_id, asked.entitlement_id)),
+            (RunningVotes, lambda command: command.vote_id),
+            (Electorate, lambda command: (command.vote_id, command.entitlement_id)),
+            (Participations, lambda command: (command.vote_id, command.entitlement_id)),
         ),
     ),
     command(CorrectHandIn, correct_hand_in, loads=(_OF_VOTE,)),

@@ -29,11 +29,11 @@ def known(vote_id: UUID, uow: UnitOfWork) -> Vote:
     return advance(vote, uow)
 
 
-def wanted(asked: VoteRequest[Any] | EditDraft, uow: UnitOfWork) -> Vote:
+def wanted(command: VoteRequest[Any] | EditDraft, uow: UnitOfWork) -> Vote:
     """Return the vote of a command. Raises: UnknownVote, StaleVersion if the caller has seen an older one."""
-    vote = known(asked.vote_id, uow)
-    if asked.expected_version not in (None, vote.version):
-        raise StaleVersion(expected=asked.expected_version, actual=vote.version)
+    vote = known(command.vote_id, uow)
+    if command.expected_version not in (None, vote.version):
+        raise StaleVersion(expected=command.expected_version, actual=vote.version)
     return vote
 
 

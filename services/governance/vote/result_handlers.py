@@ -26,14 +26,14 @@ from services.governance.vote.repository import Correction, Corrections, Objecti
 from services.governance.vote.vote import Moved, Vote
 
 
-def begin_count(asked: asks.BeginCount, uow: UnitOfWork) -> VoteReceipt:
+def begin_count(command: asks.BeginCount, uow: UnitOfWork) -> VoteReceipt:
     """开始计票."""
-    return keep(counting.begin_count(wanted(asked, uow), uow.principal, now=uow.now), uow)
+    return keep(counting.begin_count(wanted(command, uow), uow.principal, now=uow.now), uow)
 
 
-def finish_count(asked: asks.FinishCount, uow: UnitOfWork) -> VoteReceipt:
+def finish_count(command: asks.FinishCount, uow: UnitOfWork) -> VoteReceipt:
     """完成计票. Paper ballots entered since the end are shuffled among the others. Raises: SlipsMissing."""
-    vote = wanted(asked, uow)
+    vote = wanted(command, uow)
     roll = roll_if_any(vote, uow)
     step = counting.finish_count(
         vote,
@@ -49,14 +49,14 @@ def finish_count(asked: asks.FinishCount, uow: UnitOfWork) -> VoteReceipt:
     return keep(step, uow)
 
 
-def publish_result(asked: asks.PublishResult, uow: UnitOfWork) -> VoteReceipt:
+def publish_result(command: asks.PublishResult, uow: UnitOfWork) -> VoteReceipt:
     """公示结果."""
-    return keep(results.publish_result(wanted(asked, uow), uow.principal, now=uow.now), uow)
+    return keep(results.publish_result(wanted(command, uow), uow.principal, now=uow.now), uow)
 
 
-def recount(asked: asks.RecountVote, uow: UnitOfWork) -> VoteReceipt:
+def recount(command: asks.RecountVote, uow: UnitOfWork) -> VoteReceipt:
     """重新计票. Paper ballots are taken out, until their slips have been entered anew."""
-    vote = wanted(asked, uow)
+    vote = wanted(command, uow)
     step = counting.recount(
         vote,
         roll_if_any(vote, uow),
@@ -67,11 +67,11 @@ def recount(asked: asks.RecountVote, uow: UnitOfWork) -> VoteReceipt:
     )
     if step.vote.readings > vote.readings:
         uow.store(TakenOut).append(Reopened(vote.id, uow.now))
-        uow.store(Corrections).append(_recounted(vote, asked, uow))
+        uow.store(Corrections).append(_recounted(vote, command, uow))
     return keep(step, uow)
 
 
-def _recounted(vote: Vote, asked: asks.RecountVote, uow: UnitOfWork) -> Correction:
+def _recounted(vote: Vote, command: asks.RecountVote, uow: UnitOfWork) -> Correction:
     """Return what stays on record of the count before."""
     objection_id, reason = uow.store(ObjectionStore).upheld(vote.id, since=vote.counted_at)
     signed = repository.signed(uow.connection, vote.id)
@@ -81,25 +81,25 @@ def _recounted(vote: Vote, asked: asks.RecountVote, uow: UnitOfWork) -> Correcti
         decided_at=uow.now,
         decided_by=By.COMMITTEE,
         objection_id=objection_id,
-        reason=asked.reason or reason,
+        reason=command.reason or reason,
     )
 
 
-def certify_vote(asked: asks.CertifyVote, uow: UnitOfWork) -> CertifiedVote:
+def certify_vote(command: asks.CertifyVote, uow: UnitOfWork) -> CertifiedVote:
     """确认结果: the decided work becomes cases. Raises: UnknownGrid, UnknownCategory, a text's length."""
-    vote = wanted(asked, uow)
+    vote = wanted(command, uow)
     objections = uow.store(ObjectionStore).objected(vote.id, About.RESULT)
     to_roll = uow.store(ObjectionStore).objected(vote.id, About.ROLL)
-    step = results.certify(vote, asked, uow.principal, objections=objections, to_roll=to_roll, now=uow.now)
+    step = results.certify(vote, command, uow.principal, objections=objections, to_roll=to_roll, now=uow.now)
     if vote.topic_id is not None:
         _decide_topic(vote.topic_id, vote.community, uow)
-    return _commission(step, asked.items, uow)
+    return _commission(step, command.items, uow)
 
 
-def add_work(asked: asks.AddWork, uow: UnitOfWork) -> CertifiedVote:
+def add_work(command: asks.AddWork, uow: UnitOfWork) -> CertifiedVote:
     """增加交办事项. Raises: as `results.add_work`, UnknownGrid, UnknownCategory, a text's length."""
-    step = results.add_work(wanted(asked, uow), uow.principal, now=uow.now)
-    return _commission(step, asked.items, uow, added_by=asked.command_id)
+    step = results.add_work(wanted(command, uow), uow.principal, now=uow.now)
+    return _commission(step, command.items, uow, added_by=command.command_id)
 
 
 def _commission(
@@ -132,20 +132,20 @@ def _decide_topic(topic_id: UUID, community: str, uow: UnitOfWork) -> None:
     save(decide(topic, by=by.role), uow, step=Step.DECIDE, by=by)
 
 
-def void_vote(asked: asks.VoidVote, uow: UnitOfWork) -> VoteReceipt:
+def void_vote(command: asks.VoidVote, uow: UnitOfWork) -> VoteReceipt:
     """宣告无效. The ballots lapse, and stay as secret as if they had been counted."""
-    vote = wanted(asked, uow)
-    step = results.void(vote, asked, uow.principal, now=uow.now)
+    vote = wanted(command, uow)
+    step = results.void(vote, command, uow.principal, now=uow.now)
     if vote.mode is BallotMode.SECRET:
         uow.store(Shuffled).append(vote.id)
     return keep(step, uow)
 
 
-_OF_VOTE = (Votes, lambda asked: asked.vote_id)
+_OF_VOTE = (Votes, lambda command: command.vote_id)
 _OF_WORK = (
     _OF_VOTE,
-    (Grids, lambda asked: [each.grid for each in asked.items]),
-    (Categories, lambda asked: [each.category for each in asked.items]),
+    (Grids, lambda command: [each.grid for each in command.items]),
+    (Categories, lambda command: [each.category for each in command.items]),
 )
 
 COMMANDS: tuple[CommandRoute, ...] = (

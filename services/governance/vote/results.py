@@ -65,7 +65,7 @@ def publish_result(vote: Vote, principal: Principal, *, now: datetime) -> Moved:
 
 def certify(
     vote: Vote,
-    asked: asks.CertifyVote,
+    command: asks.CertifyVote,
     principal: Principal,
     *,
     objections: Objected,
@@ -84,7 +84,7 @@ def certify(
         open_objections=objections.open + to_roll.open,
         upheld_at=objections.upheld_at,
         roll_upheld=roll_was_upheld_late(vote, to_roll.upheld_at),
-        items=len(asked.items),
+        items=len(command.items),
     )
     return moved(vote, row, ended_at=now)
 
@@ -99,17 +99,17 @@ def add_work(vote: Vote, principal: Principal, *, now: datetime) -> Moved:
     return moved(vote, permitted(vote, Step.ADD_WORK, principal, now=now))
 
 
-def void(vote: Vote, asked: asks.VoidVote, principal: Principal, *, now: datetime) -> Moved:
+def void(vote: Vote, command: asks.VoidVote, principal: Principal, *, now: datetime) -> Moved:
     """宣告无效, with the reason. Raises: Forbidden, IllegalTransition, a text's length."""
     row = permitted(vote, Step.VOID, principal, now=now)
-    reason = fit_text(asked.reason, "reason", SHORTEST, LONGEST_TEXT)
+    reason = fit_text(command.reason, "reason", SHORTEST, LONGEST_TEXT)
     return moved(vote, row, void_reason=reason, ended_at=now, swept=False)
 
 
 def object_to(
     vote: Vote,
     roll: Roll | None,
-    asked: asks.ObjectToVote,
+    command: asks.ObjectToVote,
     principal: Principal,
     *,
     elector: bool,
@@ -122,10 +122,10 @@ def object_to(
     by = By.RESIDENT if elector else role_in(principal, vote.community, Step.OBJECT, vote.state)
     row = transition(vote.state, Step.OBJECT, facts_of(vote, by=by, now=now, roll=roll))
     objection = Objection(
-        id=asked.objection_id,
+        id=command.objection_id,
         vote_id=vote.id,
         about=About.ROLL if vote.state in _BEFORE else About.RESULT,
-        text=fit_text(asked.text, "text", SHORTEST, LONGEST_TEXT),
+        text=fit_text(command.text, "text", SHORTEST, LONGEST_TEXT),
         raised_at=now,
         raised_by=account_of(principal),
     )
@@ -133,7 +133,7 @@ def object_to(
 
 
 def answer_objection(
-    vote: Vote, objection: Objection, asked: asks.AnswerObjection, principal: Principal, *, now: datetime
+    vote: Vote, objection: Objection, command: asks.AnswerObjection, principal: Principal, *, now: datetime
 ) -> tuple[Moved, Objection]:
     """答复异议. If one to a frozen roll is upheld, the vote is back at its roll, and its notice void.
 
@@ -145,12 +145,12 @@ def answer_objection(
         principal,
         now=now,
         answered=objection.upheld is not None,
-        upheld=asked.upheld,
+        upheld=command.upheld,
     )
     answered = msgspec.structs.replace(
         objection,
-        upheld=asked.upheld,
-        reason=fit_text(asked.reason, "reason", SHORTEST, LONGEST_TEXT),
+        upheld=command.upheld,
+        reason=fit_text(command.reason, "reason", SHORTEST, LONGEST_TEXT),
         answered_at=now,
         answered_by=account_of(principal),
     )

@@ -143,11 +143,11 @@ def moved(vote: Vote, row: Row, **changes: Any) -> Moved:
     return Moved(changed, row)
 
 
-def record_study(vote: Vote, asked: asks.RecordStudy, principal: Principal, *, now: datetime) -> Moved:
+def record_study(vote: Vote, command: asks.RecordStudy, principal: Principal, *, now: datetime) -> Moved:
     """党组织研究. Raises: Forbidden, IllegalTransition, OccurredInFuture, a text's length."""
-    row = permitted(vote, Step.RECORD_STUDY, principal, now=now, on=asked.studied_on)
-    study = fit_text(asked.text, "text", SHORTEST, LONGEST_TEXT)
-    return moved(vote, row, studied_on=asked.studied_on, study=study)
+    row = permitted(vote, Step.RECORD_STUDY, principal, now=now, on=command.studied_on)
+    study = fit_text(command.text, "text", SHORTEST, LONGEST_TEXT)
+    return moved(vote, row, studied_on=command.studied_on, study=study)
 
 
 def bind_rule(
@@ -179,11 +179,11 @@ def bind_rule(
 
 
 def request_roll(
-    vote: Vote, roll: Roll | None, asked: asks.RequestRoll, principal: Principal, *, now: datetime
+    vote: Vote, roll: Roll | None, command: asks.RequestRoll, principal: Principal, *, now: datetime
 ) -> tuple[Moved, Roll]:
     """编制名册. `roll` is the one before. Raises: Forbidden, IllegalTransition, DayTooFar, RollUnderWay."""
     row = permitted(
-        vote, Step.REQUEST_ROLL, principal, now=now, on=asked.as_of, roll=roll, confirmed=asked.confirmed
+        vote, Step.REQUEST_ROLL, principal, now=now, on=command.as_of, roll=roll, confirmed=command.confirmed
     )
     rolls = vote.rolls + 1
     requested = Roll(
@@ -191,7 +191,7 @@ def request_roll(
         vote_id=vote.id,
         place=vote.place,
         kind=vote.roll_kind,
-        as_of=asked.as_of,
+        as_of=command.as_of,
         requested_at=now,
     )
     return moved(vote, row, roll_id=requested.id, rolls=rolls), requested
@@ -227,16 +227,16 @@ def freeze_roll(
 
 
 def give_notice(
-    vote: Vote, roll: Roll | None, asked: asks.GiveNotice, principal: Principal, *, now: datetime
+    vote: Vote, roll: Roll | None, command: asks.GiveNotice, principal: Principal, *, now: datetime
 ) -> Moved:
     """公告. Raises: Forbidden, IllegalTransition, TimesNotInOrder, PleaseConfirm, TooEarly."""
-    return _announce(vote, Step.GIVE_NOTICE, roll, asked, principal, now=now)
+    return _announce(vote, Step.GIVE_NOTICE, roll, command, principal, now=now)
 
 
 def correct_notice(
     vote: Vote,
     roll: Roll | None,
-    asked: asks.CorrectNotice,
+    command: asks.CorrectNotice,
     principal: Principal,
     *,
     about: Recognised,
@@ -244,10 +244,10 @@ def correct_notice(
     now: datetime,
 ) -> Moved:
     """更正公告: its days begin anew. Raises: as `give_notice` and `bind_rule`, a text's length."""
-    step = _announce(vote, Step.CORRECT_NOTICE, roll, asked, principal, now=now, about=about, heard=heard)
+    step = _announce(vote, Step.CORRECT_NOTICE, roll, command, principal, now=now, about=about, heard=heard)
     said = {
-        "title": fit_text(asked.title or vote.title, "title", SHORTEST, LONGEST_TITLE),
-        "text": fit_text(asked.text or vote.text, "text", SHORTEST, LONGEST_TEXT),
+        "title": fit_text(command.title or vote.title, "title", SHORTEST, LONGEST_TITLE),
+        "text": fit_text(command.text or vote.text, "text", SHORTEST, LONGEST_TEXT),
     }
     return Moved(msgspec.structs.replace(step.vote, **said), step.row)
 
@@ -256,18 +256,20 @@ def _announce(
     vote: Vote,
     step: Step,
     roll: Roll | None,
-    asked: asks.GiveNotice,
+    command: asks.GiveNotice,
     principal: Principal,
     *,
     now: datetime,
     **more: Any,
 ) -> Moved:
     announced = {
-        "opens_at": asked.opens_at,
-        "closes_at": asked.closes_at,
-        "extended_until": asked.extended_until,
+        "opens_at": command.opens_at,
+        "closes_at": command.closes_at,
+        "extended_until": command.extended_until,
     }
-    row = permitted(vote, step, principal, now=now, roll=roll, confirmed=asked.confirmed, **announced, **more)
+    row = permitted(
+        vote, step, principal, now=now, roll=roll, confirmed=command.confirmed, **announced, **more
+    )
     return moved(vote, row, **announced)
 
 

@@ -16,24 +16,24 @@ from services.intake.case.steps import confidentiality
 from services.intake.case.time_limits import waited_for
 
 
-def mark(asked: MarkConfidential, uow: UnitOfWork) -> CaseReceipt:
+def mark(command: MarkConfidential, uow: UnitOfWork) -> CaseReceipt:
     """设为保密."""
-    case = case_of_command(uow, asked.case_id)
-    decided = confidentiality.mark(case, asked, uow.principal, now=uow.now)
+    case = case_of_command(uow, command.case_id)
+    decided = confidentiality.mark(case, command, uow.principal, now=uow.now)
     mark_split_cases(decided.case, uow)
     return _save(decided, uow)
 
 
-def lift(asked: LiftConfidentiality, uow: UnitOfWork) -> CaseReceipt:
+def lift(command: LiftConfidentiality, uow: UnitOfWork) -> CaseReceipt:
     """取消保密."""
-    case = case_of_command(uow, asked.case_id)
-    return _save(confidentiality.lift(case, asked, uow.principal, now=uow.now), uow)
+    case = case_of_command(uow, command.case_id)
+    return _save(confidentiality.lift(case, command, uow.principal, now=uow.now), uow)
 
 
-def redact(asked: RedactCase, uow: UnitOfWork) -> CaseReceipt:
+def redact(command: RedactCase, uow: UnitOfWork) -> CaseReceipt:
     """写转办稿."""
-    case = case_of_command(uow, asked.case_id)
-    return save(confidentiality.redact(case, asked, uow.principal, now=uow.now), uow)
+    case = case_of_command(uow, command.case_id)
+    return save(confidentiality.redact(case, command, uow.principal, now=uow.now), uow)
 
 
 def mark_split_cases(case: Case, uow: UnitOfWork) -> None:

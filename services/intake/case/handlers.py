@@ -59,28 +59,30 @@ from services.intake.reference.repository import (
 from services.intake.reference.values import Grid
 
 
-def report(asked: asks.ReportCase, uow: UnitOfWork) -> CaseReceipt:
+def report(command: asks.ReportCase, uow: UnitOfWork) -> CaseReceipt:
     """上报."""
-    _unused(uow, asked.case_id)
-    named = _report_context(uow, asked.grid_code, asked.category)
-    recognised = recogniser_of(uow).recognise(asked.text[:LONGEST_TEXT], asked.address[:LONGEST_TEXT])
-    decided = reporting.report(asked, uow.principal, named._replace(recognised=bool(recognised)), now=uow.now)
+    _unused(uow, command.case_id)
+    named = _report_context(uow, command.grid_code, command.category)
+    recognised = recogniser_of(uow).recognise(command.text[:LONGEST_TEXT], command.address[:LONGEST_TEXT])
+    decided = reporting.report(
+        command, uow.principal, named._replace(recognised=bool(recognised)), now=uow.now
+    )
     receipt = save(decided, uow)
     return msgspec.structs.replace(receipt, danger=True) if decided.case.danger else receipt
 
 
-def settle_on_spot(asked: asks.SettleOnSpot, uow: UnitOfWork) -> CaseReceipt:
+def settle_on_spot(command: asks.SettleOnSpot, uow: UnitOfWork) -> CaseReceipt:
     """当场解决."""
-    _unused(uow, asked.case_id)
-    named = _report_context(uow, asked.grid, asked.category)
-    return save(reporting.settle_on_spot(asked, uow.principal, named, now=uow.now), uow)
+    _unused(uow, command.case_id)
+    named = _report_context(uow, command.grid, command.category)
+    return save(reporting.settle_on_spot(command, uow.principal, named, now=uow.now), uow)
 
 
-def ask_reporter(asked: asks.AskReporter, uow: UnitOfWork) -> CaseReceipt:
+def ask_reporter(command: asks.AskReporter, uow: UnitOfWork) -> CaseReceipt:
     """请上报人补充."""
-    case = case_of_command(uow, asked.case_id)
+    case = case_of_command(uow, command.case_id)
     calendar = uow.store(WorkingYears).calendar
-    return save(triage.ask_reporter(case, asked, uow.principal, calendar, now=uow.now), uow)
+    return save(triage.ask_reporter(case, command, uow.principal, calendar, now=uow.now), uow)
 
 
 def answer_question(answer: asks.AnswerQuestion, uow: UnitOfWork) -> CaseReceipt:
@@ -90,66 +92,66 @@ def answer_question(answer: asks.AnswerQuestion, uow: UnitOfWork) -> CaseReceipt
     return save(triage.answer_question(case, answer, uow.principal, recognised=recognised, now=uow.now), uow)
 
 
-def correct_place(asked: asks.CorrectPlace, uow: UnitOfWork) -> CaseReceipt:
+def correct_place(command: asks.CorrectPlace, uow: UnitOfWork) -> CaseReceipt:
     """更正地点."""
-    case = case_of_command(uow, asked.case_id)
-    grid = None if asked.grid is None else grid_of(uow, asked.grid)
-    return save(corrections.correct_place(case, asked, uow.principal, grid, now=uow.now), uow)
+    case = case_of_command(uow, command.case_id)
+    grid = None if command.grid is None else grid_of(uow, command.grid)
+    return save(corrections.correct_place(case, command, uow.principal, grid, now=uow.now), uow)
 
 
-def support(asked: asks.SupportCase, uow: UnitOfWork) -> CaseReceipt:
+def support(command: asks.SupportCase, uow: UnitOfWork) -> CaseReceipt:
     """附议."""
     supporters = uow.store(SupporterStore)
-    case = case_of_command(uow, asked.case_id)
-    joined = SupportedCase(case, supporters.get(asked.case_id) or ())
-    outcome = merging.support(joined, asked, uow.principal, now=uow.now)
+    case = case_of_command(uow, command.case_id)
+    joined = SupportedCase(case, supporters.get(command.case_id) or ())
+    outcome = merging.support(joined, command, uow.principal, now=uow.now)
     if outcome is None:
         return case.receipt()
-    supporters.put(asked.case_id, outcome.supporters)
+    supporters.put(command.case_id, outcome.supporters)
     return save(outcome.decided, uow)
 
 
-def merge(asked: asks.MergeCase, uow: UnitOfWork) -> CaseReceipt:
+def merge(command: asks.MergeCase, uow: UnitOfWork) -> CaseReceipt:
     """并案: the main case is locked too, so that it stays open until both are written."""
     supporters = uow.store(SupporterStore)
-    case, master = case_of_command(uow, asked.case_id), uow.store(CaseStore).get(asked.master_id)
+    case, master = case_of_command(uow, command.case_id), uow.store(CaseStore).get(command.master_id)
     merging_ = merging.merge(
-        SupportedCase(case, supporters.get(asked.case_id) or ()),
-        None if master is None else SupportedCase(master, supporters.get(asked.master_id) or ()),
-        asked,
+        SupportedCase(case, supporters.get(command.case_id) or ()),
+        None if master is None else SupportedCase(master, supporters.get(command.master_id) or ()),
+        command,
         uow.principal,
         now=uow.now,
     )
-    supporters.put(asked.master_id, merging_.supporters)
+    supporters.put(command.master_id, merging_.supporters)
     return save(merging_.decided, uow)
 
 
-def split(asked: asks.SplitCase, uow: UnitOfWork) -> CaseReceipt:
+def split(command: asks.SplitCase, uow: UnitOfWork) -> CaseReceipt:
     """分件: the second case has the time limit of the first while both wait to be classified."""
-    _unused(uow, asked.second_id)
-    case, waits = case_of_command(uow, asked.case_id), uow.store(WaitStore)
+    _unused(uow, command.second_id)
+    case, waits = case_of_command(uow, command.case_id), uow.store(WaitStore)
     district, _, _ = case.number.partition("-")
     grid = Grid(code=case.grid, community=case.community, district=district)
-    recognised = bool(recogniser_of(uow).recognise(asked.text[:LONGEST_TEXT]))
+    recognised = bool(recogniser_of(uow).recognise(command.text[:LONGEST_TEXT]))
     number = _next_number(uow, district)
-    outcome = splitting.split(case, asked, uow.principal, grid, number, recognised=recognised, now=uow.now)
+    outcome = splitting.split(case, command, uow.principal, grid, number, recognised=recognised, now=uow.now)
     save(outcome.first, uow)
     receipt = save(outcome.second, uow)
     wait = waits.get(case.case_id)
     if wait is not None and case.state is State.REPORTED:
-        waits.put(asked.second_id, msgspec.structs.replace(wait, case_id=asked.second_id))
+        waits.put(command.second_id, msgspec.structs.replace(wait, case_id=command.second_id))
     return receipt
 
 
-def classify(asked: asks.ClassifyCase, uow: UnitOfWork) -> CaseReceipt:
+def classify(command: asks.ClassifyCase, uow: UnitOfWork) -> CaseReceipt:
     """分类 by a dispatcher."""
-    case = case_of_command(uow, asked.case_id)
+    case = case_of_command(uow, command.case_id)
     decided = triage.classify(
         case,
-        asked,
+        command,
         uow.principal,
-        category_of(uow, asked.category),
-        unknown_departments=unknown_departments(uow, _departments(asked)),
+        category_of(uow, command.category),
+        unknown_departments=unknown_departments(uow, _departments(command)),
         now=uow.now,
     )
     if decided.case.confidential and not case.confidential:
@@ -157,14 +159,14 @@ def classify(asked: asks.ClassifyCase, uow: UnitOfWork) -> CaseReceipt:
     return save(decided, uow)
 
 
-def archive(asked: asks.ArchiveCase, uow: UnitOfWork) -> CaseReceipt:
+def archive(command: asks.ArchiveCase, uow: UnitOfWork) -> CaseReceipt:
     """归档."""
-    case = case_of_command(uow, asked.case_id)
+    case = case_of_command(uow, command.case_id)
     decided = archiving.archive(
         case,
         uow.store(Timeline).timeline_of(case),
         uow.principal,
-        expected_version=asked.expected_version,
+        expected_version=command.expected_version,
         salt=token_bytes(SALT_BYTES),
         now=uow.now,
     )
@@ -224,15 +226,15 @@ def _next_number(uow: UnitOfWork, district: str) -> str:
     return f"{district}-{day:%Y%m%d}-{uow.store(NumberStore).next_on(day):06d}"
 
 
-def _departments(asked: asks.ClassifyCase) -> list[str]:
-    return [*([] if asked.lead is None else [asked.lead]), *asked.co_handlers]
+def _departments(command: asks.ClassifyCase) -> list[str]:
+    return [*([] if command.lead is None else [command.lead]), *command.co_handlers]
 
 
 _OF_CASE = (CaseStore, attrgetter("case_id"))
-_PLACE = (PlaceStore, lambda asked: possible(asked.grid))
-_CATEGORY = (CategoryStore, lambda asked: possible(asked.category))
+_PLACE = (PlaceStore, lambda command: possible(command.grid))
+_CATEGORY = (CategoryStore, lambda command: possible(command.category))
 _NEW = (_OF_CASE, _PLACE, _CATEGORY)
-_REPORT = (_OF_CASE, (PlaceStore, lambda asked: possible(asked.grid_code)), _CATEGORY)
+_REPORT = (_OF_CASE, (PlaceStore, lambda command: possible(command.grid_code)), _CATEGORY)
 _DECISIONS: dict[type[asks.CaseCommand], Callable[..., Decided]] = {
     asks.WithdrawCase: triage.withdraw,
     asks.AddEvidence: corrections.add_evidence,
@@ -257,21 +259,22 @@ COMMANDS = (
         merge,
         # One statement locks both, in the order of their ids: two merges never wait for each other.
         loads=tuple(
-            (store, lambda asked: [asked.case_id, asked.master_id]) for store in (CaseStore, SupporterStore)
+            (store, lambda command: [command.case_id, command.master_id])
+            for store in (CaseStore, SupporterStore)
         ),
     ),
     command(
         asks.SplitCase,
         split,
         loads=(
-            (CaseStore, lambda asked: [asked.case_id, asked.second_id]),
+            (CaseStore, lambda command: [command.case_id, command.second_id]),
             (WaitStore, attrgetter("case_id")),
         ),
     ),
     command(
         asks.ClassifyCase,
         classify,
-        loads=(_OF_CASE, _CATEGORY, (DepartmentStore, lambda asked: possible(*_departments(asked)))),
+        loads=(_OF_CASE, _CATEGORY, (DepartmentStore, lambda command: possible(*_departments(command)))),
     ),
     *confidentiality_handlers.COMMANDS,
     command(asks.ArchiveCase, archive, loads=(_OF_CASE, (StoredTimelines, attrgetter("case_id")))),

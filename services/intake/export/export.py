@@ -84,22 +84,22 @@ class Export(msgspec.Struct, frozen=True, kw_only=True):
         )
 
 
-def begun(asked: MakeExport, principal: Principal, under_way: int, *, now: datetime) -> Export:
+def begun(command: MakeExport, principal: Principal, under_way: int, *, now: datetime) -> Export:
     """Return a new export.
 
     Raises: Forbidden for others than dispatcher, inspector and clerk; Invalid for filters that make
     no sense; TooManyExports where three of the account's are `under_way`.
     """
     _exported_to(principal)
-    _filters(asked.filters, principal)
+    _filters(command.filters, principal)
     if under_way >= AT_A_TIME:
         raise TooManyExports(at_a_time=AT_A_TIME)
     return Export(
-        export_id=asked.export_id,
+        export_id=command.export_id,
         principal=principal,
-        filters=asked.filters,
-        encoding=asked.encoding,
-        language=asked.language,
+        filters=command.filters,
+        encoding=command.encoding,
+        language=command.language,
         state=ExportState.QUEUED,
         requested_at=now,
         expires_at=now + KEPT_FOR,
@@ -150,5 +150,5 @@ def _exported_to(principal: Principal) -> Visibility:
     return visibility
 
 
-def _filters(asked: ExportFilters, principal: Principal) -> Filters:
-    return asked_for(principal, asked)
+def _filters(command: ExportFilters, principal: Principal) -> Filters:
+    return asked_for(principal, command)

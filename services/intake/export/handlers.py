@@ -31,11 +31,11 @@ _PAUSE_S = 0.02
 _EXPIRED_TOGETHER = 20
 
 
-def make(asked: MakeExport, uow: UnitOfWork) -> ExportReceipt:
+def make(command: MakeExport, uow: UnitOfWork) -> ExportReceipt:
     """导出."""
     account = own_account(uow.principal)
     under_way = uow.store(UnderWay).get(account) or ()
-    export = exports.begun(asked, uow.principal, len(under_way), now=uow.now)
+    export = exports.begun(command, uow.principal, len(under_way), now=uow.now)
     uow.store(UnderWay).put(account, (*under_way, export))
     return export.receipt()
 

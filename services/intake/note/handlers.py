@@ -12,10 +12,10 @@ from services.intake.note import note
 from services.intake.note.repository import Written
 
 
-def add_note(asked: AddNote, uow: UnitOfWork) -> NoteReceipt:
+def add_note(command: AddNote, uow: UnitOfWork) -> NoteReceipt:
     """内部备注, 交接."""
-    case = case_of_command(uow, asked.case_id)
-    written = note.write(case, asked, uow.principal, now=uow.now)
+    case = case_of_command(uow, command.case_id)
+    written = note.write(case, command, uow.principal, now=uow.now)
     uow.store(Written).append(written)
     if written.to is not None:
         told, event = note.handed_over(case, written.to, now=uow.now)

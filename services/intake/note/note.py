@@ -26,16 +26,16 @@ class Note(msgspec.Struct, frozen=True, kw_only=True):
     text: str
 
 
-def write(case: Case, asked: AddNote, principal: Principal, *, now: datetime) -> Note:
+def write(case: Case, command: AddNote, principal: Principal, *, now: datetime) -> Note:
     """Return the note that somebody of the staff writes. Raises: NotFound, Invalid."""
     if not works_at(principal, case.access_scope):
         raise NotFound
-    text, writer = cleaned(asked.text, "text"), own_account(principal)
+    text, writer = cleaned(command.text, "text"), own_account(principal)
     if not 1 <= len(text) <= LONGEST_TEXT:
         raise Invalid(f"1 to {LONGEST_TEXT} characters", field="text")
-    if asked.to == writer:
+    if command.to == writer:
         raise Invalid("choose a colleague", field="to")
-    return Note(note_id=asked.command_id, case_id=case.case_id, at=now, by=writer, to=asked.to, text=text)
+    return Note(note_id=command.command_id, case_id=case.case_id, at=now, by=writer, to=command.to, text=text)
 
 
 def handed_over(case: Case, to: UUID, *, now: datetime) -> tuple[Case, CaseEvent]:

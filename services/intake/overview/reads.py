@@ -107,16 +107,16 @@ def standing(connection: Connection, *, now: datetime, tomorrow: datetime) -> St
 
 def behind(
     connection: Connection,
-    asked: ListCurrentCases,
+    query: ListCurrentCases,
     *,
     due: Due | None,
     after: tuple[datetime, UUID] | None,
     limit: int,
 ) -> list[CurrentCase]:
     """Return the cases that an overview counts in one of its numbers, by the time of their report."""
-    states = _AT_STEP.get(asked.step, ()) if asked.step is not None else STILL_OPEN
+    states = _AT_STEP.get(query.step, ()) if query.step is not None else STILL_OPEN
     given: dict[str, object] = {"states": list(states), "limit": limit, "excerpt": EXCERPT_CHARACTERS}
-    places = {name: getattr(asked, name) for name in ("community", "grid", "department")}
+    places = {name: getattr(query, name) for name in ("community", "grid", "department")}
     given |= {name: code for name, code in places.items() if code is not None}
     terms = ["state = ANY(%(states)s)", *(f"{name} = %({name})s" for name in places if name in given)]
     if due is not None:

@@ -14,19 +14,19 @@ from services.intake.reply import reply
 from services.intake.reply.repository import Replies, known_to
 
 
-def write_reply(asked: WriteReply, uow: UnitOfWork) -> ReplyReceipt:
+def write_reply(command: WriteReply, uow: UnitOfWork) -> ReplyReceipt:
     """常用语."""
     replies = uow.store(Replies)
-    written = reply.write(asked, replies.get(asked.reply_id), uow.principal, now=uow.now)
+    written = reply.write(command, replies.get(command.reply_id), uow.principal, now=uow.now)
     replies.put(written.reply_id, written)
     return ReplyReceipt(reply_id=written.reply_id)
 
 
-def drop_reply(asked: DropReply, uow: UnitOfWork) -> ReplyReceipt:
+def drop_reply(command: DropReply, uow: UnitOfWork) -> ReplyReceipt:
     """Delete one."""
     replies = uow.store(Replies)
-    replies.put(asked.reply_id, reply.drop(replies.get(asked.reply_id), uow.principal))
-    return ReplyReceipt(reply_id=asked.reply_id)
+    replies.put(command.reply_id, reply.drop(replies.get(command.reply_id), uow.principal))
+    return ReplyReceipt(reply_id=command.reply_id)
 
 
 def ready_replies(database: Database, principal: Principal, _query: ListReplies) -> ReadyReplies:

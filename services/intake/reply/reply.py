@@ -23,18 +23,18 @@ class Reply(msgspec.Struct, frozen=True, kw_only=True):
     dropped: bool = False
 
 
-def write(asked: WriteReply, known: Reply | None, principal: Principal, *, now: datetime) -> Reply:
+def write(command: WriteReply, known: Reply | None, principal: Principal, *, now: datetime) -> Reply:
     """Return a new reply. Raises: Forbidden, Invalid, Conflict."""
     check_staff(principal)
     if known is not None:
-        raise Conflict(reply_id=str(asked.reply_id))
-    text = cleaned(asked.text, "text")
+        raise Conflict(reply_id=str(command.reply_id))
+    text = cleaned(command.text, "text")
     if not 1 <= len(text) <= LONGEST_TEXT:
         raise Invalid(f"1 to {LONGEST_TEXT} characters", field="text")
-    owner = None if asked.shared else own_account(principal)
+    owner = None if command.shared else own_account(principal)
     if not is_editable(owner, principal):
         raise Forbidden("operators write the replies of the district")
-    return Reply(reply_id=asked.reply_id, owner=owner, text=text, written_at=now)
+    return Reply(reply_id=command.reply_id, owner=owner, text=text, written_at=now)
 
 
 def drop(known: Reply | None, principal: Principal) -> Reply:

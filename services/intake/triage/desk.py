@@ -112,7 +112,7 @@ def _waiting(
     connection: Connection, principal: Principal, query: ListTriage, order: PageOrder, behind: Place | None
 ) -> list[UUID]:
     """Return the ids of a page and one more, in its order."""
-    asked = ListCases(
+    message = ListCases(
         state=State.REPORTED,
         community=query.community,
         grid=query.grid,
@@ -122,7 +122,7 @@ def _waiting(
     listing = terms.Listing(
         visibility=visibility_of(principal),
         places=places_known_to(principal),
-        filters=asked_for(principal, asked),
+        filters=asked_for(principal, message),
         order=order,
     )
     if order is PageOrder.DUE:

@@ -17,15 +17,17 @@ from services.notify.message.message import reader_of
 from services.notify.message.timing import Preference
 
 
-def change(asked: ChangeNotifications, uow: UnitOfWork) -> NotificationSettings:
+def change(command: ChangeNotifications, uow: UnitOfWork) -> NotificationSettings:
     """Store what the caller has chosen. Raises: NotAPerson, Invalid."""
     person = reader_of(uow.principal)
-    if len(set(asked.channels)) != len(asked.channels):
+    if len(set(command.channels)) != len(command.channels):
         raise Invalid("each channel once", field="channels")
-    chosen = Preference(person=person, channels=asked.channels, optional=asked.optional, daily=asked.daily)
+    chosen = Preference(
+        person=person, channels=command.channels, optional=command.optional, daily=command.daily
+    )
     uow.store(PreferenceStore).put(person, chosen)
     told = NoticesChosen(person_id=person, channels=chosen.channels if chosen.optional else ())
-    uow.outbox.event(told, subject=f"choice:{asked.command_id}", sequence=1, ordering_key=str(person))
+    uow.outbox.event(told, subject=f"choice:{command.command_id}", sequence=1, ordering_key=str(person))
     return _settings(chosen, repository.reached_by(uow.connection, person))
 
 

@@ -73,20 +73,22 @@ def forget(event: PersonDeleted, uow: UnitOfWork) -> None:
     uow.store(Forgotten).append(event.person_id)
 
 
-def mark_read(asked: MarkRead, uow: UnitOfWork) -> ReadReceipt:
+def mark_read(command: MarkRead, uow: UnitOfWork) -> ReadReceipt:
     """Mark messages of the caller as read."""
-    if not 1 <= len(asked.message_ids) <= MOST_AT_ONCE:
+    if not 1 <= len(command.message_ids) <= MOST_AT_ONCE:
         raise UnfitNumber(f"from 1 to {MOST_AT_ONCE}", field="message_ids")
     reader = reader_of(uow.principal)
     received = uow.store(ReceivedStore)
-    for message_id in asked.message_ids:
+    for message_id in command.message_ids:
         received.put(message_id, read(received.get(message_id), reader, now=uow.now))
-    return ReadReceipt(message_ids=asked.message_ids)
+    return ReadReceipt(message_ids=command.message_ids)
 
 
 COMMANDS = (
     command(
-        MarkRead, mark_read, loads=((ReceivedStore, lambda asked: list(asked.message_ids[:MOST_AT_ONCE])),)
+        MarkRead,
+        mark_read,
+        loads=((ReceivedStore, lambda command: list(command.message_ids[:MOST_AT_ONCE])),),
     ),
 )
 EVENTS = (

@@ -114,24 +114,24 @@ class Posting(msgspec.Struct, frozen=True, kw_only=True):
     department: Department | None = None
 
 
-def open_account(asked: OpenAccount, principal: Principal, posting: Posting) -> Account:
+def open_account(command: OpenAccount, principal: Principal, posting: Posting) -> Account:
     """Return the account that an operator asks for.
 
     Raises: Forbidden, Invalid, UnfitRoles, UnfitPlace, UnknownGrid, UnknownDepartment.
     """
     if not principal.has(Role.OPERATOR):
         raise Forbidden("only an operator can open accounts")
-    if not is_login(asked.login):
+    if not is_login(command.login):
         raise Invalid("3 to 64 of a-z, 0-9, dot, dash and underscore", field="login")
-    if not SHORTEST_PASSWORD <= len(asked.password) <= LONGEST_PASSWORD:
+    if not SHORTEST_PASSWORD <= len(command.password) <= LONGEST_PASSWORD:
         raise Invalid(f"{SHORTEST_PASSWORD} to {LONGEST_PASSWORD} characters", field="password")
     account = Account(
-        account_id=asked.account_id,
-        display_name=asked.display_name,
-        roles=_roles(asked.roles),
-        community=asked.community,
-        grid=asked.grid,
-        department=asked.department,
+        account_id=command.account_id,
+        display_name=command.display_name,
+        roles=_roles(command.roles),
+        community=command.community,
+        grid=command.grid,
+        department=command.department,
     )
     check(account, posting)
     return account

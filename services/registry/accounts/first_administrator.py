@@ -33,7 +33,7 @@ def administrator(*, login: str, display_name: str, password: str) -> OpenAccoun
     """
     if password == demo.PASSWORD:
         raise Invalid("this is the public password of the demo", field="password")
-    asked = OpenAccount(
+    command = OpenAccount(
         command_id=uuid7(),
         account_id=uuid7(),
         login=login,
@@ -42,17 +42,17 @@ def administrator(*, login: str, display_name: str, password: str) -> OpenAccoun
         roles=(Role.OPERATOR.value,),
     )
     # An operator has no place, so the day does not matter.
-    open_account(asked, _COMMAND_LINE, Posting(day=date.min))
-    return asked
+    open_account(command, _COMMAND_LINE, Posting(day=date.min))
+    return command
 
 
-def open_first_administrator(database: Database, asked: OpenAccount) -> AccountView:
+def open_first_administrator(database: Database, command: OpenAccount) -> AccountView:
     """Open the account. Raises: AdministratorExists, LoginTaken, and as `administrator`."""
     with database.writing(Context(principal=_COMMAND_LINE, correlation_id=str(uuid7()))) as uow:
         define_alone(uow.connection)
         if uow.connection.scalar(_OPERATORS):
             raise AdministratorExists("this cell has an administrator already")
-        return open_one(asked, uow)
+        return open_one(command, uow)
 
 
 def has_administrator(database: Database) -> bool:

@@ -18,18 +18,18 @@ from services.registry.places.organisation.place import Place, is_code
 from services.registry.places.organisation.repository import DepartmentStore, PlaceStore
 
 
-def open_one(asked: OpenAccount, uow: UnitOfWork) -> AccountView:
+def open_one(command: OpenAccount, uow: UnitOfWork) -> AccountView:
     """Open an account for an operator."""
-    account = open_account(asked, uow.principal, posting_of(asked, uow))
+    account = open_account(command, uow.principal, posting_of(command, uow))
     if uow.store(AccountStore).get(account.account_id) is not None:
         raise Conflict(account_id=str(account.account_id))
     logins = uow.store(CredentialStore)
-    if logins.get(asked.login) is not None:
+    if logins.get(command.login) is not None:
         raise LoginTaken("this login is taken")
-    logins.put(asked.login, Credential(account.account_id, passwords().hash(asked.password)))
+    logins.put(command.login, Credential(account.account_id, passwords().hash(command.password)))
     define_account(account, uow)
     record(uow, account.account_id, AccountAction.OPENED)
-    return account.view(asked.login)
+    return account.view(command.login)
 
 
 def define_account(account: Account, uow: UnitOfWork) -> bool:
@@ -66,10 +66,10 @@ COMMANDS = (
         OpenAccount,
         open_one,
         loads=(
-            (AccountStore, lambda asked: asked.account_id),
-            (CredentialStore, lambda asked: [asked.login] if is_login(asked.login) else []),
-            (PlaceStore, lambda asked: _codes(asked.community, asked.grid)),
-            (DepartmentStore, lambda asked: _codes(asked.department)),
+            (AccountStore, lambda command: command.account_id),
+            (CredentialStore, lambda command: [command.login] if is_login(command.login) else []),
+            (PlaceStore, lambda command: _codes(command.community, command.grid)),
+            (DepartmentStore, lambda command: _codes(command.department)),
         ),
     ),
 )

@@ -46,36 +46,36 @@ def required_operator(principal: Principal) -> None:
         raise Forbidden("only an operator can administer accounts")
 
 
-def invite(asked: InviteAccount, posting_of: PostingOf, *, today: date) -> Account:
+def invite(command: InviteAccount, posting_of: PostingOf, *, today: date) -> Account:
     """Return a new account. Raises: Invalid, UnfitPeriod, and as `check_held`."""
-    if not is_login(asked.login):
+    if not is_login(command.login):
         raise Invalid("3 to 64 of a-z, 0-9, dot, dash and underscore", field="login")
-    check_name(asked.display_name)
-    _check_appointments(asked.appointments, posting_of, today=today)
+    check_name(command.display_name)
+    _check_appointments(command.appointments, posting_of, today=today)
     return Account(
-        account_id=asked.account_id,
-        display_name=asked.display_name,
+        account_id=command.account_id,
+        display_name=command.display_name,
         roles=(),
-        appointments=asked.appointments,
+        appointments=command.appointments,
     ).on(today)
 
 
-def change(account: Account, asked: ChangeAccount, posting_of: PostingOf, *, today: date) -> Account:
+def change(account: Account, command: ChangeAccount, posting_of: PostingOf, *, today: date) -> Account:
     """Return an account with another name or other appointments.
 
     Appointments that it has already are not checked again: their places may have ended since.
     Raises: AccountClosed, and as `invite`.
     """
     refuse_closed(account)
-    name = account.display_name if asked.display_name is None else asked.display_name
+    name = account.display_name if command.display_name is None else command.display_name
     check_name(name)
-    if asked.appointments is None:
+    if command.appointments is None:
         return msgspec.structs.replace(account, display_name=name)
     known = set(terms_of(account))
-    _check_appointments([each for each in asked.appointments if each not in known], posting_of, today=today)
-    if not asked.appointments:
+    _check_appointments([each for each in command.appointments if each not in known], posting_of, today=today)
+    if not command.appointments:
         raise Invalid("at least one; close the account of somebody who has left", field="appointments")
-    return msgspec.structs.replace(account, display_name=name, appointments=asked.appointments).on(today)
+    return msgspec.structs.replace(account, display_name=name, appointments=command.appointments).on(today)
 
 
 def close(account: Account, *, now: datetime, today: date) -> Account:

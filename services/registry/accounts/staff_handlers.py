@@ -29,53 +29,53 @@ from services.registry.accounts.staff_queries import view_of
 from services.registry.accounts.staff_reads import Member
 
 
-def invite(asked: InviteAccount, uow: UnitOfWork) -> StaffAccount:
+def invite(command: InviteAccount, uow: UnitOfWork) -> StaffAccount:
     """Open an account, whose password is set by an invitation."""
     staff.required_operator(uow.principal)
-    account = staff.invite(asked, _postings(uow), today=local_day(uow.now))
+    account = staff.invite(command, _postings(uow), today=local_day(uow.now))
     if uow.store(AccountStore).get(account.account_id) is not None:
         raise Conflict(account_id=str(account.account_id))
     logins = uow.store(CredentialStore)
-    if logins.get(asked.login) is not None:
+    if logins.get(command.login) is not None:
         raise LoginTaken("this login is taken")
-    logins.put(asked.login, Credential(account.account_id, passwords().unknown(), unused=True))
+    logins.put(command.login, Credential(account.account_id, passwords().unknown(), unused=True))
     define_account(account, uow)
     # Until an invitation is issued there is one that nobody can accept, so that it counts as invited.
     nobodys = Invitation(account.account_id, token_bytes(32), uow.now)
     uow.store(InvitationStore).put(account.account_id, nobodys)
     record(uow, account.account_id, AccountAction.OPENED, appointments=account.appointments)
-    return view_of(Member(login=asked.login, invited=True, signed_in=False, account=account))
+    return view_of(Member(login=command.login, invited=True, signed_in=False, account=account))
 
 
-def change(asked: ChangeAccount, uow: UnitOfWork) -> StaffAccount:
+def change(command: ChangeAccount, uow: UnitOfWork) -> StaffAccount:
     """Change the name or the appointments of an account."""
     staff.required_operator(uow.principal)
-    found, today = _member(asked.account_id, uow), local_day(uow.now)
-    account = staff.change(found.account, asked, _postings(uow), today=today)
+    found, today = _member(command.account_id, uow), local_day(uow.now)
+    account = staff.change(found.account, command, _postings(uow), today=today)
     if staff.is_lasting_operator(found.account) and not staff.is_lasting_operator(account):
-        staff.keep_an_operator(_others_at_work(uow, asked.account_id))
+        staff.keep_an_operator(_others_at_work(uow, command.account_id))
     define_account(account, uow)
-    record(uow, asked.account_id, AccountAction.CHANGED, appointments=asked.appointments)
+    record(uow, command.account_id, AccountAction.CHANGED, appointments=command.appointments)
     return view_of(_with(found, account))
 
 
-def close(asked: CloseAccount, uow: UnitOfWork) -> StaffAccount:
+def close(command: CloseAccount, uow: UnitOfWork) -> StaffAccount:
     """Close an account, and hand over its appointments."""
     staff.required_operator(uow.principal)
-    found, today = _member(asked.account_id, uow), local_day(uow.now)
-    others = _others_at_work(uow, asked.account_id)
+    found, today = _member(command.account_id, uow), local_day(uow.now)
+    others = _others_at_work(uow, command.account_id)
     if staff.is_lasting_operator(found.account):
         staff.keep_an_operator(others)
-    if asked.successor is not None:
-        _hand_over(found.account, asked.successor, uow)
-    elif not asked.unattended:
+    if command.successor is not None:
+        _hand_over(found.account, command.successor, uow)
+    elif not command.unattended:
         staff.keep_attended(found.account, others, today=today)
     account = staff.close(found.account, now=uow.now, today=today)
     define_account(account, uow)
-    invitation_repository.withdraw(uow.connection, asked.account_id)
-    identity_repository.remove(uow.connection, asked.account_id)
-    invitation_repository.set_password(uow.connection, asked.account_id, passwords().unknown())
-    record(uow, asked.account_id, AccountAction.CLOSED, other=asked.successor)
+    invitation_repository.withdraw(uow.connection, command.account_id)
+    identity_repository.remove(uow.connection, command.account_id)
+    invitation_repository.set_password(uow.connection, command.account_id, passwords().unknown())
+    record(uow, command.account_id, AccountAction.CLOSED, other=command.successor)
     return view_of(_with(found, account))
 
 

@@ -20,38 +20,38 @@ from services.registry.residents.people.authority import kept_community
 from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
 
 
-def ask_about_own_data(asked: AskAboutOwnData, uow: UnitOfWork) -> DataRequestReceipt:
+def ask_about_own_data(command: AskAboutOwnData, uow: UnitOfWork) -> DataRequestReceipt:
     """申请更正、删除. Raises: Forbidden, ProofNeeded, UnknownPerson, AskedBefore, Invalid."""
     person_id = uow.principal.account
     if person_id is None:
         raise Forbidden
     if not uow.principal.is_proven:
         raise ProofNeeded
-    return _noted(asked, person_id, reads.community_of(uow.connection, person_id), uow)
+    return _noted(command, person_id, reads.community_of(uow.connection, person_id), uow)
 
 
-def note_data_request(asked: NoteDataRequest, uow: UnitOfWork) -> DataRequestReceipt:
+def note_data_request(command: NoteDataRequest, uow: UnitOfWork) -> DataRequestReceipt:
     """代为登记申请. Raises: Forbidden, UnknownPerson, AskedBefore, Invalid."""
     community = kept_community(uow.principal)
-    if reads.community_of(uow.connection, asked.person_id) != community:
+    if reads.community_of(uow.connection, command.person_id) != community:
         raise UnknownPerson
-    return _noted(asked, asked.person_id, community, uow)
+    return _noted(command, command.person_id, community, uow)
 
 
 def _noted(
-    asked: AskAboutOwnData | NoteDataRequest, person_id: UUID, community: str | None, uow: UnitOfWork
+    command: AskAboutOwnData | NoteDataRequest, person_id: UUID, community: str | None, uow: UnitOfWork
 ) -> DataRequestReceipt:
     if community is None:
         raise UnknownPerson
-    if repository.is_waiting(uow.connection, person_id, asked.kind):
+    if repository.is_waiting(uow.connection, person_id, command.kind):
         raise AskedBefore
     request = DataRequest(
-        request_id=asked.request_id,
+        request_id=command.request_id,
         person_id=person_id,
         community=community,
-        kind=asked.kind,
+        kind=command.kind,
         state=State.OPEN,
-        text=fit_text(asked.text, field="text", required=asked.kind is DataWish.CORRECTION),
+        text=fit_text(command.text, field="text", required=command.kind is DataWish.CORRECTION),
         asked_by=uow.principal.subject,
         asked_at=uow.now,
     )
@@ -63,16 +63,18 @@ def _receipt(request: DataRequest) -> DataRequestReceipt:
     return DataRequestReceipt(request_id=request.request_id, kind=request.kind, state=request.state)
 
 
-def answer_data_request(asked: AnswerDataRequest, uow: UnitOfWork) -> DataRequestReceipt:
+def answer_data_request(command: AnswerDataRequest, uow: UnitOfWork) -> DataRequestReceipt:
     """办理申请. Raises: Forbidden, NotFound, IllegalTransition, AnotherClerk, DataStillNeeded, Invalid."""
     community = kept_community(uow.principal)
-    known = uow.store(DataRequests).get(asked.request_id)
-    if known is None or (known.community, known.person_id) != (community, asked.person_id):
+    known = uow.store(DataRequests).get(command.request_id)
+    if known is None or (known.community, known.person_id) != (community, command.person_id):
         raise NotFound
-    request = answered(known, agreed=asked.agreed, answer=asked.answer, by=uow.principal.subject, now=uow.now)
-    if asked.agreed and request.kind is DataWish.DELETION:
+    request = answered(
+        known, agreed=command.agreed, answer=command.answer, by=uow.principal.subject, now=uow.now
+    )
+    if command.agreed and request.kind is DataWish.DELETION:
         needed = repository.still_needed(uow.connection, request.person_id)
-        if asked.open_cases:
+        if command.open_cases:
             needed = (*needed, StillNeeded.CASE)
         if needed:
             raise DataStillNeeded(needed)
@@ -86,5 +88,7 @@ def answer_data_request(asked: AnswerDataRequest, uow: UnitOfWork) -> DataReques
 COMMANDS: tuple[CommandRoute, ...] = (
     command(AskAboutOwnData, ask_about_own_data),
     command(NoteDataRequest, note_data_request),
-    command(AnswerDataRequest, answer_data_request, loads=((DataRequests, lambda asked: asked.request_id),)),
+    command(
+        AnswerDataRequest, answer_data_request, loads=((DataRequests, lambda command: command.request_id),)
+    ),
 )

@@ -32,24 +32,26 @@ class _AboutOne(Protocol):
     def reorganisation_id(self) -> UUID: ...
 
 
-def draft(asked: asks.DraftReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
+def draft(command: asks.DraftReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
     """起草. Raises: Forbidden, Invalid, UnfitPlan, a text's length."""
     facts = acting(None, Step.DRAFT, uow.principal, today=local_day(uow.now))
     define_alone(uow.connection)
-    drafted = decisions.draft(asked, _plan_of(asked, uow), facts)
+    drafted = decisions.draft(command, _plan_of(command, uow), facts)
     _outcome(drafted, uow).check_names()
     return save(drafted, uow)
 
 
-def _plan_of(asked: asks.DraftReorganisation, uow: UnitOfWork) -> ReorganisationPlan:
-    if asked.undoes is None and asked.plan is not None:
-        return asked.plan
-    earlier = None if asked.undoes is None or asked.plan else uow.store(Reorganisations).get(asked.undoes)
+def _plan_of(command: asks.DraftReorganisation, uow: UnitOfWork) -> ReorganisationPlan:
+    if command.undoes is None and command.plan is not None:
+        return command.plan
+    earlier = (
+        None if command.undoes is None or command.plan else uow.store(Reorganisations).get(command.undoes)
+    )
     if earlier is None or earlier.done is None:
         raise Invalid("give a plan, or a reorganisation in force to undo", field="undoes")
     back, district = earlier.done.way_back, repository.district(uow.connection)
     # Some have left or become grid workers since, and some rooms were given up.
-    day = asked.effective_on
+    day = command.effective_on
     staying = {key for key, each in district.staff.items() if unit_of(each, day) and not each.on(day).grid}
     return replace(
         back,
@@ -58,66 +60,66 @@ def _plan_of(asked: asks.DraftReorganisation, uow: UnitOfWork) -> Reorganisation
     )
 
 
-def edit(asked: asks.EditReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
+def edit(command: asks.EditReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
     """修改方案. Raises: Forbidden, NotFound, IllegalTransition, Invalid, UnfitPlan, a text's length."""
-    found, facts = _wanted(asked, Step.EDIT, uow)
-    edited = decisions.edit(found, asked, facts)
+    found, facts = _wanted(command, Step.EDIT, uow)
+    edited = decisions.edit(found, command, facts)
     _outcome(edited, uow).check_names()
     return save(edited, uow)
 
 
-def consult(asked: asks.ConsultOnReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
+def consult(command: asks.ConsultOnReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
     """征求意见. Raises: Forbidden, NotFound, IllegalTransition, Invalid, UnfitPlan."""
-    found, facts = _wanted(asked, Step.CONSULT, uow)
-    published = decisions.consult(found, asked.until, facts)
+    found, facts = _wanted(command, Step.CONSULT, uow)
+    published = decisions.consult(found, command.until, facts)
     _outcome(published, uow)
     return save(published, uow)
 
 
-def approve(asked: asks.ApproveReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
+def approve(command: asks.ApproveReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
     """批准. Raises: Forbidden, NotFound, IllegalTransition, TooEarly, AnotherReorganisation, UnfitPlan."""
-    found, facts = _wanted(asked, Step.APPROVE, uow)
+    found, facts = _wanted(command, Step.APPROVE, uow)
     facts = replace(
         facts, another_waits=any(each.state in WAITING for each in uow.store(Reorganisations).all())
     )
     # Refuse a wrong state before the plan, which fits no more once it is in force.
-    decisions.approve(found, asked, facts, new=())
-    return save(decisions.approve(found, asked, facts, new=_outcome(found, uow).new_communities()), uow)
+    decisions.approve(found, command, facts, new=())
+    return save(decisions.approve(found, command, facts, new=_outcome(found, uow).new_communities()), uow)
 
 
-def record_election(asked: asks.RecordElection, uow: UnitOfWork) -> ReorganisationReceipt:
+def record_election(command: asks.RecordElection, uow: UnitOfWork) -> ReorganisationReceipt:
     """登记选举. Raises: Forbidden, NotFound, IllegalTransition, Conflict, Invalid, UnfitPlan."""
-    found, facts = _wanted(asked, Step.RECORD_ELECTION, uow)
-    recorded = decisions.record_election(found, asked, facts)
+    found, facts = _wanted(command, Step.RECORD_ELECTION, uow)
+    recorded = decisions.record_election(found, command, facts)
     if recorded.done is not None:
-        event = RepresentativesElected(reorganisation_id=found.reorganisation_id, community=asked.community)
+        event = RepresentativesElected(reorganisation_id=found.reorganisation_id, community=command.community)
         return save(recorded, uow, event)
     outcome = _outcome(recorded, uow)
     on, units = outcome.tree.on, outcome.tree.units()
-    for each in asked.members:
+    for each in command.members:
         before, after = outcome.district.staff.get(each), outcome.staff.get(each)
         if not (
-            before and after and is_concerned(before, units, on) and unit_of(after, on) == asked.community
+            before and after and is_concerned(before, units, on) and unit_of(after, on) == command.community
         ):
             raise Invalid(field="members")
     return save(recorded, uow)
 
 
-def sign_handover(asked: asks.SignHandover, uow: UnitOfWork) -> ReorganisationReceipt:
+def sign_handover(command: asks.SignHandover, uow: UnitOfWork) -> ReorganisationReceipt:
     """登记交接. Raises: Forbidden, NotFound, IllegalTransition, Invalid, a text's length."""
-    found, facts = _wanted(asked, Step.SIGN_HANDOVER, uow)
-    return save(decisions.sign_handover(found, asked, facts, communities=uow.principal.communities), uow)
+    found, facts = _wanted(command, Step.SIGN_HANDOVER, uow)
+    return save(decisions.sign_handover(found, command, facts, communities=uow.principal.communities), uow)
 
 
-def settle(asked: asks.SettleReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
+def settle(command: asks.SettleReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
     """办结. Raises: Forbidden, NotFound, IllegalTransition, HandoverOpen."""
-    return save(decisions.settle(*_wanted(asked, Step.SETTLE, uow)), uow)
+    return save(decisions.settle(*_wanted(command, Step.SETTLE, uow)), uow)
 
 
-def withdraw(asked: asks.WithdrawReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
+def withdraw(command: asks.WithdrawReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
     """撤回. Raises: Forbidden, NotFound, IllegalTransition, a text's length."""
-    found, facts = _wanted(asked, Step.WITHDRAW, uow)
-    return save(decisions.withdraw(found, asked.reason, facts), uow)
+    found, facts = _wanted(command, Step.WITHDRAW, uow)
+    return save(decisions.withdraw(found, command.reason, facts), uow)
 
 
 def _outcome(found: Reorganisation, uow: UnitOfWork) -> Outcome:

@@ -94,27 +94,27 @@ def acting(found: Reorganisation | None, step: Step, principal: Principal, *, to
     return Facts(by=by, today=today)
 
 
-def draft(asked: asks.DraftReorganisation, plan: ReorganisationPlan, facts: Facts) -> Reorganisation:
+def draft(command: asks.DraftReorganisation, plan: ReorganisationPlan, facts: Facts) -> Reorganisation:
     """起草. Raises: Invalid, a text's length."""
     return Reorganisation(
-        reorganisation_id=asked.reorganisation_id,
+        reorganisation_id=command.reorganisation_id,
         state=transition(None, Step.DRAFT, facts).target,
-        title=fit_text(asked.title, "title", _SHORTEST, _LONGEST),
-        effective_on=_coming(asked.effective_on, "effective_on", facts),
+        title=fit_text(command.title, "title", _SHORTEST, _LONGEST),
+        effective_on=_coming(command.effective_on, "effective_on", facts),
         plan=plan,
-        undoes=asked.undoes,
+        undoes=command.undoes,
     )
 
 
-def edit(found: Reorganisation, asked: asks.EditReorganisation, facts: Facts) -> Reorganisation:
+def edit(found: Reorganisation, command: asks.EditReorganisation, facts: Facts) -> Reorganisation:
     """修改方案; with other places it undoes nothing. Raises: IllegalTransition, Invalid, a length."""
     return replace(
         found,
-        undoes=found.undoes if _places_of(asked.plan) == _places_of(found.plan) else None,
+        undoes=found.undoes if _places_of(command.plan) == _places_of(found.plan) else None,
         state=transition(found.state, Step.EDIT, facts).target,
-        title=fit_text(asked.title, "title", _SHORTEST, _LONGEST),
-        effective_on=_coming(asked.effective_on, "effective_on", facts),
-        plan=asked.plan,
+        title=fit_text(command.title, "title", _SHORTEST, _LONGEST),
+        effective_on=_coming(command.effective_on, "effective_on", facts),
+        plan=command.plan,
         consulted_until=None,
     )
 
@@ -133,50 +133,50 @@ def consult(found: Reorganisation, until: date | None, facts: Facts) -> Reorgani
 
 
 def approve(
-    found: Reorganisation, asked: asks.ApproveReorganisation, facts: Facts, *, new: Collection[str]
+    found: Reorganisation, command: asks.ApproveReorganisation, facts: Facts, *, new: Collection[str]
 ) -> Reorganisation:
     """批准; `new` communities have to elect. Raises: IllegalTransition, TooEarly, AnotherReorganisation."""
     facts = replace(facts, not_before=found.consulted_until or date.min, committees_missing=len(new))
     return replace(
         found,
         state=transition(found.state, Step.APPROVE, facts).target,
-        document=fit_text(asked.document, "document", _SHORTEST, _LONGEST),
-        opinions=fit_text(asked.opinions, "opinions", _SHORTEST, _LONGEST_OPINIONS),
+        document=fit_text(command.document, "document", _SHORTEST, _LONGEST),
+        opinions=fit_text(command.opinions, "opinions", _SHORTEST, _LONGEST_OPINIONS),
         elections=tuple(ElectionRecord(community=each, body=body) for each in new for body in ElectedBody),
     )
 
 
-def record_election(found: Reorganisation, asked: asks.RecordElection, facts: Facts) -> Reorganisation:
+def record_election(found: Reorganisation, command: asks.RecordElection, facts: Facts) -> Reorganisation:
     """登记选举, or correct it until the reorganisation is in force.
 
     Raises: IllegalTransition, NotFound, Conflict, Invalid, a text's length.
     """
-    is_committee = asked.body is ElectedBody.COMMITTEE
-    missing = set(found.without(ElectedBody.COMMITTEE)) - ({asked.community} if is_committee else set())
+    is_committee = command.body is ElectedBody.COMMITTEE
+    missing = set(found.without(ElectedBody.COMMITTEE)) - ({command.community} if is_committee else set())
     row = transition(found.state, Step.RECORD_ELECTION, replace(facts, committees_missing=len(missing)))
-    key = (asked.community, asked.body)
+    key = (command.community, command.body)
     before = next((each for each in found.elections if (each.community, each.body) == key), None)
     if before is None:
         raise NotFound
     if before.elected_on is not None and found.done is not None:
         raise Conflict(field="body")
-    if not (found.consulted_until or date.min) <= asked.elected_on <= facts.today:
+    if not (found.consulted_until or date.min) <= command.elected_on <= facts.today:
         raise Invalid(field="elected_on")
-    document = fit_text(asked.document, "document", _SHORTEST, _LONGEST)
-    held = replace(before, elected_on=asked.elected_on, document=document)
+    document = fit_text(command.document, "document", _SHORTEST, _LONGEST)
+    held = replace(before, elected_on=command.elected_on, document=document)
     elections = tuple(held if each is before else each for each in found.elections)
-    return replace(found, state=row.target, elections=elections, members=_members(found, asked))
+    return replace(found, state=row.target, elections=elections, members=_members(found, command))
 
 
-def _members(found: Reorganisation, asked: asks.RecordElection) -> dict[UUID, str]:
-    if bool(asked.members) != (asked.body is ElectedBody.COMMITTEE):
+def _members(found: Reorganisation, command: asks.RecordElection) -> dict[UUID, str]:
+    if bool(command.members) != (command.body is ElectedBody.COMMITTEE):
         raise Invalid(field="members")
-    if not asked.members:
+    if not command.members:
         return found.members
-    others = {key: code for key, code in found.members.items() if code != asked.community}
-    if others.keys() & set(asked.members):
+    others = {key: code for key, code in found.members.items() if code != command.community}
+    if others.keys() & set(command.members):
         raise Invalid(field="members")
-    return others | dict.fromkeys(asked.members, asked.community)
+    return others | dict.fromkeys(command.members, command.community)
 
 
 def in_force(found: Reorganisation, done: Done) -> Reorganisation:
@@ -190,22 +190,22 @@ def in_force(found: Reorganisation, done: Done) -> Reorganisation:
 
 
 def sign_handover(
-    found: Reorganisation, asked: asks.SignHandover, facts: Facts, *, communities: Collection[str]
+    found: Reorganisation, command: asks.SignHandover, facts: Facts, *, communities: Collection[str]
 ) -> Reorganisation:
     """登记交接, by the district or the staff of the heir. Raises: IllegalTransition, NotFound, Invalid."""
     transition(found.state, Step.SIGN_HANDOVER, facts)
     item = next(
-        (each for each in found.handover if (each.place, each.kind) == (asked.place, asked.kind)), None
+        (each for each in found.handover if (each.place, each.kind) == (command.place, command.kind)), None
     )
     if item is None or (facts.by is not By.DISPATCHER and item.heir not in communities):
         raise NotFound
-    if not (found.consulted_until or date.min) <= asked.day <= facts.today:
+    if not (found.consulted_until or date.min) <= command.day <= facts.today:
         raise Invalid(field="day")
     signed = replace(
         item,
-        giver=fit_text(asked.giver, "giver", _SHORTEST, _LONGEST_NAME),
-        taker=fit_text(asked.taker, "taker", _SHORTEST, _LONGEST_NAME),
-        day=asked.day,
+        giver=fit_text(command.giver, "giver", _SHORTEST, _LONGEST_NAME),
+        taker=fit_text(command.taker, "taker", _SHORTEST, _LONGEST_NAME),
+        day=command.day,
     )
     return replace(found, handover=tuple(signed if each is item else each for each in found.handover))
 

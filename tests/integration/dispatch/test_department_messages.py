@@ -259,17 +259,17 @@ def test_a_program_that_keeps_restarting_has_its_orders_sent_again_ten_times_at_
 def test_a_department_reads_over_http_what_came_of_its_own_messages(database: Database) -> None:
     hear(database, classified())
     signing, again, foreign = an_id("signing"), an_id("again"), officer(STRANGER)
-    asked = GetAnswer(message_id=signing)
-    assert answer_to(database, officer(), asked) == AnswerView(in_reply_to=signing)
+    query = GetAnswer(message_id=signing)
+    assert answer_to(database, officer(), query) == AnswerView(in_reply_to=signing)
     reply(
         database,
         said(SignOrder(order_id=ORDER), message_id=signing),
         said(SignOrder(order_id=ORDER), message_id=again),
     )
     taken = AnswerView(in_reply_to=signing, order_id=ORDER, state="signed")
-    assert answer_to(database, officer(), asked) == taken
+    assert answer_to(database, officer(), query) == taken
     assert answer_to(database, officer(), GetAnswer(message_id=again)).code == "illegal_transition"
-    assert answer_to(database, foreign, asked) == AnswerView(in_reply_to=signing)
+    assert answer_to(database, foreign, query) == AnswerView(in_reply_to=signing)
 
 
 @pytest.mark.parametrize(

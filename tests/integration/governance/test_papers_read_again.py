@@ -60,9 +60,9 @@ def publish(database: Database) -> str:
 
 def verified(database: Database, folder: Path, *earlier: str) -> VoteReport:
     asking = Context(correlation_id="bundle")
-    asked = GetBundlePart(vote_id=VOTE, audience=Audience.PUBLIC, number=0)
+    query = GetBundlePart(vote_id=VOTE, audience=Audience.PUBLIC, number=0)
     path = folder / "bundle.json"
-    path.write_bytes(queries.part(database, asking, asked).content)
+    path.write_bytes(queries.part(database, asking, query).content)
     return verify_vote(read(path), Asked(key=KEY.public, earlier=earlier))
 
 

@@ -146,12 +146,12 @@ def test_a_report_without_a_grid_is_stored_once_even_if_another_grid_is_found_fo
 
 def test_a_report_that_names_two_matters_becomes_two_cases_that_are_both_counted(intake: Intake) -> None:
     case = reported(intake, category=None, by=WORKER)
-    asked = SplitCase(
+    command = SplitCase(
         command_id=uuid4(), case_id=case.case_id, second_id=uuid4(), text="小区南门的井盖也坏了，请一起修。"
     )
-    second = receipt(intake.ask((asked, DISPATCHER))[0])
-    assert receipt(intake.ask((asked, DISPATCHER))[0]) == second
-    assert (second.case_id, second.state) == (asked.second_id, "reported")
+    second = receipt(intake.ask((command, DISPATCHER))[0])
+    assert receipt(intake.ask((command, DISPATCHER))[0]) == second
+    assert (second.case_id, second.state) == (command.second_id, "reported")
     assert second.number != case.number
     views = [
         queries.get_case(intake.database, DISPATCHER, GetCase(case_id=each.case_id))

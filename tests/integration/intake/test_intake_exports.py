@@ -52,10 +52,10 @@ def small_parts(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def ask(intake: Intake, principal: Principal = DISPATCHER, **filters: Any) -> UUID:
     export_id = uuid4()
-    asked = MakeExport(
+    command = MakeExport(
         command_id=uuid4(), export_id=export_id, filters=ExportFilters(**filters), language=Language.EN
     )
-    (outcome,) = intake.ask((asked, principal))
+    (outcome,) = intake.ask((command, principal))
     assert isinstance(outcome, bytes), outcome
     return export_id
 
@@ -181,15 +181,15 @@ def test_a_fourth_at_a_time_is_refused_and_one_more_is_taken_when_one_is_finishe
 
 
 def test_an_export_asked_for_twice_is_made_once(intake: Intake) -> None:
-    asked = MakeExport(command_id=uuid4(), export_id=uuid4(), filters=ExportFilters())
-    assert intake.ask((asked, DISPATCHER)) == intake.ask((asked, DISPATCHER))
+    command = MakeExport(command_id=uuid4(), export_id=uuid4(), filters=ExportFilters())
+    assert intake.ask((command, DISPATCHER)) == intake.ask((command, DISPATCHER))
     assert len(intake.rows("SELECT 1 FROM case_export")) == 1
 
 
 def test_what_a_filter_says_is_checked_when_it_is_asked(intake: Intake) -> None:
-    asked = MakeExport(command_id=uuid4(), export_id=uuid4(), filters=ExportFilters(q="灯"))
-    assert code_of(intake.ask((asked, DISPATCHER))[0]) == "invalid"
-    assert code_of(intake.ask((asked, RESIDENT))[0]) == "forbidden"
+    command = MakeExport(command_id=uuid4(), export_id=uuid4(), filters=ExportFilters(q="灯"))
+    assert code_of(intake.ask((command, DISPATCHER))[0]) == "invalid"
+    assert code_of(intake.ask((command, RESIDENT))[0]) == "forbidden"
     assert intake.rows("SELECT 1 FROM case_export") == []
 
 
@@ -253,13 +253,13 @@ def test_who_took_how_much_is_logged_and_what_was_looked_for_is_kept_nowhere(int
 
 
 def test_gb18030_is_written_without_a_mark(intake: Intake) -> None:
-    asked = MakeExport(
+    command = MakeExport(
         command_id=uuid4(), export_id=uuid4(), filters=ExportFilters(), encoding=Encoding.GB18030
     )
-    intake.ask((asked, DISPATCHER))
+    intake.ask((command, DISPATCHER))
     handlers.write_all(intake.database)
     content = queries.export_chunk(
-        intake.database, DISPATCHER, GetExportChunk(export_id=asked.export_id, number=0)
+        intake.database, DISPATCHER, GetExportChunk(export_id=command.export_id, number=0)
     ).content
     assert content.decode("gb18030").startswith("案件编号,状态")
 
@@ -294,7 +294,7 @@ def test_a_part_that_another_process_has_just_written_is_no_fault(
 
 
 def test_the_answer_says_under_which_id_it_is_asked_for(intake: Intake) -> None:
-    asked = MakeExport(command_id=uuid4(), export_id=uuid4(), filters=ExportFilters())
-    (outcome,) = intake.ask((asked, DISPATCHER))
+    command = MakeExport(command_id=uuid4(), export_id=uuid4(), filters=ExportFilters())
+    (outcome,) = intake.ask((command, DISPATCHER))
     assert isinstance(outcome, bytes)
-    assert msgspec.json.decode(outcome, type=ExportReceipt).export_id == asked.export_id
+    assert msgspec.json.decode(outcome, type=ExportReceipt).export_id == command.export_id

@@ -97,8 +97,8 @@ def test_who_reported_the_merged_case_reads_the_master_but_not_where_and_by_whom
     view = queries.get_case(intake.database, RESIDENT, GetCase(case_id=master.case_id))
     assert (view.supporters, view.mine, view.address, view.point) == (1, False, None, None)
     assert (view.question, view.answer, view.evidence) == (None, None, ())
-    asked = ListExcerpts(case_ids=(master.case_id,))
-    (excerpt,) = queries.case_excerpts(intake.database, RESIDENT, asked).items
+    query = ListExcerpts(case_ids=(master.case_id,))
+    (excerpt,) = queries.case_excerpts(intake.database, RESIDENT, query).items
     assert (excerpt.excerpt, excerpt.address, excerpt.picture) == (view.text, None, None)
     listed = queries.list_cases(intake.database, RESIDENT, ListCases(state="reported")).items
     assert [(each.case_id, each.address, each.picture) for each in listed] == [(master.case_id, None, None)]

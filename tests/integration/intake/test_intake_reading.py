@@ -260,11 +260,11 @@ def test_a_list_says_what_its_cases_are_about_as_far_as_the_caller_may_know(inta
     assert listed(RESIDENT) == (TEXT, "桥头街 8 号", True, PHOTO.media_id)
     assert listed(OFFICER) == (TEXT, "桥头街 8 号", False, PHOTO.media_id)
     assert listed(ARCHIVIST) == (TEXT, None, False, PHOTO.media_id)
-    asked = ListExcerpts(case_ids=(case.case_id, uuid4()))
-    (excerpt,) = queries.case_excerpts(intake.database, OFFICER, asked).items
+    query = ListExcerpts(case_ids=(case.case_id, uuid4()))
+    (excerpt,) = queries.case_excerpts(intake.database, OFFICER, query).items
     assert (excerpt.case_id, excerpt.excerpt, excerpt.address) == (case.case_id, TEXT, "桥头街 8 号")
     for principal in (NEIGHBOUR, FOREIGN_OFFICER):
-        assert queries.case_excerpts(intake.database, principal, asked).items == ()
+        assert queries.case_excerpts(intake.database, principal, query).items == ()
     with pytest.raises(Invalid):
         queries.case_excerpts(intake.database, OFFICER, ListExcerpts(case_ids=(case.case_id,) * 101))
 

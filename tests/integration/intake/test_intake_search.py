@@ -136,8 +136,8 @@ def test_whose_report_was_merged_finds_the_case_that_goes_on_by_its_number_alone
 def test_what_a_case_is_found_by_follows_its_classification(intake: Intake) -> None:
     case = reported(intake, category=None)
     assert found(intake, DISPATCHER, "路灯", category="0301") == []
-    asked = ClassifyCase(command_id=uuid4(), case_id=case.case_id, category="0301", lead="ZJJ")
-    intake.ask((asked, DISPATCHER))
+    command = ClassifyCase(command_id=uuid4(), case_id=case.case_id, category="0301", lead="ZJJ")
+    intake.ask((command, DISPATCHER))
     assert found(intake, DISPATCHER, "路灯", category="0301", lead="ZJJ") == [case.case_id]
 
 

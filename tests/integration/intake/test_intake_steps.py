@@ -132,7 +132,7 @@ def test_a_command_told_twice_is_done_once(intake: Intake) -> None:
 
 def test_the_dispatcher_classifies_what_came_without_a_category(intake: Intake) -> None:
     case = reported(intake, category=None)
-    asked = ClassifyCase(
+    command = ClassifyCase(
         command_id=uuid4(),
         case_id=case.case_id,
         category="0301",
@@ -141,7 +141,7 @@ def test_the_dispatcher_classifies_what_came_without_a_category(intake: Intake) 
         expected_version=1,
     )
     wrong = ClassifyCase(command_id=uuid4(), case_id=case.case_id, category="0301", lead="NONE")
-    refused, done = intake.ask((wrong, DISPATCHER), (asked, DISPATCHER))
+    refused, done = intake.ask((wrong, DISPATCHER), (command, DISPATCHER))
     assert code_of(refused) == "unknown_department"
     assert receipt(done).state == "classified"
     assert queries.get_case(intake.database, DISPATCHER, GetCase(case_id=case.case_id)).co_handlers == (

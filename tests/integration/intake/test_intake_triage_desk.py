@@ -46,8 +46,8 @@ def report(intake: Intake, by: Principal = RESIDENT, **fields: object) -> UUID:
 
 
 def classify(intake: Intake, case_id: UUID, category: str) -> None:
-    asked = ClassifyCase(command_id=uuid4(), case_id=case_id, category=category)
-    (outcome,) = intake.ask((asked, DISPATCHER))
+    command = ClassifyCase(command_id=uuid4(), case_id=case_id, category=category)
+    (outcome,) = intake.ask((command, DISPATCHER))
     assert receipt(outcome).state == "classified"
 
 
@@ -135,8 +135,8 @@ def test_dangers_to_life_stand_first_whatever_their_age(intake: Intake) -> None:
 
 def test_a_report_that_came_back_stands_where_it_is_due(intake: Intake) -> None:
     back, calm = report(intake), report(intake)
-    asked = AskReporter(command_id=uuid4(), case_id=back, question="请说明是哪一盏路灯，附近有什么标志？")
-    intake.ask((asked, DISPATCHER))
+    command = AskReporter(command_id=uuid4(), case_id=back, question="请说明是哪一盏路灯，附近有什么标志？")
+    intake.ask((command, DISPATCHER))
     # Longer than any holidays: only working time is given back.
     move_clock(intake, timedelta(days=12))
     answer = AnswerQuestion(command_id=uuid4(), case_id=back, text="三号楼东侧第二盏，旁边是公交站。")

@@ -159,8 +159,8 @@ def test_the_news_of_a_day_stay_together_however_many_people_have_some(
 def test_what_somebody_chooses_is_shown_and_applies_to_what_waits(database: Database, at: Clock) -> None:
     reach(database, REPORTER, SMS)
     hear(database, ANSWERED)
-    asked = ChangeNotifications(command_id=uuid4(), channels=(WECHAT, SMS), optional=False, daily=False)
-    (body,) = COMMANDS.process(database, [a_command(asked, person(REPORTER))])
+    command = ChangeNotifications(command_id=uuid4(), channels=(WECHAT, SMS), optional=False, daily=False)
+    (body,) = COMMANDS.process(database, [a_command(command, person(REPORTER))])
     found = preferences.settings(database, person(REPORTER), GetNotifications())
     assert msgspec.convert(answer_of(body), NotificationSettings) == found
     assert found == NotificationSettings(
@@ -176,8 +176,8 @@ def test_whoever_has_chosen_nothing_is_told_by_any_channel(database: Database) -
 
 
 def test_a_channel_is_named_once(database: Database) -> None:
-    asked = ChangeNotifications(command_id=uuid4(), channels=(SMS, SMS), optional=True, daily=False)
-    (body,) = COMMANDS.process(database, [a_command(asked, person(REPORTER))])
+    command = ChangeNotifications(command_id=uuid4(), channels=(SMS, SMS), optional=True, daily=False)
+    (body,) = COMMANDS.process(database, [a_command(command, person(REPORTER))])
     assert answer_of(body)["code"] == "invalid"
 
 

@@ -119,8 +119,8 @@ def templates(database: Database, of: UUID) -> list[str]:
 
 
 def mark(database: Database, *message_ids: UUID, by: UUID) -> dict[str, Any]:
-    asked = MarkRead(command_id=uuid4(), message_ids=message_ids)
-    (body,) = COMMANDS.process(database, [a_command(asked, person(by))])
+    command = MarkRead(command_id=uuid4(), message_ids=message_ids)
+    (body,) = COMMANDS.process(database, [a_command(command, person(by))])
     return answer_of(body)
 
 

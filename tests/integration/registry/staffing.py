@@ -39,20 +39,20 @@ def do(database: Database, asked: Any, by: Principal = OPERATOR) -> dict[str, An
 
 def invite(database: Database, *appointments: Appointment, login: str = "zhang.san") -> UUID:
     account_id = uuid4()
-    asked = InviteAccount(
+    command = InviteAccount(
         command_id=uuid4(),
         account_id=account_id,
         login=login,
         display_name="张三",
         appointments=appointments or (WORKER,),
     )
-    assert do(database, asked)["state"] == "invited"
+    assert do(database, command)["state"] == "invited"
     return account_id
 
 
 def token_for(database: Database, account_id: UUID) -> str:
-    asked = IssueInvitation(account_id=account_id, site=SITE)
-    site, _, token = (invitations.issue(database, BY_OPERATOR, asked).link or "").partition("#")
+    query = IssueInvitation(account_id=account_id, site=SITE)
+    site, _, token = (invitations.issue(database, BY_OPERATOR, query).link or "").partition("#")
     assert site == "https://qiaotou.district.example/invitation"
     return token
 

@@ -16,8 +16,8 @@ from tests.integration.registry.staffing import OPERATOR, WORKER, close, employ,
 
 
 def at(database: Database, place: str, by: Principal = OPERATOR) -> set[UUID]:
-    asked = ListColleagues(community=place[:3], grid=place)
-    return {each.account_id for each in colleagues.colleagues(database, by, asked).items}
+    query = ListColleagues(community=place[:3], grid=place)
+    return {each.account_id for each in colleagues.colleagues(database, by, query).items}
 
 
 def test_colleagues_are_those_who_work_for_the_district_or_at_the_place_today(staffed: Database) -> None:

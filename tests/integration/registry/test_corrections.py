@@ -52,8 +52,8 @@ def test_everything_can_be_put_right_and_what_it_replaced_stays_on_record(
     assert do(estate, correcting(flower, **right, **home)) == [
         {"person_id": str(flower), "household": NEXT_DOOR}
     ]
-    asked = RevealPerson(person_id=flower, fields=tuple(Revealable), reason="核对更正的内容")
-    shown = queries.reveal(estate, Context(principal=CLERK, correlation_id="t"), asked)
+    query = RevealPerson(person_id=flower, fields=tuple(Revealable), reason="核对更正的内容")
+    shown = queries.reveal(estate, Context(principal=CLERK, correlation_id="t"), query)
     assert {name: getattr(shown, name) for name in right} == right
     assert rows(estate, LIVES) == [(NEXT_DOOR, "spouse", date(2013, 5, 1), None)]
     assert earlier(estate, flower) == [
@@ -138,8 +138,8 @@ def test_corrections_are_sealed_again_under_a_new_key(
 
 def by_file(database: Database, *lines: str, correct: bool = True) -> dict[str, Any]:
     text = "\n".join(("户编码,与户主关系,姓名,身份证号,出生日期,电话", *lines))
-    asked = ImportRows(command_id=uuid4(), kind=ImportKind.PERSONS, content=text.encode(), correct=correct)
-    return do(database, asked)[0]
+    command = ImportRows(command_id=uuid4(), kind=ImportKind.PERSONS, content=text.encode(), correct=correct)
+    return do(database, command)[0]
 
 
 def test_a_file_puts_right_what_it_says_otherwise(estate: Database, flower: UUID) -> None:

@@ -35,8 +35,8 @@ WIFE, HUSBAND = a_row(HOME, "配偶", "王小花", FLOWER), a_row(HOME, "户主"
 
 def corrected(database: Database, *lines: tuple[str, ...], correct: bool = True) -> dict[str, Any]:
     content = a_csv(HEADING, *lines)
-    asked = ImportRows(command_id=uuid4(), kind=ImportKind.PERSONS, content=content, correct=correct)
-    (body,) = COMMANDS.process(database, [a_command(asked, CLERK)])
+    command = ImportRows(command_id=uuid4(), kind=ImportKind.PERSONS, content=content, correct=correct)
+    (body,) = COMMANDS.process(database, [a_command(command, CLERK)])
     return answer_of(body)
 
 

@@ -63,8 +63,8 @@ def test_a_login_that_another_subject_takes_over_opens_nothing(staffed: Database
     account_id = employ(staffed)
     assert sign_in(staffed) == "zhang.san"
     assert sign_in(staffed, subject="another") == "other_identity"
-    asked = IssueInvitation(account_id=account_id, site=staffing.SITE)
-    invitations.issue(staffed, staffing.BY_OPERATOR, asked)
+    query = IssueInvitation(account_id=account_id, site=staffing.SITE)
+    invitations.issue(staffed, staffing.BY_OPERATOR, query)
     assert history(staffed, account_id)[:2] == ["invited", "identity_removed"]
     assert sign_in(staffed, subject="another") == "zhang.san"
 
@@ -78,8 +78,8 @@ def test_another_provider_replaces_the_first(staffed: Database) -> None:
 def test_who_is_invited_can_sign_in_without_a_password(staffed: Database) -> None:
     account_id = invite(staffed)
     assert sign_in(staffed) == "zhang.san"
-    asked = GetStaffAccount(account_id=account_id)
-    assert staff_queries.staff_account(staffed, staffing.OPERATOR, asked).state == "active"
+    query = GetStaffAccount(account_id=account_id)
+    assert staff_queries.staff_account(staffed, staffing.OPERATOR, query).state == "active"
 
 
 def test_a_closed_account_is_refused_and_its_successor_can_be_linked(staffed: Database) -> None:

@@ -28,11 +28,11 @@ WRONG = (HOME, "子女", "李小明", MISTYPED, "", "", "")
 
 
 def started(database: Database, content: bytes, by: Principal = CLERK, **terms: Any) -> dict[str, Any]:
-    asked = StartImport(
+    command = StartImport(
         **{"command_id": uuid4(), "import_id": uuid4(), "kind": ImportKind.PERSONS} | terms,
         content=sealed_for(person_settings().vault.recipient().public, content),
     )
-    (body,) = COMMANDS.process(database, [a_command(asked, by)])
+    (body,) = COMMANDS.process(database, [a_command(command, by)])
     return answer_of(body)
 
 
@@ -42,8 +42,8 @@ def seen(database: Database, receipt: dict[str, Any], by: Principal = CLERK) -> 
 
 def result(database: Database, receipt: dict[str, Any]) -> list[list[str]]:
     reader = Recipient()
-    asked = GetImportFile(import_id=UUID(receipt["import_id"]), reader=reader.public)
-    content = reader.open(background.import_file(database, CLERK, asked).content, largest=10**6)
+    query = GetImportFile(import_id=UUID(receipt["import_id"]), reader=reader.public)
+    content = reader.open(background.import_file(database, CLERK, query).content, largest=10**6)
     return list(csv.reader(io.StringIO(content.decode("utf-8-sig"))))
 
 
@@ -83,8 +83,8 @@ def test_the_rows_that_came_back_are_imported_once_they_are_right(estate: Databa
     receipt = started(estate, a_csv(PERSONS, *COUPLE, WRONG), skip_faulty=True)
     background.work(estate)
     reader = Recipient()
-    asked = GetImportFile(import_id=UUID(receipt["import_id"]), reader=reader.public)
-    returned = reader.open(background.import_file(estate, CLERK, asked).content, largest=10**6)
+    query = GetImportFile(import_id=UUID(receipt["import_id"]), reader=reader.public)
+    returned = reader.open(background.import_file(estate, CLERK, query).content, largest=10**6)
     again = started(estate, returned.replace(MISTYPED.encode(), an_id_number(date(2010, 1, 1), 5).encode()))
     background.work(estate)
     found = seen(estate, again)

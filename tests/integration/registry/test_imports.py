@@ -58,8 +58,8 @@ def tried(database: Database, content: bytes, kind: ImportKind = ImportKind.PERS
 def taken(
     database: Database, content: bytes, kind: ImportKind = ImportKind.PERSONS, by: Principal | None = CLERK
 ) -> dict[str, Any]:
-    asked = ImportRows(command_id=uuid4(), kind=kind, content=content)
-    (body,) = COMMANDS.process(database, [a_command(asked, by)])
+    command = ImportRows(command_id=uuid4(), kind=kind, content=content)
+    (body,) = COMMANDS.process(database, [a_command(command, by)])
     return answer_of(body)
 
 

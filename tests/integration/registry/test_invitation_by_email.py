@@ -19,8 +19,8 @@ pytestmark = pytest.mark.filterwarnings("ignore:Requiring AUTH while not requiri
 
 
 def issue(database: Database, account_id: UUID, email: str = ADDRESS) -> InvitationIssued:
-    asked = IssueInvitation(account_id=account_id, site=SITE, email=email)
-    return invitations.issue(database, BY_OPERATOR, asked)
+    query = IssueInvitation(account_id=account_id, site=SITE, email=email)
+    return invitations.issue(database, BY_OPERATOR, query)
 
 
 def test_the_link_of_an_invitation_arrives_by_email_and_nowhere_else(staffed: Database, box: Mailbox) -> None:

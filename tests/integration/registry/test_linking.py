@@ -38,8 +38,8 @@ def state(database: Database, principal: Principal, channel: DeliveryChannel = W
 def accept(
     database: Database, principal: Principal, given: str, channel: DeliveryChannel = WECHAT, code: str = CODE
 ) -> list[DeliveryChannel]:
-    asked = AcceptLink(channel=channel, authorization_code=code, state=given)
-    return [each.channel for each in contact_queries.accept(database, by(principal), asked).items]
+    query = AcceptLink(channel=channel, authorization_code=code, state=given)
+    return [each.channel for each in contact_queries.accept(database, by(principal), query).items]
 
 
 @pytest.mark.parametrize(("principal", "channel"), [(RESIDENT, WECHAT), (CLERK, WECOM), (CLERK, WECHAT)])

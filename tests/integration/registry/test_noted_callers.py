@@ -26,10 +26,10 @@ REASON = "回访案件 2026-000001"
 
 
 def noting(database: Database, by: Principal = HOTLINE, **said: Any) -> dict[str, Any]:
-    asked = NoteCaller(
+    command = NoteCaller(
         command_id=uuid4(), caller_id=uuid4(), **{"phone": "139 0353 0001", "name": "王女士"} | said
     )
-    (body,) = COMMANDS.process(database, [a_command(asked, by)])
+    (body,) = COMMANDS.process(database, [a_command(command, by)])
     return answer_of(body)
 
 

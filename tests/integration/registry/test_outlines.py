@@ -38,8 +38,8 @@ def geojson(code: str) -> bytes:
 
 
 def load(database: Database, code: str, **how: Any) -> tuple[ReferenceChange, ...]:
-    asked = LoadReference(command_id=uuid4(), content=geojson(code), **how)
-    (outcome,) = COMMANDS.run(database, [Request(asked.command_id, asked, CONTEXT)])
+    command = LoadReference(command_id=uuid4(), content=geojson(code), **how)
+    (outcome,) = COMMANDS.run(database, [Request(command.command_id, command, CONTEXT)])
     if isinstance(outcome, Refusal):
         raise outcome
     return msgspec.json.decode(outcome, type=ReferenceChanges).items
@@ -57,8 +57,8 @@ def test_a_demo_draws_each_community_and_grid_until_the_district_brings_its_own(
     before = drawn(staffed)
     assert (len(before), {fictional for fictional, _ in before.values()}) == (286, {True})
 
-    asked = CheckReference(content=geojson("c01-g01"))
-    (looked,) = queries.check_reference(staffed, CONTEXT, asked).items
+    query = CheckReference(content=geojson("c01-g01"))
+    (looked,) = queries.check_reference(staffed, CONTEXT, query).items
     assert (looked.code, [each.field for each in looked.fields]) == ("c01-g01", ["outline"])
     assert drawn(staffed) == before
 

@@ -49,8 +49,8 @@ def test_somebody_sees_their_record_without_masks_and_who_was_given_it(
     assert [each.value for each in found.corrections[0].earlier] == ["欧阳小花"]
     assert found.seen_by == ()
 
-    asked = HandOutRecord(person_id=UUID(flower.subject), reason=REASON)
-    handed = own_data.hand_out_record(estate, Context(principal=CLERK, correlation_id="t"), asked)
+    query = HandOutRecord(person_id=UUID(flower.subject), reason=REASON)
+    handed = own_data.hand_out_record(estate, Context(principal=CLERK, correlation_id="t"), query)
     (seen,) = own(estate, flower).seen_by
     assert (seen.revealed_to, seen.fields, seen.reason) == ("clerk", ("everything",), REASON)
     assert handed == msgspec.structs.replace(found, seen_by=(seen,))
@@ -76,13 +76,13 @@ def test_the_community_does_not_learn_whom_a_dispatcher_called_about_a_confident
     dispatcher = Context(
         principal=Principal(subject="dispatcher", roles=frozenset({Role.DISPATCHER})), correlation_id="t"
     )
-    asked = RevealPerson(
+    query = RevealPerson(
         person_id=person_id, fields=(Revealable.PHONE,), reason="回访案件 1", confidential=True
     )
-    assert queries.reveal(estate, dispatcher, asked).phone == PHONE
+    assert queries.reveal(estate, dispatcher, query).phone == PHONE
     for more in ({"confidential": False}, {"fields": (Revealable.ID_NUMBER,)}):
         with pytest.raises(Forbidden):
-            queries.reveal(estate, dispatcher, msgspec.structs.replace(asked, **more))
+            queries.reveal(estate, dispatcher, msgspec.structs.replace(query, **more))
     assert [each.reason for each in own(estate, flower).seen_by] == ["回访案件 1"]
     assert queries.reveals(estate, CLERK, ListReveals(person_id=person_id)).items == ()
     handing = HandOutRecord(person_id=person_id, reason=REASON)

@@ -93,8 +93,8 @@ def test_a_renamed_category_has_its_new_name_from_the_day_on_and_the_old_one_sta
     district: Database,
 ) -> None:
     before = len(sent(district))
-    asked = DefineCategory(command_id=uuid4(), code="0101", on=TODAY + DAY, name_zh="垃圾暴露")
-    receipt = change(district, asked)
+    command = DefineCategory(command_id=uuid4(), code="0101", on=TODAY + DAY, name_zh="垃圾暴露")
+    receipt = change(district, command)
     assert (receipt.on, receipt.version, receipt.by) == (TODAY + DAY, None, OPERATOR.subject)
     assert [msgspec.to_builtins(each) for each in receipt.fields] == [
         {"field": "name_zh", "before": "暴露垃圾渣土", "after": "垃圾暴露"}
@@ -399,12 +399,12 @@ def test_a_change_that_makes_no_sense_is_refused_by_field(
 
 
 def test_only_operators_change_reference_data_and_read_who_did(district: Database) -> None:
-    asked = DefineCategory(command_id=uuid4(), code="0101", on=TODAY, name_zh="垃圾暴露")
+    command = DefineCategory(command_id=uuid4(), code="0101", on=TODAY, name_zh="垃圾暴露")
     clerk = Principal(subject=str(uuid4()), roles=frozenset({Role.CLERK}))
     with pytest.raises(Refusal) as refusal:
-        change(district, asked, clerk)
+        change(district, command, clerk)
     assert refusal.value.code == "forbidden"
-    change(district, asked)
+    change(district, command)
     listed = queries.list_changes(district, OPERATOR, ListReferenceChanges())
     assert [(each.code, each.by) for each in listed.items] == [("0101", OPERATOR.subject)]
     with pytest.raises(Refusal):

@@ -189,7 +189,7 @@ def test_a_worker_has_every_household_of_their_grid_at_hand(estate: Database) ->
 
 
 def test_papers_go_out_and_come_back(estate: Database) -> None:
-    asked = TakeErrand(
+    command = TakeErrand(
         command_id=uuid4(),
         commitment_id=uuid4(),
         household=HOME,
@@ -200,11 +200,11 @@ def test_papers_go_out_and_come_back(estate: Database) -> None:
         signed=True,
         originals=("身份证",),
     )
-    known = {"command_id": uuid4(), "commitment_id": asked.commitment_id}
-    do(estate, asked, HandInErrand(**known, office="区残联窗口"), by=WORKER)
+    known = {"command_id": uuid4(), "commitment_id": command.commitment_id}
+    do(estate, command, HandInErrand(**known, office="区残联窗口"), by=WORKER)
     (errand,) = the_round(estate).items
     assert errand.errand == Errand(
-        scope="代为提交申请", deputy="李晓明", originals=asked.originals, copies=(), office="区残联窗口"
+        scope="代为提交申请", deputy="李晓明", originals=command.originals, copies=(), office="区残联窗口"
     )
     assert "代为提交".encode() not in everything(estate)
     do(estate, FinishErrand(**known | {"command_id": uuid4()}, signed=True), by=WORKER)

@@ -41,19 +41,19 @@ def try_to(do: Any, *given: Any) -> Any:
 
 
 def sign_in(database: Database, code: str | None = None, **who: str) -> str:
-    asked = CheckPassword(**SOMEBODY | who, code=code)
-    found = try_to(queries.check_password, database, NOBODY, asked)
+    query = CheckPassword(**SOMEBODY | who, code=code)
+    found = try_to(queries.check_password, database, NOBODY, query)
     return found if isinstance(found, str) else "ok"
 
 
 def offer(database: Database, code: str | None = None, **who: str) -> Any:
-    asked = OfferSecondFactor(**SOMEBODY | who, code=code)
-    return try_to(second_factor_queries.offer, database, NOBODY, asked)
+    query = OfferSecondFactor(**SOMEBODY | who, code=code)
+    return try_to(second_factor_queries.offer, database, NOBODY, query)
 
 
 def confirm(database: Database, code: str, **who: str) -> Any:
-    asked = AcceptSecondFactor(**SOMEBODY | who, code=code)
-    return try_to(second_factor_queries.accept, database, NOBODY, asked)
+    query = AcceptSecondFactor(**SOMEBODY | who, code=code)
+    return try_to(second_factor_queries.accept, database, NOBODY, query)
 
 
 def code_of(secret: str, *, steps: int = 0) -> str:
@@ -133,8 +133,8 @@ def test_an_operator_removes_a_second_factor_that_was_lost(staffed: Database, se
         staffed, NOBODY, CheckPassword(**SOMEBODY, code=code_of(secret, steps=1))
     ).account_id
     for removed, then in ((False, "code_needed"), (True, "ok")):
-        asked = IssueInvitation(account_id=account_id, site=SITE, remove_second_factor=removed)
-        link = invitations.issue(staffed, BY_OPERATOR, asked).link or ""
+        query = IssueInvitation(account_id=account_id, site=SITE, remove_second_factor=removed)
+        link = invitations.issue(staffed, BY_OPERATOR, query).link or ""
         accept(staffed, link.partition("#")[2])
         assert sign_in(staffed) == then
 

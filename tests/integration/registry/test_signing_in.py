@@ -253,8 +253,8 @@ def test_a_demo_offers_an_account_for_each_part_of_a_case(district: Database) ->
 
 
 def test_a_demo_offers_nobody_whose_account_was_closed(district: Database) -> None:
-    asked = CloseAccount(command_id=uuid4(), account_id=demo.account_id_of("archivist"), unattended=True)
-    do(district, asked)
+    command = CloseAccount(command_id=uuid4(), account_id=demo.account_id_of("archivist"), unattended=True)
+    do(district, command)
     offered = [each.login for each in queries.demo_logins(district, ListDemoLogins()).items]
     assert offered == [login for login in demo.OFFERED if login != "archivist"]
 

@@ -188,10 +188,10 @@ def test_operators_see_the_vendors_reason_how_often_and_the_latest_case(
     link(database, WECOM, "zhangsan")
     hear(database, a_notice(person_id=SOMEBODY, channels=(WECOM,), template="daily", number="3"))
     delivery.send_due(database, WECOM)
-    asked = ListUndelivered()
-    found, daily = contact_queries.undelivered(database, OPERATOR, asked).items
+    query = ListUndelivered()
+    found, daily = contact_queries.undelivered(database, OPERATOR, query).items
     assert (daily.channel, daily.case_number) == (WECOM, None)
     assert (found.channel, found.state, found.reason, found.count) == (WECHAT, "failed", "errcode_43004", 2)
     assert found.case_number == NUMBER
     with pytest.raises(Forbidden):
-        contact_queries.undelivered(database, NOBODY, asked)
+        contact_queries.undelivered(database, NOBODY, query)

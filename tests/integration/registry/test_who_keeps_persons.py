@@ -62,8 +62,8 @@ def revealed(database: Database, by: Principal, person_id: UUID) -> Any:
 
 def handed_out(database: Database, by: Principal, person_id: UUID) -> Any:
     context = Context(principal=by, correlation_id="t")
-    asked = HandOutRecord(person_id=person_id, reason="本人到窗口申请")
-    return own_data.hand_out_record(database, context, asked)
+    query = HandOutRecord(person_id=person_id, reason="本人到窗口申请")
+    return own_data.hand_out_record(database, context, query)
 
 
 def imported(database: Database, by: Principal, person_id: UUID) -> Any:

@@ -43,12 +43,12 @@ def test_the_verifier_accepts_a_publication(town, tmp_path, days):
 
 def test_the_figures_of_a_period_before_it_stay_as_they_were(town):
     town.settle("east-1")
-    asked = GetFigures(scope="community", since=FIRST_DAY, until=FIRST_DAY + timedelta(days=1))
+    query = GetFigures(scope="community", since=FIRST_DAY, until=FIRST_DAY + timedelta(days=1))
     project_all(town.databases["intake"])
-    before = town.ask(asked).groups
+    before = town.ask(query).groups
     town.reorganise(INTO_NORTH, days=2)
     project_all(town.databases["intake"])
-    assert town.ask(asked).groups == before
+    assert town.ask(query).groups == before
 
 
 def test_an_undoing_that_was_edited_pays_nothing_to_a_community_that_stays_ended(town):

@@ -90,7 +90,7 @@ class ACount(RuleBasedStateMachine):
         return Participation(VOTE, entitlement(number), Channel.ONLINE) if number in self.online else None
 
     def put_right(self, wrong: Envelope, *, back: bool) -> None:
-        asked = CorrectHandIn(
+        command = CorrectHandIn(
             command_id=uuid4(),
             vote_id=VOTE,
             entitlement_id=entitlement(wrong.registered),
@@ -103,7 +103,7 @@ class ACount(RuleBasedStateMachine):
             "instead_used": self.used(wrong.whose),
             "opened": bool(self.slips),
         }
-        self.done(lambda: paper.correct_hand_in(self.vote, asked, CLERKS[0], **given))
+        self.done(lambda: paper.correct_hand_in(self.vote, command, CLERKS[0], **given))
         if self.refusal is None:
             # What was entered of an open vote's slip was entered for somebody else.
             if self.vote.mode is BallotMode.OPEN:
@@ -163,19 +163,21 @@ class ACount(RuleBasedStateMachine):
         return moved
 
     def object_to(self, envelope: Envelope) -> None:
-        asked = asks.ObjectToVote(command_id=uuid4(), vote_id=VOTE, objection_id=uuid4(), text="这张票看错了")
+        command = asks.ObjectToVote(
+            command_id=uuid4(), vote_id=VOTE, objection_id=uuid4(), text="这张票看错了"
+        )
         given = {"elector": True, "now": self.now}
-        made = self.done(lambda: results.object_to(self.vote, ROLL, asked, elector(0), **given))
+        made = self.done(lambda: results.object_to(self.vote, ROLL, command, elector(0), **given))
         if made is not None:
             self.vote, self.objections[made[1].id] = made[0].vote, made[1]
             self.about[made[1].id] = envelope
 
     def answer(self, *, upheld: bool) -> None:
         for objection in [each for each in self.objections.values() if each.upheld is None]:
-            asked = asks.AnswerObjection(
+            command = asks.AnswerObjection(
                 command_id=uuid4(), vote_id=VOTE, objection_id=objection.id, upheld=upheld, reason="已核对"
             )
-            step, answered = results.answer_objection(self.vote, objection, asked, COMMITTEE, now=self.now)
+            step, answered = results.answer_objection(self.vote, objection, command, COMMITTEE, now=self.now)
             self.vote, self.objections[objection.id] = step.vote, answered
             if upheld and objection.id in self.about:
                 self.noticed.append(self.about[objection.id])
@@ -188,9 +190,9 @@ class ACount(RuleBasedStateMachine):
 
 
 def certified(one: ACount) -> Moved:
-    asked = asks.CertifyVote(command_id=uuid4(), vote_id=VOTE)
+    command = asks.CertifyVote(command_id=uuid4(), vote_id=VOTE)
     objected = {"objections": one.objected(About.RESULT), "to_roll": one.objected(About.ROLL)}
-    return results.certify(one.vote, asked, COMMITTEE, **objected, now=one.now)
+    return results.certify(one.vote, command, COMMITTEE, **objected, now=one.now)
 
 
 def recounted(one: ACount) -> Moved:

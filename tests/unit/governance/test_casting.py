@@ -28,11 +28,11 @@ SHARED = entries(1, area=8_000, electors=3)[0]
 MOMENT = timedelta(microseconds=1)
 
 
-def take(vote: Vote | None = None, asked: CastBallot | None = None, **changes: Any) -> Cast:
+def take(vote: Vote | None = None, command: CastBallot | None = None, **changes: Any) -> Cast:
     given: dict[str, Any] = {"used": None, "before": (), "now": NOW, "by": elector(0), "entry": OWN}
     given |= changes
     by, entry = given.pop("by"), given.pop("entry")
-    return cast(vote or a_vote(), entry, asked or a_ballot(0), by, **given)
+    return cast(vote or a_vote(), entry, command or a_ballot(0), by, **given)
 
 
 def named(taken: Cast) -> OpenBallot:

@@ -142,10 +142,10 @@ def test_a_slip_that_says_nothing_valid_is_entered_as_such() -> None:
     ],
 )
 def test_what_is_no_slip_of_this_vote_is_refused(
-    asked: EnterSlip, vote: Vote, refusal: type[Refusal]
+    command: EnterSlip, vote: Vote, refusal: type[Refusal]
 ) -> None:
     with pytest.raises(refusal):
-        entered(asked, vote=vote, used=HANDED_IN)
+        entered(command, vote=vote, used=HANDED_IN)
 
 
 @pytest.mark.parametrize("state", sorted(set(State) - {State.CLOSED, State.COUNTING}))
@@ -182,10 +182,10 @@ def test_only_the_clerks_of_the_place_enter_papers(by: Any) -> None:
 
 def handed_in(by: Any = FIRST, **changes: Any) -> Participation:
     given: dict[str, Any] = {"vote": a_vote(), "entry": entries()[0], "used": None, "now": NOW} | changes
-    asked = HandInPaper(
+    command = HandInPaper(
         command_id=uuid4(), vote_id=VOTE, entitlement_id=entitlement(0), channel=PaperChannel.COUNTER
     )
-    return paper.hand_in(given["vote"], given["entry"], asked, by, used=given["used"], now=given["now"])
+    return paper.hand_in(given["vote"], given["entry"], command, by, used=given["used"], now=given["now"])
 
 
 def test_whoever_hands_a_paper_in_has_taken_part_by_its_channel() -> None:
@@ -217,14 +217,14 @@ def corrected(vote: Vote, **changes: Any) -> Participation | None:
         "instead_used": None,
         "opened": True,
     }
-    asked = CorrectHandIn(
+    command = CorrectHandIn(
         command_id=uuid4(),
         vote_id=VOTE,
         entitlement_id=entitlement(0),
         instead=entitlement(1),
         reason="登记有误",
     )
-    return paper.correct_hand_in(vote, asked, FIRST, **{**given, **changes})
+    return paper.correct_hand_in(vote, command, FIRST, **{**given, **changes})
 
 
 def test_who_cannot_correct_an_envelope_any_more_hears_what_can_be_done() -> None:

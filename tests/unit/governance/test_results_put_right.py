@@ -51,14 +51,14 @@ class Count(ACount):
     @rule(whose=HOUSEHOLDS, registered=HOUSEHOLDS, choice=CHOICES, mistaken=st.booleans())
     def hand_in(self, *, whose: int, registered: int, choice: str, mistaken: bool) -> None:
         number = registered if mistaken else whose
-        asked = HandInPaper(
+        command = HandInPaper(
             command_id=uuid4(),
             vote_id=VOTE,
             entitlement_id=entitlement(number),
             channel=PaperChannel.PAPER,
         )
         entry, used = ELECTORATE[number], self.used(number)
-        if self.done(lambda: paper.hand_in(self.vote, entry, asked, CLERKS[0], used=used, now=self.now)):
+        if self.done(lambda: paper.hand_in(self.vote, entry, command, CLERKS[0], used=used, now=self.now)):
             self.envelopes.append(Envelope(whose, number, choice))
 
     @rule(data=st.data(), back=st.booleans())
@@ -150,8 +150,8 @@ class Count(ACount):
         if self.objected(About.ROLL).upheld_at is None:
             self.take(Step.RECOUNT)
         else:
-            asked = asks.VoidVote(command_id=uuid4(), vote_id=VOTE, reason="名册有误")
-            self.vote = results.void(self.vote, asked, DISPATCHER, now=self.now).vote
+            command = asks.VoidVote(command_id=uuid4(), vote_id=VOTE, reason="名册有误")
+            self.vote = results.void(self.vote, command, DISPATCHER, now=self.now).vote
 
 
 TestCount = Count.TestCase

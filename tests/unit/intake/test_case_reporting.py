@@ -64,8 +64,8 @@ def classify(
     **fields: Any,
 ) -> Decided:
     given = {"command_id": an_id("classify"), "case_id": case.case_id, "category": "0202"}
-    asked = ClassifyCase(**(given | fields))
-    return triage.classify(case, asked, by, category, unknown_departments=unknown, now=now)
+    command = ClassifyCase(**(given | fields))
+    return triage.classify(case, command, by, category, unknown_departments=unknown, now=now)
 
 
 # 上报

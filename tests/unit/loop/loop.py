@@ -275,15 +275,15 @@ def _handed_in(loop: Loop, *, by: str, kind: dispatch.StatementKind | None) -> d
     assert loop.order is not None
     paper = uuid4()
     common = {"command_id": uuid4(), "order_id": loop.order.id, "text": SAID}
-    asked: Any
+    command: Any
     if kind is None:
         contact = dispatch.ContactRecord(at=loop.now, channel="phone")
-        asked = dispatch.HandInResult(**common, result_id=paper, contact=contact, evidence=_photo())
+        command = dispatch.HandInResult(**common, result_id=paper, contact=contact, evidence=_photo())
     else:
-        asked = dispatch.HandInStatement(
+        command = dispatch.HandInStatement(
             **common, statement_id=paper, kind=kind, legal_basis="《条例》第三条"
         )
-    receipt = loop.services["dispatch"].carry_out(asked, OFFICERS[by], now=loop.now)
+    receipt = loop.services["dispatch"].carry_out(command, OFFICERS[by], now=loop.now)
     names = ("result_id", "result_sha256") if kind is None else ("statement_id", "statement_sha256")
     return dict(zip(names, (paper, receipt.sha256), strict=True))
 

@@ -89,7 +89,7 @@ def an_account(*roles: Role, **place: str | None) -> Account:
 
 def asking(**changes: Any) -> OpenAccount:
     """Ask for the account of a grid worker."""
-    asked = OpenAccount(
+    command = OpenAccount(
         command_id=UUID(int=7),
         account_id=ACCOUNT,
         login="zhang.san",
@@ -99,4 +99,4 @@ def asking(**changes: Any) -> OpenAccount:
         community="c01",
         grid="c01-g01",
     )
-    return msgspec.structs.replace(asked, **changes)
+    return msgspec.structs.replace(command, **changes)

@@ -78,7 +78,7 @@ def test_a_promise_has_words_and_a_day_that_is_still_to_come() -> None:
 
 
 def errand(*, signed: bool = True) -> Commitment:
-    asked = TakeErrand(
+    command = TakeErrand(
         command_id=ORDER,
         commitment_id=ORDER,
         household="c02-g01-s01-d1-h101",
@@ -89,7 +89,7 @@ def errand(*, signed: bool = True) -> Commitment:
         signed=signed,
         originals=("身份证",),
     )
-    return commitment.take_errand(asked, HOME, by=BY, now=AT)
+    return commitment.take_errand(command, HOME, by=BY, now=AT)
 
 
 def test_an_errand_needs_a_signed_authorisation_and_a_signed_receipt() -> None:

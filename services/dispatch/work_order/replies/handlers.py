@@ -119,7 +119,7 @@ def _carry_out(asked: Asked, uow: UnitOfWork, *, reconciles: Reconciles) -> Orde
 
 def _of_step(load: Load, steps: frozenset[type[Any]]) -> Load:
     store, key_of = load
-    return store, lambda asked: key_of(asked.step) if type(asked.step) in steps else None
+    return store, lambda command: key_of(command.step) if type(command.step) in steps else None
 
 
 def _loads() -> tuple[Load, ...]:
@@ -128,7 +128,7 @@ def _loads() -> tuple[Load, ...]:
     for step, (_, loads) in DEPARTMENT_STEPS.items():
         for load in loads:
             wanted[load] = wanted.get(load, frozenset()) | {step}
-    return ((RefusedReplies, lambda asked: asked.command_id), *starmap(_of_step, wanted.items()))
+    return ((RefusedReplies, lambda command: command.command_id), *starmap(_of_step, wanted.items()))
 
 
 class Samples:

@@ -33,9 +33,9 @@ class Checked(NamedTuple):
     detail: dict[str, str]
 
 
-def pass_check(case: Case, asked: PassCheck, principal: Principal, *, now: datetime) -> Decided:
+def pass_check(case: Case, command: PassCheck, principal: Principal, *, now: datetime) -> Decided:
     """核查通过: the return visit is next, or the end where the reporter is unknown."""
-    row, mover, evidence, detail = _checked(case, asked, principal, Step.PASS_CHECK, now=now)
+    row, mover, evidence, detail = _checked(case, command, principal, Step.PASS_CHECK, now=now)
     changes: dict[str, object] = {"documents": with_documents(case, evidence, Stage.CHECK)}
     event_fields: dict[str, object] = {"checked_by": mover.account}
     if row.target is State.CLOSED:
@@ -44,10 +44,10 @@ def pass_check(case: Case, asked: PassCheck, principal: Principal, *, now: datet
     return advance(case, row, mover, changes=changes, detail=detail, event_fields=event_fields)
 
 
-def fail_check(case: Case, asked: FailCheck, principal: Principal, *, now: datetime) -> Decided:
+def fail_check(case: Case, command: FailCheck, principal: Principal, *, now: datetime) -> Decided:
     """核查不通过: another cycle, with the same lead."""
-    reason = validation.cleaned(asked.reason, "reason")
-    row, mover, evidence, detail = _checked(case, asked, principal, Step.FAIL_CHECK, reason=reason, now=now)
+    reason = validation.cleaned(command.reason, "reason")
+    row, mover, evidence, detail = _checked(case, command, principal, Step.FAIL_CHECK, reason=reason, now=now)
     return advance(
         case,
         row,
@@ -60,18 +60,18 @@ def fail_check(case: Case, asked: FailCheck, principal: Principal, *, now: datet
 
 def _checked(
     case: Case,
-    asked: PassCheck | FailCheck,
+    command: PassCheck | FailCheck,
     principal: Principal,
     step: Step,
     *,
     reason: str = "",
     now: datetime,
 ) -> Checked:
-    mover = mover_of(case, step, principal, asked.expected_version, now=now, done_at=asked.done_at)
+    mover = mover_of(case, step, principal, command.expected_version, now=now, done_at=command.done_at)
     account = own_account(principal)
-    own_point = validation.checked_point(asked.point)
-    afar_reason = validation.cleaned(asked.afar_reason or "", "afar_reason")
-    evidence = not_yet_in(case, validation.checked_evidence(asked.evidence))
+    own_point = validation.checked_point(command.point)
+    afar_reason = validation.cleaned(command.afar_reason or "", "afar_reason")
+    evidence = not_yet_in(case, validation.checked_evidence(command.evidence))
     facts = Facts(
         by=mover.by,
         now=mover.now,

@@ -25,13 +25,13 @@ _MARKING_STAFF = frozenset({By.GRID_WORKER, By.CLERK, By.DISPATCHER, By.INSPECTO
 _DISPATCHER = frozenset({By.DISPATCHER})
 
 
-def mark(case: Case, asked: MarkConfidential, principal: Principal, *, now: datetime) -> Decided:
+def mark(case: Case, command: MarkConfidential, principal: Principal, *, now: datetime) -> Decided:
     """设为保密. A mark of the reporter replaces one of the staff; otherwise a second one changes nothing.
 
     Raises: Forbidden, ForeignGrid, StaleVersion.
     """
     by = _marker(case, principal)
-    _check_version(case, asked.expected_version)
+    _check_version(case, command.expected_version)
     return marked(case, Mover(by, now, principal.account))
 
 
@@ -43,29 +43,29 @@ def marked(case: Case, mover: Mover) -> Decided:
     return _recorded(changed, mover, Step.MARK_CONFIDENTIAL, CaseConfidentialityChanged, {})
 
 
-def lift(case: Case, asked: LiftConfidentiality, principal: Principal, *, now: datetime) -> Decided:
+def lift(case: Case, command: LiftConfidentiality, principal: Principal, *, now: datetime) -> Decided:
     """取消保密: by the reporter, or by a dispatcher if the staff have set the mark.
 
     Raises: Forbidden, Invalid, StaleVersion.
     """
     by = _lifter(case, principal)
-    _check_version(case, asked.expected_version)
+    _check_version(case, command.expected_version)
     changed = msgspec.structs.replace(case, confidential_by=None, redaction=None)
     mover = Mover(by, now, principal.account)
     return _recorded(changed, mover, Step.LIFT_CONFIDENTIALITY, CaseConfidentialityChanged, {})
 
 
-def redact(case: Case, asked: RedactCase, principal: Principal, *, now: datetime) -> Decided:
+def redact(case: Case, command: RedactCase, principal: Principal, *, now: datetime) -> Decided:
     """写转办稿, or correct it; the timeline keeps every version.
 
     Raises: Forbidden, Invalid, StaleVersion, TextTooShort, TextTooLong.
     """
     by = _redactor(case, principal)
-    _check_version(case, asked.expected_version)
-    text = validation.cleaned(asked.text, "text")
+    _check_version(case, command.expected_version)
+    text = validation.cleaned(command.text, "text")
     guards.check_length(text)
-    files = (each.media_id for each in case.documents if asked.with_files and each.stage is Stage.REPORT)
-    redaction = Redaction(text=masked(text), place=asked.with_place, files=tuple(files))
+    files = (each.media_id for each in case.documents if command.with_files and each.stage is Stage.REPORT)
+    redaction = Redaction(text=masked(text), place=command.with_place, files=tuple(files))
     detail = {
         "text": redaction.text,
         "place": str(redaction.place).lower(),

@@ -22,14 +22,14 @@ from services.intake.reference.values import Grid
 
 
 def correct_place(
-    case: Case, asked: CorrectPlace, principal: Principal, grid: Grid | None, *, now: datetime
+    case: Case, command: CorrectPlace, principal: Principal, grid: Grid | None, *, now: datetime
 ) -> Decided:
     """更正地点: the state stays. The timeline says what was changed, and not where the case is."""
-    mover = mover_of(case, Step.CORRECT_PLACE, principal, asked.expected_version, now=now)
-    reason = validation.cleaned(asked.reason, "reason")
-    point = validation.checked_point(asked.point)
-    address = None if asked.address is None else validation.checked_address(asked.address)
-    given: dict[str, object] = {"point": point, "address": address, "grid": asked.grid}
+    mover = mover_of(case, Step.CORRECT_PLACE, principal, command.expected_version, now=now)
+    reason = validation.cleaned(command.reason, "reason")
+    point = validation.checked_point(command.point)
+    address = None if command.address is None else validation.checked_address(command.address)
+    given: dict[str, object] = {"point": point, "address": address, "grid": command.grid}
     changes = {name: new for name, new in given.items() if new is not None and new != getattr(case, name)}
     facts = Facts(by=mover.by, now=now, text=reason, grid=grid, corrected=frozenset(changes))
     row = transition(case.state, Step.CORRECT_PLACE, facts)
@@ -43,10 +43,10 @@ def correct_place(
     return advance(case, row, mover, changes=changes, detail=detail, event_fields={"from_grid": from_grid})
 
 
-def add_evidence(case: Case, asked: AddEvidence, principal: Principal, *, now: datetime) -> Decided:
+def add_evidence(case: Case, command: AddEvidence, principal: Principal, *, now: datetime) -> Decided:
     """补充佐证: the case keeps its state, and nobody is told."""
-    mover = mover_of(case, Step.ADD_EVIDENCE, principal, asked.expected_version, now=now)
-    evidence = not_yet_in(case, validation.checked_evidence(asked.evidence))
+    mover = mover_of(case, Step.ADD_EVIDENCE, principal, command.expected_version, now=now)
+    evidence = not_yet_in(case, validation.checked_evidence(command.evidence))
     facts = Facts(by=mover.by, now=now, evidence=evidence, files=len(case.documents) + len(evidence))
     row = transition(case.state, Step.ADD_EVIDENCE, facts)
     stage = _stage(case, mover)

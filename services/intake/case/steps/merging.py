@@ -45,18 +45,18 @@ class SupportedCase(NamedTuple):
 def merge(
     merged: SupportedCase,
     master: SupportedCase | None,
-    asked: MergeCase,
+    command: MergeCase,
     principal: Principal,
     *,
     now: datetime,
 ) -> MergeOutcome:
     """并案 by the dispatcher; the supporters of the merged case support the main case."""
     case = merged.case
-    mover = mover_of(case, Step.MERGE, principal, asked.expected_version, now=now)
+    mover = mover_of(case, Step.MERGE, principal, command.expected_version, now=now)
     facts = Facts(
         by=mover.by,
         now=now,
-        same_case=asked.master_id == case.case_id,
+        same_case=command.master_id == case.case_id,
         master_open=master is not None and master.case.state in STILL_OPEN,
         danger=case.danger,
         master_in_danger=master is not None and master.case.danger and master.case.state in UNRESOLVED,
@@ -67,9 +67,9 @@ def merge(
         case,
         row,
         mover,
-        changes={"master_id": asked.master_id, "aside_at": now},
-        detail={"master_id": str(asked.master_id), "master": master.case.number},
-        event_fields={"master_id": asked.master_id},
+        changes={"master_id": command.master_id, "aside_at": now},
+        detail={"master_id": str(command.master_id), "master": master.case.number},
+        event_fields={"master_id": command.master_id},
     )
     return MergeOutcome(decided, _with(master, _new_supporters(merged, now), now=now))
 
@@ -92,11 +92,11 @@ def _with(master: SupportedCase, coming: Iterable[Supporter], *, now: datetime) 
 
 
 def support(
-    joined: SupportedCase, asked: SupportCase, principal: Principal, *, now: datetime
+    joined: SupportedCase, command: SupportCase, principal: Principal, *, now: datetime
 ) -> MergeOutcome | None:
     """附议: the state stays; None for its reporter and for who supports the case already."""
     case = joined.case
-    mover = mover_of(case, Step.SUPPORT, principal, asked.expected_version, now=now)
+    mover = mover_of(case, Step.SUPPORT, principal, command.expected_version, now=now)
     facts = Facts(by=mover.by, now=now, kind=case.kind, confidential=case.confidential)
     row = transition(case.state, Step.SUPPORT, facts)
     account = own_account(principal)

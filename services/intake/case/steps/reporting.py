@@ -61,83 +61,83 @@ class ReportContext(NamedTuple):
     recognised: bool = False
 
 
-def report(asked: ReportCase, principal: Principal, named: ReportContext, *, now: datetime) -> Decided:
+def report(command: ReportCase, principal: Principal, named: ReportContext, *, now: datetime) -> Decided:
     """上报, and 分类 by rule where the reporter names the category.
 
     A danger to life or a confidential report is first read by a dispatcher, unless the category is urgent.
     """
-    is_confidential = asked.confidential is True or asked.category == WRONGDOING
+    is_confidential = command.confidential is True or command.category == WRONGDOING
     by = acting(principal, roles_of(Step.REPORT, None), _place_of(named.grid))
-    if asked.channel is Channel.MEETING:
+    if command.channel is Channel.MEETING:
         raise Invalid(field="channel")
-    evidence = validation.checked_evidence(asked.evidence)
+    evidence = validation.checked_evidence(command.evidence)
     category = named.category
     facts = Facts(
         by=by,
         now=now,
         grid=named.grid,
-        place_named=bool(asked.grid_code or asked.building),
-        occurred_at=validation.checked_instant(asked.occurred_at, "occurred_at", now=now),
-        text=validation.cleaned(asked.text, _TEXT),
-        danger=asked.danger is True or named.recognised,
+        place_named=bool(command.grid_code or command.building),
+        occurred_at=validation.checked_instant(command.occurred_at, "occurred_at", now=now),
+        text=validation.cleaned(command.text, _TEXT),
+        danger=command.danger is True or named.recognised,
         evidence=evidence,
         kind=None if category is None else category.kind,
         urgency=None if category is None else category.urgency,
     )
     row = transition(None, Step.REPORT, facts)
-    reporter_id = None if asked.anonymous else _reporter(asked, principal, by)
-    case = _new_case(asked, named, channel=asked.channel, by=by, reporter_id=reporter_id, now=now)
+    reporter_id = None if command.anonymous else _reporter(command, principal, by)
+    case = _new_case(command, named, channel=command.channel, by=by, reporter_id=reporter_id, now=now)
     if is_confidential:
         case = msgspec.structs.replace(case, confidential_by=By.REPORTER)
-    case = danger.of_report(case, ticked=asked.danger is True, recognised=named.recognised, now=now)
+    case = danger.of_report(case, ticked=command.danger is True, recognised=named.recognised, now=now)
     named_by_reporter = {} if category is None else {"category": category.code}
     detail = {"channel": case.channel, **named_by_reporter}
-    account = None if asked.anonymous else own_account(principal)
+    account = None if command.anonymous else own_account(principal)
     decided = begun(case, row, account=account, evidence=evidence, detail=detail, now=now)
-    if asked.category is None or waits_for_dispatcher(case) or (case.danger and category is None):
+    if command.category is None or waits_for_dispatcher(case) or (case.danger and category is None):
         return decided
     return followed_by(decided, lambda reported: classify_by_rule(reported, category, now=now))
 
 
-def _reporter(asked: ReportCase, principal: Principal, by: By) -> UUID:
+def _reporter(command: ReportCase, principal: Principal, by: By) -> UUID:
     """Return the caller for whom the hotline or a clerk reports, else whoever reports. Raises: Invalid."""
     account = own_account(principal)
-    if not asked.caller:
+    if not command.caller:
         return account
     if by not in _FOR_OTHERS:
         raise Invalid(field="caller")
-    return asked.caller
+    return command.caller
 
 
 def settle_on_spot(
-    asked: SettleOnSpot, principal: Principal, named: ReportContext, *, now: datetime
+    command: SettleOnSpot, principal: Principal, named: ReportContext, *, now: datetime
 ) -> Decided:
     """当场解决: reported and closed in one step by the grid worker, as the resident confirms."""
     by = acting(principal, roles_of(Step.SETTLE_ON_SPOT, None), _place_of(named.grid))
-    before, after = validation.checked_evidence(asked.before), validation.checked_evidence(asked.after)
+    before, after = validation.checked_evidence(command.before), validation.checked_evidence(command.after)
     evidence = validation.checked_evidence((*before, *after))
     facts = Facts(
         by=by,
         now=now,
         grid=named.grid,
         category=named.category,
-        occurred_at=validation.checked_instant(asked.occurred_at, "occurred_at", now=now),
-        text=validation.cleaned(asked.text, _TEXT),
+        occurred_at=validation.checked_instant(command.occurred_at, "occurred_at", now=now),
+        text=validation.cleaned(command.text, _TEXT),
         kind=None if named.category is None else named.category.kind,
         before=before,
         evidence=after,
-        confirmed=asked.confirmed,
+        confirmed=command.confirmed,
     )
     row = transition(None, Step.SETTLE_ON_SPOT, facts)
     account = own_account(principal)
-    case = _new_case(asked, named, channel=Channel.APP, by=by, reporter_id=account, now=now)
+    case = _new_case(command, named, channel=Channel.APP, by=by, reporter_id=account, now=now)
     shown = with_documents(case, before, Stage.REPORT) + with_documents(case, after, Stage.RESULT)
     return advance(
         case,
         row,
         Mover(by, now, account),
         changes={"documents": shown, "closure": Closure.SELF, "closed_at": now},
-        detail={"category": asked.category, "channel": case.channel},
+        detail={"category": command.category, "channel": case.channel},
         event_fields={
             "closure": Closure.SELF,
             "channel": case.channel,
@@ -152,7 +152,7 @@ def certified(fact: ResolutionCertified, named: ReportContext, *, now: datetime)
     """Make a case of what a meeting's resolution names, and classify it by rule."""
     row = transition(None, Step.RESOLUTION_CERTIFIED, Facts(by=By.GOVERNANCE, now=now), kind=Trigger.FACT)
     assert row is not None, "the case does not exist yet"
-    asked = ReportCase(
+    command = ReportCase(
         command_id=fact.resolution_id,
         case_id=fact.case_id,
         grid=fact.grid,
@@ -161,7 +161,7 @@ def certified(fact: ResolutionCertified, named: ReportContext, *, now: datetime)
         channel=Channel.MEETING,
     )
     case = _new_case(
-        asked, named, channel=asked.channel, by=By.GOVERNANCE, reporter_id=fact.owner_id, now=now
+        command, named, channel=command.channel, by=By.GOVERNANCE, reporter_id=fact.owner_id, now=now
     )
     detail = {
         "resolution_id": str(fact.resolution_id),
@@ -174,7 +174,7 @@ def certified(fact: ResolutionCertified, named: ReportContext, *, now: datetime)
 
 def of_watch(fact: WatchEscalated, named: ReportContext, *, now: datetime) -> Decided:
     """Make a case of a watch without a sign. If its category was closed, a dispatcher reads it."""
-    asked = ReportCase(
+    command = ReportCase(
         command_id=fact.case_id,
         case_id=fact.case_id,
         text=_NO_SIGN,
@@ -186,11 +186,11 @@ def of_watch(fact: WatchEscalated, named: ReportContext, *, now: datetime) -> De
         now=now,
         grid=named.grid,
         place_named=True,
-        occurred_at=asked.occurred_at,
-        text=asked.text,
+        occurred_at=command.occurred_at,
+        text=command.text,
     )
     row = transition(None, Step.REPORT, facts)
-    case = _new_case(asked, named, channel=asked.channel, by=By.SYSTEM, reporter_id=None, now=now)
+    case = _new_case(command, named, channel=command.channel, by=By.SYSTEM, reporter_id=None, now=now)
     detail = {"channel": case.channel, **({} if case.category is None else {"category": case.category})}
     alerted = msgspec.structs.replace(case, danger=True, danger_status=DangerStatus.ALERTED)
     decided = begun(alerted, row, account=None, evidence=(), detail=detail, now=now)
@@ -206,7 +206,7 @@ def _place_of(grid: Grid | None) -> AccessScope:
 
 
 def _new_case(
-    asked: ReportCase | SettleOnSpot,
+    command: ReportCase | SettleOnSpot,
     named: ReportContext,
     *,
     channel: Channel,
@@ -217,16 +217,18 @@ def _new_case(
     grid, category = named.grid, named.category
     assert grid is not None, "a report without a known grid is refused"
     # Fields of the report that the case has as well are stored unchanged.
-    same = {name: getattr(asked, name) for name in asked.__struct_fields__ if name in Case.__struct_fields__}
+    same = {
+        name: getattr(command, name) for name in command.__struct_fields__ if name in Case.__struct_fields__
+    }
     checked = {
         "number": named.number,
         "state": State.REPORTED,
         "grid": grid.code,
         "community": grid.community,
-        "text": validation.cleaned(asked.text, _TEXT),
-        "address": validation.checked_address(asked.address),
-        "point": validation.checked_point(asked.point),
-        "occurred_at": validation.checked_instant(asked.occurred_at, "occurred_at", now=now),
+        "text": validation.cleaned(command.text, _TEXT),
+        "address": validation.checked_address(command.address),
+        "point": validation.checked_point(command.point),
+        "occurred_at": validation.checked_instant(command.occurred_at, "occurred_at", now=now),
         "channel": channel,
         "reported_by": by,
         "reporter_id": reporter_id,

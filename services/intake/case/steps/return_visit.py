@@ -23,49 +23,49 @@ from services.intake.case.lifecycle import Row, State, Step, transition
 _NOT_CLOSED: Values = {"closure": None, "score": None, "resolved": None, "closed_at": None}
 
 
-def record_attempt(case: Case, asked: RecordAttempt, principal: Principal, *, now: datetime) -> Decided:
+def record_attempt(case: Case, command: RecordAttempt, principal: Principal, *, now: datetime) -> Decided:
     """未接通: one more attempt of this cycle, without an event."""
-    mover = mover_of(case, Step.RECORD_ATTEMPT, principal, asked.expected_version, now=now)
-    at = validation.checked_instant(asked.at, "at", now=now)
+    mover = mover_of(case, Step.RECORD_ATTEMPT, principal, command.expected_version, now=now)
+    at = validation.checked_instant(command.at, "at", now=now)
     facts = Facts(by=mover.by, now=now, occurred_at=at, waits_since=case.state_since)
     row = transition(case.state, Step.RECORD_ATTEMPT, facts)
     return advance(
         case,
         row,
         mover,
-        changes={"attempts": (*case.attempts, Attempt(channel=asked.channel, at=at))},
-        detail={"channel": asked.channel, "at": at.isoformat()},
+        changes={"attempts": (*case.attempts, Attempt(channel=command.channel, at=at))},
+        detail={"channel": command.channel, "at": at.isoformat()},
         event_fields={},
     )
 
 
-def record_satisfied(case: Case, asked: RecordSatisfied, principal: Principal, *, now: datetime) -> Decided:
+def record_satisfied(case: Case, command: RecordSatisfied, principal: Principal, *, now: datetime) -> Decided:
     """回访满意: 结案."""
     mover = mover_of(
-        case, Step.RECORD_SATISFIED, principal, asked.expected_version, now=now, done_at=asked.done_at
+        case, Step.RECORD_SATISFIED, principal, command.expected_version, now=now, done_at=command.done_at
     )
-    facts = Facts(by=mover.by, now=now, score=asked.score)
+    facts = Facts(by=mover.by, now=now, score=command.score)
     row = transition(case.state, Step.RECORD_SATISFIED, facts)
-    answer = {"closure": Closure.SATISFIED, "resolved": asked.resolved, "score": asked.score}
+    answer = {"closure": Closure.SATISFIED, "resolved": command.resolved, "score": command.score}
     return advance(
         case,
         row,
         mover,
         changes={**answer, "closed_at": mover.now},
         detail={
-            "resolved": str(asked.resolved).lower(),
-            "score": str(asked.score),
-            "channel": asked.channel,
+            "resolved": str(command.resolved).lower(),
+            "score": str(command.score),
+            "channel": command.channel,
         },
         event_fields=answer,
     )
 
 
 def record_unreachable(
-    case: Case, asked: RecordUnreachable, principal: Principal, *, now: datetime
+    case: Case, command: RecordUnreachable, principal: Principal, *, now: datetime
 ) -> Decided:
     """三次未联系上: 结案 without a satisfaction score."""
-    mover = mover_of(case, Step.RECORD_UNREACHABLE, principal, asked.expected_version, now=now)
+    mover = mover_of(case, Step.RECORD_UNREACHABLE, principal, command.expected_version, now=now)
     facts = Facts(by=mover.by, now=now, attempts=tuple(each.at for each in case.attempts))
     row = transition(case.state, Step.RECORD_UNREACHABLE, facts)
     return advance(
@@ -79,23 +79,23 @@ def record_unreachable(
 
 
 def record_dissatisfied(
-    case: Case, asked: RecordDissatisfied, principal: Principal, *, now: datetime
+    case: Case, command: RecordDissatisfied, principal: Principal, *, now: datetime
 ) -> Decided:
     """回访不满意: another cycle; the third time, the joint conference decides."""
     mover = mover_of(
-        case, Step.RECORD_DISSATISFIED, principal, asked.expected_version, now=now, done_at=asked.done_at
+        case, Step.RECORD_DISSATISFIED, principal, command.expected_version, now=now, done_at=command.done_at
     )
-    reason = validation.cleaned(asked.reason, "reason")
+    reason = validation.cleaned(command.reason, "reason")
     facts = Facts(by=mover.by, now=now, text=reason, escalation=case.escalation)
     row = transition(case.state, Step.RECORD_DISSATISFIED, facts)
-    detail = {"reason": reason, "channel": str(asked.channel)}
+    detail = {"reason": reason, "channel": str(command.channel)}
     return _next_round(case, row, mover, cause=ReopenCause.DISSATISFIED, detail=detail)
 
 
-def reopen(case: Case, asked: ReopenCase, principal: Principal, *, now: datetime) -> Decided:
+def reopen(case: Case, command: ReopenCase, principal: Principal, *, now: datetime) -> Decided:
     """重新办理: a new fact leads a closed case into another cycle, or to the joint conference."""
-    mover = mover_of(case, Step.REOPEN, principal, asked.expected_version, now=now)
-    reason = validation.cleaned(asked.reason, "reason")
+    mover = mover_of(case, Step.REOPEN, principal, command.expected_version, now=now)
+    reason = validation.cleaned(command.reason, "reason")
     facts = Facts(by=mover.by, now=now, text=reason, escalation=case.escalation, closed_at=case.closed_at)
     row = transition(case.state, Step.REOPEN, facts)
     open_again = msgspec.structs.replace(case, **_NOT_CLOSED)

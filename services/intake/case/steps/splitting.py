@@ -37,7 +37,7 @@ class SplitOutcome(NamedTuple):
 
 def split(
     case: Case,
-    asked: SplitCase,
+    command: SplitCase,
     principal: Principal,
     grid: Grid,
     number: str,
@@ -49,30 +49,30 @@ def split(
 
     A danger stays with the first case. The second has one of its own if its words are `recognised`.
     """
-    mover = mover_of(case, Step.SPLIT, principal, asked.expected_version, now=now)
-    text = validation.cleaned(asked.text, "text")
+    mover = mover_of(case, Step.SPLIT, principal, command.expected_version, now=now)
+    text = validation.cleaned(command.text, "text")
     row = transition(case.state, Step.SPLIT, Facts(by=mover.by, now=now, text=text))
     first = advance(
         case,
         row,
         mover,
-        changes={"split_with": (*case.split_with, asked.second_id)},
-        detail={"other_id": str(asked.second_id), "other": number},
-        event_fields={"other_id": asked.second_id},
+        changes={"split_with": (*case.split_with, command.second_id)},
+        detail={"other_id": str(command.second_id), "other": number},
+        event_fields={"other_id": command.second_id},
     )
     return SplitOutcome(
-        first, _reported_apart(case, asked, text, grid, number, recognised=recognised, now=now)
+        first, _reported_apart(case, command, text, grid, number, recognised=recognised, now=now)
     )
 
 
 def _reported_apart(
-    case: Case, asked: SplitCase, text: str, grid: Grid, number: str, *, recognised: bool, now: datetime
+    case: Case, command: SplitCase, text: str, grid: Grid, number: str, *, recognised: bool, now: datetime
 ) -> Decided:
     """Return the second case as its reporter would have reported it."""
     facts = Facts(by=case.reported_by, now=now, grid=grid, occurred_at=case.occurred_at, text=text)
     row = transition(None, Step.REPORT, facts)
     new = Case(
-        case_id=CaseId(asked.second_id),
+        case_id=CaseId(command.second_id),
         number=number,
         state=State.REPORTED,
         text=text,

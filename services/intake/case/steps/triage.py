@@ -34,9 +34,9 @@ from services.intake.case.time_limits import Wait, answer_due
 from services.intake.reference.values import Category
 
 
-def withdraw(case: Case, asked: WithdrawCase, principal: Principal, *, now: datetime) -> Decided:
+def withdraw(case: Case, command: WithdrawCase, principal: Principal, *, now: datetime) -> Decided:
     """撤回 by the reporter."""
-    mover = mover_of(case, Step.WITHDRAW, principal, asked.expected_version, now=now)
+    mover = mover_of(case, Step.WITHDRAW, principal, command.expected_version, now=now)
     row = transition(case.state, Step.WITHDRAW, Facts(by=mover.by, now=now))
     cause = CancelCause.WITHDRAWN
     return advance(
@@ -50,11 +50,11 @@ def withdraw(case: Case, asked: WithdrawCase, principal: Principal, *, now: date
 
 
 def ask_reporter(
-    case: Case, asked: AskReporter, principal: Principal, calendar: Calendar, *, now: datetime
+    case: Case, command: AskReporter, principal: Principal, calendar: Calendar, *, now: datetime
 ) -> Decided:
     """请上报人补充: the reporter has two working days to answer."""
-    mover = mover_of(case, Step.ASK_REPORTER, principal, asked.expected_version, now=now)
-    question = validation.cleaned(asked.question, "question")
+    mover = mover_of(case, Step.ASK_REPORTER, principal, command.expected_version, now=now)
+    question = validation.cleaned(command.question, "question")
     facts = Facts(by=mover.by, now=now, text=question, anonymous=case.anonymous)
     row = transition(case.state, Step.ASK_REPORTER, facts)
     due_at = answer_due(now, calendar).at
@@ -69,12 +69,12 @@ def ask_reporter(
 
 
 def answer_question(
-    case: Case, asked: AnswerQuestion, principal: Principal, *, recognised: bool = False, now: datetime
+    case: Case, command: AnswerQuestion, principal: Principal, *, recognised: bool = False, now: datetime
 ) -> Decided:
     """上报人补充: the case can be classified again. If `recognised`, the answer speaks of a danger."""
-    mover = mover_of(case, Step.ANSWER_QUESTION, principal, asked.expected_version, now=now)
-    answer = validation.cleaned(asked.text, "text")
-    evidence = not_yet_in(case, validation.checked_evidence(asked.evidence))
+    mover = mover_of(case, Step.ANSWER_QUESTION, principal, command.expected_version, now=now)
+    answer = validation.cleaned(command.text, "text")
+    evidence = not_yet_in(case, validation.checked_evidence(command.evidence))
     facts = Facts(by=mover.by, now=now, text=answer, evidence=evidence, question_open=case.question_open)
     row = transition(case.state, Step.ANSWER_QUESTION, facts)
     return advance(
@@ -108,23 +108,23 @@ def give_up(case: Case, wait: Wait, *, now: datetime) -> Decided | None:
     )
 
 
-def refuse(case: Case, asked: RefuseCase, principal: Principal, *, now: datetime) -> Decided:
+def refuse(case: Case, command: RefuseCase, principal: Principal, *, now: datetime) -> Decided:
     """不予受理, with the reason's code and the lawful channel."""
-    mover = mover_of(case, Step.REFUSE, principal, asked.expected_version, now=now)
+    mover = mover_of(case, Step.REFUSE, principal, command.expected_version, now=now)
     row = transition(case.state, Step.REFUSE, Facts(by=mover.by, now=now))
     return advance(
         case,
         row,
         mover,
-        changes={"refusal": asked.reason, "lawful_channel": asked.channel, "aside_at": now},
-        detail={"reason": asked.reason, "channel": asked.channel},
-        event_fields={"reason": asked.reason, "channel": asked.channel},
+        changes={"refusal": command.reason, "lawful_channel": command.channel, "aside_at": now},
+        detail={"reason": command.reason, "channel": command.channel},
+        event_fields={"reason": command.reason, "channel": command.channel},
     )
 
 
 def classify(
     case: Case,
-    asked: ClassifyCase,
+    command: ClassifyCase,
     principal: Principal,
     category: Category | None,
     *,
@@ -132,12 +132,12 @@ def classify(
     now: datetime,
 ) -> Decided:
     """分类 by the dispatcher, who may designate the lead and name co-handlers; it confirms a danger."""
-    mover = mover_of(case, Step.CLASSIFY, principal, asked.expected_version, now=now)
+    mover = mover_of(case, Step.CLASSIFY, principal, command.expected_version, now=now)
     facts = Facts(
         by=mover.by, now=now, category=category, danger=case.danger, unknown_departments=unknown_departments
     )
     classify_it = partial(
-        classified, facts=facts, mover=mover, lead=asked.lead, co_handlers=asked.co_handlers
+        classified, facts=facts, mover=mover, lead=command.lead, co_handlers=command.co_handlers
     )
     confirmed = danger.confirmed_by_step(case, mover) if case.danger else None
     return classify_it(case) if confirmed is None else followed_by(confirmed, classify_it)

@@ -26,60 +26,60 @@ _CLERK = Facts(by=Role.CLERK)
 _LONGEST_NAME = 100
 
 
-def draft(asked: asks.DraftAgreement, uow: UnitOfWork) -> AgreementReceipt:
+def draft(command: asks.DraftAgreement, uow: UnitOfWork) -> AgreementReceipt:
     """起草. Raises: Forbidden, NotFound, IllegalTransition, Invalid, a text's length."""
     community = own_community(uow.principal)
-    if asked.ends_on < max(asked.starts_on, local_day(uow.now)):
+    if command.ends_on < max(command.starts_on, local_day(uow.now)):
         raise Invalid(field="ends_on")
-    in_term = all(asked.starts_on <= each.due_on <= asked.ends_on for each in asked.pledges)
-    if not in_term or not 1 <= len(asked.pledges) <= asks.MOST_PLEDGES:
+    in_term = all(command.starts_on <= each.due_on <= command.ends_on for each in command.pledges)
+    if not in_term or not 1 <= len(command.pledges) <= asks.MOST_PLEDGES:
         raise Invalid("each promise is due within the term", field="pledges")
-    if asked.renews is not None:
-        _after(Step.RENEW, asked.renews, uow)
+    if command.renews is not None:
+        _after(Step.RENEW, command.renews, uow)
     drafted = Agreement(
-        agreement_id=asked.agreement_id,
+        agreement_id=command.agreement_id,
         community=community,
         state=transition(None, Step.DRAFT, _CLERK).target,
-        unit=fit_text(asked.unit, "unit", SHORTEST_ABOUT, _LONGEST_NAME),
-        contact=fit_text(asked.contact, "contact", SHORTEST_ABOUT, _LONGEST_NAME),
-        starts_on=asked.starts_on,
-        ends_on=asked.ends_on,
-        part_time_seat=asked.part_time_seat,
-        renews=asked.renews,
+        unit=fit_text(command.unit, "unit", SHORTEST_ABOUT, _LONGEST_NAME),
+        contact=fit_text(command.contact, "contact", SHORTEST_ABOUT, _LONGEST_NAME),
+        starts_on=command.starts_on,
+        ends_on=command.ends_on,
+        part_time_seat=command.part_time_seat,
+        renews=command.renews,
     )
-    for number, each in enumerate(asked.pledges):
+    for number, each in enumerate(command.pledges):
         _keep(_pledge(uuid5(drafted.agreement_id, str(number)), each, drafted, uow), uow)
     return _save(drafted, uow)
 
 
-def _pledge(commitment_id: UUID, asked: asks.Pledge, of: Agreement, uow: UnitOfWork) -> Commitment:
+def _pledge(commitment_id: UUID, command: asks.Pledge, of: Agreement, uow: UnitOfWork) -> Commitment:
     facts = lifecycle.Facts(by=Role.CLERK, kind=CommitmentKind.PLEDGE)
     return commitment.made(
         commitment_id,
         Home(community=of.community, grid=""),
         lifecycle.transition(None, lifecycle.Step.PLEDGE, facts),
         kind=CommitmentKind.PLEDGE,
-        about=fit_text(asked.about, "about", SHORTEST_ABOUT, LONGEST_ABOUT),
-        due_on=asked.due_on,
+        about=fit_text(command.about, "about", SHORTEST_ABOUT, LONGEST_ABOUT),
+        due_on=command.due_on,
         by=Carer(UUID(uow.principal.subject), Role.CLERK),
         now=uow.now,
         agreement_id=of.agreement_id,
     )
 
 
-def sign(asked: asks.SignAgreement, uow: UnitOfWork) -> AgreementReceipt:
+def sign(command: asks.SignAgreement, uow: UnitOfWork) -> AgreementReceipt:
     """双方签署. Raises: Forbidden, NotFound, IllegalTransition."""
-    signed = replace(_after(Step.SIGN, asked.agreement_id, uow), signed_on=local_day(uow.now))
+    signed = replace(_after(Step.SIGN, command.agreement_id, uow), signed_on=local_day(uow.now))
     earlier = signed.renews and uow.store(Agreements).get(signed.renews)
     if earlier and earlier.state is AgreementState.RUNNING:
         _save(_after(Step.RENEW, earlier.agreement_id, uow), uow)
     return _save(signed, uow)
 
 
-def end(asked: asks.EndAgreement, uow: UnitOfWork) -> AgreementReceipt:
+def end(command: asks.EndAgreement, uow: UnitOfWork) -> AgreementReceipt:
     """终止. Raises: Forbidden, NotFound, IllegalTransition, a text's length."""
-    ended = _after(Step.END, asked.agreement_id, uow)
-    reason = fit_text(asked.reason, "reason", SHORTEST_ABOUT, LONGEST_ABOUT)
+    ended = _after(Step.END, command.agreement_id, uow)
+    reason = fit_text(command.reason, "reason", SHORTEST_ABOUT, LONGEST_ABOUT)
     for each in repository.pledges(uow.connection, [ended.agreement_id])[ended.agreement_id]:
         owed = uow.store(Commitments).get(each.commitment_id)
         if owed is not None and owed.ended_at is None:
@@ -87,16 +87,16 @@ def end(asked: asks.EndAgreement, uow: UnitOfWork) -> AgreementReceipt:
     return _save(replace(ended, reason=reason, ends_on=min(ended.ends_on, local_day(uow.now))), uow)
 
 
-def settle_pledge(asked: asks.SettlePledge, uow: UnitOfWork) -> AgreementReceipt:
+def settle_pledge(command: asks.SettlePledge, uow: UnitOfWork) -> AgreementReceipt:
     """登记事项. Raises: Forbidden, NotFound, IllegalTransition, a text's length."""
-    found = _after(Step.SETTLE_PLEDGE, asked.agreement_id, uow)
-    owed = uow.store(Commitments).get(asked.commitment_id)
+    found = _after(Step.SETTLE_PLEDGE, command.agreement_id, uow)
+    owed = uow.store(Commitments).get(command.commitment_id)
     if owed is None or owed.agreement_id != found.agreement_id:
         raise NotFound
-    if asked.reason is None:
+    if command.reason is None:
         _keep(commitment.keep(owed, by=Role.CLERK, at=uow.now), uow)
     else:
-        _keep(commitment.end(owed, reason=asked.reason, by=Role.CLERK, at=uow.now), uow)
+        _keep(commitment.end(owed, reason=command.reason, by=Role.CLERK, at=uow.now), uow)
     return _save(found, uow)
 
 

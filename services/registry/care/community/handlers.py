@@ -22,20 +22,20 @@ _CHARACTERS = "0123456789ABCDEFGHJKLMNPQRTUWXY"
 _LONGEST_NAME = 60
 
 
-def save_listing(asked: SaveListing, uow: UnitOfWork) -> ListingReceipt:
+def save_listing(command: SaveListing, uow: UnitOfWork) -> ListingReceipt:
     """Enter or correct something. Raises: Forbidden, NotFound, Invalid, a text's length."""
     community = own_community(uow.principal)
-    if sum(each is not None for each in (asked.facility, asked.premises, asked.provider)) != 1:
+    if sum(each is not None for each in (command.facility, command.premises, command.provider)) != 1:
         raise Invalid(field="facility")
     entry = Listed(
-        listing_id=asked.listing_id if asked.replaces is None else _own(asked.replaces, uow).listing_id,
+        listing_id=command.listing_id if command.replaces is None else _own(command.replaces, uow).listing_id,
         community=community,
-        name=fit_text(asked.name, "name", SHORTEST_ABOUT, _LONGEST_NAME),
+        name=fit_text(command.name, "name", SHORTEST_ABOUT, _LONGEST_NAME),
         checked_on=local_day(uow.now),
-        facility=asked.facility,
-        premises=asked.premises,
-        provider=asked.provider
-        and replace(asked.provider, credit_code=_credit_code(asked.provider.credit_code)),
+        facility=command.facility,
+        premises=command.premises,
+        provider=command.provider
+        and replace(command.provider, credit_code=_credit_code(command.provider.credit_code)),
     )
     uow.store(Listings).put(entry.listing_id, entry)
     return ListingReceipt(listing_id=entry.listing_id)
@@ -52,9 +52,12 @@ def _credit_code(typed: str) -> str:
     return code
 
 
-def remove_listing(asked: RemoveListing, uow: UnitOfWork) -> ListingReceipt:
+def remove_listing(command: RemoveListing, uow: UnitOfWork) -> ListingReceipt:
     """Take something out. Raises: Forbidden, NotFound, a text's length."""
-    entry, why = _own(asked.listing_id, uow), fit_text(asked.reason, "reason", SHORTEST_ABOUT, LONGEST_ABOUT)
+    entry, why = (
+        _own(command.listing_id, uow),
+        fit_text(command.reason, "reason", SHORTEST_ABOUT, LONGEST_ABOUT),
+    )
     uow.store(Listings).put(
         entry.listing_id, replace(entry, removed_because=why, checked_on=local_day(uow.now))
     )
@@ -68,11 +71,11 @@ def _own(listing_id: UUID, uow: UnitOfWork) -> Listed:
     return entry
 
 
-def count_contact(asked: CountContact, uow: UnitOfWork) -> ContactCounted:
+def count_contact(command: CountContact, uow: UnitOfWork) -> ContactCounted:
     """一口受理. Raises: Forbidden."""
     today = local_day(uow.now)
     uow.store(Counts).append(
-        Count(own_community(uow.principal), today, "settled_at_once", int(asked.settled))
+        Count(own_community(uow.principal), today, "settled_at_once", int(command.settled))
     )
     return ContactCounted(day=today)
 

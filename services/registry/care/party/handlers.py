@@ -38,102 +38,106 @@ _SHORTEST = 2
 _MOST_OFFERS, _MINUTES_A_DAY = 10, 1440
 
 
-def name_secretary(asked: asks.NameSecretary, uow: UnitOfWork) -> PartyReceipt:
+def name_secretary(command: asks.NameSecretary, uow: UnitOfWork) -> PartyReceipt:
     """任命书记. Raises: Forbidden, NotFound."""
     if not uow.principal.has(Role.DISPATCHER):
         raise Forbidden
-    known = uow.store(AccountStore).get(asked.account_id)
+    known = uow.store(AccountStore).get(command.account_id)
     unit = None if known is None else unit_of(known.value, local_day(uow.now))
     if unit is None:
         raise NotFound
-    uow.store(Secretaries).put(unit, Secretary(organisation=unit, account_id=asked.account_id))
+    uow.store(Secretaries).put(unit, Secretary(organisation=unit, account_id=command.account_id))
     return _receipt(uow)
 
 
-def save_unit(asked: asks.SavePartyUnit, uow: UnitOfWork) -> PartyReceipt:
+def save_unit(command: asks.SavePartyUnit, uow: UnitOfWork) -> PartyReceipt:
     """支部建在网格上，党小组建在楼栋中. Raises: Forbidden, NotFound, Invalid, a text's length."""
-    community, places = _led_community(uow), sorted(set(asked.places))
+    community, places = _led_community(uow), sorted(set(command.places))
     tiers = repository.tiers(uow.connection, community, [each for each in places if is_code(each)])
     kinds = set(tiers.values())
     if len(tiers) < len(places) or len(kinds) > 1 or not kinds <= {Tier.GRID, Tier.BUILDING}:
         raise Invalid(field="places")
-    if asked.replaces is not None:
+    if command.replaces is not None:
         own = (
             repository.units(uow.connection, Tier(each))[community]
             for each in kinds or (Tier.GRID, Tier.BUILDING)
         )
-        if all(unit.unit_id != asked.replaces for each in own for unit in each):
+        if all(unit.unit_id != command.replaces for each in own for unit in each):
             raise NotFound
     elif not places:
         raise Invalid(field="places")
-    name = fit_text(asked.name, "name", _SHORTEST, 60)
+    name = fit_text(command.name, "name", _SHORTEST, 60)
     uow.store(PartyUnits).append(
-        PartyUnit(asked.replaces or asked.unit_id, name, community, places, local_day(uow.now))
+        PartyUnit(command.replaces or command.unit_id, name, community, places, local_day(uow.now))
     )
     return _receipt(uow)
 
 
-def make_offer(asked: asks.MakeOffer, uow: UnitOfWork) -> PartyReceipt:
+def make_offer(command: asks.MakeOffer, uow: UnitOfWork) -> PartyReceipt:
     """报到. Raises: Forbidden, ProofNeeded, UnknownPerson, UnknownDepartment, Conflict, a text's length."""
     person_id = member(uow.principal)
     home = residents.home_of(uow.connection, person_id)
     if home is None:
         raise UnknownPerson
-    if asked.home is not None and not (is_code(asked.home) and uow.store(DepartmentStore).get(asked.home)):
-        raise UnknownDepartment(department=asked.home)
+    if command.home is not None and not (
+        is_code(command.home) and uow.store(DepartmentStore).get(command.home)
+    ):
+        raise UnknownDepartment(department=command.home)
     if sum(each.ended_at is None for each in repository.offers_of(uow.connection, person_id)) >= _MOST_OFFERS:
         raise Conflict(at_most=_MOST_OFFERS)
     terms = Terms(
-        offer=fit_text(asked.offer, "offer", _SHORTEST, 200),
-        reach=fit_text(asked.reach, "reach", _SHORTEST, 100),
-        certificate=asked.certificate and fit_text(asked.certificate, "certificate", _SHORTEST, 40),
-        as_volunteer=asked.as_volunteer,
+        offer=fit_text(command.offer, "offer", _SHORTEST, 200),
+        reach=fit_text(command.reach, "reach", _SHORTEST, 100),
+        certificate=command.certificate and fit_text(command.certificate, "certificate", _SHORTEST, 40),
+        as_volunteer=command.as_volunteer,
     )
     offer = Offer(
-        offer_id=asked.offer_id,
+        offer_id=command.offer_id,
         person_id=person_id,
         state=OfferState.OFFERED,
         community=home.community,
-        home=asked.home,
+        home=command.home,
         terms=terms,
     )
     return _save(offer, uow)
 
 
-def accept_offer(asked: asks.AcceptOffer, uow: UnitOfWork) -> PartyReceipt:
+def accept_offer(command: asks.AcceptOffer, uow: UnitOfWork) -> PartyReceipt:
     """接收. Raises: Forbidden, NotFound, IllegalTransition."""
     return _save(
-        replace(_received(asked.offer_id, OfferState.OFFERED, "accept", uow), state=OfferState.ACTIVE), uow
+        replace(_received(command.offer_id, OfferState.OFFERED, "accept", uow), state=OfferState.ACTIVE), uow
     )
 
 
-def end_offer(asked: asks.EndOffer, uow: UnitOfWork) -> PartyReceipt:
+def end_offer(command: asks.EndOffer, uow: UnitOfWork) -> PartyReceipt:
     """结束, by the member; the secretary can decline a new one. Raises: NotFound, ProofNeeded."""
-    offer = uow.store(Offers).get(asked.offer_id)
+    offer = uow.store(Offers).get(command.offer_id)
     if offer is not None and offer.person_id == uow.principal.account:
         member(uow.principal)
     elif led_by(uow.connection, uow.principal).community is None:
         raise NotFound
     else:
-        offer = _received(asked.offer_id, OfferState.OFFERED, "decline", uow)
+        offer = _received(command.offer_id, OfferState.OFFERED, "decline", uow)
     if offer.state is OfferState.OFFERED:
         uow.store(Offers).put(offer.offer_id, None)
         return _receipt(uow)
     return _save(replace(offer, state=OfferState.ENDED, ended_at=offer.ended_at or uow.now), uow)
 
 
-def record_service(asked: asks.RecordPartyService, uow: UnitOfWork) -> PartyReceipt:
+def record_service(command: asks.RecordPartyService, uow: UnitOfWork) -> PartyReceipt:
     """一证一簿. Raises: Forbidden, NotFound, IllegalTransition, Invalid, a text's length."""
-    offer = _received(asked.offer_id, OfferState.ACTIVE, "record", uow)
-    if asked.day > local_day(uow.now) or not 1 <= asked.minutes <= _MINUTES_A_DAY:
+    offer = _received(command.offer_id, OfferState.ACTIVE, "record", uow)
+    if command.day > local_day(uow.now) or not 1 <= command.minutes <= _MINUTES_A_DAY:
         raise Invalid(field="day")
     done = PartyService(
-        day=asked.day, what=fit_text(asked.what, "what", _SHORTEST, 100), minutes=asked.minutes
+        day=command.day, what=fit_text(command.what, "what", _SHORTEST, 100), minutes=command.minutes
     )
     if offer.terms.as_volunteer:
         by = UUID(uow.principal.subject)
         uow.store(Services).append(
-            Service(offer.person_id, asked.command_id, offer.community, done.day, done.what, done.minutes, by)
+            Service(
+                offer.person_id, command.command_id, offer.community, done.day, done.what, done.minutes, by
+            )
         )
     return _save(replace(offer, services=(*offer.services, done)), uow)
 

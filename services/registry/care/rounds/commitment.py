@@ -128,26 +128,26 @@ def promise(
     )
 
 
-def take_errand(asked: TakeErrand, home: Home, *, by: Carer, now: datetime) -> Commitment:
+def take_errand(command: TakeErrand, home: Home, *, by: Carer, now: datetime) -> Commitment:
     """接受委托. Raises: Forbidden, EvidenceMissing, Invalid, TextTooShort, TextTooLong."""
-    row = transition(None, Step.TAKE, Facts(by=by.role, kind=Kind.ERRAND, signed=asked.signed))
+    row = transition(None, Step.TAKE, Facts(by=by.role, kind=Kind.ERRAND, signed=command.signed))
     errand = Errand(
-        scope=fit_text(asked.scope, "scope", SHORTEST_ABOUT, LONGEST_ABOUT),
-        deputy=fit_text(asked.deputy, "deputy", SHORTEST_ABOUT, LONGEST_NAME),
-        originals=_papers(asked.originals, "originals"),
-        copies=_papers(asked.copies, "copies"),
+        scope=fit_text(command.scope, "scope", SHORTEST_ABOUT, LONGEST_ABOUT),
+        deputy=fit_text(command.deputy, "deputy", SHORTEST_ABOUT, LONGEST_NAME),
+        originals=_papers(command.originals, "originals"),
+        copies=_papers(command.copies, "copies"),
     )
     return made(
-        asked.commitment_id,
+        command.commitment_id,
         home,
         row,
         kind=Kind.ERRAND,
-        about=fit_text(asked.about, "about", SHORTEST_ABOUT, LONGEST_ABOUT),
-        due_on=coming_day(asked.until, "until", now=now),
+        about=fit_text(command.about, "about", SHORTEST_ABOUT, LONGEST_ABOUT),
+        due_on=coming_day(command.until, "until", now=now),
         by=by,
         now=now,
         errand=errand,
-        person_id=asked.person_id,
+        person_id=command.person_id,
     )
 
 

@@ -41,102 +41,102 @@ from services.registry.residents.people.errors import UnknownHousehold, UnknownP
 log = structlog.get_logger()
 
 
-def plan_visits(asked: PlanVisits, uow: UnitOfWork) -> CommitmentReceipt:
+def plan_visits(command: PlanVisits, uow: UnitOfWork) -> CommitmentReceipt:
     """约定走访. Raises: Forbidden, UnknownHousehold, VisitedAlready, Invalid, a text's length."""
-    home, by = place_in_care(asked.household, uow)
+    home, by = place_in_care(command.household, uow)
     if home.household is None:
-        raise UnknownHousehold(household=asked.household)
+        raise UnknownHousehold(household=command.household)
     store = uow.store(Commitments)
     if store.visits_of(home.household):
         raise VisitedAlready
     planned = decisions.plan_visits(
-        asked.commitment_id,
+        command.commitment_id,
         home,
-        every_days=asked.every_days,
-        about=asked.about,
-        first_on=asked.first_on,
+        every_days=command.every_days,
+        about=command.about,
+        first_on=command.first_on,
         by=by,
         now=uow.now,
     )
     return save(planned, uow)
 
 
-def take_errand(asked: TakeErrand, uow: UnitOfWork) -> CommitmentReceipt:
+def take_errand(command: TakeErrand, uow: UnitOfWork) -> CommitmentReceipt:
     """接受委托. Raises: Forbidden, UnknownHousehold, EvidenceMissing, Invalid, a text's length."""
-    home, by = place_in_care(asked.household, uow)
+    home, by = place_in_care(command.household, uow)
     if home.household is None:
-        raise UnknownHousehold(household=asked.household)
-    if asked.person_id is not None and residents.home_of(uow.connection, asked.person_id) != home:
+        raise UnknownHousehold(household=command.household)
+    if command.person_id is not None and residents.home_of(uow.connection, command.person_id) != home:
         raise Invalid(field="person_id")
-    return save(decisions.take_errand(asked, home, by=by, now=uow.now), uow)
+    return save(decisions.take_errand(command, home, by=by, now=uow.now), uow)
 
 
-def hand_in_errand(asked: HandInErrand, uow: UnitOfWork) -> CommitmentReceipt:
+def hand_in_errand(command: HandInErrand, uow: UnitOfWork) -> CommitmentReceipt:
     """递交. Raises: Forbidden, UnknownCommitment, IllegalTransition, a text's length."""
-    found, by = commitment_in_care(asked.commitment_id, uow)
+    found, by = commitment_in_care(command.commitment_id, uow)
     if repository.lapsed(uow.connection, [found]):
         raise IllegalTransition(CommitmentState.ENDED, Step.HAND_IN)
-    return save(decisions.hand_in(found, office=asked.office, by=by.role), uow)
+    return save(decisions.hand_in(found, office=command.office, by=by.role), uow)
 
 
-def finish_errand(asked: FinishErrand, uow: UnitOfWork) -> CommitmentReceipt:
+def finish_errand(command: FinishErrand, uow: UnitOfWork) -> CommitmentReceipt:
     """办结退还. Raises: Forbidden, UnknownCommitment, IllegalTransition, EvidenceMissing."""
-    found, by = commitment_in_care(asked.commitment_id, uow)
-    return save(decisions.finish(found, signed=asked.signed, by=by.role, at=uow.now), uow)
+    found, by = commitment_in_care(command.commitment_id, uow)
+    return save(decisions.finish(found, signed=command.signed, by=by.role, at=uow.now), uow)
 
 
-def end_commitment(asked: EndCommitment, uow: UnitOfWork) -> CommitmentReceipt:
+def end_commitment(command: EndCommitment, uow: UnitOfWork) -> CommitmentReceipt:
     """结束. Raises: Forbidden, UnknownCommitment, IllegalTransition, a text's length."""
-    found, by = commitment_in_care(asked.commitment_id, uow)
-    ended = decisions.end(found, reason=asked.reason, by=by.role, at=uow.now)
+    found, by = commitment_in_care(command.commitment_id, uow)
+    ended = decisions.end(found, reason=command.reason, by=by.role, at=uow.now)
     if ended.watch is not None:
         ended = with_ending(ended, WatchEnding.BY_STAFF)
         report_end(ended, uow)
     return save(ended, uow)
 
 
-def write_entry(asked: WriteEntry, uow: UnitOfWork) -> DiaryReceipt:
+def write_entry(command: WriteEntry, uow: UnitOfWork) -> DiaryReceipt:
     """记日志, and settle what it says was done.
 
     Raises: Forbidden, UnknownHousehold, UnknownCommitment, IllegalTransition, NothingWritten, Invalid, a
     text's length.
     """
     some_carer(uow.principal)
-    home, by = place_in_care(asked.household or _own_grid(uow), uow)
+    home, by = place_in_care(command.household or _own_grid(uow), uow)
     heard = diary.check(
-        heard=asked.heard,
-        met=asked.met,
+        heard=command.heard,
+        met=command.met,
         household=home.household,
-        promise=asked.promise,
-        promise_by=asked.promise_by,
+        promise=command.promise,
+        promise_by=command.promise_by,
     )
-    _check_speaker(asked.person_id or None, home.household, uow)
-    kept = None if asked.keeps is None else commitment_in_care(asked.keeps, uow)[0]
-    at = counted_at(asked.done_at, after=uow.now - LONGEST_AGO, now=uow.now) or uow.now
+    _check_speaker(command.person_id or None, home.household, uow)
+    kept = None if command.keeps is None else commitment_in_care(command.keeps, uow)[0]
+    at = counted_at(command.done_at, after=uow.now - LONGEST_AGO, now=uow.now) or uow.now
     entry = Entry(
-        entry_id=asked.entry_id,
+        entry_id=command.entry_id,
         at=at,
         written_by=by.account_id,
         community=home.community,
         grid=home.grid,
         household=home.household,
-        met=asked.met,
+        met=command.met,
         heard=heard,
-        promise=asked.promise,
-        promise_by=asked.promise_by,
-        keeps=asked.keeps,
-        case_id=asked.case_id if isinstance(asked, WriteEntryOfCase) else None,
-        person_id=asked.person_id or None,
+        promise=command.promise,
+        promise_by=command.promise_by,
+        keeps=command.keeps,
+        case_id=command.case_id if isinstance(command, WriteEntryOfCase) else None,
+        person_id=command.person_id or None,
         # How a confidential promise was kept tells what it was.
-        confidential=bool(asked.confidential) or (kept is not None and kept.confidential),
+        confidential=bool(command.confidential) or (kept is not None and kept.confidential),
     )
     _settle(entry, kept, by, uow)
-    if asked.promise is not None and asked.promise_by is not None:
+    if command.promise is not None and command.promise_by is not None:
         promised = decisions.promise(
             uuid5(entry.entry_id, Kind.PROMISE),
             home,
-            about=asked.promise,
-            due_on=max(asked.promise_by, local_day(uow.now)),
+            about=command.promise,
+            due_on=max(command.promise_by, local_day(uow.now)),
             entry_id=entry.entry_id,
             by=by,
             now=uow.now,

@@ -37,27 +37,29 @@ _NIGHT = 5 * _HOUR
 _NEXT = {State.MISSED: Step.CALL_WORKER, State.WORKER_CALLED: Step.ESCALATE}
 
 
-def agree(asked: AgreeWatch, home: Home, *, kin: Collection[UUID], by: Carer, now: datetime) -> Commitment:
+def agree(command: AgreeWatch, home: Home, *, kin: Collection[UUID], by: Carer, now: datetime) -> Commitment:
     """结对. Raises: Forbidden, EvidenceMissing, Invalid, a text's length."""
-    row = transition(None, Step.AGREE, Facts(by=by.role, kind=Kind.WATCH, signed=asked.signed))
-    if len({*asked.neighbours} - {asked.person_id}) != _PAIR:
+    row = transition(None, Step.AGREE, Facts(by=by.role, kind=Kind.WATCH, signed=command.signed))
+    if len({*command.neighbours} - {command.person_id}) != _PAIR:
         raise Invalid(field="neighbours")
-    if not asked.weekdays or not _WEEKDAYS.issuperset(asked.weekdays):
+    if not command.weekdays or not _WEEKDAYS.issuperset(command.weekdays):
         raise Invalid(field="weekdays")
-    if asked.hour not in _HOURS:
+    if command.hour not in _HOURS:
         raise Invalid(field="hour")
     agreed = made(
-        asked.commitment_id,
+        command.commitment_id,
         home,
         row,
         kind=Kind.WATCH,
-        about=fit_text(asked.about, "about", SHORTEST_ABOUT, LONGEST_ABOUT),
+        about=fit_text(command.about, "about", SHORTEST_ABOUT, LONGEST_ABOUT),
         due_on=local_day(now),
         by=by,
         now=now,
-        person_id=asked.person_id,
-        helpers=tuple(sorted({*asked.neighbours, *kin})),
-        watch=Watch(neighbours=asked.neighbours, weekdays=asked.weekdays, hour=asked.hour, expected_at=now),
+        person_id=command.person_id,
+        helpers=tuple(sorted({*command.neighbours, *kin})),
+        watch=Watch(
+            neighbours=command.neighbours, weekdays=command.weekdays, hour=command.hour, expected_at=now
+        ),
     )
     return _expect(agreed, row.target, after=local_day(now))
 

@@ -55,22 +55,24 @@ from services.wording import fit_text
 _LONGEST_NAME, _LONGEST_TASK = 40, 100
 
 
-def found_team(asked: FoundTeam, uow: UnitOfWork) -> TeamReceipt:
+def found_team(command: FoundTeam, uow: UnitOfWork) -> TeamReceipt:
     """成立服务队. Raises: Forbidden, a text's length."""
     community, name = (
         own_community(uow.principal),
-        fit_text(asked.name, "name", SHORTEST_ABOUT, _LONGEST_NAME),
+        fit_text(command.name, "name", SHORTEST_ABOUT, _LONGEST_NAME),
     )
-    uow.store(Teams).put(asked.team_id, Team(team_id=asked.team_id, community=community, name=name))
-    return TeamReceipt(team_id=asked.team_id)
+    uow.store(Teams).put(command.team_id, Team(team_id=command.team_id, community=community, name=name))
+    return TeamReceipt(team_id=command.team_id)
 
 
-def join_team(asked: JoinTeam, uow: UnitOfWork) -> TeamReceipt:
+def join_team(command: JoinTeam, uow: UnitOfWork) -> TeamReceipt:
     """加入 or 退出. Raises: Forbidden, UnknownPerson, NotFound."""
-    home, by = _resident(uow) if asked.person_id is None else looked_after(asked.person_id, uow)
-    _check_team(asked.team_id, home.community, uow)
-    uow.store(Memberships).append(Membership(asked.team_id, asked.person_id or by.account_id, asked.joins))
-    return TeamReceipt(team_id=asked.team_id)
+    home, by = _resident(uow) if command.person_id is None else looked_after(command.person_id, uow)
+    _check_team(command.team_id, home.community, uow)
+    uow.store(Memberships).append(
+        Membership(command.team_id, command.person_id or by.account_id, command.joins)
+    )
+    return TeamReceipt(team_id=command.team_id)
 
 
 def accept_member(command: AcceptMember, uow: UnitOfWork) -> TeamReceipt:
@@ -103,38 +105,38 @@ def name_leader(command: NameLeader, uow: UnitOfWork) -> TeamReceipt:
     return TeamReceipt(team_id=command.team_id)
 
 
-def ask(asked: AskForHelp, uow: UnitOfWork) -> CommitmentReceipt:
+def ask(command: AskForHelp, uow: UnitOfWork) -> CommitmentReceipt:
     """求助. Raises: Forbidden, UnknownPerson, UnknownHousehold, Invalid, a text's length."""
-    home, by = _resident(uow) if asked.place is None else place_in_care(asked.place, uow)
+    home, by = _resident(uow) if command.place is None else place_in_care(command.place, uow)
     wanted = made(
-        asked.commitment_id,
+        command.commitment_id,
         home,
         transition(None, Step.ASK, Facts(by=by.role, kind=Kind.HELP)),
         kind=Kind.HELP,
-        about=fit_text(asked.about, "about", SHORTEST_ABOUT, LONGEST_ABOUT),
-        due_on=coming_day(asked.on, "on", now=uow.now),
+        about=fit_text(command.about, "about", SHORTEST_ABOUT, LONGEST_ABOUT),
+        due_on=coming_day(command.on, "on", now=uow.now),
         by=by,
         now=uow.now,
-        person_id=by.account_id if asked.place is None else None,
+        person_id=by.account_id if command.place is None else None,
     )
     return save(wanted, uow)
 
 
-def offer(asked: OfferTask, uow: UnitOfWork) -> CommitmentReceipt:
+def offer(command: OfferTask, uow: UnitOfWork) -> CommitmentReceipt:
     """招募. Raises: Forbidden, UnknownCommitment, NotFound, IllegalTransition, a text's length."""
-    wanted, by = commitment_in_care(asked.commitment_id, uow)
+    wanted, by = commitment_in_care(command.commitment_id, uow)
     row = row_for(wanted, Step.OFFER, by.role)
-    _check_team(asked.team_id, wanted.community, uow)
-    task = fit_text(asked.task, "task", SHORTEST_ABOUT, _LONGEST_TASK)
+    _check_team(command.team_id, wanted.community, uow)
+    task = fit_text(command.task, "task", SHORTEST_ABOUT, _LONGEST_TASK)
     return save(
-        replace(wanted, state=row.target, team_id=asked.team_id, task=task, organiser=by.account_id), uow
+        replace(wanted, state=row.target, team_id=command.team_id, task=task, organiser=by.account_id), uow
     )
 
 
-def join_task(asked: JoinTask, uow: UnitOfWork) -> CommitmentReceipt:
+def join_task(command: JoinTask, uow: UnitOfWork) -> CommitmentReceipt:
     """报名, for members. Raises: Forbidden, UnknownPerson, UnknownCommitment, IllegalTransition."""
-    home, by = _resident(uow) if asked.person_id is None else looked_after(asked.person_id, uow)
-    volunteer, task = asked.person_id or by.account_id, uow.store(Commitments).get(asked.commitment_id)
+    home, by = _resident(uow) if command.person_id is None else looked_after(command.person_id, uow)
+    volunteer, task = command.person_id or by.account_id, uow.store(Commitments).get(command.commitment_id)
     joined = {
         each.team_id for each in members_of(uow.connection, home.community) if each.person_id == volunteer
     }
@@ -142,19 +144,19 @@ def join_task(asked: JoinTask, uow: UnitOfWork) -> CommitmentReceipt:
         raise UnknownCommitment
     row_for(task, Step.JOIN, by.role)
     others = tuple(each for each in task.helpers if each != volunteer)
-    return save(replace(task, helpers=(*others, volunteer) if asked.joins else others), uow)
+    return save(replace(task, helpers=(*others, volunteer) if command.joins else others), uow)
 
 
-def record(asked: RecordHours, uow: UnitOfWork) -> CommitmentReceipt:
+def record(command: RecordHours, uow: UnitOfWork) -> CommitmentReceipt:
     """记录时长. Raises: Forbidden, UnknownCommitment, IllegalTransition, Invalid."""
-    task, by = commitment_in_care(asked.commitment_id, uow)
+    task, by = commitment_in_care(command.commitment_id, uow)
     row, done_at = row_for(task, Step.RECORD, by.role), task.ended_at or uow.now
     if by.role is not Role.CLERK and by.account_id != task.organiser:
         raise Forbidden
-    if any(each.person_id not in task.helpers for each in asked.given):
+    if any(each.person_id not in task.helpers for each in command.given):
         raise Invalid(field="given")
     day = min(task.due_on, local_day(done_at))
-    for each in asked.given:
+    for each in command.given:
         uow.store(Services).append(
             Service(
                 each.person_id,

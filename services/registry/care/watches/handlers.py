@@ -54,13 +54,13 @@ _HAS_DIED = sa.text("SELECT died_on IS NOT NULL FROM person WHERE person_id = :p
 _OF_PERSON = "WHERE person_id = %(person_id)s AND alarm_at IS NOT NULL FOR UPDATE"
 
 
-def agree(asked: AgreeWatch, uow: UnitOfWork) -> CommitmentReceipt:
+def agree(command: AgreeWatch, uow: UnitOfWork) -> CommitmentReceipt:
     """结对, instead of an earlier watch. Raises: Forbidden, UnknownPerson, Invalid, EvidenceMissing."""
-    home, by = looked_after(asked.person_id, uow)
-    if not all(residents.home_of(uow.connection, each) for each in asked.neighbours):
+    home, by = looked_after(command.person_id, uow)
+    if not all(residents.home_of(uow.connection, each) for each in command.neighbours):
         raise UnknownPerson
-    agreed = watch.agree(asked, home, kin=_kin(asked.kin_phone, uow), by=by, now=uow.now)
-    for earlier in uow.store(Commitments).lock_where(_OF_PERSON, {"person_id": asked.person_id}):
+    agreed = watch.agree(command, home, kin=_kin(command.kin_phone, uow), by=by, now=uow.now)
+    for earlier in uow.store(Commitments).lock_where(_OF_PERSON, {"person_id": command.person_id}):
         agreed = watch.take_over(agreed, earlier)
         save(
             replace(
@@ -81,10 +81,10 @@ def _kin(phone: str | None, uow: UnitOfWork) -> Collection[UUID]:
     return found
 
 
-def see_well(asked: SeeWell, uow: UnitOfWork) -> CommitmentReceipt:
+def see_well(command: SeeWell, uow: UnitOfWork) -> CommitmentReceipt:
     """报平安. Raises: UnknownCommitment, IllegalTransition."""
-    kept, by = _watch(asked.commitment_id, uow)
-    at = min(asked.done_at or uow.now, uow.now)
+    kept, by = _watch(command.commitment_id, uow)
+    at = min(command.done_at or uow.now, uow.now)
     seen = watch.see_well(kept, by=by.role, at=max(at, kept.made_at))
     if seen.state is not kept.state and (late := at - watch.terms(kept).expected_at) > timedelta():
         uow.store(Counts).append(
@@ -93,12 +93,12 @@ def see_well(asked: SeeWell, uow: UnitOfWork) -> CommitmentReceipt:
     return save(seen, uow)
 
 
-def away(asked: ReportAway, uow: UnitOfWork) -> CommitmentReceipt:
+def away(command: ReportAway, uow: UnitOfWork) -> CommitmentReceipt:
     """外出. Raises: UnknownCommitment, IllegalTransition, Invalid, ProofNeeded."""
-    kept, by = _watch(asked.commitment_id, uow)
-    at = max(min(asked.done_at or uow.now, uow.now), kept.made_at)
-    paused = watch.away(kept, until=asked.until, by=by, at=at)
-    if asked.until > watch.short_absence_until(at):
+    kept, by = _watch(command.commitment_id, uow)
+    at = max(min(command.done_at or uow.now, uow.now), kept.made_at)
+    paused = watch.away(kept, until=command.until, by=by, at=at)
+    if command.until > watch.short_absence_until(at):
         if not uow.principal.is_proven:
             raise ProofNeeded
         if watch.terms(paused).away_until != watch.terms(kept).away_until:
@@ -106,9 +106,9 @@ def away(asked: ReportAway, uow: UnitOfWork) -> CommitmentReceipt:
     return save(paused, uow)
 
 
-def leave(asked: LeaveWatch, uow: UnitOfWork) -> CommitmentReceipt:
+def leave(command: LeaveWatch, uow: UnitOfWork) -> CommitmentReceipt:
     """退出. Raises: Forbidden, UnknownCommitment, IllegalTransition, ProofNeeded."""
-    kept, by = _watch(asked.commitment_id, uow)
+    kept, by = _watch(command.commitment_id, uow)
     if not uow.principal.is_proven:
         raise ProofNeeded
     left, role = watch.leave(kept, by=by, now=uow.now), watch.role_in(kept, by.account_id)

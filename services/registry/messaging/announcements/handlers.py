@@ -34,16 +34,16 @@ def dispatcher(principal: Principal) -> UUID:
     return principal.account
 
 
-def announce(asked: Announce, uow: UnitOfWork) -> AnnouncementReceipt:
+def announce(command: Announce, uow: UnitOfWork) -> AnnouncementReceipt:
     """发通知. Raises: Forbidden, UnknownPlace, a text's length."""
     by, today = dispatcher(uow.principal), local_day(uow.now)
-    places = repository.names(uow.connection, asked.places, on=today)
-    persons = repository.residents(uow.connection, asked.places, on=today)
+    places = repository.names(uow.connection, command.places, on=today)
+    persons = repository.residents(uow.connection, command.places, on=today)
     made = Announcement(
-        announcement_id=asked.announcement_id,
+        announcement_id=command.announcement_id,
         places=places,
-        text=fit_text(asked.text, "text", SHORTEST, LONGEST),
-        danger=asked.danger,
+        text=fit_text(command.text, "text", SHORTEST, LONGEST),
+        danger=command.danger,
         persons=len(persons),
         made_by=by,
         made_at=uow.now,
@@ -53,15 +53,15 @@ def announce(asked: Announce, uow: UnitOfWork) -> AnnouncementReceipt:
     return _tell(made, persons, uow)
 
 
-def end(asked: EndAnnouncement, uow: UnitOfWork) -> AnnouncementReceipt:
+def end(command: EndAnnouncement, uow: UnitOfWork) -> AnnouncementReceipt:
     """解除. Raises: Forbidden, NotFound, IllegalTransition, a text's length."""
     dispatcher(uow.principal)
-    found = uow.store(AnnouncementStore).get(asked.announcement_id)
+    found = uow.store(AnnouncementStore).get(command.announcement_id)
     if found is None:
         raise NotFound
     if found.ended_at is not None:
         raise IllegalTransition("ended", "end")
-    ended = replace(found, ending=fit_text(asked.text, "text", SHORTEST, LONGEST), ended_at=uow.now)
+    ended = replace(found, ending=fit_text(command.text, "text", SHORTEST, LONGEST), ended_at=uow.now)
     uow.store(Overtaken).append(ended.announcement_id)
     return _tell(ended, repository.told(uow.connection, found.announcement_id), uow)
 

@@ -20,34 +20,34 @@ _TASK = ("kind", "department", "urgency", "limit")
 D = TypeVar("D", bound=Definition)
 
 
-def place(before: Place | None, asked: DefinePlace) -> Place:
+def place(before: Place | None, command: DefinePlace) -> Place:
     """Return a new or changed place. Raises: Invalid."""
-    given = _given(asked, "tier", "parent", "name_zh", "name_en", "successor")
-    if asked.point is not None:
-        given |= msgspec.structs.asdict(asked.point)
+    given = _given(command, "tier", "parent", "name_zh", "name_en", "successor")
+    if command.point is not None:
+        given |= msgspec.structs.asdict(command.point)
     if before is None:
         _require(given, "tier", "parent", "name_zh", "name_en")
-        return Place(code=asked.code, fictional=False, valid_from=asked.on, **given)
-    if asked.closed is False:
+        return Place(code=command.code, fictional=False, valid_from=command.on, **given)
+    if command.closed is False:
         given["successor"] = None
-    return msgspec.structs.replace(before, **given, **_end(asked.closed, asked.on))
+    return msgspec.structs.replace(before, **given, **_end(command.closed, command.on))
 
 
-def category(before: Category | None, asked: DefineCategory) -> Category:
+def category(before: Category | None, command: DefineCategory) -> Category:
     """Return a new or changed category. Raises: Invalid."""
-    given = _given(asked, "name_zh", "name_en", *_TASK, "small", "photos")
+    given = _given(command, "name_zh", "name_en", *_TASK, "small", "photos")
     if before is not None:
-        return msgspec.structs.replace(before, **given, **_end(asked.closed, asked.on))
-    first = len(asked.code) == _FIRST_LEVEL_DIGITS
+        return msgspec.structs.replace(before, **given, **_end(command.closed, command.on))
+    first = len(command.code) == _FIRST_LEVEL_DIGITS
     _require(given, "name_zh", "name_en", *(() if first else _TASK))
     empty = {"kind": None, "department": None, "urgency": None, "limit": None, "small": False}
-    parent = None if first else asked.code[:_FIRST_LEVEL_DIGITS]
-    return Category(code=asked.code, parent=parent, valid_from=asked.on, **(empty | given))
+    parent = None if first else command.code[:_FIRST_LEVEL_DIGITS]
+    return Category(code=command.code, parent=parent, valid_from=command.on, **(empty | given))
 
 
-def department(before: Department, asked: DefineDepartment) -> Department:
+def department(before: Department, command: DefineDepartment) -> Department:
     """Return a renamed department."""
-    return msgspec.structs.replace(before, **_given(asked, "name_zh", "name_en"))
+    return msgspec.structs.replace(before, **_given(command, "name_zh", "name_en"))
 
 
 def following(new: D, old: D | None, *, on: date) -> D:

@@ -31,78 +31,78 @@ from services.registry.places.reference.publishing import publish_versions
 from services.registry.places.reference.tables import definitions_of
 
 
-def define_place(asked: asks.DefinePlace, uow: UnitOfWork) -> ReferenceChange:
+def define_place(command: asks.DefinePlace, uow: UnitOfWork) -> ReferenceChange:
     """Add, change or close a place. Raises: Forbidden, Invalid, UnfitReference."""
-    draft = _draft(uow, asked.on)
-    return draft.change(change.place(draft.before(ReferenceKind.PLACE, asked.code), asked))
+    draft = _draft(uow, command.on)
+    return draft.change(change.place(draft.before(ReferenceKind.PLACE, command.code), command))
 
 
-def define_category(asked: asks.DefineCategory, uow: UnitOfWork) -> ReferenceChange:
+def define_category(command: asks.DefineCategory, uow: UnitOfWork) -> ReferenceChange:
     """Add, change or close a category. Raises: Forbidden, Invalid, UnfitReference."""
-    draft = _draft(uow, asked.on)
-    return draft.change(change.category(draft.before(ReferenceKind.CATEGORY, asked.code), asked))
+    draft = _draft(uow, command.on)
+    return draft.change(change.category(draft.before(ReferenceKind.CATEGORY, command.code), command))
 
 
-def define_department(asked: asks.DefineDepartment, uow: UnitOfWork) -> ReferenceChange:
+def define_department(command: asks.DefineDepartment, uow: UnitOfWork) -> ReferenceChange:
     """Rename a department. Raises: Forbidden, UnknownDepartment, UnfitReference."""
-    draft = _draft(uow, asked.on)
-    known = draft.before(ReferenceKind.DEPARTMENT, asked.code)
+    draft = _draft(uow, command.on)
+    known = draft.before(ReferenceKind.DEPARTMENT, command.code)
     if known is None:
-        raise UnknownDepartment(department=asked.code)
-    return draft.change(change.department(known, asked))
+        raise UnknownDepartment(department=command.code)
+    return draft.change(change.department(known, command))
 
 
-def set_working_hours(asked: asks.SetWorkingHours, uow: UnitOfWork) -> ReferenceChange:
+def set_working_hours(command: asks.SetWorkingHours, uow: UnitOfWork) -> ReferenceChange:
     """Change the working hours. Raises: Forbidden, Invalid."""
-    if not is_hours(asked.hours):
+    if not is_hours(command.hours):
         raise Invalid("write working hours as 08:30-12:00,14:00-18:00", field="hours")
-    return _draft(uow, asked.on).change(WorkingHours(hours=asked.hours))
+    return _draft(uow, command.on).change(WorkingHours(hours=command.hours))
 
 
-def publish(asked: asks.PublishYear, uow: UnitOfWork) -> CalendarView:
+def publish(command: asks.PublishYear, uow: UnitOfWork) -> CalendarView:
     """Publish a calendar year. Raises: Forbidden, Invalid."""
     _authorize(uow)
     try:
-        holidays, weekends = sorted(asked.holidays), sorted(asked.working_weekends)
-        year = Year(year=asked.year, holidays=tuple(holidays), working_weekends=tuple(weekends))
+        holidays, weekends = sorted(command.holidays), sorted(command.working_weekends)
+        year = Year(year=command.year, holidays=tuple(holidays), working_weekends=tuple(weekends))
     except ValueError as error:
         raise Invalid(str(error), field="holidays") from error
     publish_year(year, uow)
     return view(year, hours=district_hours(uow.connection))
 
 
-def load_year(asked: asks.LoadYear, uow: UnitOfWork) -> CalendarView:
+def load_year(command: asks.LoadYear, uow: UnitOfWork) -> CalendarView:
     """Publish the calendar year that a file contains. Raises: Forbidden, UnfitReference."""
     _authorize(uow)
     try:
-        year = year_of_file(asked.content)
+        year = year_of_file(command.content)
     except ReferenceDataError as error:
         raise UnfitReference.because(error) from error
     publish_year(year, uow)
     return view(year, hours=district_hours(uow.connection))
 
 
-def load(asked: asks.LoadReference, uow: UnitOfWork) -> ReferenceChanges:
+def load(command: asks.LoadReference, uow: UnitOfWork) -> ReferenceChanges:
     """Add and change what a file contains. Raises: Forbidden, Invalid, UnfitReference."""
-    on = asked.on or local_day(uow.now)
-    if is_geojson(asked.content):
-        return _load_outlines(asked, uow, on=on)
+    on = command.on or local_day(uow.now)
+    if is_geojson(command.content):
+        return _load_outlines(command, uow, on=on)
     draft = _draft(uow, on)
     try:
-        found = definitions_of(asked.content, on=on, known=draft.before)
+        found = definitions_of(command.content, on=on, known=draft.before)
     except ReferenceDataError as error:
         raise UnfitReference.because(error) from error
     items = tuple(draft.save(found))
     return ReferenceChanges(version=uow.store(Versions).last_number(), items=items)
 
 
-def _load_outlines(asked: asks.LoadReference, uow: UnitOfWork, *, on: date) -> ReferenceChanges:
+def _load_outlines(command: asks.LoadReference, uow: UnitOfWork, *, on: date) -> ReferenceChanges:
     _authorize(uow)
     if on != local_day(uow.now):
         raise Invalid("outlines hold from today on", field="on")
     version = uow.store(Versions).last_number()
     try:
-        items = load_outlines(asked.content, asked.coordinates, uow, version=version)
+        items = load_outlines(command.content, command.coordinates, uow, version=version)
     except ReferenceDataError as error:
         raise UnfitReference.because(error) from error
     return ReferenceChanges(version=version, items=items)
@@ -139,7 +139,7 @@ COMMANDS = (
     command(asks.DefineCategory, define_category),
     command(asks.DefineDepartment, define_department),
     command(asks.SetWorkingHours, set_working_hours),
-    command(asks.PublishYear, publish, loads=((YearStore, lambda asked: asked.year),)),
+    command(asks.PublishYear, publish, loads=((YearStore, lambda command: command.year),)),
     command(asks.LoadYear, load_year),
     command(asks.LoadReference, load),
 )

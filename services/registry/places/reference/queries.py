@@ -41,19 +41,19 @@ def list_changes(database: Database, principal: Principal, _query: ListReference
 
 def check_reference(database: Database, context: Context, query: CheckReference) -> ReferenceChanges:
     """Return what a table would change. Raises: Forbidden, Invalid, UnfitReference."""
-    asked = LoadReference(
+    command = LoadReference(
         command_id=uuid7(), on=query.on, content=query.content, coordinates=query.coordinates
     )
     # Nothing is flushed, so nothing is stored or published.
     with database.transaction(context) as uow:
-        return handlers.load(asked, uow)
+        return handlers.load(command, uow)
 
 
 def check_year(database: Database, context: Context, query: CheckYear) -> CalendarView:
     """Return the calendar year that a table contains. Raises: Forbidden, UnfitReference."""
-    asked = LoadYear(command_id=uuid7(), content=query.content)
+    command = LoadYear(command_id=uuid7(), content=query.content)
     with database.transaction(context) as uow:
-        return handlers.load_year(asked, uow)
+        return handlers.load_year(command, uow)
 
 
 def export_reference(database: Database, principal: Principal, query: ExportReference) -> ReferenceTable:

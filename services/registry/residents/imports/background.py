@@ -41,12 +41,12 @@ T = TypeVar("T")
 _STEP = 1_000
 
 
-def start(asked: StartImport, uow: UnitOfWork) -> ImportReceipt:
+def start(command: StartImport, uow: UnitOfWork) -> ImportReceipt:
     """导入. Raises: Forbidden, UnfitFile, TooManyImports."""
     kept_community(uow.principal)
-    rows = len(_read(asked.content, asked.kind).lines)
+    rows = len(_read(command.content, command.kind).lines)
     under_way = jobs.under_way(uow.connection, uow.principal.subject)
-    job = imports.begun(asked, uow.principal, rows=rows, under_way=under_way, now=uow.now)
+    job = imports.begun(command, uow.principal, rows=rows, under_way=under_way, now=uow.now)
     uow.store(Jobs).put(job.import_id, job)
     return job.receipt()
 

@@ -63,23 +63,23 @@ class Progress(msgspec.Struct, frozen=True, kw_only=True):
     handled: int = 0
 
 
-def begun(asked: StartImport, principal: Principal, *, rows: int, under_way: int, now: datetime) -> Job:
+def begun(command: StartImport, principal: Principal, *, rows: int, under_way: int, now: datetime) -> Job:
     """Return a new import. Raises: TooManyImports."""
     if under_way >= AT_A_TIME:
         raise TooManyImports(at_a_time=AT_A_TIME)
     return Job(
-        import_id=asked.import_id,
+        import_id=command.import_id,
         principal=principal,
-        kind=asked.kind,
-        correct=asked.correct,
-        skip_faulty=asked.skip_faulty,
-        dry_run=asked.dry_run,
-        language=asked.language,
+        kind=command.kind,
+        correct=command.correct,
+        skip_faulty=command.skip_faulty,
+        dry_run=command.dry_run,
+        language=command.language,
         state=ImportState.QUEUED,
         requested_at=now,
         expires_at=now + KEPT_FOR,
         rows=rows,
-        content=asked.content,
+        content=command.content,
     )
 
 

@@ -21,14 +21,14 @@ log = structlog.get_logger()
 _KEPT = (Revealable.NAME, Revealable.PHONE)
 
 
-def note_caller(asked: NoteCaller, uow: UnitOfWork) -> CallerNoted:
+def note_caller(command: NoteCaller, uow: UnitOfWork) -> CallerNoted:
     """登记来电人. Raises: Forbidden, Invalid."""
     if not uow.principal.has(Role.HOTLINE, Role.CLERK):
         raise Forbidden
     caller = noted(
-        asked.caller_id,
-        phone=asked.phone,
-        name=asked.name,
+        command.caller_id,
+        phone=command.phone,
+        name=command.name,
         by=uow.principal.subject,
         demo=person_settings().demo,
         now=uow.now,
@@ -37,17 +37,17 @@ def note_caller(asked: NoteCaller, uow: UnitOfWork) -> CallerNoted:
     return CallerNoted(caller=caller.caller_id, kept_until=caller.expires_at)
 
 
-def reveal(uow: UnitOfWork, asked: RevealPerson, reason: str) -> PersonRevealed:
+def reveal(uow: UnitOfWork, query: RevealPerson, reason: str) -> PersonRevealed:
     """Return a caller's name and phone, and put on record who was told, and why.
 
     Raises: Forbidden for others than a clerk or a dispatcher, UnknownPerson.
     """
     if not uow.principal.has(Role.CLERK, Role.DISPATCHER):
         raise Forbidden
-    caller = uow.store(Callers).get(asked.person_id)
+    caller = uow.store(Callers).get(query.person_id)
     if caller is None or caller.expires_at <= uow.now:
         raise UnknownPerson
-    fields = sorted({*asked.fields} & {*_KEPT})
+    fields = sorted({*query.fields} & {*_KEPT})
     caller_repository.note_reveal(
         uow.connection,
         caller_id=caller.caller_id,

@@ -32,20 +32,20 @@ class Correction(msgspec.Struct, frozen=True, kw_only=True):
     earlier: Earlier
 
 
-def corrected_person(person: Person, asked: CorrectPerson) -> Person:
+def corrected_person(person: Person, command: CorrectPerson) -> Person:
     """Return a person as they should have been written down."""
-    said = {name: getattr(asked, name) for name in _OF_PERSON if getattr(asked, name) is not None}
-    return msgspec.structs.replace(person, **said | dict.fromkeys(map(str, asked.remove)))
+    said = {name: getattr(command, name) for name in _OF_PERSON if getattr(command, name) is not None}
+    return msgspec.structs.replace(person, **said | dict.fromkeys(map(str, command.remove)))
 
 
 def corrected_residence(
-    latest: Residence, asked: CorrectPerson, *, died: date | None, dies: date | None
+    latest: Residence, command: CorrectPerson, *, died: date | None, dies: date | None
 ) -> Residence:
     """Return the latest residence as it should have been written down.
 
     It ends where somebody has died: on `dies`, by mistake written down as `died`.
     """
-    said = {name: getattr(asked, given) for given, name in _OF_RESIDENCE.items()}
+    said = {name: getattr(command, given) for given, name in _OF_RESIDENCE.items()}
     after = msgspec.structs.replace(latest, **{name: each for name, each in said.items() if each is not None})
     return ended_by_death(after, latest, died=died, dies=dies)
 

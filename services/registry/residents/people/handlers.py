@@ -121,13 +121,13 @@ def _check_head(uow: UnitOfWork, code: str, relation: Relation) -> None:
 
 
 COMMANDS: tuple[CommandRoute, ...] = (
-    command(RegisterPerson, register_person, loads=((PersonStore, lambda asked: asked.person_id),)),
+    command(RegisterPerson, register_person, loads=((PersonStore, lambda command: command.person_id),)),
     command(
         MovePerson,
         move_person,
         loads=(
-            (PersonStore, lambda asked: asked.person_id),
-            (ResidenceStore, lambda asked: asked.person_id),
+            (PersonStore, lambda command: command.person_id),
+            (ResidenceStore, lambda command: command.person_id),
         ),
     ),
 )
