@@ -82,7 +82,13 @@ def _publish(link: Link, total: int) -> None:
     link.channel.confirm_select()
     link.channel.events["basic_ack"].add(confirm)
     for number in range(1, total + 1):
-        link.publish(_MESSAGE, exchange=_NAME, routing_key="", delivery_mode=PERSISTENT)
+        link.publish(
+            _MESSAGE,
+            exchange=_NAME,
+            routing_key="",
+            content_type="application/json",
+            delivery_mode=PERSISTENT,
+        )
         while (number % _TOGETHER == 0 or number == total) and confirmed < number:
             link.drain(1.0)
 

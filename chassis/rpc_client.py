@@ -257,7 +257,7 @@ class RpcClient:
                 content_type="application/json",
                 delivery_mode=TRANSIENT,
                 # The broker drops what nobody took in time: it is never carried out minutes later.
-                expiration=str(max(1, int(left * 1000))),
+                expiration=max(0.001, left),
                 reply_to=_REPLY_TO,
                 correlation_id=correlation_id,
             )

@@ -10,7 +10,6 @@ from pathlib import Path
 from typing import Any, NoReturn
 
 import click
-import kombu.exceptions
 import msgspec
 import psycopg
 import sqlalchemy.exc
@@ -47,7 +46,6 @@ _AWAY = (
     ConnectionRefusedError,
     psycopg.OperationalError,
     sqlalchemy.exc.OperationalError,
-    kombu.exceptions.OperationalError,
 )
 _PASSED_ON = {"ignore_unknown_options": True}
 

@@ -13,6 +13,7 @@ from urllib.parse import unquote, urlsplit
 
 import msgspec
 
+from chassis.bus.nodes import node_urls
 from contracts import topology
 from ops.cell import REPOSITORY, Cell
 
@@ -88,7 +89,7 @@ def replace_shared(content: Entry, *, administrator: str) -> None:
 
 def write_shared(content: Entry, *, administrator: str) -> None:
     """Write that file, with the administrator that a URL names: such a broker has no other one."""
-    parts = urlsplit(administrator)
+    parts = urlsplit(node_urls(administrator)[0])
     user = {
         "name": unquote(parts.username or ""),
         "tags": ["administrator"],

@@ -7,6 +7,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 import amqp
+import kombu
 
 from chassis.bus.connection import SILENCE_S, connect, open_channel
 from chassis.bus.inbound import Inbound
@@ -28,6 +29,7 @@ class Link:
         self._frames = -1
         self._heard_at = time.monotonic()
         self.channel = open_channel(self._connection)
+        self._producer = kombu.Producer(self.channel, auto_declare=False)
 
     def consume(self, queue: str, on_message: Callable[[Inbound], None], *, no_ack: bool = False) -> str:
         """Start a consumer on an existing queue and return its tag. Never declares a queue."""
@@ -45,7 +47,7 @@ class Link:
             channel = open_channel(self._connection)
             is_there = True
             try:
-                channel.queue_declare(queue, passive=True)
+                kombu.Queue(queue, channel=channel).queue_declare(passive=True)
             except amqp.NotFound:
                 is_there = False
             except amqp.AccessRefused:
@@ -81,15 +83,27 @@ class Link:
         *,
         exchange: str,
         routing_key: str,
+        content_type: str,
+        delivery_mode: int,
         mandatory: bool = False,
         headers: Mapping[str, Any] | None = None,
         **properties: Any,
     ) -> None:
-        """Write one message. Confirms, returns or replies tell whether it arrived."""
-        message = amqp.Message(body, application_headers=dict(headers or {}), **properties)
+        """Write one message, without retries. Confirms, returns or replies show whether it arrived.
+
+        `properties` are those of `kombu.Producer.publish`; `expiration` is in seconds.
+        """
         with self._writing:
-            self.channel.basic_publish(
-                message, exchange=exchange, routing_key=routing_key, mandatory=mandatory
+            self._producer.publish(
+                body,
+                exchange=exchange,
+                routing_key=routing_key,
+                content_type=content_type,
+                delivery_mode=delivery_mode,
+                mandatory=mandatory,
+                headers=dict(headers or {}),
+                priority=None,
+                **properties,
             )
 
     def reply(self, message: Inbound, body: bytes) -> None:
@@ -130,7 +144,7 @@ class Link:
     def cancel(self, tag: str) -> None:
         """Stop taking messages, without waiting: those in transit still arrive."""
         with self._writing:
-            self.channel.ask_to_cancel(tag)
+            self.channel.request_cancel(tag)
 
     def is_cancelled(self, tag: str) -> bool:
         """Return whether the broker has confirmed that a consumer is cancelled."""

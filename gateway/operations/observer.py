@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
+from chassis.bus.nodes import node_urls
 from gateway.operations import parts
 from gateway.operations.answers import Affected, Operations, Problem, Urgency, Watched
 from gateway.operations.history import NOTHING, Growth, Since
@@ -144,7 +145,7 @@ def observer_of(settings: GatewaySettings, further: Callable[[], Sequence[Sample
         upkeep=Upkeep(settings.public_url, settings.backup_record, expected=settings.mode == "production"),
         free_bytes=lambda: shutil.disk_usage(settings.media_dir).free,
         further=further,
-        vhost=unquote(urlsplit(settings.amqp_uri).path[1:]),
+        vhost=unquote(urlsplit(node_urls(settings.amqp_uri)[0]).path[1:]),
     )
 
 

@@ -22,8 +22,7 @@ from contracts.topology import department_of_user
 from ops.errors import OperatorError
 from ops.parked.message import DEAD, REPLAYED, SKIPPED, Parked
 from ops.runtime.draining import UrlSource
-from ops.servers.broker_connection import confirming_publisher, connected
-from ops.servers.department_queues import queue_state
+from ops.servers.broker_connection import confirming_publisher, connected, queue_state
 from ops.waiting import wait_until
 
 _RECORD = "dispatch"

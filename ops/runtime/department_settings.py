@@ -6,6 +6,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from urllib.parse import urlsplit
 
+from chassis.bus.nodes import node_urls
 from chassis.data.engine import Database
 from contracts.topology import department_user
 from gateway import tokens
@@ -62,8 +63,12 @@ def write_settings(cell: Cell, servers: Servers, *, renewed: Collection[str] = (
         replace_private(settings_path(cell, code), "".join(lines))
 
 
-def _reachable(url: str, address: str | None) -> str:
-    """Return a broker URL with the address that departments use, such as `amqps://broker.example:5671`."""
+def _reachable(uri: str, address: str | None) -> str:
+    """Return a broker URL with the address that departments use, such as `amqps://broker.example:5671`.
+
+    It names a single node, since most client libraries read no list.
+    """
+    url = node_urls(uri)[0]
     if address is None:
         return url
     own, public = urlsplit(url), urlsplit(address)

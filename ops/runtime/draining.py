@@ -2,10 +2,10 @@
 
 import time
 from collections.abc import Iterator, Mapping
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import ExitStack, contextmanager
 from typing import Any, NamedTuple, Protocol
 
-import amqp
+import kombu
 import psycopg
 
 from chassis.bus.connection import BROKER_ERRORS, BusConnection, connect
@@ -15,6 +15,7 @@ from contracts.naming import EVENTS_EXCHANGE, reply_queue
 from contracts.streams import follows
 from ops.cell import SERVICES
 from ops.errors import OperatorError
+from ops.servers.broker_connection import queue_state
 
 TIMEOUT_S = 30.0
 # A command that a consumer has fetched but not started is not visible, so two checks must agree. If the
@@ -122,7 +123,7 @@ class TrafficMonitor:
 
     def _on_queues(self) -> Iterator[str]:
         for queue in self._queues:
-            held = self._channel.queue_declare(queue, passive=True).message_count
+            held = kombu.Queue(queue, channel=self._channel).queue_declare(passive=True).message_count
             if held:
                 yield f"{queue} holds {held}"
 
@@ -169,11 +170,7 @@ def _away() -> Iterator[None]:
 def _reply_queues(databases: Mapping[str, psycopg.Connection], bus: BusConnection) -> Iterator[str]:
     """Yield the reply queue of each department that has one."""
     for (code,) in _rows(databases["dispatch"], "SELECT code FROM department"):
-        # The broker closes the channel if the queue does not exist.
-        channel = bus.channel()
-        with suppress(amqp.NotFound):
-            channel.queue_declare(reply_queue(code), passive=True)
-            channel.close()
+        if queue_state(bus, reply_queue(code)) is not None:
             yield reply_queue(code)
 
 

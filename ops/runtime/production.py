@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from urllib.parse import unquote, urlsplit
 
+from chassis.bus.nodes import node_urls
 from chassis.data.engine import Database
 from ops.errors import OperatorError
 from ops.servers.servers import Servers
@@ -17,7 +18,8 @@ _WELL_KNOWN = frozenset(
 
 def check_passwords(given: Mapping[str, str]) -> None:
     """Check the servers that the environment names, by variable. Raises: OperatorError."""
-    for variable, url in given.items():
+    urls = [(variable, url) for variable, value in given.items() for url in node_urls(value)]
+    for variable, url in urls:
         parts = urlsplit(url)
         # Without a login, RabbitMQ's clients use guest.
         password = unquote(parts.password or ("guest" if variable == "AMQP_URI" else ""))

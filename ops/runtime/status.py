@@ -9,6 +9,7 @@ from urllib.parse import urlsplit
 
 import msgspec
 import psycopg
+from chassis.bus.nodes import node_urls
 
 from ops.cell import Cell
 from ops.ports import LOOPBACK, is_listening
@@ -138,8 +139,8 @@ def _ask_database(servers: Servers) -> tuple[bool, str]:
 
 
 def _ask_broker(cell: Cell, servers: Servers) -> tuple[bool, str]:
-    where = urlsplit(servers.broker.url("operator"))
-    if not is_listening(where.port or _AMQP_PORT, host=where.hostname or LOOPBACK):
+    nodes = map(urlsplit, node_urls(servers.broker.url("operator")))
+    if not any(is_listening(node.port or _AMQP_PORT, host=node.hostname or LOOPBACK) for node in nodes):
         return False, "no answer"
     return alarms(cell.ports["rabbitmq-metrics"]) if servers.rabbitmq else (True, "")
 

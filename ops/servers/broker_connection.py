@@ -2,10 +2,21 @@
 
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
+from typing import NamedTuple
+
+import amqp
+import kombu
 
 from chassis.bus.connection import BROKER_ERRORS, BusConnection, connect
 from chassis.bus.publisher import Message, Publisher
 from ops.errors import OperatorError
+
+
+class QueueState(NamedTuple):
+    """The messages that are ready on a queue, and its consumers."""
+
+    messages: int
+    consumers: int
 
 
 @contextmanager
@@ -29,6 +40,20 @@ def confirming_publisher(url: str) -> Iterator[Callable[[Message], None]]:
                 raise OperatorError("The broker did not accept the message. Try again once it is running.")
 
         yield publish
+
+
+def queue_state(connection: BusConnection, queue: str) -> QueueState | None:
+    """Return the state of a queue, or None if it does not exist."""
+    # A channel of its own, because the broker closes it if the queue does not exist.
+    channel = connection.channel()
+    try:
+        declared = kombu.Queue(queue, channel=channel).queue_declare(passive=True)
+    except amqp.NotFound:
+        state = None
+    else:
+        state = QueueState(declared.message_count, declared.consumer_count)
+    channel.close()
+    return state
 
 
 @contextmanager

@@ -1,24 +1,17 @@
 """The queues of departments, inspected and deleted by the operator."""
 
 from contextlib import ExitStack
-from typing import Any, NamedTuple
+from typing import Any
 
-import amqp
+import kombu
 
 from contracts.naming import SHARED_REPLIES_QUEUE, department_queue
-from contracts.topology import REPLIES, Binding, department_bindings, department_queues
+from contracts.topology import REPLIES, department_bindings, department_queues
 from ops.errors import OperatorError
-from ops.servers.broker_connection import connected
+from ops.servers.broker_connection import QueueState, connected, queue_state
 from ops.waiting import wait_until
 
 _CONSUMERS_GONE_S = 5.0
-
-
-class QueueState(NamedTuple):
-    """The messages that are ready on a queue, and its consumers."""
-
-    messages: int
-    consumers: int
 
 
 class DepartmentQueues:
@@ -41,14 +34,15 @@ class DepartmentQueues:
             channel = connection.channel()
             # First, so that no message arrives before the deletion: the relay keeps those without a queue.
             for each in department_bindings(code):
-                channel.queue_unbind(*_ends(each))
-                undo.callback(channel.queue_bind, *_ends(each))
+                bound = kombu.Queue(each.destination, channel=channel)
+                bound.unbind_from(kombu.Exchange(each.source), each.routing_key)
+                undo.callback(bound.bind_to, each.source, each.routing_key)
             held = sum(_messages(connection, queue.name) for queue in department_queues(code))
             if held and not drop:
                 return held
             undo.pop_all()
             for queue in department_queues(code):
-                channel.queue_delete(queue.name)
+                kombu.Queue(queue.name, channel=channel).delete()
         return 0
 
 
@@ -60,26 +54,10 @@ def retire_shared_replies(url: str) -> None:
     with connected(url) as connection:
         if (state := queue_state(connection, SHARED_REPLIES_QUEUE)) is None:
             return
-        channel = connection.channel()
-        channel.queue_unbind(SHARED_REPLIES_QUEUE, REPLIES, "#")
+        queue = kombu.Queue(SHARED_REPLIES_QUEUE, channel=connection.channel())
+        queue.unbind_from(kombu.Exchange(REPLIES), "#")
         if not state.messages and not state.consumers:
-            channel.queue_delete(SHARED_REPLIES_QUEUE)
-
-
-def queue_state(connection: Any, queue: str) -> QueueState | None:
-    """Return the state of a queue, None where there is no such queue."""
-    # The broker closes the channel if the queue does not exist.
-    channel = connection.channel()
-    try:
-        found = channel.queue_declare(queue, passive=True)
-    except amqp.NotFound:
-        return None
-    channel.close()
-    return QueueState(found.message_count, found.consumer_count)
-
-
-def _ends(binding: Binding) -> tuple[str, str, str]:
-    return binding.destination, binding.source, binding.routing_key
+            queue.delete()
 
 
 def _messages(connection: Any, queue: str) -> int:

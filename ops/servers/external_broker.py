@@ -2,41 +2,45 @@
 
 import os
 from collections.abc import Callable, Mapping, Sequence
-from urllib.parse import quote, unquote, urlsplit
+from urllib.parse import SplitResult, quote, unquote, urlsplit
 
 import requests
 
+from chassis.bus.nodes import node_urls
 from contracts import topology
 from ops import definitions
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.servers.broker_version import check_version
 
-_TIMEOUT_S = 30
+# For connecting, and for the response.
+_TIMEOUTS_S = (10, 30)
 
 
 class ExternalBroker:
     """The broker that `AMQP_URI` names, whose user has to be an administrator.
 
-    Users and permissions cannot be changed over AMQP, so the management plugin is needed: on the same host at
-    port 15672, or 15671 with TLS, unless `RABBITMQ_API` names another address. A broker can serve one cell
+    Users and permissions cannot be changed over AMQP, so the management plugin is needed: on each node's host
+    at port 15672, or 15671 with TLS, unless `RABBITMQ_API` names other addresses. A broker can serve one cell
     only, since users do not belong to a virtual host.
     """
 
     def __init__(self, cell: Cell, departments: tuple[str, ...], uri: str) -> None:
-        parts = urlsplit(uri)
         self._uri = uri
         self._cell = cell
         self._departments = departments
-        self._scheme = parts.scheme
-        self._host = parts.netloc.rpartition("@")[2]
-        self._login = (unquote(parts.username or "guest"), unquote(parts.password or "guest"))
-        scheme, port = ("https", 15671) if self._scheme == "amqps" else ("http", 15672)
-        self._api = os.environ.get("RABBITMQ_API", f"{scheme}://{parts.hostname}:{port}").rstrip("/")
+        self._nodes = [urlsplit(url) for url in node_urls(uri)]
+        first = self._nodes[0]
+        self._login = (unquote(first.username or "guest"), unquote(first.password or "guest"))
+        apis = os.environ.get("RABBITMQ_API") or ";".join(map(_default_api, self._nodes))
+        self._apis = [api.strip().rstrip("/") for api in apis.split(";") if api.strip()]
 
     def url(self, user: str) -> str:
-        """Return the URL of a broker user of the cell."""
-        return f"{self._scheme}://{user}:{self._password(user)}@{self._host}/{self._cell.name}"
+        """Return the URL of a broker user of the cell; with several nodes, one for each."""
+        login, vhost = f"{user}:{self._password(user)}", self._cell.name
+        return ";".join(
+            f"{node.scheme}://{login}@{node.netloc.rpartition('@')[2]}/{vhost}" for node in self._nodes
+        )
 
     def wait(self, check: Callable[[], None]) -> None:
         """Send the cell's definitions. Raises: OperatorError."""
@@ -77,18 +81,34 @@ class ExternalBroker:
         self, method: str, path: str, content: definitions.Entry | None = None, *, or_absent: bool = False
     ) -> requests.Response:
         try:
-            answer = requests.request(
-                method, self._api + path, json=content, auth=self._login, timeout=_TIMEOUT_S
-            )
+            answer = self._send(method, path, content)
             if not (or_absent and answer.status_code == requests.codes.not_found):
                 answer.raise_for_status()
         except requests.RequestException as error:
             raise OperatorError(
                 f"The management API of the broker in AMQP_URI has failed ({type(error).__name__} at "
-                f"{self._api}). Enable the plugins rabbitmq_management and "
+                f"{self._apis[0]}). Enable the plugins rabbitmq_management and "
                 "rabbitmq_consistent_hash_exchange, use an administrator's login, or set RABBITMQ_API."
             ) from error
         return answer
+
+    def _send(self, method: str, path: str, content: definitions.Entry | None) -> requests.Response:
+        """Send a request to the first node that responds, which later requests try first."""
+        for _ in self._apis[1:]:
+            try:
+                return self._send_to_first(method, path, content)
+            except (requests.ConnectionError, requests.Timeout):
+                self._apis.append(self._apis.pop(0))
+        return self._send_to_first(method, path, content)
+
+    def _send_to_first(self, method: str, path: str, content: definitions.Entry | None) -> requests.Response:
+        url = self._apis[0] + path
+        return requests.request(method, url, json=content, auth=self._login, timeout=_TIMEOUTS_S)
+
+
+def _default_api(node: SplitResult) -> str:
+    scheme, port = ("https", 15671) if node.scheme == "amqps" else ("http", 15672)
+    return f"{scheme}://{node.hostname}:{port}"
 
 
 def _quoted(name: str) -> str:

@@ -8,8 +8,6 @@ from collections.abc import Callable
 from hashlib import sha256
 from pathlib import Path
 
-import amqp
-
 from contracts import topology
 from ops import definitions
 from ops.cell import Cell
@@ -17,6 +15,7 @@ from ops.errors import OperatorError
 from ops.ports import LOOPBACK, is_listening
 from ops.program import CELL_VARIABLE, CONFIGURATION_VARIABLE, Program, as_user, base_environment
 from ops.servers import erlang, system_user
+from ops.servers.broker_connection import connected, queue_state
 from ops.servers.broker_version import check_version
 from ops.servers.external_broker import check_permissions
 
@@ -192,24 +191,15 @@ class RabbitNode:
     def _takes_clients(self) -> bool:
         if not is_listening(self._cell.ports["amqp"]):
             return False
-        connection = amqp.Connection(
-            f"{LOOPBACK}:{self._cell.ports['amqp']}",
-            userid="operator",
-            password=self._cell.secret("broker:operator"),
-            virtual_host=self._cell.name,
-            connect_timeout=2,
-            read_timeout=5,
-            write_timeout=5,
-        )
+        # The last queue to be declared: clients may connect before all definitions are imported.
+        last = topology.queues(self._departments)[-1].name
         try:
-            connection.connect()
-            # The last queue to be declared: clients may connect before all definitions are imported.
-            connection.channel().queue_declare(topology.queues(self._departments)[-1].name, passive=True)
-            connection.close()
-        except (OSError, amqp.AMQPError):
-            connection.collect()
+            with connected(self.url("operator")) as connection:
+                exists = queue_state(connection, last) is not None
+                connection.close()
+        except OperatorError:
             return False
-        return True
+        return exists
 
     def _configuration(self) -> str:
         return _CONFIGURATION.format(

@@ -114,7 +114,7 @@ def test_the_deadline_travels_with_the_request_which_expires_with_it(house: Any)
     context = Context.from_headers(request["headers"])
     assert context.principal == ASKED.principal
     assert context.deadline == pytest.approx(before + 2.0, abs=0.5)
-    assert 1 <= int(request["expiration"]) <= 2000
+    assert 0.001 <= request["expiration"] <= 2
 
 
 def test_a_deadline_that_the_caller_has_already_is_not_prolonged(house: Any) -> None:
@@ -124,7 +124,7 @@ def test_a_deadline_that_the_caller_has_already_is_not_prolonged(house: Any) -> 
     with pytest.raises(NoAnswer):
         there.client.query(GetThing(), context=hurried, timeout_s=5.0)
     assert time.monotonic() - started < 1.0
-    assert int(there.links[0].published[0]["expiration"]) <= 200
+    assert there.links[0].published[0]["expiration"] <= 0.2
 
 
 def test_a_deadline_that_has_passed_is_no_request_at_all(house: Any) -> None:

@@ -28,7 +28,7 @@ def test_a_broker_that_wants_the_right_to_declare_is_asked_by_consuming(
     """RabbitMQ 4.2.6 and 4.3.0; an ordinary declaration is refused here by every version."""
     declare = amqp.Channel.queue_declare
 
-    def refused(channel: amqp.Channel, queue: str, *, passive: bool) -> Any:
+    def refused(channel: amqp.Channel, queue: str, *, passive: bool, **_options: Any) -> Any:
         assert passive
         return declare(channel, queue, durable=True, auto_delete=False)
 

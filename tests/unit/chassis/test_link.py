@@ -13,7 +13,8 @@ from amqp.transport import TCPTransport
 
 from chassis.bus import connection as connection_module
 from chassis.bus import link as module
-from chassis.bus.connection import HEARTBEAT_S, SILENCE_S, _read_ahead, connect
+from chassis.bus.amqp_internals import enable_read_ahead
+from chassis.bus.connection import HEARTBEAT_S, SILENCE_S, connect
 from chassis.bus.link import Link, SilentLinkError
 from tests.unit.chassis.fake_links import Clock
 
@@ -28,7 +29,7 @@ def ends() -> Iterator[tuple[TCPTransport, socket.socket]]:
     transport = TCPTransport("localhost")
     transport.sock = near
     transport._setup_transport()
-    _read_ahead(transport, secure=False)
+    enable_read_ahead(transport, secure=False)
     yield transport, far
     near.close()
     far.close()
@@ -64,7 +65,7 @@ def test_an_encrypted_frame_that_is_not_there_yet_is_no_reason_to_spin_either() 
         raise SSLWantReadError
 
     transport: Any = SimpleNamespace(sock=SimpleNamespace(read=wanting))
-    _read_ahead(transport, secure=True)
+    enable_read_ahead(transport, secure=True)
     with pytest.raises(TimeoutError):
         transport._quick_recv(7)
 

@@ -1,4 +1,5 @@
 import json
+import socket
 import threading
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -12,6 +13,7 @@ import requests
 from contracts import topology
 from ops.cell import Cell
 from ops.errors import OperatorError
+from ops.runtime.department_settings import _reachable
 from ops.servers.broker_version import check_version
 from ops.servers.external_broker import ExternalBroker
 
@@ -229,3 +231,24 @@ def test_the_file_that_a_broker_in_a_container_starts_by_is_kept_current(
     users = {user["name"]: user["tags"] for user in json.loads(shared.read_text())["users"]}
     assert "department.GAF" in users
     assert users["admin"] == ["administrator"]
+
+
+def test_the_management_api_of_the_next_node_is_used_when_one_is_down(
+    management: Management, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with socket.socket() as not_listening:
+        not_listening.bind(("127.0.0.1", 0))
+        monkeypatch.setenv(
+            "RABBITMQ_API", f"http://127.0.0.1:{not_listening.getsockname()[1]};{management.url}"
+        )
+        ExternalBroker(Cell(tmp_path / "cell"), CODES, "amqp://admin:x@broker.test").wait(lambda: None)
+    assert [path for path, _ in management.told] == ["/api/definitions"]
+
+
+def test_processes_are_given_every_node_and_departments_the_first(tmp_path: Path) -> None:
+    cell = Cell(tmp_path / "cell")
+    broker = ExternalBroker(cell, CODES, "amqp://admin:a;b@one.test:5673/;amqps://admin:a;b@two.test;")
+    login = f"intake:{cell.secret('broker:intake')}"
+    first, second = f"amqp://{login}@one.test:5673/{cell.name}", f"amqps://{login}@two.test/{cell.name}"
+    assert broker.url("intake") == f"{first};{second}"
+    assert _reachable(broker.url("intake"), None) == first

@@ -105,6 +105,7 @@ def test_nothing_invented_runs_in_a_real_district(
         ("DATABASE_URL", "postgresql://chief:chief@db/postgres"),
         ("AMQP_URI", "amqp://broker"),
         ("AMQP_URI", "amqp://guest:guest@broker/"),
+        ("AMQP_URI", "amqp://chief:x7Qf21m2@one/;amqp://guest:guest@two/"),
     ],
 )
 def test_a_default_password_is_refused(variable: str, url: str) -> None:
