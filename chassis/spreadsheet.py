@@ -11,10 +11,10 @@ _FORMULA = ("=", "+", "-", "@", "\t", "\r")
 _CODE = re.compile(r"0\d+|\d{12,}", re.ASCII)
 
 
-def cell(value: object) -> str:
+def cell(value: object, *, plain_codes: bool = False) -> str:
     """Return a value as a spreadsheet shows it: local time, codes as text, and never a formula.
 
-    Behind a code stands a tab, which keeps it a text.
+    A tab after a code keeps it text; `plain_codes` leaves the tab out, for programs.
     """
     if value is None:
         return ""
@@ -23,6 +23,6 @@ def cell(value: object) -> str:
     if isinstance(value, datetime):
         return f"{value.astimezone(SHANGHAI):%Y-%m-%d %H:%M:%S}"
     text = str(value)
-    if _CODE.fullmatch(text):
+    if not plain_codes and _CODE.fullmatch(text):
         return f"{text}\t"
     return f"'{text}" if text.startswith(_FORMULA) else text

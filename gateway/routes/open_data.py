@@ -2,14 +2,16 @@
 
 import csv
 import io
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from datetime import datetime
 from typing import Any
 
+import marshmallow as ma
 import msgspec
 from flask import Response
 
 from chassis import spreadsheet
+from contracts.intake.commands.exports import PlainCodes
 from contracts.rpc import Query
 from gateway.app_services import ask
 from gateway.auth.access import PUBLIC
@@ -23,6 +25,18 @@ _PAGE = 100
 _MARK = "\ufeff"
 
 Row = dict[str, Any]
+
+
+class _CsvOptions(msgspec.Struct):
+    plain_codes: PlainCodes = False
+
+
+def csv_query(message: type[Query[Any]], *, without: Collection[str] = ()) -> type[ma.Schema]:
+    """Return the query string of a CSV file: the filters of its list, and `plain_codes`."""
+    options = query_of(_CsvOptions)
+    assert options is not None
+    filters = query_of(message, without=("cursor", "limit", *without)) or options
+    return filters.from_dict(dict(options().fields), name=message.__name__)
 
 
 def csv_route(
@@ -40,18 +54,20 @@ def csv_route(
     """
 
     def view(query: dict[str, Any]) -> Response:
+        plain_codes = query.pop("plain_codes")
         items: list[msgspec.Struct] = []
         cursor: str | None = ""
         while cursor is not None and len(items) < _MOST_ROWS:
             page = ask(message(cursor=cursor or None, limit=_PAGE, **query))
             items.extend(page.items)
             cursor = page.next_cursor
-        return _file(name, columns, [row(_read(each)) for each in items[:_MOST_ROWS]])
+        return _file(
+            name, columns, [row(_read(each)) for each in items[:_MOST_ROWS]], plain_codes=plain_codes
+        )
 
     view.__name__ = f"{message.method}_file"
     view.__doc__ = f"{(message.__doc__ or '').partition('.')[0]}: the newest 2,000, as CSV."
-    parameters = query_of(message, without=("cursor", "limit"))
-    routes.view("GET", path, PUBLIC, query=parameters, binary=(_CSV,))(view)
+    routes.view("GET", path, PUBLIC, query=csv_query(message), binary=(_CSV,))(view)
 
 
 def _read(item: msgspec.Struct) -> Row:
@@ -59,11 +75,13 @@ def _read(item: msgspec.Struct) -> Row:
     return found
 
 
-def _file(name: str, columns: Sequence[str], rows: Sequence[Row]) -> Response:
+def _file(name: str, columns: Sequence[str], rows: Sequence[Row], *, plain_codes: bool) -> Response:
     stream = io.StringIO()
     writer = csv.writer(stream, lineterminator="\r\n")
     writer.writerow(columns)
-    writer.writerows([spreadsheet.cell(row[column]) for column in columns] for row in rows)
+    writer.writerows(
+        [spreadsheet.cell(row[column], plain_codes=plain_codes) for column in columns] for row in rows
+    )
     response = Response(
         (_MARK + stream.getvalue()).encode(), content_type=f"{_CSV}; charset=utf-8; header=present"
     )

@@ -11,6 +11,10 @@ from contracts.intake.commands.cases import IntakeCommand
 from contracts.intake.views.exports import Encoding, ExportReceipt, ReportedSince, ReportedUntil
 from contracts.limits import Code, Search, described
 
+PlainCodes = Annotated[
+    bool, described("Leave out the tab that keeps codes such as `0202` text in a spreadsheet.")
+]
+
 
 class Language(StrEnum):
     """The language of the column names."""
@@ -41,3 +45,5 @@ class MakeExport(IntakeCommand[ExportReceipt]):
     filters: ExportFilters
     encoding: Annotated[Encoding, described("`utf-8` with a byte order mark.")] = Encoding.UTF_8
     language: Annotated[Language, described("The language of the column names.")] = Language.ZH
+    # Unset by default, so that a command of an earlier version keeps its fingerprint.
+    plain_codes: PlainCodes | UnsetType = UNSET

@@ -2,6 +2,7 @@
 
 import csv
 import io
+from functools import partial
 from typing import Any
 
 from flask import Response
@@ -23,8 +24,8 @@ from contracts.vocabulary import Role
 from gateway.app_services import ask
 from gateway.auth.access import PUBLIC, only
 from gateway.routes.common import WORDS
+from gateway.routes.open_data import csv_query
 from gateway.routing.routes import Routes
-from gateway.schemas.derived import query_of
 
 routes = Routes("round", "The grid worker's round: visits, promises and the diary.")
 
@@ -133,11 +134,12 @@ routes.command(
     "GET",
     "/diary/file",
     _CARERS,
-    query=query_of(ListEntries, without=("cursor", "limit", "case_id")),
+    query=csv_query(ListEntries, without=("case_id",)),
     binary=("text/csv",),
 )
 def diary_file(query: dict[str, Any]) -> Response:
     """The diary for a spreadsheet, without confidential entries. For over 10,000, name a later `since`."""
+    cell = partial(spreadsheet.cell, plain_codes=query.pop("plain_codes"))
     file, cursor = io.StringIO(), None
     table = csv.writer(file)
     table.writerow(_HEADING)
@@ -146,7 +148,7 @@ def diary_file(query: dict[str, Any]) -> Response:
         for each in (entry for entry in page.items if not entry.confidential):
             place = (each.household, each.address and each.address.zh)
             said = (_MET[each.met], each.heard, each.promise, each.promise_by, each.case_id)
-            table.writerow(map(spreadsheet.cell, (each.at, each.by, *place, *said)))
+            table.writerow(map(cell, (each.at, each.by, *place, *said)))
         if (cursor := page.next_cursor) is None:
             headers = {
                 "Content-Disposition": 'attachment; filename="diary.csv"',

@@ -48,6 +48,7 @@ class Export(msgspec.Struct, frozen=True, kw_only=True):
     chunks: int = 0
     sha256: str | None = None
     behind: Cursor | None = None
+    plain_codes: bool | None = None
 
     @property
     def account_id(self) -> UUID:
@@ -100,6 +101,7 @@ def begun(command: MakeExport, principal: Principal, under_way: int, *, now: dat
         filters=command.filters,
         encoding=command.encoding,
         language=command.language,
+        plain_codes=command.plain_codes is True,
         state=ExportState.QUEUED,
         requested_at=now,
         expires_at=now + KEPT_FOR,

@@ -72,7 +72,7 @@ def _write_part(database: Database) -> Export | None:
             connection, export.listing, behind=export.behind, limit=ROWS_OF_A_PART, further=table.FURTHER
         )
         head = table.head(export.language, export.encoding) if export.chunks == 0 else b""
-        content = head + table.body(lines, export.encoding)
+        content = head + table.body(lines, export.encoding, plain_codes=bool(export.plain_codes))
         more = exports.grown(
             export, rows=len(lines), size_bytes=len(content), last=_last(lines), now=cell_now(connection)
         )

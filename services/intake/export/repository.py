@@ -38,6 +38,7 @@ exports = sa.Table(
     sa.Column("sha256", sa.Text),
     sa.Column("behind_at", _TIME),
     sa.Column("behind_id", sa.UUID),
+    sa.Column("plain_codes", sa.Boolean),
 )
 
 chunks = sa.Table(

@@ -38,14 +38,17 @@ def head(language: Language, encoding: Encoding) -> bytes:
     return mark.encode(encoding) + _written([list(names)], encoding)
 
 
-def body(lines: Iterable[tuple[CaseSummary, Sequence[Any]]], encoding: Encoding) -> bytes:
+def body(
+    lines: Iterable[tuple[CaseSummary, Sequence[Any]]], encoding: Encoding, *, plain_codes: bool = False
+) -> bytes:
     """Return the rows of cases, each with the `FURTHER` values."""
-    return _written([_row(summary, further) for summary, further in lines], encoding)
+    rows = ([cell(value, plain_codes=plain_codes) for value in _row(*line)] for line in lines)
+    return _written(rows, encoding)
 
 
-def _row(summary: CaseSummary, further: Sequence[Any]) -> list[str]:
+def _row(summary: CaseSummary, further: Sequence[Any]) -> list[object]:
     values = dict(zip(FURTHER, further, strict=True))
-    return [cell(values[name] if name in values else getattr(summary, name)) for name in _COLUMNS]
+    return [values[name] if name in values else getattr(summary, name) for name in _COLUMNS]
 
 
 def _written(rows: Iterable[list[str]], encoding: Encoding) -> bytes:

@@ -40,6 +40,16 @@ def clerk(cell: Cell) -> str:
     return cell.token("clerk", community="c01")
 
 
+@pytest.mark.parametrize("body", [{}, {"plain_codes": True}])
+def test_plain_codes_is_in_the_command_only_if_it_was_sent(
+    cell: Cell, clerk: str, body: dict[str, Any]
+) -> None:
+    """A request that is repeated after an upgrade has to keep its fingerprint."""
+    cell.rpc.tell("intake", "make_export", ExportReceipt(export_id=EXPORT_ID, state=ExportState.QUEUED))
+    assert cell.post("/exports", body, token=clerk, key="k").status_code == 202
+    assert msgspec.to_builtins(cell.rpc.last().command).get("plain_codes") is body.get("plain_codes")
+
+
 def test_an_export_is_asked_for_once_a_key(cell: Cell, clerk: str) -> None:
     receipt = ExportReceipt(export_id=EXPORT_ID, state=ExportState.QUEUED)
     cell.rpc.tell("intake", "make_export", receipt)

@@ -80,6 +80,14 @@ def test_a_table_has_times_of_the_clock_on_the_wall_which_spreadsheets_read(cell
     assert row["raised_at"] == "2026-12-19 07:30:00"
 
 
+@pytest.mark.parametrize(("query", "category"), [("", "0202\t"), ("?plain_codes=true", "0202")])
+def test_a_code_ends_in_a_tab_unless_plain_codes_are_asked_for(cell: Cell, query: str, category: str) -> None:
+    work = msgspec.structs.replace(WORK, category="0202")
+    cell.rpc.tell("governance", "decided_work", WorkPage(items=(work,), next_cursor=None))
+    (row,) = csv.DictReader(io.StringIO(cell.get(f"/decided-work/csv{query}").data.decode("utf-8-sig")))
+    assert row["category"] == category
+
+
 def test_a_table_goes_through_the_pages_and_ends_somewhere(cell: Cell) -> None:
     cell.rpc.tell("governance", "decided_work", WorkPage(items=(WORK,) * 100, next_cursor="MQ"))
     lines = cell.get("/decided-work/csv").data.decode("utf-8-sig").splitlines()

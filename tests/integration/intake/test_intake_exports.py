@@ -101,6 +101,18 @@ def test_a_list_is_written_part_by_part_newest_first(intake: Intake) -> None:
     assert not handlers.write_part(intake.database)
 
 
+@pytest.mark.parametrize(("options", "code"), [({}, b",0301\t,"), ({"plain_codes": True}, b",0301,")])
+def test_a_code_ends_in_a_tab_unless_plain_codes_are_asked_for(
+    intake: Intake, options: dict[str, Any], code: bytes
+) -> None:
+    reported(intake, category="0301")
+    command = MakeExport(command_id=uuid4(), export_id=uuid4(), filters=ExportFilters(), **options)
+    intake.ask((command, DISPATCHER))
+    handlers.write_all(intake.database)
+    with intake.database.reading() as connection:
+        assert code in (repository.part(connection, command.export_id, 0) or b"")
+
+
 def test_a_file_of_no_cases_names_its_columns(intake: Intake) -> None:
     assert exported(intake, DISPATCHER, state="archived") == []
 
