@@ -471,11 +471,6 @@ CODES: dict[str, Problem] = {
     "unknown_subject": Problem(
         422, "There is no such subject; choose another", "没有这个议题类别，请重新选择"
     ),
-    "subject_needed": Problem(
-        409,
-        "This may need a hearing or a larger majority; say which subject it is about",
-        "此事项可能须先听证，或须更高的同意比例，请选明议题类别",
-    ),
     "hearing_required": Problem(
         409, "A residents' hearing has to be held before this is decided", "须先举行居民听证会，再作决定"
     ),

@@ -11,6 +11,7 @@ from contracts.governance.queries import (
     GetVote,
     ListAssemblies,
     ListHearings,
+    ListSubjects,
     ListTopics,
     ListVotes,
 )
@@ -56,12 +57,24 @@ def hearing(_words: Words, hearing_id: UUID) -> dict[str, Any]:
 
 
 @page("/assemblies/<uuid:assembly_id>", "assembly.html")
-def assembly(_words: Words, assembly_id: UUID) -> dict[str, Any]:
+def assembly(words: Words, assembly_id: UUID) -> dict[str, Any]:
     """Show an assembly with its counts."""
-    return {"found": ask(GetAssembly(assembly_id=assembly_id))}
+    found = ask(GetAssembly(assembly_id=assembly_id))
+    doubts = {each.point_id: _doubt(words, each.doubted_subjects) for each in found.agenda}
+    return {"found": found, "doubts": doubts}
 
 
 @page("/votes/<uuid:vote_id>", "vote.html")
-def vote(_words: Words, vote_id: UUID) -> dict[str, Any]:
+def vote(words: Words, vote_id: UUID) -> dict[str, Any]:
     """Show a vote with its result and the work that followed."""
-    return {"found": ask(GetVote(vote_id=vote_id))}
+    found = ask(GetVote(vote_id=vote_id))
+    return {"found": found, "doubt": _doubt(words, found.doubted_subjects)}
+
+
+def _doubt(words: Words, codes: tuple[str, ...]) -> str | None:
+    """Return the warning that a question may be about listed subjects, if it may."""
+    if not codes:
+        return None
+    subjects = (each for each in ask(ListSubjects()).items if each.code in codes)
+    names = (each.name_zh if words.is_chinese else each.name_en for each in subjects)
+    return words("doubted", subjects=" / ".join(names))

@@ -84,6 +84,7 @@ area: { zh: "面积（平方米）", en: "Area (m²)" }
 on_roll: { zh: "名册上", en: "On the roll" }
 took_part: { zh: "参加投票", en: "Took part" }
 open_mode: { zh: "记名投票：谁怎样投的，会公布。", en: "An open vote: it is published who voted how." }
+doubted: { zh: "此事项可能涉及“{subjects}”。这类事项须先听证或须更高的同意比例，本次按一般事项办理。", en: "This may be about “{subjects}”, which needs a hearing or a larger majority. It is being treated as an ordinary question." }
 secret_mode: { zh: "无记名投票：公布谁投了票，不公布投了什么。", en: "A secret vote: it is published who voted, not how." }
 decided_by: { zh: "依据", en: "Decided by" }
 rule: { zh: "规则", en: "Rule" }

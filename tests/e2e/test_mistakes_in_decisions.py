@@ -109,11 +109,13 @@ def test_somebody_who_is_missing_on_the_roll_sees_that_and_is_added(people: Neig
     made(committee, f"{vote}/voiding", {"reason": "试填, 不举行。"})
 
 
-def test_what_a_question_may_be_about_is_named_in_public(people: Neighbourhood) -> None:
+def test_what_a_question_may_be_about_is_marked_in_public(people: Neighbourhood) -> None:
     committee, asked = people.committee, {**QUESTION, "title": "库房", "text": "库房平时空着, 给谁用?"}
     vote = deciding.drafted(people, **asked)
-    answer = committee.post(f"{vote}/rule", {"rule": "CN-2026.residents"}).json()
-    assert (answer["code"], answer["fields"]["may_be"]) == ("subject_needed", "public_space")
+    made(committee, f"{vote}/rule", {"rule": "CN-2026.residents"})
+    seen = people.residents[0].get(vote).json()
+    assert (seen["topic_subject"], seen["doubted_subjects"]) == (None, ["public_space"])
+    made(committee, f"{vote}/taking-back", {})
     made(committee, f"{vote}/draft", {**asked, "topic_subject": "other"})
     made(committee, f"{vote}/rule", {"rule": "CN-2026.residents"})
     seen = people.residents[0].get(vote).json()

@@ -48,6 +48,7 @@ class PointView(msgspec.Struct, frozen=True, kw_only=True):
 
     `decided_by` names the inequality with both sides: `2y > p: 74 > 61`.
     `passed` is null until the point was voted on. `earlier` has the numbers that were corrected.
+    `doubted_subjects` need a hearing, and the question may be about them although it has had none.
     """
 
     point_id: UUID
@@ -64,6 +65,7 @@ class PointView(msgspec.Struct, frozen=True, kw_only=True):
     due_on: date | None
     earlier: tuple[EarlierHands, ...] = ()
     topic_subject: str | None = None
+    doubted_subjects: tuple[str, ...] = ()
 
 
 class AssemblyObjectionView(msgspec.Struct, frozen=True, kw_only=True):

@@ -212,7 +212,8 @@ class VoteView(VoteSummary, frozen=True, kw_only=True):
     """A vote as published. An election also has `elected`, and the `run_off` that follows from it.
 
     `roll_objections_until` is when the time for objections to the published roll ends. `doubted_subjects` are
-    the listed subjects that the question's words suggest although the committee has named another one.
+    the listed subjects that the question's words suggest although the committee has named another one, or
+    none.
     """
 
     text: str

@@ -56,7 +56,6 @@ routes.query(_ASSEMBLY, GetAssembly, PUBLIC, problems=("not_found",))
         "conflict",
         "rule_unfit",
         "notice_too_short",
-        "subject_needed",
         "hearing_required",
         "no_representatives",
     ),

@@ -84,7 +84,7 @@ routes.command(
     f"{VOTE}/rule",
     votes.BindRule,
     COMMITTEE,
-    problems=(*STEP, "not_studied", "rule_unfit", "subject_needed", "hearing_required"),
+    problems=(*STEP, "not_studied", "rule_unfit", "hearing_required"),
     example={"rule": "CN-2026.residents"},
 )
 routes.command(
@@ -130,7 +130,6 @@ routes.command(
         "please_confirm",
         "too_early",
         "rule_unfit",
-        "subject_needed",
         "hearing_required",
     ),
     example={**_TIMES, "reason": "投票日期写错。"},

@@ -35,7 +35,7 @@ from services.governance.errors import RuleUnfit
 from services.governance.rule.deciding import decide, is_valid
 from services.governance.rule.rules import rule_hash, rules_in_force
 from services.governance.topic import wording
-from services.governance.topic.errors import HearingRequired, SubjectNeeded
+from services.governance.topic.errors import HearingRequired
 from services.governance.topic.subjects import subject_of
 from services.wording import fit_text
 
@@ -229,18 +229,18 @@ def _agenda(points: tuple[Point, ...]) -> tuple[AgendaPoint, ...]:
 
 
 def refuse_unheard(point: AgendaPoint) -> None:
-    """Refuse a question that needs a hearing, or may need one, and comes from no topic.
-
-    Raises: HearingRequired, SubjectNeeded.
-    """
+    """Refuse a question that needs a hearing and comes from no topic. Raises: HearingRequired."""
     named = point.topic_subject
     about = wording.read(point.question) if named is None else wording.named(named)
     if listed := next((each.code for each in about.subjects if each.hearing), None):
         raise HearingRequired(subject=listed)
-    if may_be := [each.code for each in about.perhaps if each.hearing]:
-        raise SubjectNeeded(
-            "say on the agenda what the question is about", field="topic_subject", may_be=", ".join(may_be)
-        )
+
+
+def doubted(point: AgendaPoint) -> tuple[str, ...]:
+    """Return the subjects needing a hearing that a point without a topic may be about."""
+    if point.topic_id is not None:
+        return ()
+    return tuple(each.code for each in wording.doubted(point.question, point.topic_subject) if each.hearing)
 
 
 def _with(assembly: Assembly, changed: AgendaPoint) -> tuple[AgendaPoint, ...]:

@@ -13,13 +13,16 @@ from contracts.governance.views.assemblies import (
     PointView,
 )
 from services.governance.assembly.assembly import AgendaPoint, Assembly
+from services.governance.assembly.deciding import doubted
 from services.governance.assembly.repository import Assemblies
 from services.governance.decided_work import reads as work
 from services.governance.paging import CURSORS, Cursor, page_clause, parameters
 
 _PAGE = f"WHERE {page_clause('convened_at')}"
 _ALIKE = tuple(name for name in AssemblySummary.__struct_fields__ if name != "assembly_id")
-_OF_POINT = tuple(name for name in PointView.__struct_fields__ if name != "point_id")
+_OF_POINT = tuple(
+    name for name in PointView.__struct_fields__ if name not in {"point_id", "doubted_subjects"}
+)
 
 
 def page(connection: Connection, *, community: str | None, behind: Cursor | None, limit: int) -> AssemblyPage:
@@ -54,4 +57,5 @@ def _summary(assembly: Assembly) -> dict[str, Any]:
 
 
 def _point(point: AgendaPoint) -> PointView:
-    return PointView(point_id=point.id, **{name: getattr(point, name) for name in _OF_POINT})
+    stored = {name: getattr(point, name) for name in _OF_POINT}
+    return PointView(point_id=point.id, doubted_subjects=doubted(point), **stored)

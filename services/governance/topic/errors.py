@@ -21,12 +21,6 @@ class UnknownSubject(Refusal):
     code = "unknown_subject"
 
 
-class SubjectNeeded(Refusal):
-    """A question names no subject, and may be about a listed one; `may_be` says which."""
-
-    code = "subject_needed"
-
-
 class HearingRequired(Refusal):
     """The topic needs a hearing before it is decided."""
 

@@ -62,5 +62,17 @@ def read(text: str) -> Recognised:
     return Recognised(perhaps=_in_order({each.subject.code for each in found}))
 
 
+def doubted(text: str, code: str | None) -> tuple[Subject, ...]:
+    """Return the listed subjects that a text suggests and whose rules do not apply to it.
+
+    `code` is the subject that was named. Without one, the subjects that the text clearly names do apply.
+    """
+    if code is not None and subject_of(code).listed:
+        return ()
+    recognised = read(text)
+    suggested = recognised.perhaps if code is None else (*recognised.subjects, *recognised.perhaps)
+    return tuple(each for each in suggested if each.listed)
+
+
 def _in_order(codes: set[str]) -> tuple[Subject, ...]:
     return tuple(each for each in SUBJECTS.values() if each.code in codes)

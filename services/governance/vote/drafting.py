@@ -169,8 +169,7 @@ def newly_about(vote: Vote, command: asks.CorrectNotice, topic: Topic | None) ->
 
 
 def doubted(vote: Vote) -> tuple[str, ...]:
-    """Return the listed subjects that a question's words suggest although another one was named."""
-    if vote.topic_subject is None or subject_of(vote.topic_subject).listed:
+    """Return the listed subjects that a question may be about, although it is treated as an ordinary one."""
+    if vote.topic_subject is None and (vote.topic_id is not None or vote.subject is not Subject.QUESTION):
         return ()
-    said = wording.read(f"{vote.title}\n{vote.text}")
-    return tuple(each.code for each in (*said.subjects, *said.perhaps) if each.listed)
+    return tuple(each.code for each in wording.doubted(f"{vote.title}\n{vote.text}", vote.topic_subject))

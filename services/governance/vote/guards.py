@@ -14,7 +14,7 @@ from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import RollKind
 from services.governance.errors import AlreadyResolved, ObjectionsOpen, RuleUnfit, TooEarly
 from services.governance.roll.roll import Roll, for_whom
-from services.governance.topic.errors import HearingRequired, SubjectNeeded
+from services.governance.topic.errors import HearingRequired
 from services.governance.topic.wording import Recognised
 from services.governance.vote.errors import (
     NothingDecided,
@@ -193,15 +193,6 @@ def rule_fits(facts: Facts) -> None:
         raise RuleUnfit(f"this rule is for {rule.subject}", field="subject")
     if facts.roll_kind is None or facts.roll_kind.value not in {each.value for each in rule.electorates}:
         raise RuleUnfit(for_whom(rule), field="roll_kind")
-
-
-def subject_clear(facts: Facts) -> None:
-    """A question that may be about a listed subject names its subject. Raises: SubjectNeeded."""
-    if facts.about.perhaps:
-        may_be = ", ".join(each.code for each in facts.about.perhaps)
-        raise SubjectNeeded(
-            "say in the draft what the question is about", field="topic_subject", may_be=may_be
-        )
 
 
 def rule_strict_enough(facts: Facts) -> None:

@@ -162,7 +162,7 @@ def bind_rule(
 ) -> Moved:
     """确定规则, by what the vote is `about`; `heard` says that its topic has had a hearing.
 
-    Raises: Forbidden, IllegalTransition, NotYetStudied, RuleUnfit, SubjectNeeded,
+    Raises: Forbidden, IllegalTransition, NotYetStudied, RuleUnfit,
     HearingRequired.
     """
     row = permitted(

@@ -148,6 +148,14 @@ def test_a_listed_topic_comes_on_no_agenda_before_its_hearing(room: Room) -> Non
     assert room.convene()["code"] == "conflict"
 
 
+def test_a_point_that_may_need_a_hearing_is_accepted_and_marked(room: Room) -> None:
+    questions = ("库房平时空着, 给谁用?", "是否成立合唱团?")
+    agenda = tuple(Point(point_id=an_id(each), question=each) for each in questions)
+    assert room.convene(agenda=agenda)["state"] == "convened"
+    view = queries.assembly(room.database, GetAssembly(assembly_id=ASSEMBLY))
+    assert [each.doubted_subjects for each in view.agenda] == [("public_space",), ()]
+
+
 def test_too_few_come_and_it_is_called_again(room: Room) -> None:
     room.hear_topic()
     room.convene()

@@ -16,7 +16,7 @@ from contracts.vocabulary import RollKind
 from services.governance.errors import ObjectionsOpen, RuleUnfit, TooEarly
 from services.governance.roll.repository import Entries
 from services.governance.rule.rules import rule_of
-from services.governance.topic.errors import HearingRequired, SubjectNeeded
+from services.governance.topic.errors import HearingRequired
 from services.governance.vote.drafting import doubted
 from services.governance.vote.errors import ObjectionUpheld, PleaseConfirm
 from services.governance.vote.handlers import COMMANDS, roll_answered
@@ -136,14 +136,25 @@ def test_the_law_is_not_stepped_round_by_naming_no_topic(committee: Committee) -
     assert committee.take(asks.BindRule, rule="CN-OWNERS.major").state is State.RULE_BOUND
 
 
-def test_what_may_be_a_listed_subject_is_named_by_the_committee_in_public(committee: Committee) -> None:
-    committee.edit(title="库房", text="平时空着, 给谁用?")
-    with pytest.raises(SubjectNeeded) as refused:
-        committee.take(asks.BindRule, rule="CN-2026.residents")
-    assert refused.value.fields == {"field": "topic_subject", "may_be": "public_space"}
-    committee.edit(title="库房", text="平时空着, 给谁用?", topic_subject="other")
+@pytest.mark.parametrize("subject", [None, "other"])
+def test_what_may_be_a_listed_subject_is_accepted_and_marked(
+    committee: Committee, subject: str | None
+) -> None:
+    committee.edit(title="库房", text="平时空着, 给谁用?", topic_subject=subject)
     assert committee.take(asks.BindRule, rule="CN-2026.residents").state is State.RULE_BOUND
     assert doubted(committee.vote) == ("public_space",)
+
+
+def test_a_vote_on_free_haircuts_needs_no_subject(committee: Committee) -> None:
+    committee.edit(title="义务理发", text="是否免费为老人理发")
+    assert committee.take(asks.BindRule, rule="CN-2026.residents").state is State.RULE_BOUND
+    assert doubted(committee.vote)
+
+
+@pytest.mark.parametrize("text", ["是否成立合唱团?", "是否同意兴办一所幼儿园?"])
+def test_a_question_whose_words_are_clear_is_not_marked(committee: Committee, text: str) -> None:
+    committee.edit(title="议题", text=text)
+    assert doubted(committee.vote) == ()
 
 
 def test_a_corrected_notice_leads_round_no_hearing(committee: Committee) -> None:
