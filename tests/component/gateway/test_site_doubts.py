@@ -3,10 +3,10 @@
 import msgspec
 import pytest
 
-from contracts.commands.assemblies import AssemblyView
-from contracts.commands.topics import Subjects, SubjectView
-from contracts.commands.vote_views import VoteView
-from contracts.queries.governance import GetAssembly, GetVote, ListSubjects
+from contracts.governance.queries import GetAssembly, GetVote, ListSubjects
+from contracts.governance.views.assemblies import AssemblyView
+from contracts.governance.views.topics import Subjects, SubjectView
+from contracts.governance.views.votes import VoteView
 from tests.component.gateway.cell import Cell
 from tests.contract import goldens
 

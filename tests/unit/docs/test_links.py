@@ -7,7 +7,12 @@ import pytest
 
 REPOSITORY = Path(__file__).parents[3]
 PAGES = sorted(
-    [*REPOSITORY.glob("*.md"), *REPOSITORY.glob("docs/**/*.md"), *REPOSITORY.glob("clients/*/*.md")]
+    [
+        *REPOSITORY.glob("*.md"),
+        *REPOSITORY.glob("docs/**/*.md"),
+        *REPOSITORY.glob("clients/*/*.md"),
+        REPOSITORY / "tests" / "released" / "README.md",
+    ]
 )
 LINK = re.compile(r"\]\((?!https?:)([^)#]*)(?:#([^)]+))?\)")
 IMAGE = re.compile(r'<img src="([^"]+)"')
