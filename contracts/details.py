@@ -207,8 +207,6 @@ SENTENCES = {
     "raise a topic and hold its hearing, then name the topic in the draft": (
         "请先提出议题并举行听证，再在草案中注明该议题"
     ),
-    "say in the draft what the question is about": "请在草案中选明议题类别",
-    "say on the agenda what the question is about": "请在会议议程中选明议题类别",
     "comments end by the effective day": "征求意见须在生效日期前结束",
     "each promise is due within the term": "每个事项的期限须在协议期内",
     "give a plan, or a reorganisation in force to undo": "请填写方案，或选择一项已生效的调整来撤销",
