@@ -12,12 +12,11 @@ PATH = re.compile(rf"(?<![\w./-])(?:\./)?((?:{FOLDERS})/[\w./*-]*)")
 MODULE = re.compile(rf"-m ((?:{FOLDERS})(?:\.\w+)*)")
 PAGE = re.compile(r"\b(docs/[\w./-]+\.md)(?:#([\w-]+))?")
 LINK_TARGET = re.compile(r"\]\([^)]*\)")
-# Stands for any released version.
-PLACEHOLDER = "tests/released/VERSION"
+PLACEHOLDER = re.compile(r"\b(?:SERVICE|VERSION)\b")
 
 
 def exists(path: str) -> bool:
-    return path == PLACEHOLDER or any(REPOSITORY.glob(path.rstrip("./")))
+    return any(REPOSITORY.glob(PLACEHOLDER.sub("*", path).rstrip("./")))
 
 
 def can_be_run(module: str) -> bool:
