@@ -3,7 +3,7 @@
 import sys
 from collections.abc import Sequence
 
-from devtools import checks
+from devtools import checks, suite
 from ops.commands.common import interrupt_on_sigterm
 from ops.errors import OperatorError
 from ops.runtime.display import Display
@@ -16,7 +16,7 @@ def main(verb: str, arguments: Sequence[str]) -> int:
     try:
         if verb == "check":
             return checks.check(display)
-        return checks.test(display, arguments=arguments, everything=verb == "test-all")
+        return suite.run(display, arguments=arguments, everything=verb == "test-all")
     except OperatorError as error:
         display.error(str(error))
     except KeyboardInterrupt:

@@ -4,6 +4,7 @@ import pytest
 from rich.console import Console
 
 from devtools import checks
+from devtools.jobs import Job
 from ops.runtime.display import Display
 
 
@@ -17,8 +18,8 @@ def display() -> Display:
 def test_every_check_runs_also_after_one_has_failed(
     monkeypatch: pytest.MonkeyPatch, display: Display
 ) -> None:
-    failing = ("failing", ("sh", "-c", "echo what is wrong >&2; exit 1"))
-    every = [failing, ("passing", ("true",)), ("failing too", ("false",))]
+    failing = Job("failing", ("sh", "-c", "echo what is wrong >&2; exit 1"))
+    every = [failing, Job("passing", ("true",)), Job("failing too", ("false",))]
     monkeypatch.setattr(checks, "every_check", lambda: every)
     assert checks.check(display) == 2
     shown = display.console.file.getvalue()  # type: ignore[attr-defined]
@@ -32,8 +33,13 @@ def test_two_checks_run_at_a_time(
 ) -> None:
     pipe = tmp_path_factory.mktemp("pipe") / "pipe"
     one_waits_for_the_other = (
-        ("reads", ("timeout", "60", "sh", "-c", f"mkfifo {pipe}.made && mv {pipe}.made {pipe}; cat {pipe}")),
-        ("writes", ("timeout", "60", "sh", "-c", f"until [ -p {pipe} ]; do sleep 0.01; done; echo > {pipe}")),
+        Job(
+            "reads", ("timeout", "60", "sh", "-c", f"mkfifo {pipe}.made && mv {pipe}.made {pipe}; cat {pipe}")
+        ),
+        Job(
+            "writes",
+            ("timeout", "60", "sh", "-c", f"until [ -p {pipe} ]; do sleep 0.01; done; echo > {pipe}"),
+        ),
     )
     monkeypatch.setattr(checks, "every_check", lambda: one_waits_for_the_other)
     assert checks.check(display) == 0
@@ -46,14 +52,3 @@ def test_every_unit_test_is_in_one_of_two_halves_that_take_about_as_long() -> No
     assert sorted(found) == sorted(unit.rglob("test_*.py"))
     times = [sum(map(checks.weight, half)) for half in halves]
     assert min(times) > 0.9 * max(times)
-
-
-def test_a_failed_part_of_a_whole_run_keeps_no_other_from_running(
-    monkeypatch: pytest.MonkeyPatch, display: Display
-) -> None:
-    parts = {"first": lambda: 1, "second": lambda: 0, "third": lambda: 2}
-    monkeypatch.setattr(checks, "_install_packages", lambda _display: None)
-    monkeypatch.setattr(checks, "check", lambda _display: 0)
-    monkeypatch.setattr(checks, "_parts", lambda **_: parts)
-    assert checks.test(display, arguments=(), everything=True) == 2
-    assert "Failed: first, third" in display.console.file.getvalue()  # type: ignore[attr-defined]

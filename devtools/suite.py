@@ -1,0 +1,98 @@
+"""`./qiaotou test`: the same parts for a developer and in CI. A test that fails is never run again."""
+
+import re
+import subprocess
+import time
+from collections import Counter
+from collections.abc import Sequence
+
+from devtools import checks, jobs
+from devtools.jobs import Job, Result
+from ops.cell import REPOSITORY, TEST_FOLDER, Cell
+from ops.runtime.display import Display
+from ops.runtime.processes import STOP_STAGES
+from ops.runtime.startup import Startup, delete_data
+from ops.runtime.supervision import Supervisor
+from ops.servers import debian
+
+PYTEST = (*checks.PYTHON, "pytest", "-q", "--tb=native", "--durations=10")
+_COUNT = re.compile(r"(\d+) (passed|failed|skipped|error)")
+
+
+def part(name: str, *selection: str, marks: str, workers: int = 2, **variables: str) -> Job:
+    """Return a run of pytest. Each worker takes whole files, and starts servers of its own."""
+    spread = ("-n", str(workers), "--dist", "loadfile") if workers > 1 else ()
+    return Job(name, (*PYTEST, *spread, "-m", marks, *selection), variables)
+
+
+# Two parts run at a time, the longest first, so that tests which wait overlap with tests which compute.
+QUICK = (
+    part("contract and integration tests", "tests/contract", "tests/integration", marks="not slow"),
+    # A second worker would start a second cell, which takes longer than its share of these tests.
+    part("end-to-end tests", "tests/e2e", marks="not slow", workers=1),
+    part("component tests", "tests/component", marks="not slow", workers=1),
+)
+ALL = (
+    # By default, a file with one long test would come last.
+    part("fault and fresh tests", "--no-loadscope-reorder", "tests/fault", "tests/fresh", marks="not timed"),
+    part("end-to-end tests", "tests/e2e", marks="not timed"),
+    part("contract and integration tests", "tests/contract", "tests/integration", marks="not timed"),
+    part("unit and component tests", checks.UNIT, "tests/component", marks="", QIAOTOU_WHOLE_TEST="1"),
+)
+# These judge absolute times, so nothing runs beside them.
+TIMED = (part("timed tests", "tests/fault", "tests/fresh", marks="timed", workers=1),)
+
+
+def run(display: Display, *, arguments: Sequence[str], everything: bool) -> int:
+    """Run the checks and the tests, or only the tests that `arguments` name; return the exit code."""
+    began = time.monotonic()
+    _install_packages(display)
+    if arguments:
+        return _run_in_cell(display, arguments)
+    results = jobs.run(checks.STATIC if everything else checks.every_check(), display)
+    if all(each.passed for each in results):
+        for stage in (ALL, TIMED) if everything else (QUICK,):
+            results += jobs.run(stage, display, verbose=True)
+    display.print("\nAll parts:")
+    for result in results:
+        jobs.show(result, display)
+    failures = jobs.count_failures(results, display)
+    display.print(f"{_totals(results)} in {time.monotonic() - began:.2f}s")
+    return failures
+
+
+def _totals(results: Sequence[Result]) -> str:
+    """Add up pytest's summary lines."""
+    totals: Counter[str] = Counter()
+    for result in results:
+        summary = re.findall(r"(?m)^\d+ \w+.* in [\d.]+s.*$", result.output)
+        for number, outcome in _COUNT.findall(summary[-1] if summary else ""):
+            totals[outcome] += int(number)
+    return ", ".join(f"{number} {outcome}" for outcome, number in sorted(totals.items())) or "no tests ran"
+
+
+def _install_packages(display: Display) -> None:
+    """Install the servers and programs that the tests start. Raises: OperatorError."""
+    if debian.missing(broker=True) or debian.missing_for_tests():
+        with display.stage("Installing Debian packages for the tests"):
+            debian.install_missing(broker=True)
+            debian.install_for_tests()
+    debian.install_headless_shell()
+
+
+def _run_in_cell(display: Display, selection: Sequence[str]) -> int:
+    cell = Cell(TEST_FOLDER)
+    with cell.locked("tests"):
+        try:
+            if any("e2e" in path or path.strip("/") == "tests" for path in selection):
+                delete_data(cell)
+                Startup(Cell(TEST_FOLDER), display, mode="test").run()
+            return subprocess.run(
+                [*PYTEST, *selection],
+                check=False,
+                cwd=REPOSITORY,
+                env=jobs.environment() | {"QIAOTOU_TEST_CELL": str(cell.folder)},
+                stdin=subprocess.DEVNULL,
+            ).returncode
+        finally:
+            Supervisor(cell).shut_down(STOP_STAGES)

@@ -1,0 +1,80 @@
+"""A whole run: every part runs once, and any failure makes it fail."""
+
+import io
+import re
+
+import pytest
+from rich.console import Console
+
+from devtools import checks, jobs, suite
+from devtools.jobs import Job
+from ops.runtime.display import Display
+
+FAILS_ONCE = """
+from pathlib import Path
+
+def test_passes():
+    pass
+
+def test_fails_in_the_first_attempt_only():
+    with Path("attempts").open("a") as attempts:
+        assert attempts.write("x") < attempts.tell()
+"""
+
+
+@pytest.fixture
+def run(tmp_path, monkeypatch):
+    monkeypatch.setattr(jobs, "REPOSITORY", tmp_path)
+    monkeypatch.setattr(suite, "_install_packages", lambda _display: None)
+    monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
+
+    def whole(*parts, static=(), timed=()):
+        monkeypatch.setattr(checks, "STATIC", static)
+        monkeypatch.setattr(suite, "ALL", parts)
+        monkeypatch.setattr(suite, "TIMED", timed)
+        display = Display()
+        display.console = Console(file=io.StringIO(), width=100)
+        return suite.run(display, arguments=(), everything=True), display.console.file.getvalue()
+
+    return whole
+
+
+def test_a_test_that_would_pass_the_second_time_fails_the_run(run, tmp_path):
+    (tmp_path / "test_some.py").write_text(FAILS_ONCE)
+    code, shown = run(suite.part("some tests", "test_some.py", marks="", workers=1))
+    assert (code, (tmp_path / "attempts").read_text()) == (1, "x")
+    assert shown.splitlines()[-1].startswith("1 failed, 1 passed in ")
+
+
+def test_a_failed_part_stops_no_other_and_each_time_is_printed(run):
+    code, shown = run(Job("first", ["false"]), Job("second", ["true"]), timed=[Job("third", ["false"])])
+    assert code == 2
+    assert "Failed: first, third" in shown
+    summary = shown.partition("All parts:")[2].splitlines()
+    assert sorted(line.split()[1] for line in summary if line.endswith(" s")) == ["first", "second", "third"]
+
+
+def test_timed_tests_start_when_all_others_have_ended(run):
+    slow = Job("slow", ["sh", "-c", "sleep 0.3; touch ended"])
+    assert run(slow, timed=[Job("timed", ["test", "-e", "ended"])])[0] == 0
+
+
+def test_no_test_runs_after_a_failed_check(run, tmp_path):
+    assert run(Job("tests", ["touch", "ran"]), static=[Job("lint", ["false"])])[0] == 1
+    assert not (tmp_path / "ran").exists()
+
+
+def test_every_test_file_belongs_to_a_part_of_the_whole_run():
+    folders = {word for part in suite.ALL for word in part.command if word.startswith("tests/")}
+    files = (path.relative_to(suite.REPOSITORY) for path in suite.REPOSITORY.glob("tests/**/test_*.py"))
+    assert {"/".join(path.parts[:2]) for path in files} == folders
+
+
+def test_every_timed_test_is_in_a_folder_of_the_timed_part():
+    timed = (
+        path
+        for path in suite.REPOSITORY.glob("tests/*/**/*.py")
+        if re.search(r"mark\.timed", path.read_text("utf-8"))
+    )
+    folders = {"/".join(path.relative_to(suite.REPOSITORY).parts[:2]) for path in timed}
+    assert folders <= {word for part in suite.TIMED for word in part.command}
