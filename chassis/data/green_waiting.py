@@ -10,9 +10,10 @@ from functools import cache
 from time import monotonic
 from typing import Any
 
-from psycopg import errors
 from psycopg.abc import RV, PQGen
 from psycopg.waiting import READY_R, READY_W, WAIT_R, WAIT_RW, WAIT_W
+
+from chassis.data.psycopg_internals import WaitTimeout
 
 
 def is_green() -> bool:
@@ -22,7 +23,7 @@ def is_green() -> bool:
 
 
 def wait(gen: PQGen[RV], fileno: int, timeout_s: float) -> RV:
-    """Run one of psycopg's generators to its end. Raises: errors._WaitTimeout."""
+    """Run one of psycopg's generators to its end. Raises: WaitTimeout."""
     until = monotonic() + timeout_s
     try:
         wanted = next(gen)
@@ -30,7 +31,7 @@ def wait(gen: PQGen[RV], fileno: int, timeout_s: float) -> RV:
             wanted = gen.send(_ready(fileno, wanted, until))
             # Only now: an answer that is there in full counts, however late this process reads it.
             if monotonic() >= until:
-                raise errors._WaitTimeout  # noqa: SLF001 - it has no other name
+                raise WaitTimeout
     except StopIteration as done:
         result: RV = done.value
         return result
@@ -43,7 +44,7 @@ def _ready(fileno: int, wanted: int, until: float) -> int:
         return ready
     try:
         _wait_on_hub(fileno, wanted, max(0.0, until - monotonic()))
-    except errors._WaitTimeout:  # noqa: SLF001
+    except WaitTimeout:
         # A process that was stopped or busy for as long finds the time over before it has looked.
         if not (ready := _now(fileno, wanted)):
             raise
@@ -52,16 +53,17 @@ def _ready(fileno: int, wanted: int, until: float) -> int:
 
 
 def _wait_on_hub(fileno: int, wanted: int, seconds: float) -> None:
-    """Let other threads run until the socket is ready. Raises: errors._WaitTimeout."""
+    """Let other threads run until the socket is ready. Raises: WaitTimeout."""
     from eventlet.hubs import trampoline  # noqa: PLC0415 - only nameko's processes have it
 
     if wanted == WAIT_RW:
         # A long statement: the server may want to be heard before it reads on.
         if not any(select.select([fileno], [fileno], [], seconds)):
-            raise errors._WaitTimeout  # noqa: SLF001
+            raise WaitTimeout
     else:
-        late = errors._WaitTimeout  # noqa: SLF001
-        trampoline(fileno, read=wanted == WAIT_R, write=wanted == WAIT_W, timeout=seconds, timeout_exc=late)
+        trampoline(
+            fileno, read=wanted == WAIT_R, write=wanted == WAIT_W, timeout=seconds, timeout_exc=WaitTimeout
+        )
 
 
 def _now(fileno: int, wanted: int) -> int:

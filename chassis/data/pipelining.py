@@ -11,12 +11,13 @@ from itertools import count
 from typing import Any, NamedTuple
 
 import psycopg
-from psycopg import errors, generators
+from psycopg import errors
 from psycopg.abc import PQGen, Transformer
 from psycopg.pq import ConnStatus, ExecStatus, TransactionStatus
 from psycopg.pq.abc import PGresult
 
 from chassis.data.parameters import Bound
+from chassis.data.psycopg_internals import HookedConnection, fetch_many, send
 
 # For each connection; the server keeps a plan for each.
 MOST_PREPARED = 100
@@ -39,7 +40,7 @@ class _Sent(NamedTuple):
     is_execution: bool = False
 
 
-class PipeliningConnection(psycopg.Connection[tuple[Any, ...]]):
+class PipeliningConnection(HookedConnection):
     """One thread at a time may use it."""
 
     def __init__(self, *arguments: Any, **named: Any) -> None:
@@ -101,18 +102,16 @@ class PipeliningConnection(psycopg.Connection[tuple[Any, ...]]):
         self._run_deferred()
         return super().cursor(*arguments, **named)
 
-    def _deallocate(self, name: bytes | None) -> PQGen[None]:
-        """Notice when psycopg drops all prepared statements, as it does after a rollback."""
-        if name is None:
-            self._names.clear()
-        return super()._deallocate(name)
+    def on_deallocate_all(self) -> None:
+        """Forget the prepared statements, which the server no longer has."""
+        self._names.clear()
 
     def _run_deferred(self) -> None:
         if self._deferred:
             self.run([])
 
     def _begin(self) -> Statement:
-        return Statement(Bound(self._get_tx_start_command(), (), (), ()))
+        return Statement(Bound(self.begin_command(), (), (), ()))
 
     def _send(self, statements: Sequence[Statement]) -> list[_Sent]:
         """Put the statements into libpq's buffer."""
@@ -142,11 +141,11 @@ class PipeliningConnection(psycopg.Connection[tuple[Any, ...]]):
     def _results(self, number: int) -> PQGen[list[PGresult]]:
         """Send the buffer and return so many results. Raises: psycopg.Error if the connection has ended."""
         server = self.pgconn
-        yield from generators.send(server)
+        yield from send(server)
         results: list[PGresult] = []
         # The last one marks the end of the pipeline.
         for _ in range(number + 1):
-            found = yield from generators.fetch_many(server)
+            found = yield from fetch_many(server)
             if not found:
                 raise psycopg.OperationalError("the connection is lost")
             if found[0].status == ExecStatus.FATAL_ERROR and server.status == ConnStatus.BAD:

@@ -9,6 +9,7 @@ from psycopg.abc import RV, PQGen
 from chassis.data import green_waiting
 from chassis.data.fail_fast import Silence
 from chassis.data.pipelining import PipeliningConnection
+from chassis.data.psycopg_internals import WaitTimeout
 
 # HTTP clients wait no longer than 10 s.
 TIMEOUT_S = 8.0
@@ -34,14 +35,14 @@ class TimedConnection(PipeliningConnection):
                 answer = green_waiting.wait(gen, self.pgconn.socket, limit_s)
             else:
                 answer = super().wait(gen, interval, limit_s)
-        except errors._WaitTimeout as late:  # noqa: SLF001 - it has no other name
+        except WaitTimeout as error:
             if timeout is not None:
                 raise
             if self.silence is not None:
                 self.silence.timed_out()
             # The rest of this answer could be mistaken for the next one.
             self.pgconn.finish()
-            raise psycopg.OperationalError("the database did not answer in time") from late
+            raise psycopg.OperationalError("the database did not answer in time") from error
         if self.silence is not None:
             self.silence.answered()
         return answer

@@ -25,7 +25,11 @@ class _SteadyTimer(Timer):  # type: ignore[misc]
     timer runs once for every interval that was skipped.
     """
 
-    def _run(self) -> None:
+    def start(self) -> None:
+        """Start the thread that nameko's `stop` and `kill` end."""
+        self.gt = self.container.spawn_managed_thread(self._loop)
+
+    def _loop(self) -> None:
         shift_s = next(_numbers) * _APART_S % min(self.interval, _WITHIN_S)
         due = time.monotonic() + shift_s + (0.0 if self.eager else self.interval)
         while not self._is_stopped_within(due - time.monotonic()):
@@ -71,9 +75,9 @@ class Every(_SteadyTimer):
         self._first_only = first_only
         self._only_if = only_if
 
-    def _run(self) -> None:
+    def _loop(self) -> None:
         if self._only_if() and not (self._first_only and settings_of(self.container).process):
-            super()._run()
+            super()._loop()
 
 
 class AfterChanges(_SteadyTimer):

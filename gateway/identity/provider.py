@@ -138,21 +138,21 @@ class _Client(OAuth2Mixin, OpenIDMixin, BaseApp):  # type: ignore[misc]
         self._settings = settings
         self._monotonic = monotonic
         self._until = 0.0
+        self._metadata_url = f"{settings.issuer.rstrip('/')}/.well-known/openid-configuration"
         super().__init__(
             framework=None,
             client_id=settings.client_id,
             client_secret=settings.client_secret,
             # Without leeway, tokens that last a minute can be used too.
             client_kwargs={"scope": "openid profile", "code_challenge_method": "S256", "leeway": 0},
-            server_metadata_url=f"{settings.issuer.rstrip('/')}/.well-known/openid-configuration",
         )
         self.server_metadata: dict[str, Any] = {}
 
     def load_server_metadata(self) -> dict[str, Any]:
         """Return the metadata of the provider. Raises: RequestException, ValueError."""
         if not self.server_metadata or self._until < self._monotonic():
-            with self._get_session() as session:
-                answer = session.request("GET", self._server_metadata_url, withhold_token=True)
+            with self.client_cls(**self.client_kwargs) as session:
+                answer = session.request("GET", self._metadata_url, withhold_token=True)
             answer.raise_for_status()
             self.server_metadata = self._checked(answer.json())
             self._until = self._monotonic() + _KEPT_S

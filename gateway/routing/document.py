@@ -30,9 +30,6 @@ class _Api(Api):  # type: ignore[misc]
 
     DEFAULT_ERROR_RESPONSE_NAME = None
 
-    def _register_error_handlers(self) -> None:
-        """Do nothing: `gateway.http.errors` registers its handlers."""
-
 
 class _Source(msgspec.Struct):
     """The source of a document, and the document once it was rendered."""
@@ -43,7 +40,7 @@ class _Source(msgspec.Struct):
 
 
 def register(app: Flask, every: Iterable[Routes]) -> None:
-    """Register routes with their documentation."""
+    """Register routes with their documentation. The gateway's error handlers must be registered afterwards."""
     app.config.update(API_TITLE="Qiaotou", API_VERSION=VERSION, OPENAPI_VERSION="3.1.0")
     api = _Api(app)
     operations: dict[tuple[str, str], Operation] = {}

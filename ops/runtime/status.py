@@ -9,8 +9,8 @@ from urllib.parse import urlsplit
 
 import msgspec
 import psycopg
-from chassis.bus.nodes import node_urls
 
+from chassis.bus.nodes import node_urls
 from ops.cell import Cell
 from ops.ports import LOOPBACK, is_listening
 from ops.process_counts import GATEWAY, kind_of

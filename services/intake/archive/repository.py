@@ -59,5 +59,5 @@ def add(connection: Connection, leaves: tuple[Leaf, ...], head: Head, grown: Fro
 
 def head(connection: Connection) -> Head | None:
     """Return the newest head, or None if nothing has been archived yet."""
-    row = connection.execute(_HEAD).one_or_none()
-    return None if row is None else Head(**row._mapping)  # noqa: SLF001 - SQLAlchemy's public name for it
+    row = connection.execute(_HEAD).mappings().one_or_none()
+    return None if row is None else Head(**row)
