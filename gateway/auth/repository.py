@@ -6,21 +6,27 @@ from typing import Any
 
 import msgspec
 import sqlalchemy as sa
-from sqlalchemy.dialects.postgresql import insert
 
 from chassis.data.engine import Database
 from contracts.appointments import Appointment
 from contracts.registry.views.sessions import SessionEnd
 from gateway.auth.sessions import STAFF, EndedSession, Session
 from gateway.filters import MOST, SavedFilter
-from gateway.models import saved_filters, sessions
 
-_SESSION = [sessions.c[name] for name in Session.__struct_fields__]
-_OPEN = sa.select(*_SESSION).where(
-    sessions.c.revoked_at.is_(None), sessions.c.expires_at > sa.func.clock_timestamp()
+_COLUMNS = Session.__struct_fields__
+_JSON_COLUMNS = ("roles", "scope", "appointments")
+_ADD = sa.text(
+    f"INSERT INTO sessions ({', '.join(_COLUMNS)}) VALUES (:{', :'.join(_COLUMNS)})"  # noqa: S608 - field names
 )
-_FIND_SESSION = _OPEN.where(sessions.c.token_hash == sa.bindparam("token_hash"))
-_SESSIONS_OF = _OPEN.where(sessions.c.account_id == sa.bindparam("account_id"), sessions.c.kind == STAFF)
+_OPEN = (
+    f"SELECT {', '.join(_COLUMNS)} FROM sessions WHERE revoked_at IS NULL AND expires_at > clock_timestamp()"  # noqa: S608
+)
+_FIND_SESSION = sa.text(f"{_OPEN} AND token_hash = :token_hash")
+_SESSIONS_OF = sa.text(f"{_OPEN} AND account_id = :account_id AND kind = 'staff'")
+_RECORD_PLACE = sa.text(
+    "UPDATE sessions SET scope = :scope, display_name = :display_name, appointments = :appointments,"
+    " reorganisations = :reorganisations, revision = :revision WHERE token_hash = :token_hash"
+)
 _RECORD_USE = sa.text(
     "UPDATE sessions SET used_at = :used_at, expires_at = :expires_at"
     " WHERE token_hash = :token_hash AND revoked_at IS NULL"
@@ -41,14 +47,24 @@ _REVOKE_ALL = sa.text(
     "UPDATE sessions SET revoked_at = clock_timestamp() WHERE account_id = :account_id AND kind = :kind"
     " AND revoked_at IS NULL AND expires_at > clock_timestamp()"
 )
-_APPOINT = (
-    sa.update(sessions)
-    .where(sessions.c.account_id == sa.bindparam("whose"), sessions.c.kind == "staff")
-    .values(display_name=sa.bindparam("name"), appointments=sa.bindparam("given"))
+_APPOINT = sa.text(
+    "UPDATE sessions SET display_name = :display_name, appointments = :appointments"
+    " WHERE account_id = :account_id AND kind = 'staff'"
 )
 _LOCK_ACCOUNT = sa.text("SELECT pg_advisory_xact_lock(hashtext(:account_id))")
 _FILTER_NAMES = sa.text("SELECT name FROM saved_filters WHERE account_id = :account_id")
-_FILTER_KEY = "saved_filters_pkey"
+_FILTERS = sa.text(
+    "SELECT name, list, parameters FROM saved_filters WHERE account_id = :account_id ORDER BY name"
+)
+_FIND_FILTER = sa.text(
+    "SELECT name, list, parameters FROM saved_filters WHERE account_id = :account_id AND name = :name"
+)
+_SAVE_FILTER = sa.text(
+    "INSERT INTO saved_filters (account_id, name, list, parameters)"
+    " VALUES (:account_id, :name, :list, :parameters)"
+    " ON CONFLICT (account_id, name) DO UPDATE SET list = EXCLUDED.list, parameters = EXCLUDED.parameters"
+)
+_DELETE_FILTER = sa.text("DELETE FROM saved_filters WHERE account_id = :account_id AND name = :name")
 _REVOKE_AT = sa.text(
     "UPDATE sessions SET revoked_at = clock_timestamp(), end_reason = 'closed'"
     " WHERE scope ->> 'department' = :department AND revoked_at IS NULL"
@@ -67,9 +83,7 @@ class SqlSessions:
     def add(self, session: Session) -> None:
         """Store a session."""
         with self._database.engine.begin() as connection:
-            row = msgspec.structs.asdict(session)
-            appointments = msgspec.to_builtins(session.appointments)
-            connection.execute(sa.insert(sessions).values(**row | {"appointments": appointments}))
+            connection.execute(_ADD, _parameters(session))
 
     def find(self, token_hash: bytes) -> Session | None:
         """Return a session that is neither revoked nor expired."""
@@ -89,12 +103,8 @@ class SqlSessions:
 
     def record_place(self, session: Session) -> None:
         """Store where somebody is after a reorganisation or a change of the register."""
-        changed = sa.update(sessions).where(sessions.c.token_hash == session.token_hash)
-        names = ("scope", "display_name", "appointments", "reorganisations", "revision")
         with self._database.engine.begin() as connection:
-            connection.execute(
-                changed.values({name: msgspec.to_builtins(getattr(session, name)) for name in names})
-            )
+            connection.execute(_RECORD_PLACE, _parameters(session))
 
     def revoke(self, token_hash: bytes, reason: SessionEnd | None = None) -> None:
         """End a session."""
@@ -123,7 +133,7 @@ class SqlSessions:
 
     def appoint(self, account_id: str, *, display_name: str, appointments: Sequence[Appointment]) -> None:
         """Change the name and the appointments in the sessions of somebody."""
-        given = {"whose": account_id, "name": display_name, "given": msgspec.to_builtins(appointments)}
+        given = {"account_id": account_id, "display_name": display_name, "appointments": _json(appointments)}
         with self._database.engine.begin() as connection:
             connection.execute(_APPOINT, given)
 
@@ -138,9 +148,17 @@ class SqlSessions:
             return connection.execute(_FORGET_SESSIONS, {"kept": after}).rowcount
 
 
+def _json(value: object) -> str:
+    return msgspec.json.encode(value).decode()
+
+
+def _parameters(session: Session) -> dict[str, Any]:
+    return msgspec.structs.asdict(session) | {name: _json(getattr(session, name)) for name in _JSON_COLUMNS}
+
+
 def _session(row: sa.Row[Any]) -> Session:
     # msgspec takes plain strings as names only; SQLAlchemy's are of a class of their own.
-    found = dict(zip(Session.__struct_fields__, row, strict=True))
+    found = dict(zip(_COLUMNS, row, strict=True))
     return msgspec.convert(found | {"token_hash": bytes(found["token_hash"])}, Session)
 
 
@@ -152,35 +170,29 @@ class SqlFilters:
 
     def all(self, account_id: str) -> tuple[SavedFilter, ...]:
         """Return the filters of an account, sorted by name."""
-        return self._read(saved_filters.c.account_id == account_id)
+        return self._read(_FILTERS, {"account_id": account_id})
 
     def find(self, account_id: str, name: str) -> SavedFilter | None:
         """Return a filter."""
-        mine = saved_filters.c.account_id == account_id
-        return next(iter(self._read(mine & (saved_filters.c.name == name))), None)
+        return next(iter(self._read(_FIND_FILTER, {"account_id": account_id, "name": name})), None)
 
     def keep(self, account_id: str, kept: SavedFilter) -> bool:
         """Save a filter, or replace that of the same name. Return False if there are too many."""
-        row = {"account_id": account_id, **msgspec.structs.asdict(kept)}
-        new = {"list": kept.list, "parameters": kept.parameters}
-        keep = insert(saved_filters).values(row).on_conflict_do_update(constraint=_FILTER_KEY, set_=new)
+        row = {"account_id": account_id, **msgspec.structs.asdict(kept), "parameters": _json(kept.parameters)}
         with self._database.engine.begin() as connection:
             # The lock prevents two requests from both adding the last allowed filter.
             connection.execute(_LOCK_ACCOUNT, {"account_id": account_id})
             names = set(connection.execute(_FILTER_NAMES, {"account_id": account_id}).scalars())
             if len(names | {kept.name}) > MOST:
                 return False
-            connection.execute(keep)
+            connection.execute(_SAVE_FILTER, row)
         return True
 
     def drop(self, account_id: str, name: str) -> None:
         """Delete a filter if it exists."""
-        mine = saved_filters.c.account_id == account_id
         with self._database.engine.begin() as connection:
-            connection.execute(sa.delete(saved_filters).where(mine, saved_filters.c.name == name))
+            connection.execute(_DELETE_FILTER, {"account_id": account_id, "name": name})
 
-    def _read(self, wanted: sa.ColumnElement[bool]) -> tuple[SavedFilter, ...]:
-        names = saved_filters.c.name, saved_filters.c.list, saved_filters.c.parameters
+    def _read(self, query: sa.TextClause, parameters: dict[str, str]) -> tuple[SavedFilter, ...]:
         with self._database.reading() as connection:
-            rows = connection.execute(sa.select(*names).where(wanted).order_by(saved_filters.c.name)).all()
-        return tuple(SavedFilter(**row._mapping) for row in rows)  # noqa: SLF001 - public in SQLAlchemy
+            return tuple(SavedFilter(**row) for row in connection.execute(query, parameters).mappings())

@@ -6,29 +6,40 @@ from uuid import UUID
 
 import msgspec
 import sqlalchemy as sa
-from sqlalchemy.dialects.postgresql import insert
 
 from chassis.data.engine import Database
 from chassis.refusal import NotFound
 from gateway.media.capture import Capture
 from gateway.media.transfer import Transfer
 from gateway.media.upload import Upload
-from gateway.models import transfers, uploads
 
+
+def _insert_if_absent(table: str, *columns: str) -> sa.TextClause:
+    names, values = ", ".join(columns), ", ".join(f":{name}" for name in columns)
+    return sa.text(f"INSERT INTO {table} ({names}) VALUES ({values}) ON CONFLICT DO NOTHING")  # noqa: S608
+
+
+def _select(value: type[msgspec.Struct], rest: str) -> sa.TextClause:
+    return sa.text(f"SELECT {', '.join(value.__struct_fields__)} {rest}")
+
+
+_ADD_UPLOAD = _insert_if_absent("uploads", *Upload.__struct_fields__, *Capture.__struct_fields__, "preview")
+_UPLOADS = _select(Upload, "FROM uploads WHERE media_id = ANY(:media_ids)")
 # The capture data is restricted and has a query of its own.
-_UPLOAD = [uploads.c[name] for name in Upload.__struct_fields__]
-_CAPTURE = [uploads.c[name] for name in Capture.__struct_fields__]
-_KEEP_PREVIEW = (
-    sa.update(uploads)
-    .where(uploads.c.media_id == sa.bindparam("id"), uploads.c.preview.is_(None))
-    .values(preview=sa.bindparam("made"))
-)
+_CAPTURE = _select(Capture, "FROM uploads WHERE media_id = :media_id")
+_PREVIEWS = sa.text("SELECT media_id, preview FROM uploads WHERE media_id = ANY(:media_ids)")
+_KEEP_PREVIEW = sa.text("UPDATE uploads SET preview = :made WHERE media_id = :id AND preview IS NULL")
 _USE = sa.text("UPDATE uploads SET is_used = true WHERE media_id = ANY(:media_ids) RETURNING media_id")
 _DROP_UNUSED = sa.text(
     "DELETE FROM uploads WHERE NOT is_used AND created_at < clock_timestamp() - CAST(:older_than AS interval)"
     " RETURNING original_path, shown_path, poster_path"
 )
-_IN_TIME = transfers.c.expires_at > sa.func.clock_timestamp()
+_ADD_TRANSFER = _insert_if_absent("transfers", *Transfer.__struct_fields__)
+_TRANSFER = _select(
+    Transfer, "FROM transfers WHERE transfer_id = :transfer_id AND expires_at > clock_timestamp()"
+)
+_REFUSE = sa.text("UPDATE transfers SET refused = :code WHERE transfer_id = :transfer_id")
+_DROP_TRANSFER = sa.text("DELETE FROM transfers WHERE transfer_id = :transfer_id")
 _LOCK_TRANSFER = sa.text(
     "SELECT offset_bytes FROM transfers WHERE transfer_id = :transfer_id AND refused IS NULL"
     " AND expires_at > clock_timestamp() FOR UPDATE"
@@ -53,23 +64,21 @@ class SqlUploads:
     def add(self, upload: Upload, capture: Capture, preview: bytes) -> Upload:
         """Store an upload. Return the upload with this id, which can be an earlier one."""
         row = msgspec.structs.asdict(upload) | msgspec.structs.asdict(capture) | {"preview": preview}
-        keep = insert(uploads).values(**row).on_conflict_do_nothing()
         with self._database.engine.begin() as connection:
-            connection.execute(keep)
+            connection.execute(_ADD_UPLOAD, row)
         return self.find([upload.media_id])[upload.media_id]
 
     def find(self, media_ids: Sequence[UUID]) -> dict[UUID, Upload]:
         """Return the uploads that exist."""
-        wanted = sa.select(*_UPLOAD).where(uploads.c.media_id.in_(media_ids))
         with self._database.reading() as connection:
-            rows = connection.execute(wanted).all()
-        return {row.media_id: Upload(**row._mapping) for row in rows}  # noqa: SLF001 - public in SQLAlchemy
+            rows = connection.execute(_UPLOADS, {"media_ids": list(media_ids)}).mappings().all()
+        return {row["media_id"]: Upload(**row) for row in rows}
 
     def previews(self, media_ids: Sequence[UUID]) -> dict[UUID, bytes | None]:
         """Return the previews of the uploads that exist, None for those without one yet."""
-        wanted = sa.select(uploads.c.media_id, uploads.c.preview).where(uploads.c.media_id.in_(media_ids))
         with self._database.reading() as connection:
-            return {row.media_id: row.preview for row in connection.execute(wanted)}
+            rows = connection.execute(_PREVIEWS, {"media_ids": list(media_ids)}).all()
+        return {row.media_id: row.preview for row in rows}
 
     def keep_previews(self, made: Mapping[UUID, bytes]) -> None:
         """Store previews that were made later."""
@@ -90,10 +99,9 @@ class SqlUploads:
 
     def capture(self, media_id: UUID) -> Capture:
         """Return where and when an upload was taken, without values if that is unknown."""
-        wanted = sa.select(*_CAPTURE).where(uploads.c.media_id == media_id)
         with self._database.reading() as connection:
-            row = connection.execute(wanted).one_or_none()
-        return Capture() if row is None else Capture(**row._mapping)  # noqa: SLF001 - public in SQLAlchemy
+            row = connection.execute(_CAPTURE, {"media_id": media_id}).mappings().one_or_none()
+        return Capture() if row is None else Capture(**row)
 
 
 class SqlTransfers:
@@ -104,11 +112,10 @@ class SqlTransfers:
 
     def add(self, transfer: Transfer) -> Transfer:
         """Store a transfer. Return the transfer with this id, which can be an earlier one."""
-        keep = insert(transfers).values(**msgspec.structs.asdict(transfer)).on_conflict_do_nothing()
         with self._database.engine.begin() as connection:
             # An expired transfer with this id is replaced; its file is removed later.
             connection.execute(_DROP_ONE_EXPIRED, {"transfer_id": transfer.transfer_id})
-            connection.execute(keep)
+            connection.execute(_ADD_TRANSFER, msgspec.structs.asdict(transfer))
         found = self.find(transfer.transfer_id)
         if found is None:
             raise NotFound
@@ -116,10 +123,9 @@ class SqlTransfers:
 
     def find(self, transfer_id: UUID) -> Transfer | None:
         """Return a transfer that is not expired."""
-        wanted = sa.select(transfers).where(transfers.c.transfer_id == transfer_id, _IN_TIME)
         with self._database.reading() as connection:
-            row = connection.execute(wanted).one_or_none()
-        return None if row is None else Transfer(**row._mapping)  # noqa: SLF001 - public in SQLAlchemy
+            row = connection.execute(_TRANSFER, {"transfer_id": transfer_id}).mappings().one_or_none()
+        return None if row is None else Transfer(**row)
 
     def extend(self, transfer_id: UUID, *, at: int, length: int, write: Callable[[], None]) -> bool:
         """Write data and advance the offset under a lock; return False if the offset is not `at`.
@@ -140,14 +146,13 @@ class SqlTransfers:
 
     def refuse(self, transfer_id: UUID, code: str) -> None:
         """Record why the file is refused."""
-        refusing = sa.update(transfers).where(transfers.c.transfer_id == transfer_id).values(refused=code)
         with self._database.engine.begin() as connection:
-            connection.execute(refusing)
+            connection.execute(_REFUSE, {"transfer_id": transfer_id, "code": code})
 
     def drop(self, transfer_id: UUID) -> None:
         """Delete a transfer."""
         with self._database.engine.begin() as connection:
-            connection.execute(sa.delete(transfers).where(transfers.c.transfer_id == transfer_id))
+            connection.execute(_DROP_TRANSFER, {"transfer_id": transfer_id})
 
     def count_open(self, owner: str) -> int:
         """Return the number of incomplete transfers of an owner."""

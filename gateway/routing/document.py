@@ -40,7 +40,7 @@ class _Source(msgspec.Struct):
 
 
 def register(app: Flask, every: Iterable[Routes]) -> None:
-    """Register routes with their documentation. The gateway's error handlers must be registered afterwards."""
+    """Register routes with their documentation. Our error handlers must be registered afterwards."""
     app.config.update(API_TITLE="Qiaotou", API_VERSION=VERSION, OPENAPI_VERSION="3.1.0")
     api = _Api(app)
     operations: dict[tuple[str, str], Operation] = {}

@@ -149,7 +149,7 @@ def _inherited_names(node: ast.ClassDef, imported: dict[str, str]) -> Iterator[s
     """Yield the names that a subclass of a library's class overrides, or reads without having set them."""
     written = [ast.unparse(base).partition("[")[0].partition(".") for base in node.bases]
     bases = [imported[first] + dot + rest for first, dot, rest in written if first in imported]
-    if not bases:
+    if set(bases) <= {"typing.Generic"}:
         return
     attributes = [each for each in ast.walk(node) if isinstance(each, ast.Attribute) and _is_own(each)]
     methods = {each.name for each in node.body if isinstance(each, ast.FunctionDef)}

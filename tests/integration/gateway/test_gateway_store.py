@@ -207,7 +207,7 @@ def test_an_upload_that_does_not_say_so_counts_as_used(database: Database) -> No
     earlier = msgspec.structs.replace(an_upload(uuid4()), created_at=datetime.now(UTC) - 2 * UNUSED_KEPT)
     row = {name: value for name, value in msgspec.structs.asdict(earlier).items() if name != "is_used"}
     with database.engine.begin() as connection:
-        connection.execute(sa.insert(metadata.tables["uploads"]).values(row))
+        connection.execute(sa.insert(metadata.tables["uploads"]).values(row))  # noqa: TID251
     uploads.drop_unused(older_than=UNUSED_KEPT)
     assert uploads.find([earlier.media_id])[earlier.media_id].is_used
 
