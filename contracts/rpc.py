@@ -52,7 +52,17 @@ class Command(Request[A]):
 
 
 class Query(Request[A], omit_defaults=True):
-    """A request that changes nothing; its fields are the arguments of the RPC method.
+    """A request that reads data; its fields are the arguments of the RPC method.
 
-    Arguments that have their default value are not sent.
+    Arguments that have their default value are not sent. A handler may log access to personal data as a side
+    effect; a request that exists to change data is a `Command` or a `WritingQuery`.
+    """
+
+
+class WritingQuery(Query[A]):
+    """A request that changes data, but is sent as a query to keep it out of the command log.
+
+    The log stores the hash and the answer of every command permanently, which is not acceptable for
+    passwords, tokens, one-time codes and unmasked personal data. The routing key and the encoding are those
+    of any query. Repeats are not recognised: each one runs the handler again.
     """

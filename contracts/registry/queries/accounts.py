@@ -12,7 +12,7 @@ import msgspec
 
 from contracts.intake.views.notes import Colleagues
 from contracts.limits import Code, Cursor, PageSize, described
-from contracts.registry.queries.base import RegistryQuery
+from contracts.registry.queries.base import RegistryQuery, RegistryWritingQuery
 from contracts.registry.views.accounts import (
     AccountHistory,
     AccountView,
@@ -31,7 +31,7 @@ from contracts.registry.views.accounts import (
 from contracts.vocabulary import DeliveryChannel, Role
 
 
-class CheckPassword(RegistryQuery[AccountView]):
+class CheckPassword(RegistryWritingQuery[AccountView]):
     """The account of the person who signs in. `code` is that of their second factor, if they have one."""
 
     method: ClassVar[str] = "check_password"
@@ -100,7 +100,7 @@ class GetAccountHistory(RegistryQuery[AccountHistory]):
     account_id: UUID
 
 
-class IssueInvitation(RegistryQuery[InvitationIssued]):
+class IssueInvitation(RegistryWritingQuery[InvitationIssued]):
     """Let somebody set a new password by a link that is valid once. The present password ends at once.
 
     The link leads to the web client at `site`. It is sent to `email` if the cell has a mail server.
@@ -113,7 +113,7 @@ class IssueInvitation(RegistryQuery[InvitationIssued]):
     remove_second_factor: bool = False
 
 
-class AcceptInvitation(RegistryQuery[InvitationAccepted]):
+class AcceptInvitation(RegistryWritingQuery[InvitationAccepted]):
     """Set the password of an account by the token of its invitation: what follows `#` in the link."""
 
     method: ClassVar[str] = "accept_invitation"
@@ -121,7 +121,7 @@ class AcceptInvitation(RegistryQuery[InvitationAccepted]):
     password: str
 
 
-class OfferSecondFactor(RegistryQuery[SecondFactorOffered]):
+class OfferSecondFactor(RegistryWritingQuery[SecondFactorOffered]):
     """A new secret for an authenticator app. `code` is that of the present second factor, if there is one."""
 
     method: ClassVar[str] = "offer_second_factor"
@@ -130,7 +130,7 @@ class OfferSecondFactor(RegistryQuery[SecondFactorOffered]):
     code: str | None = None
 
 
-class AcceptSecondFactor(RegistryQuery[RecoveryCodes]):
+class AcceptSecondFactor(RegistryWritingQuery[RecoveryCodes]):
     """Let the secret that was offered last count from now on, by a code of it."""
 
     method: ClassVar[str] = "accept_second_factor"
@@ -139,7 +139,7 @@ class AcceptSecondFactor(RegistryQuery[RecoveryCodes]):
     code: str
 
 
-class SignInByProvider(RegistryQuery[AccountView]):
+class SignInByProvider(RegistryWritingQuery[AccountView]):
     """The account of somebody whom the district's identity provider has verified.
 
     `issuer` and `subject` identify the person for good. `login` counts at the first sign-in alone: it names
@@ -154,7 +154,7 @@ class SignInByProvider(RegistryQuery[AccountView]):
     code: str | None = None
 
 
-class ChangePassword(RegistryQuery[AccountView]):
+class ChangePassword(RegistryWritingQuery[AccountView]):
     """Change the caller's own password."""
 
     method: ClassVar[str] = "change_password"
@@ -185,7 +185,7 @@ class BeginLink(RegistryQuery[LinkBegun]):
     site: str
 
 
-class AcceptLink(RegistryQuery[OwnContacts]):
+class AcceptLink(RegistryWritingQuery[OwnContacts]):
     """Link the account that WeChat or WeCom names for `authorization_code`."""
 
     method: ClassVar[str] = "accept_link"
@@ -194,7 +194,7 @@ class AcceptLink(RegistryQuery[OwnContacts]):
     state: Given
 
 
-class RemoveLink(RegistryQuery[OwnContacts]):
+class RemoveLink(RegistryWritingQuery[OwnContacts]):
     """Remove what the caller has linked."""
 
     method: ClassVar[str] = "remove_link"

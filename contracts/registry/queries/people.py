@@ -7,7 +7,7 @@ from typing import Annotated, ClassVar
 from uuid import UUID
 
 from contracts.limits import Code, Cursor, PageSize, described, limited
-from contracts.registry.queries.base import RegistryQuery
+from contracts.registry.queries.base import RegistryQuery, RegistryWritingQuery
 from contracts.registry.views.people import (
     CallerFound,
     CommunityView,
@@ -71,7 +71,7 @@ class FindPersons(RegistryQuery[PersonPage]):
     id_number: Annotated[str, limited(minLength=1, maxLength=32)] | None = None
 
 
-class RevealPerson(RegistryQuery[PersonRevealed]):
+class RevealPerson(RegistryWritingQuery[PersonRevealed]):
     """Unmasked data of a person. The request and its reason are recorded.
 
     With `confidential` a dispatcher asks for the reporter of such a case; the community's staff do not see

@@ -3,7 +3,7 @@
 from typing import ClassVar
 from uuid import UUID
 
-from contracts.registry.queries.base import RegistryQuery
+from contracts.registry.queries.base import RegistryQuery, RegistryWritingQuery
 from contracts.registry.views.privacy import DataRequestList, PersonRecord
 
 
@@ -13,7 +13,7 @@ class GetOwnRecord(RegistryQuery[PersonRecord]):
     method: ClassVar[str] = "own_record"
 
 
-class HandOutRecord(RegistryQuery[PersonRecord]):
+class HandOutRecord(RegistryWritingQuery[PersonRecord]):
     """What the register knows of a person, for that person at the window. It is recorded with its reason."""
 
     method: ClassVar[str] = "hand_out_record"

@@ -6,7 +6,7 @@ Passwords and personal data are only sent by RPC, which is not persistent, and a
 from typing import ClassVar
 from uuid import UUID
 
-from contracts.registry.queries.base import RegistryQuery
+from contracts.registry.queries.base import RegistryQuery, RegistryWritingQuery
 from contracts.registry.views.accounts import AccountView
 from contracts.registry.views.people import (
     CodeRequested,
@@ -15,14 +15,14 @@ from contracts.registry.views.people import (
 from contracts.registry.views.sessions import SessionStatus, SignOuts
 
 
-class RequestCode(RegistryQuery[CodeRequested]):
+class RequestCode(RegistryWritingQuery[CodeRequested]):
     """Send a one-time code to a resident's phone."""
 
     method: ClassVar[str] = "request_code"
     phone: str
 
 
-class SignInByCode(RegistryQuery[AccountView]):
+class SignInByCode(RegistryWritingQuery[AccountView]):
     """The account of the resident who signs in by a one-time code."""
 
     method: ClassVar[str] = "sign_in_by_code"
@@ -32,7 +32,7 @@ class SignInByCode(RegistryQuery[AccountView]):
     id_number_end: str | None = None
 
 
-class ListPhoneHolders(RegistryQuery[PhoneHolders]):
+class ListPhoneHolders(RegistryWritingQuery[PhoneHolders]):
     """The residents who can sign in by a one-time code, since they share a phone."""
 
     method: ClassVar[str] = "phone_holders"
