@@ -1,1 +1,1 @@
-"""The microservice chassis: what every service needs, independent of the district."""
+"""The microservice chassis: infrastructure that every service shares, without any business rules."""

@@ -14,10 +14,10 @@ MODES = ("demo", "production", "test")
 class Settings(msgspec.Struct, frozen=True, kw_only=True):
     """The settings of one process. The two URLs and the keys contain secrets and are never printed.
 
-    This is process number `process` of `processes`, which decides its partitions. In `mode` production, demo
-    logins and a moved clock are refused. `working_hours` apply to every working day, in Asia/Shanghai.
-    `due_poll_s` is the interval between looks for what has fallen due on the cell clock; it is shorter than 5
-    s only where days pass within seconds. Only registry uses `sealing_keys`, `index_key`, the file
+    `process` is the index of this process among `processes`, and determines its partitions. In `mode`
+    production, demo logins and a moved clock are refused. `working_hours` apply to every working day, in
+    Asia/Shanghai. `due_poll_s` is the polling interval for deadlines on the cell clock; it is below 5 s only
+    where a simulation runs days in seconds. Only registry uses `sealing_keys`, `index_key`, the file
     `period_keys` (see `chassis.crypto.sealing`) and `codes_file`, to which demo and test cells write
     residents' sign-in codes.
     """
@@ -43,11 +43,11 @@ class Settings(msgspec.Struct, frozen=True, kw_only=True):
     def from_env(cls, environ: Mapping[str, str] | None = None) -> Self:
         """Read the variables `QIAOTOU_*`. Raises: ValueError if one is invalid."""
         env = os.environ if environ is None else environ
-        given = {
+        values = {
             field: env[name] for field in cls.__struct_fields__ if (name := f"QIAOTOU_{field.upper()}") in env
         }
         try:
-            settings = msgspec.convert(given, cls, strict=False)
+            settings = msgspec.convert(values, cls, strict=False)
         except msgspec.ValidationError as error:
             raise ValueError(f"QIAOTOU_*: {error}") from error
         if settings.mode not in MODES:

@@ -1,4 +1,4 @@
-"""The context of a request: who sends it, its correlation id and its deadline. Pure."""
+"""The context of a request: its caller, correlation id and deadline. Pure."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -15,14 +15,14 @@ _DEADLINE = "nameko.deadline"
 
 
 class Context(msgspec.Struct, frozen=True, kw_only=True):
-    """Who is asking, under which correlation id, and the deadline in epoch seconds."""
+    """The caller, correlation id and deadline (epoch seconds) of a request."""
 
     principal: Principal | None = None
     correlation_id: str
     deadline: float | None = None
 
     def required(self) -> Principal:
-        """Return who is asking. Raises: Forbidden if nobody is."""
+        """Return the authenticated caller. Raises: Forbidden if the request is anonymous."""
         if self.principal is None:
             raise Forbidden("nobody is asking")
         return self.principal

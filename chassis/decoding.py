@@ -1,4 +1,4 @@
-"""Prepares types for processes whose threads decode at the same time."""
+"""Initialises msgspec's type information before several threads decode at once."""
 
 from collections.abc import Iterator
 from contextlib import suppress
@@ -9,18 +9,18 @@ import msgspec
 
 @cache
 def prepare_types() -> None:
-    """Prepare every structure that is defined by now, once. To be called before there are threads.
+    """Build a decoder for every struct defined so far. Call this before starting threads.
 
-    msgspec collects what it has to know of a type when the type is first decoded. If several threads are the
-    first, the whole process can end with a segmentation fault.
+    msgspec builds its information about a type when it first decodes the type. If several threads do that at
+    the same time, the process can crash with a segmentation fault.
     """
-    for structure in set(_below(msgspec.Struct)):
+    for structure in set(_all_subclasses(msgspec.Struct)):
         # Some are never decoded as a whole, and msgspec cannot read them.
         with suppress(TypeError):
             msgspec.json.Decoder(structure)
 
 
-def _below(base: type[msgspec.Struct]) -> Iterator[type[msgspec.Struct]]:
+def _all_subclasses(base: type[msgspec.Struct]) -> Iterator[type[msgspec.Struct]]:
     for structure in base.__subclasses__():
         yield structure
-        yield from _below(structure)
+        yield from _all_subclasses(structure)

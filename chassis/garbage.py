@@ -1,13 +1,13 @@
-"""Settings of the garbage collector for a process that runs for long."""
+"""Garbage collector settings for long-running processes."""
 
 import gc
 
-# Python's 700 are reached several times in one batch of messages, whose objects are then examined repeatedly.
+# One batch of messages reaches the default of 700 several times, so its objects would be scanned repeatedly.
 _OBJECTS_BETWEEN_COLLECTIONS = 20_000
 
 
-def collect_less() -> None:
-    """Exempt what is loaded by now from collections, and collect seldom.
+def tune_garbage_collector() -> None:
+    """Freeze the objects loaded so far, and raise the collection threshold.
 
     Call it before a fork: a collection would write to the pages that the processes share.
     """

@@ -13,7 +13,7 @@ from chassis.bus.consumer import Consumer
 from chassis.data.engine import Database
 from chassis.health_server import Check
 
-_KEPT_S = 2.0
+_CACHE_S = 2.0
 # The number of waiting events; the number of parked messages and the age of the oldest in seconds; the number
 # of aggregates blocked by a parked message, and for how many seconds the first of them has been blocked.
 INBOX_STATE = (
@@ -56,7 +56,7 @@ class InboxCollector(Collector):
             yield family
 
     def _refresh(self) -> None:
-        if time.monotonic() - self._read_at > _KEPT_S:
+        if time.monotonic() - self._read_at > _CACHE_S:
             with self._database.reading() as connection:
                 self._values = tuple(connection.execute(sa.text(INBOX_STATE)).one())
             self._read_at = time.monotonic()
@@ -69,24 +69,24 @@ class HealthChecks:
         self._consumers: list[Consumer] = []
         self._databases: list[Database] = []
 
-    def watch(self, service: str, database: Database, *, is_first: bool = True) -> None:
-        """Add a database: check that it responds, and in the first process export its inbox metrics."""
+    def add_database(self, service: str, database: Database, *, is_first: bool = True) -> None:
+        """Register a database to check; the first process also exports its inbox metrics."""
         self._databases.append(database)
         if is_first:
             REGISTRY.register(InboxCollector(service, database))
 
-    def connected(self, consumer: Consumer) -> None:
-        """Add a consumer: check that it is connected."""
+    def add_consumer(self, consumer: Consumer) -> None:
+        """Register a consumer whose broker connection is checked."""
         self._consumers.append(consumer)
 
     def checks(self) -> dict[str, Check]:
         """Return the checks for `/health`."""
-        return {"database": self._database_answers, "broker": self._broker_stands}
+        return {"database": self._is_database_reachable, "broker": self._is_broker_connected}
 
-    def _broker_stands(self) -> bool:
+    def _is_broker_connected(self) -> bool:
         return bool(self._consumers) and all(each.connected.is_set() for each in self._consumers)
 
-    def _database_answers(self) -> bool:
+    def _is_database_reachable(self) -> bool:
         for each in self._databases:
             with each.reading() as connection:
                 connection.execute(sa.text("SELECT 1"))

@@ -18,7 +18,7 @@ Check = Callable[[], bool]
 # Returns a JSON document.
 Page = Callable[[], bytes]
 _JSON = "application/json"
-# The server wakes so often to see whether it should stop, but it ends with its process.
+# How often the server checks for shutdown. It can be long, because the thread ends with its process.
 _POLL_S = 5.0
 
 
@@ -26,13 +26,13 @@ class _Server(ThreadingMixIn, WSGIServer):
     daemon_threads = True
 
 
-class _Silent(WSGIRequestHandler):
+class _QuietRequestHandler(WSGIRequestHandler):
     def log_message(self, format: str, *args: Any) -> None:  # noqa: A002 - the base class names it so
         """Do not log scrapes."""
 
 
 class HealthServer:
-    """A small HTTP server in a thread of its own, by default on the loopback address. Port 0 disables it."""
+    """A small HTTP server in its own thread, by default on the loopback address. Port 0 disables it."""
 
     def __init__(
         self,
@@ -52,9 +52,9 @@ class HealthServer:
         self._server: WSGIServer | None = None
 
     def start(self) -> None:
-        """Start to listen. Raises: OSError if the port is in use."""
+        """Start listening. Raises: OSError if the port is in use."""
         if self._port:
-            self._server = make_server(self._host, self._port, self._app, _Server, _Silent)
+            self._server = make_server(self._host, self._port, self._app, _Server, _QuietRequestHandler)
             serve = partial(self._server.serve_forever, poll_interval=_POLL_S)
             threading.Thread(target=serve, name="observer", daemon=True).start()
 
@@ -66,23 +66,23 @@ class HealthServer:
     def _app(self, environ: dict[str, Any], start_response: Callable[..., Any]) -> Iterable[bytes]:
         path = environ.get("PATH_INFO", "")
         if path in self._pages:
-            return _answer(start_response, "200 OK", self._pages[path]())
+            return _json_response(start_response, "200 OK", self._pages[path]())
         if path != "/health":
             answer: Iterable[bytes] = self._metrics(environ, start_response)
             return answer
-        checks = {name: _passes(check) for name, check in self._checks.items()}
-        well = all(checks.values())
-        found = {"status": "ok" if well else "failing", "checks": checks, **self._about}
-        status = "200 OK" if well else "503 Service Unavailable"
-        return _answer(start_response, status, json.dumps(found).encode())
+        checks = {name: _run_check(check) for name, check in self._checks.items()}
+        healthy = all(checks.values())
+        report = {"status": "ok" if healthy else "failing", "checks": checks, **self._about}
+        status = "200 OK" if healthy else "503 Service Unavailable"
+        return _json_response(start_response, status, json.dumps(report).encode())
 
 
-def _answer(start_response: Callable[..., Any], status: str, body: bytes) -> Iterable[bytes]:
+def _json_response(start_response: Callable[..., Any], status: str, body: bytes) -> Iterable[bytes]:
     start_response(status, [("Content-Type", _JSON), ("Content-Length", str(len(body)))])
     return [body]
 
 
-def _passes(check: Check) -> bool:
+def _run_check(check: Check) -> bool:
     try:
         return bool(check())
     except Exception:  # noqa: BLE001 - a check that fails in any way is a failing check

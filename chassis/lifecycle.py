@@ -1,4 +1,4 @@
-"""Life cycles as tables: who may take which step in which state, and on what conditions. Pure."""
+"""Table-driven state machines: which role may take which step in which state, and when. Pure."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable
@@ -10,36 +10,36 @@ from contracts.envelope import Payload
 
 
 class Trigger(StrEnum):
-    """What causes a step."""
+    """The cause of a step: a command, an event from another service, or a timer."""
 
-    COMMAND = "command"  # somebody asks for it
+    COMMAND = "command"  # a caller requests it
     FACT = "fact"  # another service reports what has happened
     TIMER = "timer"  # time has passed
 
 
-class Facts(Protocol):
-    """What the conditions of a step are checked against; `by` is the role of whoever takes it."""
+class StepContext(Protocol):
+    """The data that the conditions of a step are checked against."""
 
     @property
     def by(self) -> str:
-        """The role of whoever takes the step, as the table names it."""
+        """The role that takes the step, as named in the table."""
 
 
 State = TypeVar("State", bound=StrEnum)
 Step = TypeVar("Step", bound=StrEnum)
 Role = TypeVar("Role", bound=StrEnum)
-F = TypeVar("F", bound=Facts)
+F = TypeVar("F", bound=StepContext)
 
 
 def always(_: object) -> bool:
-    """There is one row for this state and step."""
+    """Match any context: the default `when` of a row that has no alternatives."""
     return True
 
 
 class Row(NamedTuple, Generic[State, Step, Role, F]):
-    """One allowed step; `source` None means that the object does not exist yet.
+    """One allowed transition; `source` None means that the object does not exist yet.
 
-    `when` chooses between the rows of one state and step. `guard` and `evidence` raise a refusal where a
+    `when` chooses between the rows of one state and step. `guard` and `evidence` raise a refusal if a
     condition is not met. `limit` is the time allowed in the source state.
     """
 
@@ -56,7 +56,7 @@ class Row(NamedTuple, Generic[State, Step, Role, F]):
 
 
 class LifeCycle(Generic[State, Step, Role, F]):
-    """A table of rows, indexed. With its `name`, refusals say which steps are possible instead."""
+    """A state machine defined by a table of rows. If it has a `name`, refusals list the allowed steps."""
 
     def __init__(self, table: Iterable[Row[State, Step, Role, F]], *, name: str = "") -> None:
         self.table, self.name = tuple(table), name
@@ -65,27 +65,27 @@ class LifeCycle(Generic[State, Step, Role, F]):
             self._rows[row.source, row.kind, row.step].append(row)
 
     def roles_of(self, step: Step, state: State | None) -> frozenset[Role]:
-        """Return who may ask for a step in this state; where it is not possible, who may in any other."""
+        """Return the roles that may request a step in `state`; if it is illegal there, in any state."""
         rows = self._rows.get((state, Trigger.COMMAND, step)) or [
             row for row in self.table if (row.kind, row.step) == (Trigger.COMMAND, step)
         ]
         return frozenset[Role]().union(*(row.roles for row in rows))
 
     def commands_in(self, state: State | None) -> list[Step]:
-        """Return the steps that can be asked for in a state, in the order of the table."""
+        """Return the steps that a command can request in a state, in table order."""
         found = (step for source, kind, step in self._rows if (source, kind) == (state, Trigger.COMMAND))
         return list(found)
 
     def ways_on(self, state: State | None) -> list[Step]:
-        """Return the steps that a refusal names; in a final state, those that begin another one."""
+        """Return the steps to suggest in a refusal; in a final state, those that create a new object."""
         return self.commands_in(state) or self.commands_in(None)
 
     def refusals(self, state: State | None, step: Step, facts: F) -> list[Refusal] | None:
-        """Return every refusal of a command, not only the first; None where no row allows it to this role."""
-        row = self._row(state, Trigger.COMMAND, step, facts)
+        """Return every failed condition of a command, or None if no row allows the step to this role."""
+        row = self._find_row(state, Trigger.COMMAND, step, facts)
         if row is None or facts.by not in row.roles:
             return None
-        found = (_refusal(condition, facts) for condition in (*row.guard, *row.evidence))
+        found = (_check_condition(condition, facts) for condition in (*row.guard, *row.evidence))
         return [each for each in found if each is not None]
 
     @overload
@@ -97,11 +97,12 @@ class LifeCycle(Generic[State, Step, Role, F]):
     def transition(
         self, state: State | None, step: Step, facts: F, *, kind: Trigger = Trigger.COMMAND
     ) -> Row[State, Step, Role, F] | None:
-        """Return the row that allows a step; None where a fact or a timer no longer counts.
+        """Return the row that allows a step, or None if an event or a timer no longer applies.
 
-        Raises: IllegalTransition where no row allows a command; Forbidden; what a guard or evidence raises.
+        Raises: IllegalTransition if no row allows a command; Forbidden; any refusal from `guard` or
+        `evidence`.
         """
-        row = self._row(state, kind, step, facts)
+        row = self._find_row(state, kind, step, facts)
         if row is None:
             if kind is Trigger.COMMAND:
                 raise IllegalTransition(state, step, life_cycle=self.name, possible=self.ways_on(state))
@@ -112,13 +113,13 @@ class LifeCycle(Generic[State, Step, Role, F]):
             condition(facts)
         return row
 
-    def _row(
+    def _find_row(
         self, state: State | None, kind: Trigger, step: Step, facts: F
     ) -> Row[State, Step, Role, F] | None:
         return next((row for row in self._rows.get((state, kind, step), ()) if row.when(facts)), None)
 
 
-def _refusal(condition: Callable[[F], None], facts: F) -> Refusal | None:
+def _check_condition(condition: Callable[[F], None], facts: F) -> Refusal | None:
     try:
         condition(facts)
     except Refusal as refusal:

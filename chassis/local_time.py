@@ -7,10 +7,10 @@ SHANGHAI = timezone(timedelta(hours=8), "Asia/Shanghai")
 
 
 def local_day(at: datetime) -> date:
-    """Return the day that a moment falls on in Asia/Shanghai."""
+    """Return the date of a timestamp in Asia/Shanghai."""
     return at.astimezone(SHANGHAI).date()
 
 
 def first_moment(day: date) -> datetime:
-    """Return when a day begins in Asia/Shanghai."""
+    """Return the midnight at which a day begins in Asia/Shanghai."""
     return datetime.combine(day, time(), SHANGHAI)

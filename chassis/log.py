@@ -1,4 +1,4 @@
-"""Structured logging: one JSON object per line on standard output, with facts and ids only."""
+"""Structured logging: one JSON object per line on standard output, without personal data."""
 
 import logging
 import sys
@@ -9,12 +9,12 @@ import structlog
 from structlog.typing import EventDict, Processor
 
 
-def _frames_alone(_logger: Any, _method: str, record: EventDict) -> EventDict:
+def _redact_exception(_logger: Any, _method: str, record: EventDict) -> EventDict:
     """Replace an exception by its type and stack frames, because its message may quote personal text."""
-    given = record.pop("exc_info", None)
-    if given is True:
-        given = sys.exc_info()
-    error = given[1] if isinstance(given, tuple) else given
+    exc_info = record.pop("exc_info", None)
+    if exc_info is True:
+        exc_info = sys.exc_info()
+    error = exc_info[1] if isinstance(exc_info, tuple) else exc_info
     if isinstance(error, BaseException):
         record["exception"] = type(error).__name__
         frames = traceback.extract_tb(error.__traceback__)
@@ -22,13 +22,11 @@ def _frames_alone(_logger: Any, _method: str, record: EventDict) -> EventDict:
     return record
 
 
-def _types_alone(record: logging.LogRecord) -> bool:
+def _redact_exception_args(record: logging.LogRecord) -> bool:
     """Replace exceptions in the arguments of a library's log message by their types."""
     if isinstance(record.args, tuple):
-        given = record.args
-        record.args = tuple(
-            type(each).__name__ if isinstance(each, BaseException) else each for each in given
-        )
+        args = record.args
+        record.args = tuple(type(each).__name__ if isinstance(each, BaseException) else each for each in args)
     return True
 
 
@@ -43,13 +41,13 @@ def configure(level: str, *, service: str) -> None:
         foreign_pre_chain=shared,
         processors=[
             structlog.stdlib.ProcessorFormatter.remove_processors_meta,
-            _frames_alone,
+            _redact_exception,
             structlog.processors.JSONRenderer(ensure_ascii=False),
         ],
     )
     handler = logging.StreamHandler(sys.stdout)
     handler.setFormatter(formatter)
-    handler.addFilter(_types_alone)
+    handler.addFilter(_redact_exception_args)
     root = logging.getLogger()
     root.handlers[:] = [handler]
     root.setLevel(level)

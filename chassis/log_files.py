@@ -1,4 +1,4 @@
-"""Compresses logs that are full, and deletes old ones."""
+"""Compresses rotated log files, and deletes old ones."""
 
 import gzip
 import os
@@ -13,16 +13,16 @@ import structlog
 
 log = structlog.get_logger()
 
-# Before the process manager needs the names again, which it counts up to three.
+# Often enough that the process manager, which keeps three rotated files, does not overwrite one.
 EVERY_S = 60.0
 # The law on network security asks for six months.
-KEPT = timedelta(days=183)
-# What the process manager has set aside, e.g. `intake.log.1`; and its name while it is compressed.
-_FULL, _ASIDE, _COMPRESSED, _UNFINISHED = "*.log.[0-9]*", "*-*Z.log", "*-*Z.log.gz", ".partial"
+RETENTION = timedelta(days=183)
+# A file that the process manager has rotated, e.g. `intake.log.1`, and its names during compression.
+_ROTATED, _RENAMED, _COMPRESSED, _UNFINISHED = "*.log.[0-9]*", "*-*Z.log", "*-*Z.log.gz", ".partial"
 
 
-class LogKeeper(threading.Thread):
-    """Looks after the logs of a folder until told to stop."""
+class LogArchiver(threading.Thread):
+    """A thread that compresses and deletes the log files of a folder until `stopping` is set."""
 
     def __init__(self, folder: Path, stopping: threading.Event) -> None:
         super().__init__(name="logs", daemon=True)
@@ -30,7 +30,7 @@ class LogKeeper(threading.Thread):
         self._stopping = stopping
 
     def run(self) -> None:
-        """Compress and delete at intervals."""
+        """Periodically compress rotated logs and delete expired ones."""
         while not self._stopping.wait(EVERY_S):
             try:
                 compress(self._folder)
@@ -40,25 +40,25 @@ class LogKeeper(threading.Thread):
 
 
 def compress(folder: Path) -> None:
-    """Compress the full logs of a folder, each under the time of its last line. Raises: OSError."""
-    for full in sorted(folder.glob(_FULL)):
+    """Compress the rotated logs of a folder, naming each after the time of its last line. Raises: OSError."""
+    for rotated in sorted(folder.glob(_ROTATED)):
         # The process manager may have renamed it.
         with suppress(FileNotFoundError):
-            ended = datetime.fromtimestamp(full.stat().st_mtime, UTC)
-            full.rename(folder / f"{full.name.partition('.')[0]}-{ended:%Y%m%dT%H%M%S.%fZ}.log")
-    for aside in sorted(folder.glob(_ASIDE)):
-        unfinished = aside.with_name(f"{aside.name}{_UNFINISHED}")
-        with aside.open("rb") as source, gzip.open(unfinished, "wb", compresslevel=6) as target:
+            ended = datetime.fromtimestamp(rotated.stat().st_mtime, UTC)
+            rotated.rename(folder / f"{rotated.name.partition('.')[0]}-{ended:%Y%m%dT%H%M%S.%fZ}.log")
+    for renamed in sorted(folder.glob(_RENAMED)):
+        unfinished = renamed.with_name(f"{renamed.name}{_UNFINISHED}")
+        with renamed.open("rb") as source, gzip.open(unfinished, "wb", compresslevel=6) as target:
             shutil.copyfileobj(source, target)
-        times = aside.stat()
+        times = renamed.stat()
         os.utime(unfinished, ns=(times.st_atime_ns, times.st_mtime_ns))
-        unfinished.rename(aside.with_name(f"{aside.name}.gz"))
-        aside.unlink()
+        unfinished.rename(renamed.with_name(f"{renamed.name}.gz"))
+        renamed.unlink()
 
 
 def delete_old(folder: Path) -> None:
-    """Delete compressed logs whose last line is older than logs are kept."""
-    before = time.time() - KEPT.total_seconds()
+    """Delete compressed logs whose last line is older than the retention period."""
+    before = time.time() - RETENTION.total_seconds()
     for compressed in folder.glob(_COMPRESSED):
         if compressed.stat().st_mtime < before:
             compressed.unlink(missing_ok=True)

@@ -1,4 +1,4 @@
-"""The district's mail server, always with TLS: from the first byte (RFC 8314), or by STARTTLS (RFC 3207)."""
+"""Sending e-mail through the district's mail server, with implicit TLS (RFC 8314) or STARTTLS (RFC 3207)."""
 
 import smtplib
 import ssl
@@ -20,14 +20,14 @@ _PORTS = {"smtps": 465, "smtp": 587}
 _TIMEOUT_S = 15.0
 
 
-class WrongMailSettingsError(ValueError):
+class InvalidMailSettingsError(ValueError):
     """A variable is missing or invalid; the message names it, without its value."""
 
 
 class MailSettings(NamedTuple):
-    """A mail server, and the address that e-mails come from.
+    """The connection settings of a mail server, and the sender's address.
 
-    `authorities` is a file with certificates to trust beside the system's.
+    `authorities` is a file of CA certificates to trust in addition to the system's.
     """
 
     host: str
@@ -45,35 +45,35 @@ def is_address(text: str) -> bool:
 
 
 def mail_settings(environ: Mapping[str, str]) -> MailSettings | None:
-    """Read the variables; return None if there is no mail server. Raises: WrongMailSettingsError."""
+    """Read the mail settings from the environment; None if unset. Raises: InvalidMailSettingsError."""
     url, sender = environ.get(SMTP_URL, ""), environ.get(SENDER, "")
     if not url and not sender:
         return None
     if not url or not sender:
-        raise WrongMailSettingsError(f"{SENDER if url else SMTP_URL} missing: e-mail needs both")
+        raise InvalidMailSettingsError(f"{SENDER if url else SMTP_URL} missing: e-mail needs both")
     try:
         parts = urlsplit(url)
         port = parts.port or _PORTS[parts.scheme]
     except (KeyError, ValueError) as error:
-        raise WrongMailSettingsError(
+        raise InvalidMailSettingsError(
             f"{SMTP_URL} must look like smtps://user:password@host:465, or smtp:// for STARTTLS; "
             "write special characters of the password as %XX"
         ) from error
     if not parts.hostname:
-        raise WrongMailSettingsError(f"{SMTP_URL} names no host")
+        raise InvalidMailSettingsError(f"{SMTP_URL} names no host")
     return MailSettings(
         host=parts.hostname,
         port=port,
         starttls=parts.scheme == "smtp",
         user=unquote(parts.username or ""),
         password=unquote(parts.password or ""),
-        sender=_sender(sender),
+        sender=_parse_sender(sender),
         authorities=environ.get("SSL_CERT_FILE", ""),
     )
 
 
-def connected(settings: MailSettings) -> smtplib.SMTP:
-    """Return a client that has signed in. Raises: OSError, smtplib.SMTPException."""
+def connect_smtp(settings: MailSettings) -> smtplib.SMTP:
+    """Connect to the mail server and log in. Raises: OSError, smtplib.SMTPException."""
     context = ssl.create_default_context()
     if settings.authorities:
         context.load_verify_locations(settings.authorities)
@@ -93,8 +93,8 @@ def connected(settings: MailSettings) -> smtplib.SMTP:
     return client
 
 
-def composed(sender: Address, message_id: UUID, *, to: str, subject: str, text: str) -> bytes:
-    """Return an e-mail in plain text as it is sent."""
+def compose_email(sender: Address, message_id: UUID, *, to: str, subject: str, text: str) -> bytes:
+    """Build a plain-text e-mail and return its bytes, ready to send."""
     message = EmailMessage()
     message["From"] = sender
     message["To"] = to
@@ -107,17 +107,17 @@ def composed(sender: Address, message_id: UUID, *, to: str, subject: str, text: 
     return message.as_bytes(policy=SMTP)
 
 
-def reason_of(error: Exception) -> str:
+def failure_reason(error: Exception) -> str:
     """Return why sending failed, without personal data: the mail server's code or the type of the error."""
     code = getattr(error, "smtp_code", None)
     return type(error).__name__ if code is None else f"smtp_{code}"
 
 
-def _sender(text: str) -> Address:
+def _parse_sender(text: str) -> Address:
     name, address = parseaddr(text)
     if not text.isprintable() or not is_address(address):
-        raise WrongMailSettingsError(f"{SENDER} must be an address, or a name with <address>")
+        raise InvalidMailSettingsError(f"{SENDER} must be an address, or a name with <address>")
     try:
         return Address(display_name=name, addr_spec=address)
     except (HeaderParseError, ValueError) as error:
-        raise WrongMailSettingsError(f"{SENDER} has an invalid name") from error
+        raise InvalidMailSettingsError(f"{SENDER} has an invalid name") from error

@@ -1,4 +1,4 @@
-"""Who is asking. Pure."""
+"""The principal: the identity, roles and scope of a caller. Pure."""
 
 from uuid import UUID
 
@@ -10,9 +10,9 @@ SYSTEM = "system"
 # In the scope of a resident who signed in by a phone that others share, without a further proof.
 SHARED_PHONE = {"phone": "shared"}
 
-# In the scope of a grid worker who looks after several: the codes of the others, separated by blanks.
+# In the scope of a grid worker with several grids: the codes of the other grids, separated by spaces.
 FURTHER_GRIDS = "further_grids"
-# In the scope of a community's staff: the units that have ended and whose heir it is, likewise.
+# In the scope of a community's staff: the dissolved units whose heir it is, in the same format.
 INHERITED = "inherited"
 
 
@@ -25,7 +25,7 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def account(self) -> UUID | None:
-        """The account that is asking, None for a part of the system."""
+        """The caller's account id, or None if the caller is a part of the system."""
         try:
             return UUID(self.subject)
         except ValueError:
@@ -33,21 +33,21 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def grids(self) -> tuple[str, ...]:
-        """The grids that a grid worker looks after, their own first."""
+        """The grids that a grid worker is responsible for, their own first."""
         return tuple(f"{self.scope.get('grid', '')} {self.scope.get(FURTHER_GRIDS, '')}".split())
 
     @property
     def communities(self) -> tuple[str, ...]:
-        """The community of somebody, and then those whose archives it keeps."""
+        """The caller's community, followed by the dissolved ones whose archives it has inherited."""
         return tuple(f"{self.scope.get('community', '')} {self.scope.get(INHERITED, '')}".split())
 
     @property
     def is_proven(self) -> bool:
-        """Whether nobody else can have signed in as this person."""
+        """Whether the identity is certain: False after a sign-in by a shared phone without further proof."""
         return not SHARED_PHONE.items() <= self.scope.items()
 
     def has(self, *roles: str) -> bool:
-        """Return whether any of `roles` is held."""
+        """Return whether the caller has any of `roles`."""
         return not self.roles.isdisjoint(roles)
 
 
@@ -57,7 +57,7 @@ def the_system() -> Principal:
 
 
 def own_account(principal: Principal) -> UUID:
-    """Return the account that is asking. Raises: Forbidden where a part of the system is."""
+    """Return the caller's account id. Raises: Forbidden if the caller is a part of the system."""
     account = principal.account
     if account is None:
         raise Forbidden("only an account may do this")

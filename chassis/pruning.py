@@ -1,8 +1,8 @@
-"""Deletes messages that nobody needs any more from the outboxes, and what the inboxes know of them.
+"""Deletes sent messages from the outboxes, and their records from the inboxes.
 
-An event is deleted once every service that follows it has applied it. So a restore, which brings all
-databases back to the same moment, misses none. The events of some sources stay: later services follow them
-from the start.
+An event is deleted once every subscribed service has applied it, so a restore, which resets all databases to
+the same moment, misses none. The events of some sources are never deleted, because services that are added
+later read them from the start.
 """
 
 import threading
@@ -24,7 +24,7 @@ log = structlog.get_logger()
 
 EVERY_S = 3600.0
 EVENTS_KEPT, DEPARTMENT_MESSAGES_KEPT = timedelta(days=1), timedelta(days=30)
-_AT_ONCE = 1000
+_BATCH_SIZE = 1000
 
 # Rows of one aggregate are in the order of their positions.
 _SENT = """
@@ -57,8 +57,8 @@ DELETE FROM outbox WHERE position IN (
 """
 
 
-class Sent(NamedTuple):
-    """An event that was sent."""
+class SentEvent(NamedTuple):
+    """The position, type and sequence of an outbox event that has been published."""
 
     position: int
     type: str
@@ -67,7 +67,7 @@ class Sent(NamedTuple):
 
 
 class Pruner(threading.Thread):
-    """Prunes the outboxes of the databases at `urls`, by service, until told to stop."""
+    """A thread that prunes the outboxes until `stopping` is set. `urls` maps services to databases."""
 
     def __init__(self, urls: Mapping[str, str], stopping: threading.Event) -> None:
         super().__init__(name="pruner", daemon=True)
@@ -75,7 +75,7 @@ class Pruner(threading.Thread):
         self._stopping = stopping
 
     def run(self) -> None:
-        """Prune at intervals. Several relays may do so at the same time."""
+        """Prune periodically. Several relays may do so at the same time."""
         while not self._stopping.wait(EVERY_S):
             for source in self._databases:
                 try:
@@ -95,55 +95,66 @@ def prune(
     events_kept: timedelta = EVENTS_KEPT,
     department_messages_kept: timedelta = DEPARTMENT_MESSAGES_KEPT,
 ) -> int:
-    """Delete what was sent so long ago and is not needed; return the number of messages."""
+    """Delete a service's sent messages that are past retention and no longer needed; return their number."""
     deleted = 0
     with databases[source].autocommitting() as own:
-        for sent in _batches(own, events_kept, PASSING_TYPES if source in KEPT_SOURCES else ("",)):
+        for sent in _sent_batches(own, events_kept, PASSING_TYPES if source in KEPT_SOURCES else ("",)):
             done = _applied_by_all(source, sent, databases)
             # First the inboxes: what is still in the outbox is found again.
-            _forget(source, done, databases)
+            _delete_inbox_records(source, done, databases)
             direct.execute(own, _DELETE, {"positions": [each.position for each in done]})
             deleted += len(done)
-        old = {"exchange": DEPARTMENTS_EXCHANGE, "kept": department_messages_kept, "limit": _AT_ONCE}
+        old = {"exchange": DEPARTMENTS_EXCHANGE, "kept": department_messages_kept, "limit": _BATCH_SIZE}
         while found := direct.rows(own, _DELETE_OLD, old):
             deleted += len(found)
     return deleted
 
 
-def _batches(own: Connection, kept: timedelta, beginnings: Iterable[str]) -> Iterator[list[Sent]]:
+def _sent_batches(
+    connection: Connection, retention: timedelta, type_prefixes: Iterable[str]
+) -> Iterator[list[SentEvent]]:
     after = 0
     while True:
-        given = {"after": after, "exchange": EVENTS_EXCHANGE, "kept": kept, "limit": _AT_ONCE}
-        sent = [Sent(*row) for row in direct.rows(own, _SENT, given | {"types": list(beginnings)})]
+        parameters = {"after": after, "exchange": EVENTS_EXCHANGE, "kept": retention, "limit": _BATCH_SIZE}
+        sent = [
+            SentEvent(*row)
+            for row in direct.rows(connection, _SENT, parameters | {"types": list(type_prefixes)})
+        ]
         if not sent:
             return
         after = sent[-1].position
         yield sent
 
 
-def _applied_by_all(source: str, sent: list[Sent], databases: Mapping[str, Database]) -> list[Sent]:
-    """Return the events that every follower has applied; none if a follower's database is not known."""
+def _applied_by_all(source: str, sent: list[SentEvent], databases: Mapping[str, Database]) -> list[SentEvent]:
+    """Return the events that all subscribers have applied; one without a database has applied none."""
     for service in STREAMS:
         followed = [each for each in sent if follows(service, each.type)]
         if followed:
-            applied = _applied(source, followed, databases[service]) if service in databases else set[int]()
+            applied = (
+                _applied_positions(source, followed, databases[service])
+                if service in databases
+                else set[int]()
+            )
             missing = {each.position for each in followed} - applied
             sent = [each for each in sent if each.position not in missing]
     return sent
 
 
-def _applied(source: str, sent: list[Sent], follower: Database) -> set[int]:
+def _applied_positions(source: str, sent: list[SentEvent], follower: Database) -> set[int]:
     with follower.reading() as connection:
-        return {position for (position,) in direct.rows(connection, _APPLIED, _places(source, sent))}
+        return {
+            position for (position,) in direct.rows(connection, _APPLIED, _query_parameters(source, sent))
+        }
 
 
-def _forget(source: str, sent: list[Sent], databases: Mapping[str, Database]) -> None:
+def _delete_inbox_records(source: str, sent: list[SentEvent], databases: Mapping[str, Database]) -> None:
     for service in STREAMS:
         if followed := [each for each in sent if follows(service, each.type)]:
             with databases[service].autocommitting() as connection:
-                direct.execute(connection, _FORGET, _places(source, followed))
+                direct.execute(connection, _FORGET, _query_parameters(source, followed))
 
 
-def _places(source: str, sent: Iterable[Sent]) -> dict[str, object]:
+def _query_parameters(source: str, sent: Iterable[SentEvent]) -> dict[str, object]:
     positions, _, subjects, sequences = map(list, zip(*sent, strict=True))
     return {"source": source, "positions": positions, "subjects": subjects, "sequences": sequences}

@@ -1,4 +1,4 @@
-"""The errors that a caller is told about. Pure."""
+"""Refusals: the errors that are reported to a caller, each with a public code. Pure."""
 
 from collections.abc import Iterable
 from typing import ClassVar
@@ -7,9 +7,9 @@ Field = str | int | float | bool | None
 
 
 class Refusal(Exception):  # noqa: N818 - a refusal is an answer, not a fault
-    """A request is refused, with a public code as the reason; nothing has changed.
+    """A request was refused and changed nothing; `code` is the public reason.
 
-    `says` is the detail of a refusal that is raised without one.
+    `says` is the default for `detail`.
     """
 
     code: ClassVar[str] = "invalid"

@@ -1,8 +1,7 @@
 """The relay: a process that publishes the outbox of every service.
 
-Each database has a thread, a broker connection and an advisory lock of its own, so that an unavailable
-database or destination does not delay the others. If several relays run, the lock decides which one
-publishes.
+Each database has its own thread, broker connection and advisory lock, so that an unavailable database or
+destination does not delay the others. If several relays run, the lock decides which one publishes.
 """
 
 import chassis.without_rich  # noqa: F401
@@ -31,9 +30,9 @@ from chassis.config import Settings
 from chassis.data.engine import Database
 from chassis.data.outbox import Unsent, mark_sent, unsent
 from chassis.data.outbox_signal import SILENT_S, OutboxListener
-from chassis.garbage import collect_less
+from chassis.garbage import tune_garbage_collector
 from chassis.health_server import HealthServer
-from chassis.log_files import LogKeeper
+from chassis.log_files import LogArchiver
 from chassis.pruning import Pruner
 from chassis.shutdown import exit_process, wait_for
 from contracts.naming import EVENTS_EXCHANGE, LANES, PARTITIONS
@@ -59,8 +58,8 @@ _COUNTED = (metrics.OUTBOX_UNSENT, metrics.OUTBOX_OLDEST, metrics.RELAY_HELD)
 _COUNT = sa.text("SELECT count(*), min(created_at) FROM outbox WHERE sent_at IS NULL")
 
 
-class Holds:
-    """Destinations that messages could not be delivered to. Each is retried at increasing intervals."""
+class DestinationBackoff:
+    """Tracks destinations that could not be delivered to, and retries each with exponential back-off."""
 
     def __init__(self) -> None:
         self._until: dict[str, float] = {}
@@ -71,13 +70,13 @@ class Holds:
         return [destination for destination, until in self._until.items() if until > now]
 
     def failed(self, destination: str, now: float, *, is_certain: bool = True) -> None:
-        """Skip a destination for a while; if it certainly caused the failure, for twice as long next time."""
+        """Pause a destination after a failure; with `is_certain`, also double its next pause."""
         self._until[destination] = now + self._pause[destination]
         if is_certain:
             self._pause[destination] = min(self._pause[destination] * 2, _LONGEST_HOLD_S)
 
     def succeeded(self, destination: str) -> None:
-        """Messages can be delivered to this destination again."""
+        """Record a successful delivery, which ends the destination's back-off."""
         self._until.pop(destination, None)
         self._pause.pop(destination, None)
 
@@ -98,30 +97,30 @@ class DatabaseRelay(threading.Thread):
         self._stopping = stopping
         # With a single process, all of its events can share messages.
         self._lanes = LANES if processes > 1 else LANES[:1]
-        self._holds = Holds()
-        self._counted = 0.0
-        self._beaten = 0.0
+        self._backoff = DestinationBackoff()
+        self._gauges_updated_at = 0.0
+        self._heartbeat_at = 0.0
         self.working = False
 
     def run(self) -> None:
-        """Publish, or wait for the lock, until told to stop."""
+        """Wait for the lock and publish until `stopping` is set, reconnecting after errors."""
         # The gauge must exist, or an alert could not tell that no relay holds the lock.
         metrics.RELAY_LEADER.labels(self._database_name).set(0)
         pause = _LOCK_POLL_S
         while not self._stopping.is_set():
             try:
-                with self._autocommitting() as connection:
+                with self._open_lock_connection() as connection:
                     # Count the unsent messages even if the broker is unavailable.
-                    self._count(connection, [])
+                    self._update_gauges(connection, [])
                     # Connect before taking the lock: a relay without a broker would only keep the others out.
-                    self._lead(connection, Publisher(self._amqp_uri))
+                    self._lock_and_relay(connection, Publisher(self._amqp_uri))
                 pause = _LOCK_POLL_S
-            except Exception as error:  # noqa: BLE001 - whatever it is, its database must not fall silent
+            except Exception as error:  # noqa: BLE001 - no error may stop the publishing of this outbox
                 pause = _LOCK_POLL_S if self.working else min(pause * 2, 5.0)
-                self._note_lost(error)
+                self._record_failure(error)
             self._stopping.wait(pause)
 
-    def _note_lost(self, error: BaseException) -> None:
+    def _record_failure(self, error: BaseException) -> None:
         self.working = False
         metrics.RELAY_LEADER.labels(self._database_name).set(0)
         if isinstance(error, _DATABASE_LOST):
@@ -136,39 +135,39 @@ class DatabaseRelay(threading.Thread):
             exc_info=None if expected else error,
         )
 
-    def _lead(self, connection: Connection, publisher: Publisher) -> None:
+    def _lock_and_relay(self, connection: Connection, publisher: Publisher) -> None:
         try:
             self.working = True
-            while not self._stopping.is_set() and not self._lock(connection):
+            while not self._stopping.is_set() and not self._try_lock(connection):
                 # If a dead session still holds the lock, no other relay counts.
-                self._count(connection, [])
-                self._idle(publisher)
+                self._update_gauges(connection, [])
+                self._send_heartbeat(publisher)
                 self._stopping.wait(_LOCK_POLL_S)
             metrics.RELAY_LEADER.labels(self._database_name).set(1)
             self._relay(connection, publisher)
         finally:
             publisher.close()
 
-    def _autocommitting(self) -> Connection:
+    def _open_lock_connection(self) -> Connection:
         connection = self._database.engine.connect().execution_options(isolation_level="AUTOCOMMIT")
         # The lock is held as long as the connection, which must therefore not return to the pool.
         connection.detach()
         return connection
 
     @staticmethod
-    def _lock(connection: Connection) -> bool:
+    def _try_lock(connection: Connection) -> bool:
         return bool(connection.scalar(sa.text("SELECT pg_try_advisory_lock(:key)"), {"key": _LOCK_KEY}))
 
     def _relay(self, connection: Connection, publisher: Publisher) -> None:
         listener = OutboxListener(connection, self._stopping)
         poll, busy_at = _SHORTEST_POLL_S, time.monotonic()
         while not self._stopping.is_set():
-            held = self._holds.held(time.monotonic())
+            held = self._backoff.held(time.monotonic())
             rows = unsent(connection, held=held, limit=_BATCH)
             if rows:
                 self._publish(connection, publisher, rows)
-            self._count(connection, held)
-            self._idle(publisher)
+            self._update_gauges(connection, held)
+            self._send_heartbeat(publisher)
             if rows:
                 poll = min(max(_SHORTEST_POLL_S, len(rows) * _POLL_PER_ROW_S), _LONGEST_POLL_S)
                 self._stopping.wait(poll)
@@ -179,25 +178,25 @@ class DatabaseRelay(threading.Thread):
                 poll = min(poll * _SLOWER, _LONGEST_POLL_S)
 
     def _publish(self, connection: Connection, publisher: Publisher, rows: list[Unsent]) -> None:
-        parcels = combine(rows, lanes=self._lanes)
+        batches = combine(rows, lanes=self._lanes)
         try:
-            published = publisher.publish_all([each.message for each in parcels])
+            published = publisher.publish_all([each.message for each in batches])
         except TimeoutError:
             self._hold_unconfirmed(rows)
             raise
-        sent = [row for each in parcels if each.message.id in published.confirmed for row in each.rows]
-        failed = [row for each in parcels if each.message.id in published.failed for row in each.rows]
+        sent = [row for each in batches if each.message.id in published.confirmed for row in each.rows]
+        failed = [row for each in batches if each.message.id in published.failed for row in each.rows]
         mark_sent(connection, [row.position for row in sent])
         now = time.monotonic()
         for destination in {row.destination for row in sent}:
-            self._holds.succeeded(destination)
+            self._backoff.succeeded(destination)
         for destination in {row.destination for row in failed}:
             log.warning("relay.held", database=self._database_name, destination=destination)
-            self._holds.failed(destination, now)
-        self._measure(sent, failed)
+            self._backoff.failed(destination, now)
+        self._record_metrics(sent, failed)
 
     def _hold_unconfirmed(self, rows: list[Unsent]) -> None:
-        """Skip the destinations of a batch without any confirm, so that the next one contains other rows.
+        """Pause the department queues of a batch that timed out, so that the next batch has other rows.
 
         If the batch contains events, the broker itself may be the cause, and not a department's queue.
         """
@@ -205,9 +204,9 @@ class DatabaseRelay(threading.Thread):
         is_certain = all(row.exchange != EVENTS_EXCHANGE for row in rows)
         for destination in {row.destination for row in rows if row.exchange != EVENTS_EXCHANGE}:
             log.warning("relay.held", database=self._database_name, destination=destination)
-            self._holds.failed(destination, now, is_certain=is_certain)
+            self._backoff.failed(destination, now, is_certain=is_certain)
 
-    def _measure(self, sent: list[Unsent], failed: list[Unsent]) -> None:
+    def _record_metrics(self, sent: list[Unsent], failed: list[Unsent]) -> None:
         name, now = self._database_name, datetime.now(UTC)
         for exchange, number in Counter(row.exchange for row in sent).items():
             metrics.RELAY_PUBLISHED.labels(name, exchange).inc(number)
@@ -217,24 +216,24 @@ class DatabaseRelay(threading.Thread):
         for row in failed:
             metrics.RELAY_FAILED.labels(name, row.exchange).inc()
 
-    def _count(self, connection: Connection, held: list[str]) -> None:
-        if time.monotonic() - self._counted < _COUNT_EVERY_S:
+    def _update_gauges(self, connection: Connection, held: list[str]) -> None:
+        if time.monotonic() - self._gauges_updated_at < _COUNT_EVERY_S:
             return
-        self._counted = time.monotonic()
+        self._gauges_updated_at = time.monotonic()
         count, oldest = connection.execute(_COUNT).one()
         age = 0.0 if oldest is None else (datetime.now(UTC) - oldest).total_seconds()
         metrics.OUTBOX_UNSENT.labels(self._database_name).set(count)
         metrics.OUTBOX_OLDEST.labels(self._database_name).set(max(0.0, age))
         metrics.RELAY_HELD.labels(self._database_name).set(len(held))
 
-    def _idle(self, publisher: Publisher) -> None:
-        if time.monotonic() - self._beaten > HEARTBEAT_S / 2.5:
-            self._beaten = time.monotonic()
+    def _send_heartbeat(self, publisher: Publisher) -> None:
+        if time.monotonic() - self._heartbeat_at > HEARTBEAT_S / 2.5:
+            self._heartbeat_at = time.monotonic()
             publisher.idle()
 
 
-def databases(value: str) -> dict[str, str]:
-    """Read `intake=postgresql://...,dispatch=...`. Raises: ValueError."""
+def parse_databases(value: str) -> dict[str, str]:
+    """Parse `intake=postgresql://...,dispatch=...` into URLs by service. Raises: ValueError."""
     pairs = [each.partition("=") for each in value.split(",") if each.strip()]
     if not pairs or not all(url for _, _, url in pairs):
         raise ValueError("QIAOTOU_DATABASES must be name=url[,name=url...]")
@@ -248,8 +247,8 @@ def main() -> int:
     stopping = threading.Event()
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, lambda *_: stopping.set())
-    urls = databases(os.environ["QIAOTOU_DATABASES"])
-    # Unless somebody says otherwise, a service may have as many processes as it has partitions.
+    urls = parse_databases(os.environ["QIAOTOU_DATABASES"])
+    # By default, a service may have as many processes as it has partitions.
     processes = settings.processes if "QIAOTOU_PROCESSES" in os.environ else PARTITIONS
     relays = [
         DatabaseRelay(name, url, settings.amqp_uri, stopping, processes=processes)
@@ -259,10 +258,10 @@ def main() -> int:
     health_server = HealthServer(settings.metrics_port, checks, host=settings.metrics_host)
     health_server.start()
     folder = os.environ.get("QIAOTOU_LOGS", "")
-    keepers = [LogKeeper(Path(folder), stopping)] if folder else []
-    for each in (*relays, Pruner(urls, stopping), *keepers):
+    archivers = [LogArchiver(Path(folder), stopping)] if folder else []
+    for each in (*relays, Pruner(urls, stopping), *archivers):
         each.start()
-    collect_less()
+    tune_garbage_collector()
     log.info("relay.started", databases=len(relays))
     stopping.wait()
     for thread in wait_for(relays, within_s=_STOP_S):

@@ -28,12 +28,12 @@ T = TypeVar("T")
 _REPLY_TO = "amq.rabbitmq.reply-to"
 _READ_S = 1.0
 DEFAULT_TIMEOUT_S = 5.0
-# For whoever tries whether a silent service answers again, and may have waited for a thread before.
+# The timeout of the circuit breaker's trial call, whose caller may already have waited for a thread.
 TRIAL_S = 2.5
 
 
 class RemoteRefusal(Exception):  # noqa: N818 - an answer, not a fault
-    """The service refused: a public code, a sentence, fields."""
+    """A refusal received from a service, with its public code, detail and fields."""
 
     def __init__(self, code: str, detail: str = "", fields: dict[str, Field] | None = None) -> None:
         super().__init__(code)
@@ -47,24 +47,24 @@ class ServiceUnavailable(Exception):  # noqa: N818 - named for what the caller t
 
 
 class NoAnswer(Exception):  # noqa: N818 - named for what the caller tells
-    """The request went out and no reply came in time. Ask again under the same id."""
+    """The request was sent, but no reply arrived in time. Retry it with the same command id."""
 
 
-# Replies come to the connection that has asked, so a number tells them apart.
+# Replies return on the caller's own connection, so a counter is enough for correlation ids.
 _numbers = count()
 
 # msgspec crashes if several threads are the first to decode one type.
-_preparing = threading.Lock()
+_decoder_lock = threading.Lock()
 
 
 @cache
-def _prepared(request: type[Request[Any]]) -> msgspec.json.Decoder[Any]:
+def _cached_decoder(request: type[Request[Any]]) -> msgspec.json.Decoder[Any]:
     return msgspec.json.Decoder(request.answer_type())
 
 
 def _answer_decoder(request: type[Request[Any]]) -> msgspec.json.Decoder[Any]:
-    with _preparing:
-        return _prepared(request)
+    with _decoder_lock:
+        return _cached_decoder(request)
 
 
 class _Call:
@@ -94,43 +94,43 @@ class _Call:
 
 
 class _Session:
-    """One connection's life: its link, its reader, the calls that went out on it."""
+    """One broker connection, with its reader thread and its pending calls."""
 
     def __init__(self, uri: str, breaker: CircuitBreaker) -> None:
         self.link = Link(uri)
         self.calls: dict[str, _Call] = {}
         self._breaker = breaker
         self.alive = True
-        self.link.channel.events["basic_return"].add(self._returned)
+        self.link.channel.events["basic_return"].add(self._on_return)
         try:
-            self.link.consume(_REPLY_TO, self._replied, no_ack=True)
+            self.link.consume(_REPLY_TO, self._on_reply, no_ack=True)
         except BaseException:
             self.link.drop()
             raise
-        threading.Thread(target=self._read, name="rpc-replies", daemon=True).start()
+        threading.Thread(target=self._read_replies, name="rpc-replies", daemon=True).start()
 
     def end(self, error: Exception) -> None:
-        """Give up the connection and everything that waits on it."""
+        """Abandon the connection, and fail every pending call with `error`."""
         self.alive = False
         calls, self.calls = self.calls, {}
         for call in list(calls.values()):
             call.settle(error=error)
 
-    def _read(self) -> None:
-        beaten = time.monotonic()
+    def _read_replies(self) -> None:
+        heartbeat_at = time.monotonic()
         try:
             while self.alive:
                 self.link.drain(_READ_S)
-                if time.monotonic() - beaten > HEARTBEAT_S / 2.5:
+                if time.monotonic() - heartbeat_at > HEARTBEAT_S / 2.5:
                     self.link.beat()
-                    beaten = time.monotonic()
+                    heartbeat_at = time.monotonic()
         except LINK_ERRORS as error:
             log.warning("rpc.connection_lost", error=type(error).__name__)
         finally:
             self.end(NoAnswer())
             self.link.drop()
 
-    def _replied(self, message: Inbound) -> None:
+    def _on_reply(self, message: Inbound) -> None:
         if message.correlation_id:
             self._settle(message.correlation_id, message.body)
             return
@@ -149,14 +149,14 @@ class _Session:
         else:
             self._breaker.note_late_answer()
 
-    def _returned(self, _error: Exception, _exchange: str, _key: str, message: amqp.Message) -> None:
+    def _on_return(self, _error: Exception, _exchange: str, _key: str, message: amqp.Message) -> None:
         call = self.calls.pop(message.properties.get("correlation_id") or "", None)
         if call is not None:
             call.settle(error=ServiceUnavailable("no queue takes this request"))
 
 
-class _Attempt:
-    """One attempt to connect, in a thread of its own: it may take longer than a caller may wait."""
+class _ConnectionAttempt:
+    """One attempt to connect. It runs in its own thread, because it may outlast the caller's timeout."""
 
     def __init__(self, uri: str, breaker: CircuitBreaker) -> None:
         self.pid = os.getpid()
@@ -164,8 +164,8 @@ class _Attempt:
         self._ended = threading.Event()
         threading.Thread(target=self._run, args=(uri, breaker), name="rpc-connect", daemon=True).start()
 
-    def is_over(self) -> bool:
-        """Return whether there must be another one."""
+    def needs_retry(self) -> bool:
+        """Return whether the connection failed, was lost, or belongs to the parent of a fork."""
         lost = self._ended.is_set() and (self.session is None or not self.session.alive)
         return lost or self.pid != os.getpid()
 
@@ -185,38 +185,38 @@ class _Attempt:
 
 
 class RpcClient:
-    """Calls services from any thread. Connects when first used, after a fork too."""
+    """A thread-safe client for calling services. It connects on first use, and again after a fork."""
 
     def __init__(self, amqp_uri: str) -> None:
         self._uri = amqp_uri
-        self._choosing = threading.Lock()
+        self._attempt_lock = threading.Lock()
         self._breaker = CircuitBreaker()
-        self._attempt: _Attempt | None = None
+        self._attempt: _ConnectionAttempt | None = None
 
     def call(self, command: Command[T], *, context: Context, timeout_s: float = DEFAULT_TIMEOUT_S) -> T:
-        """Have a command carried out. Raises: RemoteRefusal, ServiceUnavailable, NoAnswer."""
+        """Send a command and return its result. Raises: RemoteRefusal, ServiceUnavailable, NoAnswer."""
         key = naming.command_key(command.service, command.method)
-        return self._ask(command, key, rpc.encode_request(command=command), context, timeout_s)
+        return self._request(command, key, rpc.encode_request(command=command), context, timeout_s)
 
     def query(self, query: Query[T], *, context: Context, timeout_s: float = DEFAULT_TIMEOUT_S) -> T:
         """Return the answer to a query. Raises: RemoteRefusal, ServiceUnavailable, NoAnswer."""
         key = naming.query_key(query.service, query.method)
-        return self._ask(query, key, rpc.encode_arguments(query), context, timeout_s)
+        return self._request(query, key, rpc.encode_arguments(query), context, timeout_s)
 
     def connected(self) -> bool:
-        """Return whether the broker is reached, connecting where there is no connection yet."""
+        """Return whether the broker is reachable, connecting first if necessary."""
         try:
-            return self._connected(DEFAULT_TIMEOUT_S).alive
+            return self._get_session(DEFAULT_TIMEOUT_S).alive
         except ServiceUnavailable:
             return False
 
     def close(self) -> None:
-        """Give up the connection."""
+        """Close the connection; pending calls fail with NoAnswer."""
         if self._attempt is not None and self._attempt.session is not None:
             self._attempt.session.end(NoAnswer())
 
-    def _ask(self, request: Request[T], key: str, body: bytes, context: Context, timeout_s: float) -> T:
-        reply = rpc.decode_reply(self._reply(request.service, key, body, context, timeout_s))
+    def _request(self, request: Request[T], key: str, body: bytes, context: Context, timeout_s: float) -> T:
+        reply = rpc.decode_reply(self._send_through_breaker(request.service, key, body, context, timeout_s))
         if reply.error is None:
             decoder: msgspec.json.Decoder[T] = _answer_decoder(type(request))
             return decoder.decode(reply.result)
@@ -225,7 +225,9 @@ class RpcClient:
             raise RemoteRefusal("internal", reply.error.exc_type)
         raise RemoteRefusal(problem.code, problem.detail, problem.fields)
 
-    def _reply(self, service: str, key: str, body: bytes, context: Context, timeout_s: float) -> bytes:
+    def _send_through_breaker(
+        self, service: str, key: str, body: bytes, context: Context, timeout_s: float
+    ) -> bytes:
         permit = self._breaker.begin(service)
         if permit is None:
             raise ServiceUnavailable("it does not answer, and somebody is trying already")
@@ -243,7 +245,7 @@ class RpcClient:
             context = msgspec.structs.replace(context, deadline=time.time() + timeout_s)
         else:
             until = min(until, time.monotonic() + context.deadline - time.time())
-        session = self._connected(until - time.monotonic())
+        session = self._get_session(until - time.monotonic())
         correlation_id = f"{next(_numbers):x}"
         call = session.calls[correlation_id] = _Call()
         left = until - time.monotonic()
@@ -256,7 +258,7 @@ class RpcClient:
                 headers={**context.to_headers(), rpc.SEVERAL_REPLIES: True},
                 content_type="application/json",
                 delivery_mode=TRANSIENT,
-                # The broker drops what nobody took in time: it is never carried out minutes later.
+                # The broker drops an expired request, so it is never carried out minutes later.
                 expiration=max(0.001, left),
                 reply_to=_REPLY_TO,
                 correlation_id=correlation_id,
@@ -269,13 +271,13 @@ class RpcClient:
         finally:
             session.calls.pop(correlation_id, None)
 
-    def _connected(self, seconds: float) -> _Session:
+    def _get_session(self, seconds: float) -> _Session:
         if seconds <= 0:
             raise ServiceUnavailable("there is no time left")
         attempt = self._attempt
-        if attempt is None or attempt.is_over():
-            with self._choosing:
+        if attempt is None or attempt.needs_retry():
+            with self._attempt_lock:
                 attempt = self._attempt
-                if attempt is None or attempt.is_over():
-                    attempt = self._attempt = _Attempt(self._uri, self._breaker)
+                if attempt is None or attempt.needs_retry():
+                    attempt = self._attempt = _ConnectionAttempt(self._uri, self._breaker)
         return attempt.wait(seconds)

@@ -32,7 +32,7 @@ from nameko.runners import ServiceRunner  # noqa: E402
 
 from chassis import log as logs  # noqa: E402
 from chassis.config import Settings  # noqa: E402
-from chassis.garbage import collect_less  # noqa: E402
+from chassis.garbage import tune_garbage_collector  # noqa: E402
 from chassis.health import HealthChecks  # noqa: E402
 from chassis.health_server import HealthServer  # noqa: E402
 from chassis.shutdown import exit_process  # noqa: E402
@@ -40,14 +40,14 @@ from chassis.shutdown import exit_process  # noqa: E402
 MAX_WORKERS = 64
 
 
-def load(path: str) -> Any:
+def load_class(path: str) -> Any:
     """Return the class named `module:Class`. Raises: ImportError, AttributeError."""
     module, _, name = path.partition(":")
     return getattr(importlib.import_module(module), name)
 
 
 def run(service_cls: Any, settings: Settings) -> int:
-    """Run until SIGTERM or SIGINT; a second signal ends at once. Returns the exit code."""
+    """Run a service until SIGTERM or SIGINT, and return the exit code. A second signal exits at once."""
     log = structlog.get_logger()
     health = HealthChecks()
     runner = ServiceRunner(
@@ -59,14 +59,14 @@ def run(service_cls: Any, settings: Settings) -> int:
         }
     )
     runner.add_service(service_cls)
-    told = Event()
-    _on_signals(told)
+    stop_event = Event()
+    _install_signal_handlers(stop_event)
     runner.start()
     health_server = HealthServer(settings.metrics_port, health.checks(), host=settings.metrics_host)
     health_server.start()
     log.info("service.started", process=settings.process, processes=settings.processes)
-    eventlet.spawn(_wait_for_death, runner, told)
-    code = int(told.wait())
+    eventlet.spawn(_exit_on_crash, runner, stop_event)
+    code = int(stop_event.wait())
     if code == 0:
         runner.stop()
         log.info("service.stopped")
@@ -74,34 +74,34 @@ def run(service_cls: Any, settings: Settings) -> int:
     return code
 
 
-def _on_signals(told: Event) -> None:
+def _install_signal_handlers(stop_event: Event) -> None:
     def on_signal(number: int, _frame: object) -> None:
-        if told.ready():
+        if stop_event.ready():
             os._exit(128 + number)
-        get_hub().schedule_call_global(0, told.send, 0)
+        get_hub().schedule_call_global(0, stop_event.send, 0)
 
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, on_signal)
 
 
-def _wait_for_death(runner: ServiceRunner, told: Event) -> None:
-    """End the process if its container dies; the supervisor starts a new one."""
+def _exit_on_crash(runner: ServiceRunner, stop_event: Event) -> None:
+    """Exit the process if its container crashes; the supervisor starts a new one."""
     try:
         runner.wait()
     except Exception:  # noqa: BLE001 - whatever killed it, the process must end
         structlog.get_logger().exception("service.died")
-        if not told.ready():
-            told.send(1)
+        if not stop_event.ready():
+            stop_event.send(1)
 
 
 def main() -> int:
     """Run the service named by the first argument."""
     settings = Settings.from_env()
     # Also before the imports, during which collections would find nothing.
-    collect_less()
-    service_cls = load(sys.argv[1])
+    tune_garbage_collector()
+    service_cls = load_class(sys.argv[1])
     logs.configure(settings.log_level, service=service_cls.name)
-    collect_less()
+    tune_garbage_collector()
     return run(service_cls, settings)
 
 

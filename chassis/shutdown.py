@@ -1,4 +1,4 @@
-"""Ending a process."""
+"""Helpers for shutting down a process."""
 
 import os
 import sys
@@ -17,10 +17,10 @@ def wait_for(threads: Sequence[threading.Thread], *, within_s: float) -> list[th
 
 
 def exit_process(code: int) -> NoReturn:
-    """End this process at once.
+    """Flush the output and exit immediately, skipping the interpreter's shutdown.
 
-    The interpreter's normal exit stops daemon threads wherever they are, together with the locks that they
-    hold, and may then wait for one of these locks for ever.
+    A normal exit stops daemon threads wherever they are, even while they hold locks, and may then wait for
+    one of those locks for ever.
     """
     sys.stdout.flush()
     sys.stderr.flush()

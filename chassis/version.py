@@ -7,5 +7,5 @@ _PROJECT = Path(__file__).parents[1] / "pyproject.toml"
 
 
 def software_version() -> str:
-    """Return the version that the present files have; a process reads it when it starts."""
+    """Return the version in `pyproject.toml`. A process reads it once, at startup."""
     return str(tomllib.loads(_PROJECT.read_text(encoding="utf-8"))["project"]["version"])

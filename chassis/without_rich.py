@@ -1,6 +1,6 @@
-"""Imports structlog without rich, which it would load for colours that no log has: 4 MB in each process.
+"""Imports structlog without rich, which costs 4 MB per process and is only used for coloured output.
 
-A process imports this before anything that logs.
+Import this module before any module that logs.
 """
 
 import sys

@@ -73,7 +73,7 @@ class Hours(msgspec.Struct, frozen=True):
         return sum((min(max(clock, opens), closes) - opens for opens, closes in self.shifts), NOTHING)
 
     def clock_at(self, worked: timedelta) -> timedelta:
-        """Return the earliest time since midnight by which `worked`, more than zero, has been worked."""
+        """Return the earliest time of day at which the working time reaches `worked`, which is positive."""
         for opens, closes in self.shifts:
             if worked <= closes - opens:
                 return opens + worked
@@ -85,7 +85,7 @@ OFFICE_HOURS = Hours.parse("08:30-12:00,14:00-18:00")
 
 
 class Year(msgspec.Struct, frozen=True, kw_only=True):
-    """How a year differs from Monday to Friday: weekdays off, and weekends worked.
+    """A year's exceptions to the Monday-to-Friday week: weekday holidays and working weekends.
 
     A provisional year has not been published yet.
     """
@@ -110,9 +110,9 @@ class Year(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Calendar(msgspec.Struct, frozen=True, kw_only=True):
-    """The working days of all years and their hours; made with `of`.
+    """The working days and hours of all years. Create one with `of`.
 
-    `off` and `on` are the sorted ordinals of the weekdays off and the weekends worked. `settled` are the
+    `off` and `on` are the sorted ordinals of the weekday holidays and the working weekends. `settled` are the
     published years; all others are provisional. `version` identifies everything that a due date depends on.
     """
 
@@ -124,14 +124,14 @@ class Calendar(msgspec.Struct, frozen=True, kw_only=True):
 
     @classmethod
     def of(cls, years: Iterable[Year] = (), *, hours: Hours = OFFICE_HOURS) -> Self:
-        """Return the calendar of these distinct years; in other years, Monday to Friday are working days."""
-        known = sorted(years, key=lambda each: each.year)
+        """Build a calendar from distinct years; in other years, Monday to Friday are working days."""
+        ordered = sorted(years, key=lambda each: each.year)
         return cls(
             hours=hours,
-            off=tuple(day.toordinal() for each in known for day in each.holidays),
-            on=tuple(day.toordinal() for each in known for day in each.working_weekends),
-            settled=frozenset(each.year for each in known if not each.provisional),
-            version=_digest(msgspec.json.encode((hours, known))),
+            off=tuple(day.toordinal() for each in ordered for day in each.holidays),
+            on=tuple(day.toordinal() for each in ordered for day in each.working_weekends),
+            settled=frozenset(each.year for each in ordered if not each.provisional),
+            version=_digest(msgspec.json.encode((hours, ordered))),
         )
 
     @property
@@ -171,14 +171,14 @@ class Calendar(msgspec.Struct, frozen=True, kw_only=True):
         return done + self.hours.worked_by(since_midnight(local))
 
     def moment_of(self, worked: timedelta) -> datetime:
-        """Return the earliest time, in UTC, at which so much has been worked; inverse of `worked_by`."""
+        """Return the earliest UTC time at which the working time reaches `worked`; inverse of `worked_by`."""
         number, rest = divmod(worked, self.hours.length)
         if not rest:
             number, rest = number - 1, self.hours.length
         return self.moment(self.day_of(number), self.hours.clock_at(rest))
 
     def moment(self, ordinal: int, clock: timedelta) -> datetime:
-        """Return the time, in UTC, that is `clock` after the midnight of a day."""
+        """Return the UTC time for the day `ordinal` and the local time of day `clock`."""
         midnight = datetime.fromordinal(ordinal).replace(tzinfo=self.zone)
         return (midnight + clock).astimezone(UTC)
 

@@ -64,7 +64,7 @@ class Limit(msgspec.Struct, frozen=True):
 
 
 class Due(NamedTuple):
-    """The end of a limit in UTC, whether it may still change, and the calendar it was computed with."""
+    """A due time in UTC, whether it may still change, and the version of the calendar that was used."""
 
     at: datetime
     provisional: bool
@@ -79,10 +79,12 @@ def due(start: datetime, limit: Limit, calendar: Calendar) -> Due:
     """
     local = start.astimezone(calendar.zone)
     if limit.unit is Unit.WORKING_DAYS:
-        return _on_day(_days_after(local, limit.amount, calendar), local.date() + DAY, calendar)
+        return _due_at_closing(
+            _working_day_after(local, limit.amount, calendar), local.date() + DAY, calendar
+        )
     length = limit.amount * _LENGTHS[limit.unit]
     if limit.unit is Unit.WORKING_HOURS:
-        return _counted(calendar.moment_of(calendar.worked_by(start) + length), local.date(), calendar)
+        return _make_due(calendar.moment_of(calendar.worked_by(start) + length), local.date(), calendar)
     return Due(start.astimezone(UTC) + length, provisional=False, calendar_version=calendar.version)
 
 
@@ -96,10 +98,10 @@ def extended(due_at: datetime, days: int, limit: Limit, calendar: Calendar) -> D
     if limit.unit not in _ON_WORKING_TIME:
         return Due(due_at.astimezone(UTC) + days * DAY, provisional=False, calendar_version=calendar.version)
     local = due_at.astimezone(calendar.zone)
-    ordinal = _days_after(local, days, calendar)
+    ordinal = _working_day_after(local, days, calendar)
     if limit.unit is Unit.WORKING_DAYS:
-        return _on_day(ordinal, local.date() + DAY, calendar)
-    return _counted(calendar.moment(ordinal, since_midnight(local)), local.date(), calendar)
+        return _due_at_closing(ordinal, local.date() + DAY, calendar)
+    return _make_due(calendar.moment(ordinal, since_midnight(local)), local.date(), calendar)
 
 
 def remaining(now: datetime, due_at: datetime, limit: Limit, calendar: Calendar) -> timedelta:
@@ -119,24 +121,26 @@ def remaining(now: datetime, due_at: datetime, limit: Limit, calendar: Calendar)
 
 
 def resumed(now: datetime, left: timedelta, limit: Limit, calendar: Calendar) -> Due:
-    """Return the end of a limit that continues at `now` with the time `left`, as `remaining` returned it.
+    """Return the due time of a suspended limit that resumes at `now`; `left` comes from `remaining`.
 
     If nothing is left, working days end at today's closing time or the next one; other limits end at `now`.
     """
     local = now.astimezone(calendar.zone)
     if limit.unit is Unit.WORKING_DAYS:
         if left:
-            return _on_day(_days_after(local, left.days, calendar), local.date() + DAY, calendar)
-        return _on_day(_day_not_over(local, calendar), local.date(), calendar)
+            return _due_at_closing(
+                _working_day_after(local, left.days, calendar), local.date() + DAY, calendar
+            )
+        return _due_at_closing(_current_or_next_working_day(local, calendar), local.date(), calendar)
     if limit.unit is Unit.WORKING_HOURS and left:
-        return _counted(calendar.moment_of(calendar.worked_by(now) + left), local.date(), calendar)
+        return _make_due(calendar.moment_of(calendar.worked_by(now) + left), local.date(), calendar)
     return Due(now.astimezone(UTC) + left, provisional=False, calendar_version=calendar.version)
 
 
 def yellow_at(start: datetime, due_at: datetime, limit: Limit, calendar: Calendar) -> datetime:
-    """Return when, in UTC, a quarter of the time from `start` to `due_at` is left.
+    """Return the UTC time of the yellow card: when a quarter of the time until `due_at` is left.
 
-    This is working time if `limit` is, and otherwise elapsed time.
+    The quarter is measured in working time if `limit` is, and otherwise in elapsed time.
     """
     if limit.unit in _ON_WORKING_TIME:
         end = calendar.worked_by(due_at)
@@ -151,19 +155,19 @@ def working_days_between(first: date, last: date, calendar: Calendar) -> int:
     return max(0, calendar.days_before(last.toordinal() + 1) - calendar.days_before(first.toordinal()))
 
 
-def _days_after(local: datetime, days: int, calendar: Calendar) -> int:
+def _working_day_after(local: datetime, days: int, calendar: Calendar) -> int:
     return calendar.day_of(calendar.days_before(local.toordinal() + 1) + days - 1)
 
 
-def _day_not_over(local: datetime, calendar: Calendar) -> int:
+def _current_or_next_working_day(local: datetime, calendar: Calendar) -> int:
     over = since_midnight(local) > calendar.hours.closing
     return calendar.day_of(calendar.days_before(local.toordinal() + over))
 
 
-def _on_day(ordinal: int, first: date, calendar: Calendar) -> Due:
-    return _counted(calendar.moment(ordinal, calendar.hours.closing), first, calendar)
+def _due_at_closing(ordinal: int, first: date, calendar: Calendar) -> Due:
+    return _make_due(calendar.moment(ordinal, calendar.hours.closing), first, calendar)
 
 
-def _counted(at: datetime, first: date, calendar: Calendar) -> Due:
+def _make_due(at: datetime, first: date, calendar: Calendar) -> Due:
     last = at.astimezone(calendar.zone).date()
     return Due(at, calendar.provisional(first, last), calendar.version)

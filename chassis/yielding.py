@@ -1,4 +1,4 @@
-"""Long loops in a service, whose requests share one thread."""
+"""Cooperative iteration: long loops yield to the other green threads of a service."""
 
 import time
 from collections.abc import Iterable, Iterator
@@ -8,17 +8,17 @@ T = TypeVar("T")
 _STEP = 200
 
 
-class Considerate(list[T]):
-    """A list that lets other requests go on while a loop goes through it."""
+class YieldingList(list[T]):
+    """A list that periodically yields to other green threads while it is iterated."""
 
     def __iter__(self) -> Iterator[T]:
-        """Yield everything in order."""
-        return considerately(super().__iter__())
+        """Iterate in order, letting other green threads run every 200 items."""
+        return iter_yielding(super().__iter__())
 
 
-def considerately(each: Iterable[T]) -> Iterator[T]:
-    """Yield everything in order, and let other requests go on meanwhile."""
-    for number, one in enumerate(each):
+def iter_yielding(items: Iterable[T]) -> Iterator[T]:
+    """Iterate in order, letting other green threads run every 200 items."""
+    for number, item in enumerate(items):
         if number % _STEP == 0:
             time.sleep(0)
-        yield one
+        yield item

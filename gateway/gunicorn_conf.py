@@ -25,14 +25,14 @@ shutil.rmtree(_FOLDER, ignore_errors=True)
 _FOLDER.mkdir(mode=0o700, parents=True)
 os.environ["PROMETHEUS_MULTIPROC_DIR"] = str(_FOLDER)
 
-from chassis.garbage import collect_less  # noqa: E402
+from chassis.garbage import tune_garbage_collector  # noqa: E402
 from gateway.app_services import app_services_of, close  # noqa: E402
 from gateway.master import Master  # noqa: E402
 from gateway.media.sweeping import Sweeper  # noqa: E402
 from gateway.server.listeners import shared_listeners  # noqa: E402
 
 # Also before the application is loaded, during which collections would find nothing.
-collect_less()
+tune_garbage_collector()
 
 backlog = 1024
 bind, _workers_at = [_settings.http_bind], _settings.http_bind
@@ -62,7 +62,7 @@ worker_tmp_dir = "/dev/shm" if Path("/dev/shm").is_dir() else None  # noqa: S108
 def when_ready(_arbiter: Any) -> None:
     """Serve metrics and health once the socket is bound."""
     _master.start()
-    collect_less()
+    tune_garbage_collector()
 
 
 def post_fork(_arbiter: Any, _worker: Any) -> None:

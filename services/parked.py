@@ -11,7 +11,7 @@ from chassis.principal import Principal
 from chassis.processing import settling
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
-from chassis.processing.replay import ASKED
+from chassis.processing.replay import REPLAY_REQUESTED
 from chassis.refusal import Forbidden, IllegalTransition, NotFound
 from contracts.parked import ListParked, ParkedMessage, ParkedMessages, ReplayParked, ReplayReceipt
 from contracts.vocabulary import Role
@@ -80,12 +80,12 @@ def replay_parked(asked: ReplayParked, uow: UnitOfWork) -> ReplayReceipt:
         raise IllegalTransition(found, "replay")
     by = uow.principal.subject
     settling.record(direct.driver(uow.connection), parked, action=_REPLAYED, by=by, because=asked.because)
-    direct.execute(uow.connection, _ASK, {"asked": ASKED, "by": by, "key": asked.key})
+    direct.execute(uow.connection, _ASK, {"asked": REPLAY_REQUESTED, "by": by, "key": asked.key})
     return ReplayReceipt(key=asked.key)
 
 
 def _obstacle(service: str, parked: _Row) -> str | None:
-    return _ALREADY if parked.reason == ASKED else settling.obstacle(service, parked)
+    return _ALREADY if parked.reason == REPLAY_REQUESTED else settling.replay_obstacle(service, parked)
 
 
 def _check(principal: Principal) -> None:

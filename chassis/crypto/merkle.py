@@ -1,4 +1,4 @@
-"""An append-only Merkle tree by RFC 6962, section 2.1. Pure."""
+"""An append-only Merkle tree as defined in RFC 6962, section 2.1. Pure."""
 
 from hashlib import sha256
 from typing import Self
@@ -19,13 +19,13 @@ def node_hash(left: bytes, right: bytes) -> bytes:
 
 
 class Frontier(msgspec.Struct, frozen=True):
-    """What is needed to extend a tree of `size` leaves: the roots of its complete subtrees, largest first."""
+    """The state needed to append to a tree: its size and its complete subtrees' roots, largest first."""
 
     size: int = 0
     peaks: tuple[bytes, ...] = ()
 
     def grown(self, leaf: bytes) -> Self:
-        """Return the tree with one more leaf, given by its hash."""
+        """Return a new frontier with the leaf hash `leaf` appended."""
         peaks, node, size = list(self.peaks), leaf, self.size
         while size % 2:
             node = node_hash(peaks.pop(), node)

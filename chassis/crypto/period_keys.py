@@ -1,7 +1,8 @@
-"""Keys that last for a period and are then destroyed, so that no copy of what they encrypted can be read.
+"""Keys that are destroyed after their period, so that old copies of encrypted data become unreadable.
 
-The key of each period is a hash of the one before. So an old copy of the file opens all later backups, and
-nobody can make an earlier key from a later one. The file has the oldest key that is still needed.
+The key of each period is a hash of the previous one. An old copy of the key file therefore opens all later
+backups, while an earlier key cannot be derived from a later one. The file holds the oldest key that is still
+needed.
 """
 
 import fcntl
@@ -30,11 +31,10 @@ class DestroyedKeyError(RuntimeError):
 
 
 class KeyFile(msgspec.Struct, frozen=True, kw_only=True):
-    """The key (hex) of `period`, the oldest one that is kept.
+    """The content of the key file: the key (hex) of `period`, the oldest period that is retained.
 
-    Everything is encrypted with the keys of the period `settled` or of later ones; 0 if that is not
-    known.
-    `deleted` are the persons whose data a restored backup must not bring back, with the time of the deletion.
+    All stored data is encrypted with the key of the period `settled` or a later one; 0 means unknown.
+    `deleted` maps the persons whose data a restored backup must not bring back to the time of their deletion.
     """
 
     period: int
@@ -44,7 +44,7 @@ class KeyFile(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def needed(self) -> int:
-        """The first period whose key is needed for what is stored now."""
+        """The earliest period whose key is needed to decrypt the stored data."""
         return max(self.period, self.settled)
 
     def key_of(self, period: int) -> bytes:
@@ -57,16 +57,16 @@ class KeyFile(msgspec.Struct, frozen=True, kw_only=True):
         return key
 
     def settled_in(self, period: int) -> "KeyFile":
-        """Return the file once everything is encrypted with the key of `period`; the one before stays."""
+        """Return a copy for data fully re-encrypted in `period`, retaining the previous period's key."""
         oldest = max(self.period, period - 1)
         key = self.key_of(oldest).hex()
         return msgspec.structs.replace(self, period=oldest, key=key, settled=max(self.settled, period))
 
     def with_deleted(self, deleted: dict[UUID, datetime], *, now: datetime) -> "KeyFile":
-        """Return the file with further deletions, without those that no backup can undo any more."""
-        known = self.deleted | deleted
+        """Return a copy with these deletions added, dropping those that no readable backup can undo."""
+        merged = self.deleted | deleted
         return msgspec.structs.replace(
-            self, deleted={each: at for each, at in known.items() if now - at <= UNREADABLE_AFTER}
+            self, deleted={each: at for each, at in merged.items() if now - at <= UNREADABLE_AFTER}
         )
 
     def encode(self) -> str:
@@ -75,22 +75,22 @@ class KeyFile(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def period_of(now: datetime) -> int:
-    """Return the number of the period that a moment lies in."""
+    """Return the number of the key period that contains `now`."""
     return local_day(now).toordinal() // PERIOD.days
 
 
 def new_file() -> KeyFile:
-    """Return a file with the first key of a cell."""
+    """Generate the key file of a new cell, with a random key."""
     return KeyFile(period=period_of(datetime.now(UTC)), key=token_bytes(32).hex())
 
 
 def read(path: Path) -> KeyFile:
-    """Read a file. Raises: OSError, msgspec.MsgspecError."""
+    """Read a key file. Raises: OSError, msgspec.MsgspecError."""
     return msgspec.json.decode(path.read_bytes(), type=KeyFile)
 
 
 class PeriodKeys:
-    """The keys of one process. `current` is the period whose key encrypts; it never goes back."""
+    """The period keys of one process. `current` is the period used for encryption; it never decreases."""
 
     def __init__(self, path: Path) -> None:
         self._path = path
@@ -100,27 +100,27 @@ class PeriodKeys:
 
     @property
     def current(self) -> int:
-        """The present period, by real time or by the cell clock, whichever is later."""
+        """The current period, by real time or by the cell clock, whichever is later."""
         return max(self._reached, period_of(datetime.now(UTC)))
 
     @property
     def in_use(self) -> range:
-        """The periods whose keys may have been used for what is stored."""
+        """The periods whose keys may have encrypted the stored data."""
         return range(self._file.needed, self.current + 1)
 
     @property
     def kept(self) -> range:
-        """The periods whose keys are kept."""
+        """The periods whose keys have not been destroyed."""
         return range(self._file.period, self.current + 1)
 
     @property
     def is_settled(self) -> bool:
-        """Whether nothing can be left from before there were periods."""
+        """Whether all data from before the introduction of period keys has been re-encrypted."""
         return self._file.settled > 0
 
     @property
     def deleted(self) -> dict[UUID, datetime]:
-        """Who must not come back with a backup."""
+        """The deleted persons whom a restored backup must not bring back, with their deletion times."""
         return self._file.deleted
 
     def key_of(self, period: int) -> bytes:
@@ -129,33 +129,33 @@ class PeriodKeys:
             self._keys[period] = self._file.key_of(period)
         return self._keys[period]
 
-    def reach(self, now: datetime) -> None:
-        """Follow the cell clock."""
+    def advance_to(self, now: datetime) -> None:
+        """Advance the current period to the one that contains `now`, the time of the cell clock."""
         self._reached = max(self._reached, period_of(now))
 
     def settle(self, period: int) -> bool:
-        """Destroy the keys that nothing needs, now that everything is encrypted with that of `period`.
+        """Record that all data is re-encrypted with the key of `period`, and destroy the obsolete keys.
 
         Return whether the file has changed.
         """
         if period <= self._file.settled:
             return False
-        self._change(lambda file: file.settled_in(period))
+        self._update_file(lambda file: file.settled_in(period))
         return True
 
     def note_deleted(self, deleted: dict[UUID, datetime], *, now: datetime) -> None:
-        """Remember who was deleted."""
-        self._change(lambda file: file.with_deleted(deleted, now=now))
+        """Record deleted persons in the key file."""
+        self._update_file(lambda file: file.with_deleted(deleted, now=now))
 
-    def _change(self, change: Callable[[KeyFile], KeyFile]) -> None:
-        with _locked(self._path):
+    def _update_file(self, change: Callable[[KeyFile], KeyFile]) -> None:
+        with _file_lock(self._path):
             self._file = change(read(self._path))
             replace(self._path, self._file)
         self._keys.clear()
 
 
 def replace(path: Path, file: KeyFile) -> None:
-    """Write a file for its owner alone, as a whole or not at all."""
+    """Write a key file atomically, readable only by its owner."""
     new = path.with_suffix(".new")
     new.unlink(missing_ok=True)
     with os.fdopen(os.open(new, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "w", encoding="utf-8") as out:
@@ -166,8 +166,8 @@ def replace(path: Path, file: KeyFile) -> None:
 
 
 @contextmanager
-def _locked(path: Path) -> Iterator[None]:
-    """Let one process at a time change a file."""
+def _file_lock(path: Path) -> Iterator[None]:
+    """Hold an exclusive lock, so that only one process changes the key file at a time."""
     with path.with_suffix(".lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         yield

@@ -1,9 +1,9 @@
 """Encrypted columns: AES-256-GCM with versioned keys, searchable by a keyed hash.
 
-An encrypted value consists of a header that names its key, a random nonce (twelve bytes) and the ciphertext
-with its tag. The header is the version of the key (two bytes); or zero, the period and the version (two bytes
-each), where a key that is destroyed with its period is mixed in. Table, row and column are authenticated with
-the value, so one that is copied to another place cannot be decrypted there. Source: NIST SP 800-38D.
+An encrypted value consists of a header that identifies its key, a random nonce (twelve bytes) and the
+ciphertext with its tag. The header is the key version (two bytes). If a period key is mixed in, it is zero,
+the period and the version (two bytes each). Table, row and column are authenticated with the value, so a
+value that is copied elsewhere cannot be decrypted there. Source: NIST SP 800-38D.
 """
 
 import hmac
@@ -40,8 +40,8 @@ class UnsealableError(RuntimeError):
     """A value cannot be decrypted: it was changed or moved, or its key is unknown."""
 
 
-class Spot(NamedTuple):
-    """The place where an encrypted value is stored."""
+class ColumnRef(NamedTuple):
+    """The table, row and column in which an encrypted value is stored."""
 
     table: str
     row: UUID
@@ -49,12 +49,12 @@ class Spot(NamedTuple):
 
     @property
     def data(self) -> bytes:
-        """The bytes that are authenticated with the value."""
+        """The associated data that is authenticated with the value."""
         return f"{self.table}\0{self.row}\0{self.column}".encode()
 
 
 class Vault:
-    """Encrypts and decrypts values; encrypts with the highest version of the key, in the present period."""
+    """Encrypts and decrypts column values. Encryption uses the newest key version and the current period."""
 
     def __init__(
         self, keys: Mapping[int, bytes], *, index_key: bytes, periods: PeriodKeys | None = None
@@ -74,8 +74,8 @@ class Vault:
         if not _KEYS.fullmatch(keys) or not _INDEX_KEY.fullmatch(index_key):
             raise NoSealingKeysError("QIAOTOU_SEALING_KEYS and QIAOTOU_INDEX_KEY are missing or malformed")
         pairs = [each.split(":") for each in keys.split(",")]
-        known = {int(version): bytes.fromhex(key) for version, key in pairs}
-        if len(known) != len(pairs) or max(known) > _LARGEST_VERSION:
+        by_version = {int(version): bytes.fromhex(key) for version, key in pairs}
+        if len(by_version) != len(pairs) or max(by_version) > _LARGEST_VERSION:
             raise NoSealingKeysError(
                 "the versions in QIAOTOU_SEALING_KEYS must be distinct and at most 65535"
             )
@@ -83,37 +83,41 @@ class Vault:
             periods = PeriodKeys(Path(period_keys)) if period_keys else None
         except (OSError, ValueError) as error:
             raise NoSealingKeysError(f"{period_keys} (QIAOTOU_PERIOD_KEYS) cannot be read") from error
-        return cls(known, index_key=bytes.fromhex(index_key), periods=periods)
+        return cls(by_version, index_key=bytes.fromhex(index_key), periods=periods)
 
     @property
     def header(self) -> bytes:
-        """What values begin with that are encrypted now; others have an older key."""
-        version = _number(self.version)
-        return version if self.periods is None else _OF_PERIOD + _number(self.periods.current) + version
+        """The header of newly encrypted values; a value with any other header has an older key."""
+        version = _encode_number(self.version)
+        return (
+            version if self.periods is None else _OF_PERIOD + _encode_number(self.periods.current) + version
+        )
 
     def follow(self, now: datetime) -> int:
-        """Begin the period that the cell clock has reached, if it is a new one; return the present one."""
+        """Advance to the key period of `now` and return the current period; 0 without period keys."""
         if self.periods is None:
             return 0
-        self.periods.reach(now)
+        self.periods.advance_to(now)
         return self.periods.current
 
     def settle(self, period: int) -> None:
-        """Destroy the keys that nothing needs, now that everything is encrypted with that of `period`."""
+        """Record that all data is re-encrypted with the key of `period`, and destroy the obsolete keys."""
         if self.periods is not None and self.periods.settle(period):
             self._ciphers.clear()
 
-    def seal(self, text: str, spot: Spot) -> bytes:
-        """Encrypt a value that is stored at `spot`."""
+    def seal(self, text: str, column_ref: ColumnRef) -> bytes:
+        """Encrypt a value that is stored at `column_ref`."""
         header, nonce = self.header, token_bytes(_NONCE_BYTES)
-        return header + nonce + self._cipher(header).encrypt(nonce, text.encode(), spot.data)
+        return header + nonce + self._cipher(header).encrypt(nonce, text.encode(), column_ref.data)
 
-    def open(self, sealed: bytes, spot: Spot) -> str:
-        """Decrypt a value that was stored at `spot`. Raises: UnsealableError."""
+    def open(self, sealed: bytes, column_ref: ColumnRef) -> str:
+        """Decrypt a value that was stored at `column_ref`. Raises: UnsealableError."""
         length = 3 * _NUMBER_BYTES if sealed.startswith(_OF_PERIOD) else _NUMBER_BYTES
         header, nonce = sealed[:length], sealed[length : length + _NONCE_BYTES]
         try:
-            return self._cipher(header).decrypt(nonce, sealed[length + _NONCE_BYTES :], spot.data).decode()
+            return (
+                self._cipher(header).decrypt(nonce, sealed[length + _NONCE_BYTES :], column_ref.data).decode()
+            )
         except (InvalidTag, ValueError) as error:
             raise UnsealableError("the value was changed or moved") from error
 
@@ -139,33 +143,33 @@ class Vault:
         return hmac.digest(key, of_period, sha256)
 
     def index(self, text: str, *, column: str) -> bytes:
-        """Return a keyed hash to find a value by; without the key, values cannot be guessed from it."""
-        return _hash(self._index_key, text, column)
+        """Return the blind index of a value: a keyed hash for lookups that does not reveal the value."""
+        return _keyed_hash(self._index_key, text, column)
 
     def person_index(self, text: str, *, column: str) -> bytes:
-        """Return the hash that is stored to find a person by; its key is destroyed as those of the values."""
+        """Return the blind index to store for personal data; its key expires with the period."""
         periods = self.periods
         key = self._index_key if periods is None else self._index_key_of(periods, periods.current)
-        return _hash(key, text, column)
+        return _keyed_hash(key, text, column)
 
     def person_indexes(self, text: str, *, column: str) -> tuple[bytes, ...]:
-        """Return every hash under which a person may be stored, the newest first."""
+        """Return every blind index under which a personal value may be stored, newest first."""
         if self.periods is None:
             return (self.index(text, column=column),)
         keys = [self._index_key_of(self.periods, period) for period in reversed(self.periods.in_use)]
         if not self.periods.is_settled:
             keys.append(self._index_key)
-        return tuple(_hash(key, text, column) for key in keys)
+        return tuple(_keyed_hash(key, text, column) for key in keys)
 
     def _index_key_of(self, periods: PeriodKeys, period: int) -> bytes:
         return hmac.digest(self._index_key, periods.key_of(period), sha256)
 
     def recipient(self) -> Recipient:
-        """Return who can read files for this vault; the same in each process that has its keys."""
+        """Return the key pair for files sent to this vault; all its processes derive the same one."""
         return self._recipients()[0]
 
     def open_file(self, sealed: bytes, *, largest: int) -> bytes:
-        """Return a file of at most `largest` bytes, also one of an earlier period.
+        """Decrypt a file of at most `largest` bytes, trying the keys of earlier periods too.
 
         Raises: UnreadableFileError.
         """
@@ -185,11 +189,11 @@ class Vault:
         return [Recipient(hmac.digest(key, b"\0transit", sha256)) for key in keys]
 
 
-def _hash(key: bytes, text: str, column: str) -> bytes:
+def _keyed_hash(key: bytes, text: str, column: str) -> bytes:
     return hmac.digest(key, column.encode() + b"\0" + text.encode(), sha256)
 
 
-def _number(number: int) -> bytes:
+def _encode_number(number: int) -> bytes:
     return number.to_bytes(_NUMBER_BYTES)
 
 

@@ -18,7 +18,7 @@ class NoSigningKeyError(RuntimeError):
 class SigningKey:
     """The signing key of one district's cell.
 
-    `mark` separates the kinds of signed content, so that one cannot be passed off as another.
+    `mark` is a domain separator: it prevents one kind of signed content from being passed off as another.
     """
 
     def __init__(self, seed: str, *, district: str) -> None:
@@ -46,7 +46,7 @@ def signing_key() -> SigningKey:
 
 
 class SigningKeyDependency(DependencyProvider):  # type: ignore[misc]
-    """The cell's key. A service that signs does not start without one."""
+    """The nameko dependency that provides the signing key. The service does not start without a key."""
 
     def setup(self) -> None:
         """Read the key. Raises: NoSigningKeyError."""

@@ -1,7 +1,7 @@
-"""Files that cross the message broker: compressed, and encrypted for their recipient.
+"""Compresses and encrypts files that are sent through the message broker.
 
-Each file has a key pair of its own, whose public half precedes it. Source: RFC 7748 (X25519), RFC 5869
-(HKDF), NIST SP 800-38D (AES-GCM).
+Each file is encrypted with a new key pair, whose public key is prepended to it. Source: RFC 7748 (X25519),
+RFC 5869 (HKDF), NIST SP 800-38D (AES-GCM).
 """
 
 import zlib
@@ -23,7 +23,7 @@ class UnreadableFileError(ValueError):
 
 
 class Recipient:
-    """Whoever reads files; `public` is told to the sender."""
+    """The key pair of a file's recipient. The sender encrypts with `public`."""
 
     def __init__(self, secret: bytes | None = None) -> None:
         self._key = (
@@ -32,7 +32,7 @@ class Recipient:
         self.public = self._key.public_key().public_bytes_raw()
 
     def open(self, sealed: bytes, *, largest: int) -> bytes:
-        """Return a file of at most `largest` bytes. Raises: UnreadableFileError."""
+        """Decrypt and decompress a file of at most `largest` bytes. Raises: UnreadableFileError."""
         sender, content = sealed[:_KEY_BYTES], sealed[_KEY_BYTES:]
         try:
             shared = self._key.exchange(X25519PublicKey.from_public_bytes(sender))
@@ -46,8 +46,8 @@ class Recipient:
         return found
 
 
-def sealed_for(public: bytes, content: bytes) -> bytes:
-    """Compress a file, and encrypt it for a recipient. Raises: ValueError for an impossible key."""
+def seal_for(public: bytes, content: bytes) -> bytes:
+    """Compress a file and encrypt it for a recipient's public key. Raises: ValueError for an invalid key."""
     key = X25519PrivateKey.generate()
     sender = key.public_key().public_bytes_raw()
     shared = key.exchange(X25519PublicKey.from_public_bytes(public))

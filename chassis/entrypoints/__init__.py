@@ -1,7 +1,6 @@
-"""The nameko extensions that every `service.py` is made of.
+"""The nameko entrypoints and dependencies that every `service.py` uses.
 
-nameko's own `@event_handler`, `@consume`, `@rpc` and `RpcProxy` are banned by lint; docs/adr describes the
-fault in each of them.
+The linter bans nameko's own `@event_handler`, `@consume`, `@rpc` and `RpcProxy`; docs/adr explains why.
 """
 
 from chassis.entrypoints.batches import command_batch, event_batch, reply_batch

@@ -21,8 +21,8 @@ Decorator = Callable[..., Any]
 _EVENT_PREFETCH = 100
 
 
-class _Batches(Entrypoint):  # type: ignore[misc]
-    """A consumer that passes each batch to the service's method in one worker."""
+class _BatchEntrypoint(Entrypoint):  # type: ignore[misc]
+    """The base of entrypoints that pass each batch of messages to the service's method in one worker."""
 
     prefetch = PREFETCH
 
@@ -37,18 +37,20 @@ class _Batches(Entrypoint):  # type: ignore[misc]
 
     def start(self) -> None:
         """Consume in a managed green thread."""
-        self._consumer = self._made(settings_of(self.container).amqp_uri, self.container.service_name)
+        self._consumer = self._create_consumer(
+            settings_of(self.container).amqp_uri, self.container.service_name
+        )
         if self._consumer is not None:
-            self.container.config["health"].connected(self._consumer)
+            self.container.config["health"].add_consumer(self._consumer)
             self.container.spawn_managed_thread(self._consumer.run)
 
-    def _made(self, uri: str, service: str) -> Consumer | None:
+    def _create_consumer(self, uri: str, service: str) -> Consumer | None:
         queues = self.queues()
         # There are more processes than partitions: this one only handles requests.
         if not queues:
             return None
         return Consumer(
-            uri, queues, self._take, service=service, linger_s=self._linger_s, prefetch=self.prefetch
+            uri, queues, self._on_batch, service=service, linger_s=self._linger_s, prefetch=self.prefetch
         )
 
     def stop(self) -> None:
@@ -56,11 +58,11 @@ class _Batches(Entrypoint):  # type: ignore[misc]
         if self._consumer is not None:
             self._consumer.stop()
 
-    def _take(self, link: Link, batch: list[Inbound]) -> None:  # noqa: ARG002 - commands reply on it
-        self._work(batch)
+    def _on_batch(self, link: Link, batch: list[Inbound]) -> None:  # noqa: ARG002 - commands reply on it
+        self._run_worker(batch)
 
-    def _work(self, batch: list[Inbound]) -> Any:
-        """Run the service's method on a batch in a worker, and raise what it raised."""
+    def _run_worker(self, batch: list[Inbound]) -> Any:
+        """Run the service's method on a batch in a worker; return its result or re-raise its exception."""
         done = Event()
 
         def handle_result(_worker: Any, result: Any, exc_info: Any) -> tuple[Any, Any]:
@@ -76,20 +78,20 @@ class _Batches(Entrypoint):  # type: ignore[misc]
         return result
 
 
-class EventBatch(_Batches):
-    """Events of this process's partitions. The method returns when they are committed."""
+class EventBatch(_BatchEntrypoint):
+    """Consumes the events of this process's partitions. The method returns once they are committed."""
 
     prefetch = _EVENT_PREFETCH
 
     def queues(self) -> Sequence[str]:
-        """Return the partitions i with i mod N = k."""
+        """Return the inbox queues of the partitions that this process owns."""
         settings = settings_of(self.container)
-        mine = naming.partitions_of(settings.process, settings.processes)
-        return [naming.inbox_queue(self.container.service_name, i) for i in mine]
+        partitions = naming.partitions_of(settings.process, settings.processes)
+        return [naming.inbox_queue(self.container.service_name, i) for i in partitions]
 
 
-class ReplyBatch(_Batches):
-    """Messages of queues that the database lists. The method returns when they are committed.
+class ReplyBatch(_BatchEntrypoint):
+    """Consumes the queues that are listed in the database. The method returns after committing a batch.
 
     One process consumes each queue, so that the messages of a sender stay in order.
     """
@@ -99,12 +101,17 @@ class ReplyBatch(_Batches):
         self._window = window
         super().__init__(**kwargs)
 
-    def _made(self, uri: str, service: str) -> Consumer:
+    def _create_consumer(self, uri: str, service: str) -> Consumer:
         return DynamicConsumer(
-            uri, self._found, self._take, service=service, window=self._window, linger_s=self._linger_s
+            uri,
+            self._own_queues,
+            self._on_batch,
+            service=service,
+            window=self._window,
+            linger_s=self._linger_s,
         )
 
-    def _found(self) -> Sequence[str]:
+    def _own_queues(self) -> Sequence[str]:
         settings = settings_of(self.container)
         try:
             found = self._find(database_of(self.container))
@@ -116,15 +123,15 @@ class ReplyBatch(_Batches):
             return ()
 
 
-class CommandBatch(_Batches):
-    """Commands for this service. The method returns the replies, which are sent after the commit."""
+class CommandBatch(_BatchEntrypoint):
+    """Consumes this service's commands. The method returns the replies, which are sent after the commit."""
 
     def queues(self) -> Sequence[str]:
         """Return the command queue."""
         return [naming.command_queue(self.container.service_name)]
 
-    def _take(self, link: Link, batch: list[Inbound]) -> None:
-        link.reply_to_all(batch, self._work(batch))
+    def _on_batch(self, link: Link, batch: list[Inbound]) -> None:
+        link.reply_to_all(batch, self._run_worker(batch))
 
 
 event_batch: Callable[..., Decorator] = EventBatch.decorator

@@ -1,4 +1,4 @@
-"""What a service's container provides: the process's settings and the database."""
+"""Access to the settings and the database of a nameko service container."""
 
 from typing import Any, cast
 
@@ -15,7 +15,7 @@ def settings_of(container: Any) -> Settings:
 
 
 class DatabaseDependency(DependencyProvider):  # type: ignore[misc]
-    """The service's database, shared by the whole process."""
+    """The nameko dependency that provides the service's database, shared by the whole process."""
 
     def setup(self) -> None:
         """Connect. Refuses to start a production cell whose clock was moved."""
@@ -23,7 +23,7 @@ class DatabaseDependency(DependencyProvider):  # type: ignore[misc]
         self.database = Database(settings.database_url, source=self.container.service_name)
         with self.database.reading() as connection:
             refuse_moved_clock(connection, mode=settings.mode)
-        self.container.config["health"].watch(
+        self.container.config["health"].add_database(
             self.container.service_name, self.database, is_first=settings.process == 0
         )
 

@@ -1,4 +1,4 @@
-"""Queries by RPC: received on one connection, each answered in its own worker."""
+"""The entrypoint for RPC queries: one connection receives them, and each runs in its own worker."""
 
 from collections.abc import Callable
 from typing import Any, cast
@@ -20,8 +20,8 @@ log = structlog.get_logger()
 QUERY_PREFETCH = 64
 
 
-class Queries(Entrypoint):  # type: ignore[misc]
-    """Calls the method with each query; the method returns the body of the reply."""
+class QueryEntrypoint(Entrypoint):  # type: ignore[misc]
+    """Calls the service's method with each query, and sends the returned bytes as the reply."""
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(**kwargs)
@@ -32,13 +32,13 @@ class Queries(Entrypoint):  # type: ignore[misc]
         self._consumer = Consumer(
             settings_of(self.container).amqp_uri,
             [naming.query_queue(self.container.service_name)],
-            self._take,
+            self._on_batch,
             service=self.container.service_name,
             acks=Acks.HANDLER,
             linger_s=0.0,
             prefetch=QUERY_PREFETCH,
         )
-        self.container.config["health"].connected(self._consumer)
+        self.container.config["health"].add_consumer(self._consumer)
         self.container.spawn_managed_thread(self._consumer.run)
 
     def stop(self) -> None:
@@ -46,7 +46,7 @@ class Queries(Entrypoint):  # type: ignore[misc]
         if self._consumer is not None:
             self._consumer.stop()
 
-    def _take(self, link: Link, batch: list[Inbound]) -> None:
+    def _on_batch(self, link: Link, batch: list[Inbound]) -> None:
         for message in batch:
             self._spawn(link, message)
 
@@ -55,7 +55,7 @@ class Queries(Entrypoint):  # type: ignore[misc]
         consumer.in_flight += 1
 
         def handle_result(_worker: Any, body: Any, exc_info: Any) -> tuple[Any, Any]:
-            _answer(link, message, body if exc_info is None else rpc.encode_refusal(Internal()))
+            _send_reply(link, message, body if exc_info is None else rpc.encode_refusal(Internal()))
             # Must come last: a consumer with nothing in progress may close the connection.
             consumer.in_flight -= 1
             return None, None
@@ -63,7 +63,7 @@ class Queries(Entrypoint):  # type: ignore[misc]
         self.container.spawn_worker(self, (message,), {}, handle_result=handle_result)
 
 
-def _answer(link: Link, message: Inbound, body: bytes) -> None:
+def _send_reply(link: Link, message: Inbound, body: bytes) -> None:
     try:
         link.reply(message, body)
         link.ack(message.delivery_tag)
@@ -72,4 +72,4 @@ def _answer(link: Link, message: Inbound, body: bytes) -> None:
         log.info("query.answer_lost", request=message.routing_key)
 
 
-answer_queries: Callable[..., Any] = Queries.decorator
+answer_queries: Callable[..., Any] = QueryEntrypoint.decorator

@@ -18,7 +18,7 @@ _APART_S, _WITHIN_S = 0.037, 1.0
 _numbers = count()
 
 
-class _SteadyTimer(Timer):  # type: ignore[misc]
+class _MonotonicTimer(Timer):  # type: ignore[misc]
     """nameko's timer, based on a monotonic clock.
 
     nameko uses the wall clock: if that is set back, its timer stops for as long; if it is set forward, the
@@ -54,12 +54,12 @@ class _SteadyTimer(Timer):  # type: ignore[misc]
         return False
 
 
-class Every(_SteadyTimer):
-    """Run a method every `seconds`. An exception is logged, and the method runs again.
+class Every(_MonotonicTimer):
+    """A timer that runs a method every `seconds`. An exception is logged and does not stop the timer.
 
-    With `eager` it also runs at the start. With `first_only` it runs in the first process of a service alone:
-    for gauges of what its database holds, which Prometheus would add up, and for work at a limited rate.
-    With `only_if` it runs only if that is true at the start.
+    With `eager` it also runs at startup. With `first_only` it runs only in the first process of a service:
+    use that for database gauges, which Prometheus would otherwise add up, and for rate-limited work. With
+    `only_if` it runs only if that returns true at startup.
     """
 
     def __init__(
@@ -80,11 +80,12 @@ class Every(_SteadyTimer):
             super()._loop()
 
 
-class AfterChanges(_SteadyTimer):
-    """Run a method every `seconds` that only has work after the service has handled or sent a message.
+class AfterChanges(_MonotonicTimer):
+    """A timer for work that only arises after the service has handled or sent a message.
 
-    In a process at rest it runs every 15 seconds, for what a killed process has left. With `longest_s` the
-    interval grows up to that while the method takes long, so that it does more at once under load.
+    It runs every `seconds` while the process is active, and every 15 seconds while it is idle, to pick up
+    work left by a killed process. With `longest_s`, slow runs lengthen the interval up to that limit, so that
+    batches grow under load.
     """
 
     def __init__(self, seconds: float, *, eager: bool = False, longest_s: float = 0.0, **kwargs: Any) -> None:
@@ -104,8 +105,8 @@ class AfterChanges(_SteadyTimer):
         return True
 
 
-class WhenDue(_SteadyTimer):
-    """Run a method that handles what has fallen due on the cell clock, as often as the settings say."""
+class WhenDue(_MonotonicTimer):
+    """A timer for deadlines on the cell clock; its interval is the setting `due_poll_s`."""
 
     def __init__(self, **kwargs: Any) -> None:
         super().__init__(interval=0.0, **kwargs)

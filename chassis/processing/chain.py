@@ -5,28 +5,28 @@ from hashlib import sha256
 from typing import Protocol
 
 
-class Linked(Protocol):
-    """An entry as it was read."""
+class ChainEntry(Protocol):
+    """An entry of a hash chain, as read from the database."""
 
     @property
     def hash(self) -> bytes:
-        """The hash that is stored with it."""
+        """The stored hash of the entry."""
 
     @property
     def stands(self) -> bool:
-        """Whether nobody has changed it."""
+        """Whether the entry is intact: its content still matches its hash."""
 
 
-def linked(last: bytes, text: str) -> bytes:
-    """Return the hash of an entry that follows the hash `last`."""
+def chain_hash(last: bytes, text: str) -> bytes:
+    """Return the hash of an entry, given its text and the hash `last` of the previous entry."""
     return sha256(last + text.encode()).digest()
 
 
-def unknown_hashes(found: Iterable[Linked], kept: Sequence[str]) -> list[str]:
-    """Return which of the `kept` hashes (hex) belong to no intact entry.
+def unknown_hashes(entries: Iterable[ChainEntry], recorded: Sequence[str]) -> list[str]:
+    """Return the previously recorded hashes (hex) that match no intact entry.
 
     Anyone with write access to the database could rewrite a whole chain consistently, but not with the same
     hashes.
     """
-    known = {each.hash.hex() for each in found if each.stands}
-    return [each for each in kept if each.strip().lower() not in known]
+    intact = {each.hash.hex() for each in entries if each.stands}
+    return [each for each in recorded if each.strip().lower() not in intact]

@@ -1,4 +1,4 @@
-"""The command log: a repeated command gets its first answer and is not carried out again."""
+"""The command log, for idempotency: a repeated command gets its first reply and is not executed again."""
 
 from collections.abc import Iterable
 from typing import Any, ClassVar, NamedTuple
@@ -9,8 +9,8 @@ from chassis.data.store import Change, Store
 from chassis.data.tables import command_log
 
 
-class Done(NamedTuple):
-    """A command that was carried out. `fingerprint` detects a different command under the same id."""
+class LoggedCommand(NamedTuple):
+    """An executed command and its reply. `fingerprint` detects a different command with the same id."""
 
     method: str
     fingerprint: bytes
@@ -20,28 +20,28 @@ class Done(NamedTuple):
 _LOAD = "SELECT command_id, method, fingerprint, reply FROM command_log WHERE command_id = ANY(%(ids)s)"
 
 
-class CommandLog(Store[UUID, Done]):
-    """The commands of this batch that were carried out earlier, and those carried out now."""
+class CommandLog(Store[UUID, LoggedCommand]):
+    """The store of executed commands, by command id."""
 
     flush_order: ClassVar[int] = 60
 
     @staticmethod
-    def opening(ids: Iterable[UUID]) -> direct.Query:
-        """Return the query that `opened` needs, to be sent with the start of the unit of work."""
+    def preload_query(ids: Iterable[UUID]) -> direct.Query:
+        """Return the query that preloads these ids; it is sent with the start of the transaction."""
         return (_LOAD, {"ids": list(ids)})
 
-    def opened(self, ids: Iterable[UUID], rows: list[tuple[Any, ...]]) -> None:
-        """Take the rows found by `opening`, so that nothing more is read for these ids."""
-        found = _done(rows)
+    def cache_rows(self, ids: Iterable[UUID], rows: list[tuple[Any, ...]]) -> None:
+        """Cache the rows that the preload query returned, so that these ids are not read again."""
+        found = _entries_by_id(rows)
         self._loaded.update({each: found.get(each) for each in ids})
 
-    def load_many(self, keys: list[UUID]) -> dict[UUID, Done]:
-        """Read the commands that were carried out earlier."""
+    def load_many(self, keys: list[UUID]) -> dict[UUID, LoggedCommand]:
+        """Load the log entries of these command ids."""
         rows = direct.rows(self.connection, _LOAD, {"ids": keys})
-        return _done(rows)
+        return _entries_by_id(rows)
 
-    def save_many(self, changes: list[Change[UUID, Done]]) -> None:
-        """Insert those carried out now. If two processes do so at once, the second batch is retried."""
+    def save_many(self, changes: list[Change[UUID, LoggedCommand]]) -> None:
+        """Insert the new log entries. If two processes insert the same one, the second batch is retried."""
         bulk.insert(
             self.connection,
             command_log,
@@ -49,5 +49,5 @@ class CommandLog(Store[UUID, Done]):
         )
 
 
-def _done(rows: list[tuple[Any, ...]]) -> dict[UUID, Done]:
-    return {row[0]: Done(row[1], bytes(row[2]), bytes(row[3])) for row in rows}
+def _entries_by_id(rows: list[tuple[Any, ...]]) -> dict[UUID, LoggedCommand]:
+    return {row[0]: LoggedCommand(row[1], bytes(row[2]), bytes(row[3])) for row in rows}

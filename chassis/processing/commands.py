@@ -15,7 +15,7 @@ from chassis.bus.inbound import Inbound
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.processing.command_log import CommandLog, Done
+from chassis.processing.command_log import CommandLog, LoggedCommand
 from chassis.processing.faults import is_contention, is_infrastructure_error
 from chassis.processing.loading import Load, prefetch
 from chassis.refusal import Expired, Internal, KeyReused, MalformedRequest, Refusal, Unavailable
@@ -26,13 +26,13 @@ _CONTENTION_TRIES = 3
 
 
 class Command(Protocol):
-    """A frozen struct with the name of its method and, if it is recorded, an id made by the client."""
+    """A frozen struct with its method name and, if it is logged, an id chosen by the client."""
 
     method: ClassVar[str]
 
     @property
     def command_id(self) -> UUID:
-        """The id under which it is carried out once."""
+        """The idempotency key: a command with this id is executed only once."""
 
 
 C = TypeVar("C")
@@ -40,7 +40,7 @@ R = TypeVar("R", bound=msgspec.Struct)
 
 
 class CommandRoute(NamedTuple):
-    """How a command is handled, and whether its hash and reply are recorded."""
+    """A command type with its handler, the data to prefetch, and whether it is logged (`kept`)."""
 
     message: type[Any]
     handler: Callable[[Any, UnitOfWork], msgspec.Struct]
@@ -55,16 +55,16 @@ def command(
     loads: Sequence[Load] = (),
     kept: bool = True,
 ) -> CommandRoute:
-    """Declare that `handler` carries out `message`, and what it loads.
+    """Declare the handler of a command type, and the data to prefetch for it.
 
-    A command that is not `kept` has no id, and neither its hash nor its reply is recorded. Its handler must
-    make sure that it takes effect only once.
+    With `kept=False` the command has no id and is not written to the command log. Its handler must then be
+    idempotent itself.
     """
     return CommandRoute(cast("type[Any]", message), handler, loads, kept)
 
 
 class Request(NamedTuple):
-    """A command to carry out, who sent it and where it came from; `kept` as in `CommandRoute`."""
+    """A command to execute, with its context and its source message; `kept` as in `CommandRoute`."""
 
     command_id: UUID
     command: Any
@@ -84,7 +84,7 @@ class _ExpiredBeforeCommitError(Exception):
 
 
 class CommandProcessor:
-    """Carries out each command once, many of them in one transaction.
+    """Executes commands idempotently, a whole batch in one transaction.
 
     `answer` is called for every outcome within the transaction, so that an answer sent through the outbox is
     committed together with the change.
@@ -97,27 +97,27 @@ class CommandProcessor:
         self._answer = answer
 
     def run(self, database: Database, requests: Sequence[Request]) -> list[Outcome]:
-        """Return the outcome of each request: the reply as JSON, or the refusal."""
+        """Execute requests and return the outcome of each: the reply as JSON, or the refusal."""
         outcomes: dict[int, Outcome] = {}
-        self._attempt(database, list(enumerate(requests)), outcomes, tries=_CONTENTION_TRIES)
+        self._run_with_retries(database, list(enumerate(requests)), outcomes, tries=_CONTENTION_TRIES)
         return [outcomes[position] for position in range(len(requests))]
 
     def process(self, database: Database, batch: Sequence[Inbound]) -> list[bytes]:
-        """Carry out requests received by RPC, and return the body of each reply."""
+        """Execute a batch of RPC messages, and return the body of each reply."""
         started = time.perf_counter()
         metrics.BATCH_SIZE.labels(self.service, "command").observe(len(batch))
-        read = [self._read(message) for message in batch]
-        outcomes = iter(self.run(database, [each for each in read if isinstance(each, Request)]))
-        settled = [next(outcomes) if isinstance(each, Request) else each for each in read]
+        decoded = [self._decode(message) for message in batch]
+        outcomes = iter(self.run(database, [each for each in decoded if isinstance(each, Request)]))
+        results = [next(outcomes) if isinstance(each, Request) else each for each in decoded]
         seconds = time.perf_counter() - started
-        for message, outcome in zip(batch, settled, strict=True):
-            self._measure(message, outcome, seconds)
+        for message, outcome in zip(batch, results, strict=True):
+            self._record_metrics(message, outcome, seconds)
         return [
             rpc.encode_result(outcome) if isinstance(outcome, bytes) else rpc.encode_refusal(outcome)
-            for outcome in settled
+            for outcome in results
         ]
 
-    def _read(self, message: Inbound) -> Request | Refusal:
+    def _decode(self, message: Inbound) -> Request | Refusal:
         try:
             context = Context.from_headers(message.headers)
             route = self.by_method.get(message.routing_key.rpartition(".")[2])
@@ -131,14 +131,14 @@ class CommandProcessor:
         except Refusal as refusal:
             return refusal
 
-    def _measure(self, message: Inbound, outcome: Outcome, seconds: float) -> None:
+    def _record_metrics(self, message: Inbound, outcome: Outcome, seconds: float) -> None:
         method = message.routing_key.rpartition(".")[2]
         method = method if method in self.by_method else "unknown"
         label = outcome.code if isinstance(outcome, Refusal) else "ok"
         metrics.RPC_REQUESTS.labels(self.service, method, label).inc()
         metrics.RPC_SECONDS.labels(self.service, method).observe(seconds)
 
-    def _attempt(
+    def _run_with_retries(
         self,
         database: Database,
         batch: list[tuple[int, Request]],
@@ -149,36 +149,36 @@ class CommandProcessor:
         if not batch:
             return
         try:
-            outcomes.update(self._transaction(database, batch))
+            outcomes.update(self._run_transaction(database, batch))
         except _ExpiredBeforeCommitError as late:
             outcomes.update({position: Expired() for position in late.positions})
             rest = [(position, request) for position, request in batch if position not in late.positions]
-            self._attempt(database, rest, outcomes, tries=tries)
+            self._run_with_retries(database, rest, outcomes, tries=tries)
         except Exception as error:
             if is_contention(error) and tries > 1:
-                self._attempt(database, batch, outcomes, tries=tries - 1)
+                self._run_with_retries(database, batch, outcomes, tries=tries - 1)
             elif is_infrastructure_error(error):
                 log.warning("commands.unavailable", error=type(error).__name__, commands=len(batch))
                 outcomes.update({position: Unavailable() for position, _ in batch})
             elif len(batch) > 1:
                 middle = len(batch) // 2
-                self._attempt(database, batch[:middle], outcomes, tries=_CONTENTION_TRIES)
-                self._attempt(database, batch[middle:], outcomes, tries=_CONTENTION_TRIES)
+                self._run_with_retries(database, batch[:middle], outcomes, tries=_CONTENTION_TRIES)
+                self._run_with_retries(database, batch[middle:], outcomes, tries=_CONTENTION_TRIES)
             elif tries > 1:
                 # Another process may have carried out the same command; the next attempt finds it in the log.
-                self._attempt(database, batch, outcomes, tries=1)
+                self._run_with_retries(database, batch, outcomes, tries=1)
             else:
                 log.exception("command.failed", method=type(batch[0][1].command).__name__)
                 outcomes[batch[0][0]] = Internal()
 
-    def _transaction(self, database: Database, batch: list[tuple[int, Request]]) -> dict[int, Outcome]:
+    def _run_transaction(self, database: Database, batch: list[tuple[int, Request]]) -> dict[int, Outcome]:
         outcomes: dict[int, Outcome] = {}
         ids = [request.command_id for _, request in batch if request.kept]
-        with database.transaction(batch[0][1].context, opening=[CommandLog.opening(ids)]) as uow:
-            uow.store(CommandLog).opened(ids, uow.opened[0])
+        with database.transaction(batch[0][1].context, opening=[CommandLog.preload_query(ids)]) as uow:
+            uow.store(CommandLog).cache_rows(ids, uow.opened[0])
             prefetch(uow, ((self.routes[type(each.command)].loads, each.command) for _, each in batch))
             for position, request in batch:
-                outcomes[position] = self._one(request, uow)
+                outcomes[position] = self._run_request(request, uow)
             uow.flush()
             now = time.time()
             late = {position for position, request in batch if request.context.passed(now)}
@@ -187,11 +187,11 @@ class CommandProcessor:
                 raise _ExpiredBeforeCommitError(late & done)
         return outcomes
 
-    def _one(self, request: Request, uow: UnitOfWork) -> Outcome:
+    def _run_request(self, request: Request, uow: UnitOfWork) -> Outcome:
         uow.context = request.context
         uow.cause = request.command_id
         try:
-            outcome: Outcome = self._carry_out(request, uow)
+            outcome: Outcome = self._execute(request, uow)
         except Refusal as refusal:
             uow.discard()
             outcome = refusal
@@ -200,30 +200,30 @@ class CommandProcessor:
         uow.keep()
         return outcome
 
-    def _carry_out(self, request: Request, uow: UnitOfWork) -> bytes:
+    def _execute(self, request: Request, uow: UnitOfWork) -> bytes:
         if request.context.passed(time.time()):
             raise Expired
         route = self.routes[type(request.command)]
         if not request.kept:
             return msgspec.json.encode(route.handler(request.command, uow))
         commands = uow.store(CommandLog)
-        mark = _fingerprint(request)
-        done = commands.get(request.command_id)
-        if done is not None:
-            if done.fingerprint != mark:
+        fingerprint = _fingerprint(request)
+        logged = commands.get(request.command_id)
+        if logged is not None:
+            if logged.fingerprint != fingerprint:
                 raise KeyReused
-            return done.reply
+            return logged.reply
         reply = msgspec.json.encode(route.handler(request.command, uow))
-        commands.put(request.command_id, Done(type(request.command).__name__, mark, reply))
+        commands.put(request.command_id, LoggedCommand(type(request.command).__name__, fingerprint, reply))
         return reply
 
 
 def _fingerprint(request: Request) -> bytes:
     principal = request.context.principal
-    who = "" if principal is None else principal.subject
+    subject = "" if principal is None else principal.subject
     # A fast hash of a password, stored next to the slow one, would defeat the purpose of the slow one.
     left_out = dict.fromkeys(getattr(request.command, "secrets", ()), "")
     left_out |= dict.fromkeys(getattr(request.command, "worked_out", ()), msgspec.UNSET)
     command = msgspec.structs.replace(request.command, **left_out) if left_out else request.command
-    content = msgspec.json.encode((type(command).__name__, who, command))
+    content = msgspec.json.encode((type(command).__name__, subject, command))
     return sha256(content).digest()

@@ -24,11 +24,11 @@ class CrashGuard:
     ) -> None:
         """Handle a redelivered message, or park it if a process has crashed on it before.
 
-        For redelivered messages only: recording first deliveries too would park an innocent message when the
-        process is killed twice. `was_done` tells whether the message was committed before the crash and so
-        did not cause it. Raises: what `work` raises.
+        Use it for redelivered messages only: recording first deliveries too would park a harmless message
+        when the process is killed twice. `was_done` returns whether the message was committed before the
+        crash, and so did not cause it. Raises: any exception from `work`.
         """
-        attempts = parking.note_attempt(database, key, survived=key in self._survived)
+        attempts = parking.record_attempt(database, key, survived=key in self._survived)
         if attempts > 1 and not was_done():
             park()
         else:
@@ -38,8 +38,8 @@ class CrashGuard:
             except Exception:
                 # The process has survived, so the message does not crash it.
                 with suppress(Exception):
-                    parking.forget_attempt(database, key)
+                    parking.clear_attempts(database, key)
                 raise
-        parking.forget_attempt(database, key)
+        parking.clear_attempts(database, key)
         # Only now: if the database fails before this point, the message must not come under suspicion.
         self._survived.discard(key)

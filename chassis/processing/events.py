@@ -1,4 +1,4 @@
-"""Events in batches through the inbox: each applied once and in order; events that fail are parked."""
+"""Applies batches of events through the inbox, each once and in order, and parks those that fail."""
 
 from collections import Counter
 from collections.abc import Callable, Sequence
@@ -16,7 +16,7 @@ from chassis.principal import the_system
 from chassis.processing import parking, replay
 from chassis.processing.crash_guard import CrashGuard
 from chassis.processing.faults import is_conflict, is_contention, is_infrastructure_error, is_too_slow
-from chassis.processing.inbox import Arrived, Inbox, opening
+from chassis.processing.inbox import Inbox, IncomingEvent, preload_queries
 from chassis.processing.loading import Load, prefetch
 from chassis.processing.versions import UnknownVersion, Version, family, versions_of
 from contracts.envelope import MalformedEvent, decode, split
@@ -29,7 +29,7 @@ E = TypeVar("E")
 
 
 class EventRoute(NamedTuple):
-    """How one type of event is handled."""
+    """An event type with its handler and the data to prefetch."""
 
     payload: type[Any]
     handler: Callable[[Any, UnitOfWork], None]
@@ -39,7 +39,7 @@ class EventRoute(NamedTuple):
 def on(
     payload: type[E], handler: Callable[[E, UnitOfWork], None], *, loads: Sequence[Load] = ()
 ) -> EventRoute:
-    """Declare that `handler` takes events of the type `payload`, and what it loads.
+    """Declare the handler of the event type `payload`, and the data to prefetch for it.
 
     Earlier versions of `payload` are converted to it, unless they have a route of their own.
     """
@@ -49,9 +49,9 @@ def on(
 class _EventFailedError(Exception):
     """The handler of one event raised an exception."""
 
-    def __init__(self, arrived: Arrived, reason: str) -> None:
+    def __init__(self, incoming: IncomingEvent, reason: str) -> None:
         super().__init__(reason)
-        self.arrived = arrived
+        self.incoming = incoming
         self.reason = reason
 
 
@@ -72,13 +72,12 @@ class EventProcessor:
         self._crash_guard = CrashGuard()
 
     def process(self, database: Database, batch: Sequence[Inbound]) -> None:
-        """Apply a batch, or each event separately if the whole batch is too much for the database.
+        """Apply a batch of messages, falling back to single events if the batch fails as a whole.
 
-        A message may have several events. Raises: infrastructure errors, after which the messages are
-        delivered again. They include a statement time-out on a single event, since the database may only be
-        busy.
+        A message may contain several events. Raises: infrastructure errors, after which the messages are
+        redelivered. These include a statement timeout on a single event, since the database may only be busy.
         """
-        events = [event for message in batch for event in _events_of(message)]
+        events = [event for message in batch for event in _split_events(message)]
         for start in range(0, len(events), _EVENTS_AT_ONCE):
             self._process(database, events[start : start + _EVENTS_AT_ONCE])
 
@@ -86,53 +85,53 @@ class EventProcessor:
         metrics.BATCH_SIZE.labels(self.service, "event").observe(len(batch))
         if any(message.redelivered for message in batch):
             for message in batch:
-                self._alone(database, message)
+                self._apply_guarded(database, message)
         else:
-            self._apply(database, self._readable(database, batch))
+            self._apply(database, self._decode_or_park(database, batch))
 
     def replay_unknown_versions(self, database: Database) -> None:
-        """Apply events that an older release parked because it could not read them, and this one can.
+        """Apply the parked events that an older release could not decode and this release can.
 
-        In order, and in one process of the service at a time. Raises: infrastructure errors.
+        They are applied in order, by one process of the service at a time. Raises: infrastructure errors.
         """
-        for each in replay.readable_now(database, list(self.routes)):
-            with replay.alone(database) as alone:
-                if not alone:
+        for each in replay.find_replayable(database, list(self.routes)):
+            with replay.try_lock(database) as has_lock:
+                if not has_lock:
                     return
-                for event in _events_of(each.message):
-                    self._alone(database, event)
-                replay.settle(database, each)
+                for event in _split_events(each.message):
+                    self._apply_guarded(database, event)
+                replay.mark_replayed(database, each)
 
-    def _readable(self, database: Database, batch: Sequence[Inbound]) -> list[Arrived]:
+    def _decode_or_park(self, database: Database, batch: Sequence[Inbound]) -> list[IncomingEvent]:
         readable = []
         for message in batch:
             try:
-                readable.append(self._read(message))
+                readable.append(self._decode(message))
             except MalformedEvent as error:
                 parking.park(database, message, reason=f"unreadable: {type(error).__name__}")
         return readable
 
-    def _read(self, message: Inbound) -> Arrived:
+    def _decode(self, message: Inbound) -> IncomingEvent:
         event = decode(message.body)
         route = self.routes.get(event.type)
         if route is None and family(event.type) in self._families:
             raise UnknownVersion(event.type)
         payload = None if route is None else self._versions[event.type].read(event.data)
-        return Arrived(event, payload, message)
+        return IncomingEvent(event, payload, message)
 
-    def _reread(self, message: Inbound) -> Arrived:
-        """Read an event that had been waiting; this release may read it differently than before."""
+    def _decode_waiting(self, message: Inbound) -> IncomingEvent:
+        """Decode an event that was stored as waiting, possibly by another release."""
         try:
-            return self._read(message)
+            return self._decode(message)
         except MalformedEvent as error:
-            waited = Arrived(decode(message.body), None, message)
+            waited = IncomingEvent(decode(message.body), None, message)
             raise _EventFailedError(waited, f"unreadable: {type(error).__name__}") from error
 
-    def _alone(self, database: Database, message: Inbound) -> None:
+    def _apply_guarded(self, database: Database, message: Inbound) -> None:
         """Apply one message of a batch that contains redelivered messages."""
 
         def work() -> None:
-            self._apply(database, self._readable(database, [message]))
+            self._apply(database, self._decode_or_park(database, [message]))
 
         if not message.redelivered:
             work()
@@ -145,70 +144,70 @@ class EventProcessor:
             was_done=lambda: parking.was_applied(database, message),
         )
 
-    def _apply(self, database: Database, arrived: list[Arrived], *, tries: int = 3) -> None:
+    def _apply(self, database: Database, incoming: list[IncomingEvent], *, tries: int = 3) -> None:
         """Apply all events that can be applied, and park those whose handler raises."""
         failures = 0
-        while arrived:
+        while incoming:
             try:
-                self._transaction(database, arrived)
+                self._run_transaction(database, incoming)
             except _EventFailedError as failure:
-                log.exception("event.parked", type=failure.arrived.event.type, reason=failure.reason)
-                parking.park(database, failure.arrived.message, reason=failure.reason)
-                arrived = [each for each in arrived if each is not failure.arrived]
+                log.exception("event.parked", type=failure.incoming.event.type, reason=failure.reason)
+                parking.park(database, failure.incoming.message, reason=failure.reason)
+                incoming = [each for each in incoming if each is not failure.incoming]
                 failures += 1
                 if failures == _FAILURES_BEFORE_SINGLES:
-                    self._one_by_one(database, arrived)
+                    self._apply_separately(database, incoming)
                     return
             except Exception as error:
-                may_help = tries > 1 if is_contention(error) else is_too_slow(error) and len(arrived) > 1
+                may_help = tries > 1 if is_contention(error) else is_too_slow(error) and len(incoming) > 1
                 if is_infrastructure_error(error) and not may_help:
                     raise
-                self._after_failure(database, arrived, error, tries=tries)
+                self._recover_batch(database, incoming, error, tries=tries)
                 return
             else:
                 return
 
-    def _after_failure(
-        self, database: Database, arrived: list[Arrived], error: Exception, *, tries: int
+    def _recover_batch(
+        self, database: Database, incoming: list[IncomingEvent], error: Exception, *, tries: int
     ) -> None:
-        """The whole batch failed: retry it, then apply its events one by one, then park."""
+        """Handle a failed batch: retry it, then apply its events one by one, then park the failing event."""
         if tries > 1 and (is_contention(error) or is_conflict(error)):
-            self._apply(database, arrived, tries=tries - 1)
-        elif len(arrived) > 1:
-            self._one_by_one(database, arrived)
+            self._apply(database, incoming, tries=tries - 1)
+        elif len(incoming) > 1:
+            self._apply_separately(database, incoming)
         else:
-            log.error("event.parked", type=arrived[0].event.type, reason=type(error).__name__)
-            parking.park(database, arrived[0].message, reason=f"cannot be written: {type(error).__name__}")
+            log.error("event.parked", type=incoming[0].event.type, reason=type(error).__name__)
+            parking.park(database, incoming[0].message, reason=f"cannot be written: {type(error).__name__}")
 
-    def _one_by_one(self, database: Database, arrived: list[Arrived]) -> None:
-        for each in arrived:
+    def _apply_separately(self, database: Database, incoming: list[IncomingEvent]) -> None:
+        for each in incoming:
             self._apply(database, [each])
 
-    def _transaction(self, database: Database, arrived: list[Arrived]) -> None:
-        everybody = Context(correlation_id="", principal=the_system())
-        with database.transaction(everybody, opening=opening(arrived)) as uow:
-            inbox = Inbox(uow, self.service, self._reread)
-            ready = inbox.in_order(arrived)
-            known = [each for each in ready if each.payload is not None]
-            prefetch(uow, ((self.routes[each.event.type].loads, each.payload) for each in known))
+    def _run_transaction(self, database: Database, incoming: list[IncomingEvent]) -> None:
+        context = Context(correlation_id="", principal=the_system())
+        with database.transaction(context, opening=preload_queries(incoming)) as uow:
+            inbox = Inbox(uow, self.service, self._decode_waiting)
+            ready = inbox.in_order(incoming)
+            routed = [each for each in ready if each.payload is not None]
+            prefetch(uow, ((self.routes[each.event.type].loads, each.payload) for each in routed))
             for each in ready:
                 self._handle(each, uow)
             uow.flush(inbox.write)
         metrics.INBOX_DUPLICATES.labels(self.service).inc(inbox.duplicates)
-        self._note_rolled_back(inbox.rolled_back)
+        self._log_rolled_back(inbox.rolled_back)
         for fork in inbox.forks:
             log.error("event.fork", type=fork.event.type, source=fork.event.source)
             parking.park(database, fork.message, reason=parking.FORK)
-        self._measure(ready, uow.now)
+        self._record_metrics(ready, uow.now)
 
-    def _measure(self, applied: list[Arrived], now: datetime) -> None:
+    def _record_metrics(self, applied: list[IncomingEvent], now: datetime) -> None:
         for type_, number in Counter(each.event.type for each in applied).items():
             metrics.INBOX_APPLIED.labels(self.service, type_).inc(number)
         lag = metrics.INBOX_LAG.labels(self.service)
         for each in applied:
             lag.observe(max(0.0, (now - each.event.time).total_seconds()))
 
-    def _note_rolled_back(self, rolled_back: list[Arrived]) -> None:
+    def _log_rolled_back(self, rolled_back: list[IncomingEvent]) -> None:
         """Log events that are dropped because their source has since been restored from a backup.
 
         The source sends everything that was true at the time of the backup again, under a new epoch.
@@ -217,22 +216,22 @@ class EventProcessor:
             log.warning("event.rolled_back", type=each.event.type, source=each.event.source)
             metrics.INBOX_ROLLED_BACK.labels(self.service).inc()
 
-    def _handle(self, arrived: Arrived, uow: UnitOfWork) -> None:
-        uow.cause = arrived.event.id
-        uow.context = Context(correlation_id=arrived.event.correlationid, principal=the_system())
-        route = self.routes.get(arrived.event.type)
+    def _handle(self, incoming: IncomingEvent, uow: UnitOfWork) -> None:
+        uow.cause = incoming.event.id
+        uow.context = Context(correlation_id=incoming.event.correlationid, principal=the_system())
+        route = self.routes.get(incoming.event.type)
         if route is None:
             return
         try:
-            route.handler(arrived.payload, uow)
+            route.handler(incoming.payload, uow)
         except Exception as error:
             if is_infrastructure_error(error):
                 raise
             uow.discard()
-            raise _EventFailedError(arrived, f"handler: {type(error).__name__}") from error
+            raise _EventFailedError(incoming, f"handler: {type(error).__name__}") from error
         uow.keep()
 
 
-def _events_of(message: Inbound) -> list[Inbound]:
-    """Return each event of a message as a message of its own, so that each is handled or parked by itself."""
+def _split_events(message: Inbound) -> list[Inbound]:
+    """Split a message into one message per event, so that each can be handled or parked separately."""
     return [message._replace(body=body) for body in split(message.body)]

@@ -1,4 +1,4 @@
-"""The inbox: applies events in the order of their sequence, keeps early ones, parks contradictory ones."""
+"""The inbox: applies events in sequence order, stores early ones, and detects conflicting ones."""
 
 from collections.abc import Callable
 from typing import Any, NamedTuple
@@ -11,30 +11,30 @@ from chassis.data.tables import inbox, inbox_waiting
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.envelope import FIRST_EPOCH, CloudEvent, epoch_of
 
-Line = tuple[str, str]
+AggregateKey = tuple[str, str]
 
 
-class Arrived(NamedTuple):
-    """An event that was read; `payload` is None if its type has no route here."""
+class IncomingEvent(NamedTuple):
+    """A decoded event with its message; `payload` is None if this service has no route for its type."""
 
     event: CloudEvent
     payload: Any
     message: Inbound
 
     @property
-    def line(self) -> Line:
+    def key(self) -> AggregateKey:
         """The (source, aggregate) that the event belongs to."""
         return (self.event.source, self.event.subject)
 
 
-_LINES = "SELECT * FROM unnest(%(sources)s::text[], %(aggregates)s::text[])"
+_KEYS = "SELECT * FROM unnest(%(sources)s::text[], %(aggregates)s::text[])"
 _CURSORS = (
-    f"SELECT source, aggregate, sequence FROM inbox_cursor WHERE (source, aggregate) IN ({_LINES}) "  # noqa: S608
+    f"SELECT source, aggregate, sequence FROM inbox_cursor WHERE (source, aggregate) IN ({_KEYS}) "  # noqa: S608
     "ORDER BY source, aggregate FOR UPDATE"
 )
 _WAITING = (
     f"SELECT source, aggregate, sequence, event_id, body FROM inbox_waiting "  # noqa: S608
-    f"WHERE (source, aggregate) IN ({_LINES})"
+    f"WHERE (source, aggregate) IN ({_KEYS})"
 )
 _PLACES = "SELECT * FROM unnest(%(sources)s::text[], %(aggregates)s::text[], %(sequences)s::bigint[])"
 _APPLIED = (
@@ -48,46 +48,46 @@ _ADVANCE = (
 _RELEASE = f"DELETE FROM inbox_waiting WHERE (source, aggregate, sequence) IN ({_PLACES})"  # noqa: S608
 
 
-def opening(arrived: list[Arrived]) -> list[direct.Query]:
-    """Return the queries for the start of the unit of work: each line's cursor and its waiting events."""
-    lines = sorted({each.line for each in arrived})
-    given = {"sources": [line[0] for line in lines], "aggregates": [line[1] for line in lines]}
-    return [(_CURSORS, given), (_WAITING, given), (HEARD, {})]
+def preload_queries(incoming: list[IncomingEvent]) -> list[direct.Query]:
+    """Return the queries that start a batch's transaction: cursors, waiting events and source epochs."""
+    keys = sorted({each.key for each in incoming})
+    parameters = {"sources": [key[0] for key in keys], "aggregates": [key[1] for key in keys]}
+    return [(_CURSORS, parameters), (_WAITING, parameters), (HEARD, {})]
 
 
 class Inbox:
-    """The inbox during one batch. Its unit of work must have been opened with `opening`."""
+    """The inbox during one batch. Its unit of work must have been opened with `preload_queries`."""
 
-    def __init__(self, uow: UnitOfWork, service: str, read: Callable[[Inbound], Arrived]) -> None:
+    def __init__(self, uow: UnitOfWork, service: str, read: Callable[[Inbound], IncomingEvent]) -> None:
         self._uow = uow
         self._service = service
         self._read = read
-        self._cursors: dict[Line, int] = {}
-        self._waiting: dict[Line, dict[int, tuple[UUID, bytes]]] = {}
-        self._applied: list[Arrived] = []
+        self._cursors: dict[AggregateKey, int] = {}
+        self._waiting: dict[AggregateKey, dict[int, tuple[UUID, bytes]]] = {}
+        self._applied: list[IncomingEvent] = []
         self._released: list[tuple[str, str, int]] = []
-        self._held: dict[tuple[str, str, int], Arrived] = {}
+        self._held: dict[tuple[str, str, int], IncomingEvent] = {}
         self._epochs: dict[str, int] = {}
-        self._raised: dict[str, int] = {}
+        self._new_epochs: dict[str, int] = {}
         self.duplicates = 0
-        self.forks: list[Arrived] = []
-        self.rolled_back: list[Arrived] = []
-        self._read_opened()
+        self.forks: list[IncomingEvent] = []
+        self.rolled_back: list[IncomingEvent] = []
+        self._load_preloaded()
 
-    def in_order(self, arrived: list[Arrived]) -> list[Arrived]:
+    def in_order(self, incoming: list[IncomingEvent]) -> list[IncomingEvent]:
         """Return the events that can be applied now, including those that had been waiting for them."""
         duplicates = []
-        for each in arrived:
+        for each in incoming:
             if not self._is_current(each):
                 self.rolled_back.append(each)
                 continue
-            expected = self._cursors.get(each.line, 0) + 1
+            expected = self._cursors.get(each.key, 0) + 1
             if each.event.sequence < expected:
                 duplicates.append(each)
             elif each.event.sequence == expected:
-                self._take(each)
+                self._accept(each)
                 self._release_waiting(each)
-                self._take_waiting(each.line)
+                self._accept_waiting(each.key)
             else:
                 self._hold(each)
         self._check_duplicates(duplicates)
@@ -107,16 +107,16 @@ class Inbox:
             for each in self._applied
         ]
         bulk.insert(connection, inbox, rows)
-        if self._raised:
-            sources, epochs = zip(*sorted(self._raised.items()), strict=True)
+        if self._new_epochs:
+            sources, epochs = zip(*sorted(self._new_epochs.items()), strict=True)
             direct.execute(connection, RAISE, {"sources": list(sources), "epochs": list(epochs)})
         if self._applied:
-            moved = {each.line: self._cursors[each.line] for each in self._applied}
+            moved = {each.key: self._cursors[each.key] for each in self._applied}
             direct.execute(
-                connection, _ADVANCE, _columns([(*line, at) for line, at in sorted(moved.items())])
+                connection, _ADVANCE, _as_arrays([(*key, at) for key, at in sorted(moved.items())])
             )
         if self._released:
-            direct.execute(connection, _RELEASE, _columns(self._released))
+            direct.execute(connection, _RELEASE, _as_arrays(self._released))
         bulk.insert(
             connection,
             inbox_waiting,
@@ -124,67 +124,69 @@ class Inbox:
             on_conflict="ON CONFLICT DO NOTHING",
         )
 
-    def _read_opened(self) -> None:
-        cursors, waiting, heard = self._uow.opened
-        self._epochs.update(heard)
+    def _load_preloaded(self) -> None:
+        cursors, waiting, epochs = self._uow.opened
+        self._epochs.update(epochs)
         for source, aggregate, sequence in cursors:
             self._cursors[source, aggregate] = sequence
         for source, aggregate, sequence, event_id, body in waiting:
             self._waiting.setdefault((source, aggregate), {})[sequence] = (event_id, bytes(body))
 
-    def _is_current(self, each: Arrived) -> bool:
-        """Return whether the event's source has not been restored from a backup since."""
+    def _is_current(self, each: IncomingEvent) -> bool:
+        """Return whether the event belongs to its source's latest epoch, and was not undone by a restore."""
         source, epoch = each.event.source, epoch_of(each.event)
-        known = self._epochs.get(source, FIRST_EPOCH)
-        if epoch > known:
-            self._epochs[source] = self._raised[source] = epoch
-        return epoch >= known
+        latest = self._epochs.get(source, FIRST_EPOCH)
+        if epoch > latest:
+            self._epochs[source] = self._new_epochs[source] = epoch
+        return epoch >= latest
 
-    def _take(self, each: Arrived) -> None:
-        self._cursors[each.line] = each.event.sequence
+    def _accept(self, each: IncomingEvent) -> None:
+        self._cursors[each.key] = each.event.sequence
         self._applied.append(each)
 
-    def _release_waiting(self, each: Arrived) -> None:
-        """Remove a waiting event that was delivered again, e.g. after the one before was skipped."""
-        stored = self._waiting.get(each.line, {}).get(each.event.sequence)
+    def _release_waiting(self, each: IncomingEvent) -> None:
+        """Remove the stored copy of a waiting event that has been redelivered, e.g. after a skip."""
+        stored = self._waiting.get(each.key, {}).get(each.event.sequence)
         if stored is not None and stored[0] == each.event.id:
-            self._released.append((*each.line, each.event.sequence))
+            self._released.append((*each.key, each.event.sequence))
 
-    def _take_waiting(self, line: Line) -> None:
-        """Apply the events that were waiting for the last one, from the table and from this batch."""
+    def _accept_waiting(self, key: AggregateKey) -> None:
+        """Accept the waiting events that are now next in sequence, from the table and from this batch."""
         while True:
-            sequence = self._cursors[line] + 1
-            held = self._held.pop((*line, sequence), None)
-            stored = self._waiting.get(line, {}).pop(sequence, None)
+            sequence = self._cursors[key] + 1
+            held = self._held.pop((*key, sequence), None)
+            stored = self._waiting.get(key, {}).pop(sequence, None)
             if stored is not None:
-                self._released.append((*line, sequence))
+                self._released.append((*key, sequence))
                 held = held or self._read(Inbound(stored[1], f"{self._service}.inbox", "", {}))
             if held is None:
                 return
-            self._take(held)
+            self._accept(held)
 
-    def _hold(self, each: Arrived) -> None:
-        place = (*each.line, each.event.sequence)
-        stored = self._waiting.get(each.line, {}).get(each.event.sequence)
-        known = stored[0] if stored else self._held[place].event.id if place in self._held else each.event.id
-        if known != each.event.id:
+    def _hold(self, each: IncomingEvent) -> None:
+        place = (*each.key, each.event.sequence)
+        stored = self._waiting.get(each.key, {}).get(each.event.sequence)
+        first_id = (
+            stored[0] if stored else self._held[place].event.id if place in self._held else each.event.id
+        )
+        if first_id != each.event.id:
             self.forks.append(each)
         elif stored is None:
             self._held[place] = each
 
-    def _check_duplicates(self, duplicates: list[Arrived]) -> None:
+    def _check_duplicates(self, duplicates: list[IncomingEvent]) -> None:
         """Drop repeated events. A different event with the same sequence is a fork."""
         if not duplicates:
             return
         self.duplicates += len(duplicates)
-        places = [(*each.line, each.event.sequence) for each in duplicates]
+        places = [(*each.key, each.event.sequence) for each in duplicates]
         ids = {
             (source, aggregate, sequence): event_id
             for source, aggregate, sequence, event_id in direct.rows(
-                self._uow.connection, _APPLIED, _columns(places)
+                self._uow.connection, _APPLIED, _as_arrays(places)
             )
         }
-        ids.update({(*each.line, each.event.sequence): each.event.id for each in self._applied})
+        ids.update({(*each.key, each.event.sequence): each.event.id for each in self._applied})
         self.forks.extend(
             each
             for each, place in zip(duplicates, places, strict=True)
@@ -192,7 +194,7 @@ class Inbox:
         )
 
 
-def _columns(places: list[tuple[str, str, int]]) -> dict[str, list[Any]]:
+def _as_arrays(places: list[tuple[str, str, int]]) -> dict[str, list[Any]]:
     return {
         "sources": [place[0] for place in places],
         "aggregates": [place[1] for place in places],
@@ -200,7 +202,7 @@ def _columns(places: list[tuple[str, str, int]]) -> dict[str, list[Any]]:
     }
 
 
-def _waiting_row(each: Arrived) -> dict[str, object]:
+def _waiting_row(each: IncomingEvent) -> dict[str, object]:
     return {
         "source": each.event.source,
         "aggregate": each.event.subject,

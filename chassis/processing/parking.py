@@ -39,7 +39,7 @@ _FORGET = sa.text("DELETE FROM inbox_attempt WHERE message_key = :key")
 
 def key_of(message: Inbound) -> str:
     """Return the event's id, or a hash of the body if there is no readable id."""
-    event = _event(message)
+    event = _try_decode(message)
     return message.fallback_key if event is None else str(event.id)
 
 
@@ -48,19 +48,21 @@ def park(database: Database, message: Inbound, *, reason: str, ours: bool = True
 
     `ours` is False for a message from outside, which must not claim to be one of our own events.
     """
-    event = _event(message) if ours else None
+    event = _try_decode(message) if ours else None
     row = {
         "message_key": message.fallback_key if event is None else str(event.id),
         "queue": message.queue,
-        "routing_key": _text(message.routing_key),
+        "routing_key": _storable_text(message.routing_key),
         "source": event and event.source,
         "aggregate": event and event.subject,
         "sequence": event and event.sequence,
-        "ordering_key": event.orderingkey if event else _text(message.headers.get(ORDERING_KEY_HEADER)),
+        "ordering_key": event.orderingkey
+        if event
+        else _storable_text(message.headers.get(ORDERING_KEY_HEADER)),
         "type": event and event.type,
         "reason": reason,
         "headers": msgspec.json.encode(
-            {_text(key): _text(value) for key, value in message.headers.items()}
+            {_storable_text(key): _storable_text(value) for key, value in message.headers.items()}
         ).decode(),
         "body": message.body,
     }
@@ -71,7 +73,7 @@ def park(database: Database, message: Inbound, *, reason: str, ours: bool = True
     log.warning("message.parked", message_key=row["message_key"], queue=message.queue, reason=reason)
 
 
-def note_attempt(database: Database, key: str, *, survived: bool) -> int:
+def record_attempt(database: Database, key: str, *, survived: bool) -> int:
     """Record an attempt at a message; return how many were started and not finished, including this one.
 
     `survived` means that this process has tried the message before without crashing on it.
@@ -81,15 +83,15 @@ def note_attempt(database: Database, key: str, *, survived: bool) -> int:
     return int(attempts or 1)
 
 
-def forget_attempt(database: Database, key: str) -> None:
+def clear_attempts(database: Database, key: str) -> None:
     """Delete the record of attempts, once the message was handled or parked."""
     with database.autocommitting() as connection:
         connection.execute(_FORGET, {"key": key})
 
 
 def was_applied(database: Database, message: Inbound) -> bool:
-    """Return whether an event was committed before the crash, which it then did not cause."""
-    event = _event(message)
+    """Return whether an event has been committed; if so, it did not cause the crash."""
+    event = _try_decode(message)
     if event is None:
         return False
     with database.reading() as connection:
@@ -97,14 +99,14 @@ def was_applied(database: Database, message: Inbound) -> bool:
         return bool(connection.scalar(_PASSED, place))
 
 
-def _text(value: object) -> str | None:
+def _storable_text(value: object) -> str | None:
     """Return text that PostgreSQL can store: headers from outside may contain null characters."""
     if value is None:
         return None
     return str(value).encode(errors="replace").decode().replace("\0", "\N{REPLACEMENT CHARACTER}")
 
 
-def _event(message: Inbound) -> CloudEvent | None:
+def _try_decode(message: Inbound) -> CloudEvent | None:
     try:
         return decode(message.body)
     except MalformedEvent:

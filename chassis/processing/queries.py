@@ -1,4 +1,4 @@
-"""Queries: a table says which function answers which."""
+"""Routes each query to its handler, and encodes the result or the refusal as a reply."""
 
 import time
 from collections.abc import Callable, Sequence
@@ -24,26 +24,26 @@ Q = TypeVar("Q")
 
 
 class QueryRoute(NamedTuple):
-    """The function that answers one query."""
+    """A query type with its handler."""
 
     message: type[Query[Any]]
     handler: Callable[[Database, Context, Any], Any]
 
 
 def answer(message: RequestType[Q, A], handler: Callable[[Database, Principal, Q], A]) -> QueryRoute:
-    """Declare what answers a query of somebody who is signed in."""
+    """Declare the handler of a query that requires an authenticated caller."""
     return answer_in_context(
         message, lambda database, context, query: handler(database, context.required(), query)
     )
 
 
 def answer_anyone(message: RequestType[Q, A], handler: Callable[[Database, Q], A]) -> QueryRoute:
-    """Declare what answers a query that anyone may ask."""
+    """Declare the handler of a public query, which needs no caller."""
     return answer_in_context(message, lambda database, _context, query: handler(database, query))
 
 
 def answer_in_context(message: RequestType[Q, A], handler: Callable[[Database, Context, Q], A]) -> QueryRoute:
-    """Declare what answers a query by the whole context of the request."""
+    """Declare the handler of a query that needs the whole request context."""
     return QueryRoute(cast("type[Query[Any]]", message), handler)
 
 
@@ -56,7 +56,7 @@ class QueryProcessor:
         self._decoders = {route.message.method: rpc.arguments_decoder(route.message) for route in routes}
 
     def process(self, database: Database, message: Inbound) -> bytes:
-        """Answer a request as it came by RPC; return the reply's body."""
+        """Handle one RPC query and return the body of the reply."""
         started = time.perf_counter()
         method = message.routing_key.rpartition(".")[2]
         try:
@@ -65,11 +65,11 @@ class QueryProcessor:
                 raise Expired
             query = self._decode(method, message.body)
         except Refusal as refusal:
-            return self._refused("unknown", refusal)
+            return self._encode_refusal("unknown", refusal)
         try:
             body = msgspec.json.encode(self.routes[method].handler(database, context, query))
         except Exception as error:  # noqa: BLE001 - every caller gets an answer
-            return self._refused(method, _refusal_of(error, method))
+            return self._encode_refusal(method, _refusal_of(error, method))
         finally:
             metrics.RPC_SECONDS.labels(self.service, method).observe(time.perf_counter() - started)
         metrics.RPC_REQUESTS.labels(self.service, method, "ok").inc()
@@ -81,7 +81,7 @@ class QueryProcessor:
             raise MalformedRequest(f"there is no query {method}")
         return decoder(body)
 
-    def _refused(self, method: str, refusal: Refusal) -> bytes:
+    def _encode_refusal(self, method: str, refusal: Refusal) -> bytes:
         metrics.RPC_REQUESTS.labels(self.service, method, refusal.code).inc()
         return rpc.encode_refusal(refusal)
 

@@ -1,4 +1,4 @@
-"""Replays messages that an older release could not read, and those that somebody has asked for."""
+"""Replays parked messages: those that an older release could not decode, and those marked for replay."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -11,19 +11,19 @@ from chassis.data.engine import Database
 from contracts.envelope import split
 
 UNKNOWN_VERSION = "unreadable: UnknownVersion"
-# Instead of the reason, from the request until it is handled again.
-ASKED = "asked for again"
-# How releases that know no messages of several events park them.
+# Replaces the parking reason from the replay request until the message is handled.
+REPLAY_REQUESTED = "asked for again"
+# The reason under which older releases park a message that contains several events.
 _UNKNOWN_FORM = "unreadable: MalformedEvent"
 # Shutting down waits for a replay to finish: this is about five seconds of work.
-AT_ONCE = 500
+BATCH_SIZE = 500
 
 _OPEN = sa.text(
     "SELECT message_key, reason, queue, routing_key, headers, body FROM inbox_parked "
     "WHERE state = 'parked' AND (reason = :version AND type = ANY(:types) "
     "OR reason = :form AND substr(body, 1, 2) = '[{' OR reason = :asked) ORDER BY position LIMIT :limit"
 )
-_ALONE = sa.text("SELECT pg_try_advisory_xact_lock(hashtext('taking up'))")
+_TRY_LOCK = sa.text("SELECT pg_try_advisory_xact_lock(hashtext('taking up'))")
 _SETTLE = sa.text(
     "UPDATE inbox_parked SET state = 'replayed', settled_at = clock_timestamp(), "
     "settled_by = coalesce(settled_by, 'a build that knows the version') "
@@ -31,43 +31,46 @@ _SETTLE = sa.text(
 )
 
 
-class Readable(NamedTuple):
-    """A parked message, and why it was parked."""
+class ReplayCandidate(NamedTuple):
+    """A parked message that can be replayed, and the reason why it was parked."""
 
     key: str
     reason: str
     message: Inbound
 
 
-def readable_now(database: Database, types: Sequence[str]) -> list[Readable]:
-    """Return the oldest parked messages that have one of `types` by now, or several events, or are asked for.
+def find_replayable(database: Database, types: Sequence[str]) -> list[ReplayCandidate]:
+    """Return the oldest parked messages that can be replayed now.
 
-    They count as redelivered, so each is handled separately and under the crash guard.
+    These are messages of one of `types`, messages with several events, and those marked for replay. They
+    count as redelivered, so each is handled separately and under the crash guard.
     """
-    wanted = {
+    parameters = {
         "version": UNKNOWN_VERSION,
         "form": _UNKNOWN_FORM,
-        "asked": ASKED,
+        "asked": REPLAY_REQUESTED,
         "types": list(types),
-        "limit": AT_ONCE,
+        "limit": BATCH_SIZE,
     }
     with database.reading() as connection:
-        rows = connection.execute(_OPEN, wanted).all()
+        rows = connection.execute(_OPEN, parameters).all()
     return [
-        Readable(key, reason, Inbound(bytes(body), queue, routing_key or "", headers, redelivered=True))
+        ReplayCandidate(
+            key, reason, Inbound(bytes(body), queue, routing_key or "", headers, redelivered=True)
+        )
         for key, reason, queue, routing_key, headers, body in rows
-        if reason in {UNKNOWN_VERSION, ASKED} or split(bytes(body)) != [bytes(body)]
+        if reason in {UNKNOWN_VERSION, REPLAY_REQUESTED} or split(bytes(body)) != [bytes(body)]
     ]
 
 
 @contextmanager
-def alone(database: Database) -> Iterator[bool]:
-    """Yield whether this process may replay; keep all others of the service from replaying meanwhile."""
+def try_lock(database: Database) -> Iterator[bool]:
+    """Try to take the service's replay lock for the block, and yield whether that succeeded."""
     with database.engine.begin() as connection:
-        yield bool(connection.scalar(_ALONE))
+        yield bool(connection.scalar(_TRY_LOCK))
 
 
-def settle(database: Database, parked: Readable) -> None:
+def mark_replayed(database: Database, parked: ReplayCandidate) -> None:
     """Mark a message as replayed, unless it was parked again for another reason."""
     with database.engine.begin() as connection:
         connection.execute(_SETTLE, {"key": parked.key, "reason": parked.reason})

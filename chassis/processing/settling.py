@@ -1,4 +1,4 @@
-"""What people do with parked messages: the rules, and the record of it in a hash chain."""
+"""The rules for replaying parked messages, and the hash-chained log of operators' decisions on them."""
 
 import json
 from datetime import UTC, datetime
@@ -8,10 +8,10 @@ from typing import Any, Protocol
 
 import psycopg
 
-from chassis.processing.chain import linked
+from chassis.processing.chain import chain_hash
 from chassis.processing.parking import FORK
 
-_ALONE = "LOCK TABLE message_settled IN SHARE ROW EXCLUSIVE MODE"
+_LOCK = "LOCK TABLE message_settled IN SHARE ROW EXCLUSIVE MODE"
 _LAST = (
     "SELECT clock_timestamp(), "
     "coalesce((SELECT hash FROM message_settled ORDER BY position DESC LIMIT 1), ''::bytea)"
@@ -24,16 +24,16 @@ _ADD = (
 )
 
 
-class Obstacle(StrEnum):
-    """Why a parked message must not be handled again."""
+class ReplayObstacle(StrEnum):
+    """The reason why a parked message must not be replayed."""
 
     SENDER = "sender"  # The broker checks the sender of a department's message only when it is published.
     FORK = "fork"  # Another event with its number was handled.
     UNKNOWN = "unknown"  # It has no ordering key, so no process of the cell has sent it.
 
 
-class _Parked(Protocol):
-    """A message as `inbox_parked` has it."""
+class _ParkedMessage(Protocol):
+    """A row of `inbox_parked`."""
 
     @property
     def message_key(self) -> str: ...
@@ -55,20 +55,20 @@ class _Parked(Protocol):
     def body(self) -> bytes: ...
 
 
-def obstacle(service: str, message: _Parked) -> Obstacle | None:
-    """Return why a service must not handle a message again, None if it may."""
+def replay_obstacle(service: str, message: _ParkedMessage) -> ReplayObstacle | None:
+    """Return the reason why a service must not replay a message, or None if it may."""
     if not message.queue.startswith(f"{service}.inbox"):
-        return Obstacle.SENDER
+        return ReplayObstacle.SENDER
     if message.reason.startswith(FORK):
-        return Obstacle.FORK
-    return None if message.ordering_key else Obstacle.UNKNOWN
+        return ReplayObstacle.FORK
+    return None if message.ordering_key else ReplayObstacle.UNKNOWN
 
 
 def record(
-    connection: psycopg.Connection[Any], message: _Parked, *, action: str, by: str, because: str
+    connection: psycopg.Connection[Any], message: _ParkedMessage, *, action: str, by: str, because: str
 ) -> None:
-    """Add an entry in the caller's transaction, which blocks others until it ends."""
-    connection.execute(_ALONE)
+    """Log an operator's action on a parked message. The log stays locked until the transaction ends."""
+    connection.execute(_LOCK)
     now, last = connection.execute(_LAST).fetchone() or (None, b"")
     entry: dict[str, object] = {
         "settled_at": now,
@@ -84,16 +84,16 @@ def record(
         "reason": message.reason,
         "body_sha256": sha256(message.body).digest(),
     }
-    connection.execute(_ADD, entry | {"hash": chained(bytes(last), entry)})
+    connection.execute(_ADD, entry | {"hash": entry_hash(bytes(last), entry)})
 
 
-def chained(last: bytes, entry: dict[str, object]) -> bytes:
-    """Return the hash of an entry, which covers that of the entry before it."""
-    facts = {name: _plain(value) for name, value in entry.items()}
-    return linked(last, json.dumps(facts, sort_keys=True, ensure_ascii=False))
+def entry_hash(last: bytes, entry: dict[str, object]) -> bytes:
+    """Return the hash of a log entry, which covers the hash `last` of the previous entry."""
+    facts = {name: _json_value(value) for name, value in entry.items()}
+    return chain_hash(last, json.dumps(facts, sort_keys=True, ensure_ascii=False))
 
 
-def _plain(value: object) -> object:
+def _json_value(value: object) -> object:
     if isinstance(value, datetime):
         return value.astimezone(UTC).isoformat()
     return value.hex() if isinstance(value, bytes) else value

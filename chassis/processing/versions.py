@@ -13,7 +13,7 @@ class UnknownVersion(MalformedEvent):
 
 
 class Unliftable(MalformedEvent):
-    """An earlier version with content that the later one cannot express."""
+    """An earlier version cannot be converted, because the later one cannot express its content."""
 
 
 class Version(NamedTuple):

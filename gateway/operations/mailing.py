@@ -15,13 +15,13 @@ import msgspec
 import structlog
 
 from chassis.mail import (
+    InvalidMailSettingsError,
     MailSettings,
-    WrongMailSettingsError,
-    composed,
-    connected,
+    compose_email,
+    connect_smtp,
+    failure_reason,
     is_address,
     mail_settings,
-    reason_of,
 )
 from contracts.vocabulary import Name
 from gateway.answers import Departments
@@ -58,10 +58,12 @@ def alert_mail_settings(environ: Mapping[str, str]) -> AlertMailSettings | None:
     if not recipients:
         return None
     if not all(map(is_address, recipients)):
-        raise WrongMailSettingsError(f"{ALERTS_TO} must be one or more e-mail addresses with commas between")
+        raise InvalidMailSettingsError(
+            f"{ALERTS_TO} must be one or more e-mail addresses with commas between"
+        )
     server = mail_settings(environ)
     if server is None:
-        raise WrongMailSettingsError(f"{ALERTS_TO} needs QIAOTOU_SMTP_URL and QIAOTOU_MAIL_FROM")
+        raise InvalidMailSettingsError(f"{ALERTS_TO} needs QIAOTOU_SMTP_URL and QIAOTOU_MAIL_FROM")
     return AlertMailSettings(server, recipients)
 
 
@@ -137,14 +139,14 @@ class AlertMailer:
         letter = self._composed(self._settings, notice, state) if notice else None
         refused: Collection[str] = ()
         try:
-            client = connected(server)
+            client = connect_smtp(server)
             try:
                 if letter is not None:
                     refused = client.sendmail(server.sender.addr_spec, recipients, letter)
             finally:
                 client.close()
         except (OSError, smtplib.SMTPException) as error:
-            return reason_of(error)
+            return failure_reason(error)
         if refused:
             log.warning("alerts.not_mailed", reason=_REFUSED, recipients=len(refused))
         return ""
@@ -152,7 +154,7 @@ class AlertMailer:
     def _composed(self, settings: AlertMailSettings, notice: Notice, state: Operations) -> bytes:
         if notice != self._tried:
             self._tried, self._message_id = notice, uuid4()
-        return composed(
+        return compose_email(
             settings.server.sender,
             self._message_id,
             to=", ".join(settings.recipients),

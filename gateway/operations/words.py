@@ -7,7 +7,7 @@ from pathlib import Path
 import msgspec
 import yaml
 
-from chassis.processing.replay import ASKED
+from chassis.processing.replay import REPLAY_REQUESTED
 from contracts.vocabulary import Name
 
 Figure = Callable[[float], Name]
@@ -88,7 +88,7 @@ REASONS: Mapping[str, Name] = {
     "suspected": _name("程序处理它时退出了", "a process exited while handling it"),
     "fork": _name("同一编号的另一条消息已经处理过", "another message with its number was handled"),
     "cannot be written": _name("数据库存不下它", "the database does not accept it"),
-    ASKED: _name("正在重新处理", "it is being handled again"),
+    REPLAY_REQUESTED: _name("正在重新处理", "it is being handled again"),
     "": _name("原因不明", "the reason is not known"),
 }
 

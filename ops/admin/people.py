@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from uuid import UUID
 
 from chassis.context import Context
-from chassis.crypto.transit import Recipient, sealed_for
+from chassis.crypto.transit import Recipient, seal_for
 from chassis.principal import SYSTEM, Principal
 from contracts.envelope import uuid7
 from contracts.intake.commands.exports import Language
@@ -59,7 +59,7 @@ class PeopleAdmin:
             command_id=uuid7(),
             import_id=uuid7(),
             kind=ImportKind(kind),
-            content=sealed_for(person_settings().vault.recipient().public, content),
+            content=seal_for(person_settings().vault.recipient().public, content),
             correct=correct,
             skip_faulty=skip_faulty,
             dry_run=dry_run,

@@ -5,17 +5,17 @@ from datetime import datetime, timedelta
 
 import msgspec
 
-from chassis.processing.settling import Obstacle, obstacle
+from chassis.processing.settling import ReplayObstacle, replay_obstacle
 from contracts.naming import department_queue
 from contracts.topology import department_user
 
 PARKED, DEAD = "parked", "dead"
 REPLAYED, SKIPPED = "replayed", "skipped"
 _REMEDIES = {
-    Obstacle.SENDER: "the broker checks the sender of messages on {queue} only when the sender publishes "
-    "them. Ask the department to send it again, then skip this one",
-    Obstacle.FORK: "another event with its number was processed: compare both, then skip it",
-    Obstacle.UNKNOWN: "it has no ordering key, so no process of the cell has sent it: inspect it, then "
+    ReplayObstacle.SENDER: "the broker checks the sender of messages on {queue} only when the sender "
+    "publishes them. Ask the department to send it again, then skip this one",
+    ReplayObstacle.FORK: "another event with its number was processed: compare both, then skip it",
+    ReplayObstacle.UNKNOWN: "it has no ordering key, so no process of the cell has sent it: inspect it, then "
     "skip it",
 }
 
@@ -71,8 +71,8 @@ class Parked(msgspec.Struct, frozen=True, kw_only=True):
     def remedy(self) -> str | None:
         """Why it must not be replayed and what to do instead; None if it can be replayed."""
         if self.state == DEAD:
-            return None if self.ordering_key else _REMEDIES[Obstacle.UNKNOWN]
-        found = obstacle(self.service, self)
+            return None if self.ordering_key else _REMEDIES[ReplayObstacle.UNKNOWN]
+        found = replay_obstacle(self.service, self)
         return None if found is None else _REMEDIES[found].format(queue=self.queue)
 
     def summary(self) -> dict[str, object]:

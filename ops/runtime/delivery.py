@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 import psutil
 import psycopg
 
-from chassis.mail import SENDER, SMTP_URL, WrongMailSettingsError
+from chassis.mail import SENDER, SMTP_URL, InvalidMailSettingsError
 from gateway.operations.mailing import ALERTS_TO, alert_mail_settings
 from ops.errors import OperatorError
 from services.registry.messaging.delivery.message import (
@@ -45,7 +45,7 @@ def alert_variables(environ: Mapping[str, str]) -> dict[str, str]:
     try:
         if alert_mail_settings(environ) is None:
             return {}
-    except WrongMailSettingsError as error:
+    except InvalidMailSettingsError as error:
         raise OperatorError(f"{error}. See docs/operator/monitoring.md.") from error
     return {name: environ[name] for name in (ALERTS_TO, SMTP_URL, SENDER)}
 

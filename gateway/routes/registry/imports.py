@@ -6,7 +6,7 @@ from uuid import UUID
 import msgspec
 from flask import Response, request
 
-from chassis.crypto.transit import Recipient, sealed_for
+from chassis.crypto.transit import Recipient, seal_for
 from chassis.refusal import NotFound
 from contracts.registry.commands.imports import StartImport
 from contracts.registry.queries.imports import GetImport, GetImportFile, GetImportKey, GetImportSample
@@ -67,7 +67,7 @@ def start_import(form: dict[str, Any]) -> Response:
     """
     command = command_id(principal().subject)
     key = ask(GetImportKey())
-    content = sealed_for(key.public, only_file(request).stream.read())
+    content = seal_for(key.public, only_file(request).stream.read())
     if len(content) > _LARGEST_PACKED_BYTES:
         raise PayloadTooLarge(limit_bytes=_LARGEST_PACKED_BYTES)
     message = StartImport(command_id=command, import_id=made_by(command, "import"), content=content, **form)

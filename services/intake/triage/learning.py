@@ -7,7 +7,7 @@ from sqlalchemy import Connection
 
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.yielding import Considerate
+from chassis.yielding import YieldingList
 from services.intake.case.lifecycle import By, Step
 from services.intake.case.timeline_feed import WITHIN, Follower, Window
 from services.intake.suggestion.bayes import Learned
@@ -36,7 +36,7 @@ def _learn(uow: UnitOfWork, window: Window) -> bool:
     store = uow.store(LearnedStore)
     for category, said in texts.items():
         known = store.get(category) or Learned(category=category)
-        store.put(category, known.with_texts(Considerate(said)))
+        store.put(category, known.with_texts(YieldingList(said)))
     return bool(texts)
 
 

@@ -8,7 +8,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA
 
-from chassis.crypto.sealing import Spot
+from chassis.crypto.sealing import ColumnRef
 from services.registry.accounts import second_factor
 from services.registry.residents.people.settings import person_settings
 
@@ -108,8 +108,8 @@ def _opened(account_id: UUID, column: str, sealed: bytes | None) -> str | None:
     return person_settings().vault.open(bytes(sealed), _spot(account_id, column))
 
 
-def _spot(account_id: UUID, column: str) -> Spot:
-    return Spot("second_factor", account_id, column)
+def _spot(account_id: UUID, column: str) -> ColumnRef:
+    return ColumnRef("second_factor", account_id, column)
 
 
 def _hash(account_id: UUID, code: str) -> bytes:

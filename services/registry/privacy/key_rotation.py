@@ -7,7 +7,7 @@ import structlog
 from sqlalchemy import Connection
 
 from chassis.context import Context
-from chassis.crypto.sealing import Spot, Vault
+from chassis.crypto.sealing import ColumnRef, Vault
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import the_system
@@ -82,7 +82,7 @@ def _reseal(connection: Connection, sealed: _Sealed, vault: Vault, *, limit: int
     for row_id, *content in rows:
         given = {"row": row_id}
         for column, value in zip(sealed.columns, content, strict=True):
-            spot = Spot(sealed.table, row_id, column)
+            spot = ColumnRef(sealed.table, row_id, column)
             given[column] = None if value is None else vault.seal(vault.open(bytes(value), spot), spot)
         connection.execute(sa.text(update), given)
     return len(rows)

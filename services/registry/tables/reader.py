@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from itertools import islice
 from typing import NamedTuple
 
-from chassis.yielding import considerately
+from chassis.yielding import iter_yielding
 from services.registry.tables import heading as headings
 from services.registry.tables import text_file, workbook
 from services.registry.tables.cells import Cell, Row, compact
@@ -59,7 +59,7 @@ def read(content: bytes, layout: Layout, *, most_rows: int, largest_bytes: int) 
         key=lambda column: layout.order_of(column.heading),
     )
     lines, passed_over = [], []
-    for row in considerately(rows[heading.below :]):
+    for row in iter_yielding(rows[heading.below :]):
         line = _line(row, named, layout)
         if _is_no_data(row, line, heading, layout):
             passed_over.append(row.number)
@@ -75,7 +75,7 @@ def read(content: bytes, layout: Layout, *, most_rows: int, largest_bytes: int) 
 def _found(content: bytes, layout: Layout, most: int) -> tuple[Sequence[Row], Heading]:
     """Return the rows of the sheet with the heading. Raises: UnfitFile, also if several sheets have one."""
     if not workbook.is_workbook(content):
-        rows = list(islice(considerately(text_file.rows_of(content, layout.knows)), most))
+        rows = list(islice(iter_yielding(text_file.rows_of(content, layout.knows)), most))
         if not rows:
             raise UnfitFile("no_rows")
         return rows, headings.check(headings.find(rows, layout), layout)

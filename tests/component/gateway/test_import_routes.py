@@ -4,7 +4,7 @@ from uuid import UUID
 import msgspec
 import pytest
 
-from chassis.crypto.transit import Recipient, sealed_for
+from chassis.crypto.transit import Recipient, seal_for
 from contracts.registry.views.imports import (
     ImportFile,
     ImportKey,
@@ -79,7 +79,7 @@ def test_an_import_is_told_in_words_and_its_result_is_a_table(cell: Cell, clerk:
 
     def a_file(asked: Asked) -> ImportFile:
         reader = msgspec.convert(asked.said["reader"], bytes)
-        return ImportFile(content=sealed_for(reader, FILE))
+        return ImportFile(content=seal_for(reader, FILE))
 
     cell.rpc.tell("registry", "import_file", a_file)
     response = cell.get(f"{IMPORT}/file", token=clerk)

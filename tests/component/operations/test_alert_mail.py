@@ -9,7 +9,7 @@ from pathlib import Path
 import msgspec
 import pytest
 
-from chassis.mail import WrongMailSettingsError
+from chassis.mail import InvalidMailSettingsError
 from contracts.registry.views.reference import DepartmentView
 from contracts.vocabulary import Name
 from gateway.answers import Departments
@@ -181,7 +181,7 @@ def test_each_email_has_an_id_of_its_own(duty: Duty) -> None:
     [{ALERTS_TO: "duty"}, {ALERTS_TO: PEOPLE}, {ALERTS_TO: PEOPLE, "QIAOTOU_MAIL_FROM": "a@b.example"}],
 )
 def test_incomplete_settings_are_refused(given: dict[str, str]) -> None:
-    with pytest.raises(WrongMailSettingsError):
+    with pytest.raises(InvalidMailSettingsError):
         alert_mail_settings(given)
 
 

@@ -190,7 +190,7 @@ def test_a_repeat_beside_a_culprit_is_counted_once(inbox: Database) -> None:
 def test_a_redelivered_message_on_which_a_process_died_is_parked_untried(inbox: Database) -> None:
     thing = a_thing()
     suspect = bumped(thing, 1)._replace(redelivered=True)
-    parking.note_attempt(inbox, parking.key_of(suspect), survived=False)
+    parking.record_attempt(inbox, parking.key_of(suspect), survived=False)
     EVENTS.process(inbox, [suspect, bumped(a_thing(), 1)])
     assert parked(inbox) == ["suspected: the process died on it"]
     assert heard(inbox, thing) == []
@@ -213,7 +213,7 @@ def test_a_process_that_died_after_the_commit_did_not_die_of_the_message(inbox: 
     thing = a_thing()
     message = bumped(thing, 1)
     EVENTS.process(inbox, [message])
-    parking.note_attempt(inbox, parking.key_of(message), survived=False)
+    parking.record_attempt(inbox, parking.key_of(message), survived=False)
     EVENTS.process(inbox, [message._replace(redelivered=True)])
     assert parked(inbox) == []
     assert count(inbox, "inbox_attempt") == 0

@@ -108,7 +108,7 @@ def test_what_kills_the_process_when_it_is_taken_up_is_parked_at_the_next_start(
     thing, other = a_thing(), a_thing()
     killing = second(thing, 1)
     OLD.process(inbox, [killing, second(other, 1)])
-    parking.note_attempt(inbox, parking.key_of(killing), survived=False)
+    parking.record_attempt(inbox, parking.key_of(killing), survived=False)
     NEW.replay_unknown_versions(inbox)
     assert parked(inbox)[0] == ("parked", parking.SUSPECTED)
     assert (heard(inbox, thing), heard(inbox, other)) == ([], [1])
@@ -126,7 +126,7 @@ def test_what_a_person_has_settled_is_not_taken_up(inbox: Database) -> None:
 def test_one_process_at_a_time_takes_up(inbox: Database) -> None:
     thing = a_thing()
     OLD.process(inbox, [second(thing, 1)])
-    with replay.alone(inbox) as first_come:
+    with replay.try_lock(inbox) as first_come:
         assert first_come
         NEW.replay_unknown_versions(inbox)
     assert heard(inbox, thing) == []

@@ -364,10 +364,10 @@ def test_what_comes_for_the_first_time_beside_a_repeat_is_no_suspect(
     hear(database, classified())
     again, fresh = (said(SignOrder(order_id=ORDER)) for _ in range(2))
     noted: list[str] = []
-    note = parking.note_attempt
+    note = parking.record_attempt
     monkeypatch.setattr(
         parking,
-        "note_attempt",
+        "record_attempt",
         lambda database, key, *, survived: (noted.append(key), note(database, key, survived=survived))[1],
     )
     reply(database, again._replace(redelivered=True), fresh)

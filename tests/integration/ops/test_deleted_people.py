@@ -11,7 +11,7 @@ import pytest
 
 from chassis.context import Context
 from chassis.crypto.period_keys import PERIOD, UNREADABLE_AFTER
-from chassis.crypto.sealing import Spot, UnsealableError
+from chassis.crypto.sealing import ColumnRef, UnsealableError
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
 from chassis.principal import Principal, the_system
@@ -122,7 +122,7 @@ def test_no_backup_can_name_a_deleted_person_for_long(
         ((name, phone_index),) = rows(restored, "SELECT name, phone_index FROM person")
         vault = person_settings().vault
         with pytest.raises(UnsealableError, match="destroyed"):
-            vault.open(bytes(name), Spot("person", asked.person_id, "name"))
+            vault.open(bytes(name), ColumnRef("person", asked.person_id, "name"))
         known = {*vault.person_indexes(PHONE, column="phone"), vault.index(PHONE, column="phone")}
         assert bytes(phone_index) not in known
     remove(third_folder)

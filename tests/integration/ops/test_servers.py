@@ -8,7 +8,7 @@ import pytest
 import sqlalchemy as sa
 
 from chassis.data.engine import Database
-from chassis.relay import databases as databases_of_relay
+from chassis.relay import parse_databases as databases_of_relay
 from contracts import naming, topology
 from ops.cell import Cell
 from ops.errors import OperatorError

@@ -6,7 +6,7 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from chassis.crypto.transit import Recipient, sealed_for
+from chassis.crypto.transit import Recipient, seal_for
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import NotFound
@@ -30,7 +30,7 @@ WRONG = (HOME, "子女", "李小明", MISTYPED, "", "", "")
 def started(database: Database, content: bytes, by: Principal = CLERK, **terms: Any) -> dict[str, Any]:
     command = StartImport(
         **{"command_id": uuid4(), "import_id": uuid4(), "kind": ImportKind.PERSONS} | terms,
-        content=sealed_for(person_settings().vault.recipient().public, content),
+        content=seal_for(person_settings().vault.recipient().public, content),
     )
     (body,) = COMMANDS.process(database, [a_command(command, by)])
     return answer_of(body)

@@ -6,7 +6,7 @@ from uuid import UUID
 
 import pytest
 
-from chassis.combining import MOST_BYTES, MOST_EVENTS, combine
+from chassis.combining import MAX_BYTES, MAX_EVENTS, combine
 from chassis.data.outbox import Unsent
 from contracts.envelope import BATCH_CONTENT_TYPE, CONTENT_TYPE, join, split
 from contracts.naming import DEPARTMENTS_EXCHANGE, EVENTS_EXCHANGE, LANES
@@ -47,7 +47,7 @@ def test_events_keep_their_order_for_each_ordering_key() -> None:
 
 
 def test_events_for_a_single_process_share_messages_across_ordering_keys() -> None:
-    rows = [row(n, f"case {n}") for n in range(MOST_EVENTS)]
+    rows = [row(n, f"case {n}") for n in range(MAX_EVENTS)]
     assert len(combine(rows)) == len(LANES)
     ((message, sent),) = combine(rows, lanes=LANES[:1])
     assert (message.ordering_key, list(sent)) == (LANES[0], rows)
@@ -81,9 +81,9 @@ def test_messages_to_departments_are_never_combined() -> None:
 
 
 def test_a_message_has_a_limited_number_of_events_and_bytes() -> None:
-    assert sizes([row(n, "a case") for n in range(MOST_EVENTS + 1)]) == [MOST_EVENTS, 1]
-    assert sizes([row(n, "a case", size=MOST_BYTES // 2) for n in range(3)]) == [1, 1, 1]
-    assert sizes([row(1, "a case", size=MOST_BYTES * 2)]) == [1]
+    assert sizes([row(n, "a case") for n in range(MAX_EVENTS + 1)]) == [MAX_EVENTS, 1]
+    assert sizes([row(n, "a case", size=MAX_BYTES // 2) for n in range(3)]) == [1, 1, 1]
+    assert sizes([row(1, "a case", size=MAX_BYTES * 2)]) == [1]
 
 
 def test_whoever_follows_an_event_gets_the_messages_that_can_contain_it() -> None:

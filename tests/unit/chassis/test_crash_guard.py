@@ -18,8 +18,8 @@ class Notes:
     def __init__(self, monkeypatch: pytest.MonkeyPatch) -> None:
         self.attempts: dict[str, int] = {}
         self.is_away = False
-        monkeypatch.setattr(parking, "note_attempt", self.note)
-        monkeypatch.setattr(parking, "forget_attempt", self.forget)
+        monkeypatch.setattr(parking, "record_attempt", self.note)
+        monkeypatch.setattr(parking, "clear_attempts", self.forget)
 
     def note(self, _database: Database, key: str, *, survived: bool) -> int:
         self.attempts[key] = 1 if survived else self.attempts.get(key, 0) + 1

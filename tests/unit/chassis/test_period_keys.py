@@ -16,10 +16,10 @@ from chassis.crypto.period_keys import (
     read,
     replace,
 )
-from chassis.crypto.sealing import NoSealingKeysError, Spot, UnsealableError, Vault
-from chassis.crypto.transit import sealed_for
+from chassis.crypto.sealing import ColumnRef, NoSealingKeysError, UnsealableError, Vault
+from chassis.crypto.transit import seal_for
 
-HERE = Spot("person", UUID(int=1), "phone")
+HERE = ColumnRef("person", UUID(int=1), "phone")
 KEYS, INDEX = f"1:{'1' * 64}", "a" * 64
 NOW = datetime.now(UTC)
 
@@ -80,7 +80,7 @@ def test_a_person_is_found_while_everything_is_encrypted_again(path: Path) -> No
 
 def test_a_file_that_was_sent_before_a_new_period_can_be_read(path: Path) -> None:
     here = vault(path)
-    sent = sealed_for(here.recipient().public, b"a file")
+    sent = seal_for(here.recipient().public, b"a file")
     here.follow(NOW + PERIOD)
     assert here.recipient().public != vault(path).recipient().public
     assert here.open_file(sent, largest=10) == b"a file"

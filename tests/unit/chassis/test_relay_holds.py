@@ -2,18 +2,18 @@
 
 import pytest
 
-from chassis.relay import Holds, databases
+from chassis.relay import DestinationBackoff, parse_databases
 
 
 def test_a_destination_that_failed_is_left_alone_for_a_second() -> None:
-    holds = Holds()
+    holds = DestinationBackoff()
     holds.failed("department.CGJ", 100.0)
     assert holds.held(100.9) == ["department.CGJ"]
     assert holds.held(101.1) == []
 
 
 def test_every_failure_doubles_the_pause_up_to_a_minute() -> None:
-    holds = Holds()
+    holds = DestinationBackoff()
     pauses = []
     for _ in range(9):
         holds.failed("d", 0.0)
@@ -23,7 +23,7 @@ def test_every_failure_doubles_the_pause_up_to_a_minute() -> None:
 
 def test_a_failure_that_may_be_the_brokers_makes_no_pause_longer() -> None:
     """Seen failing: with every failure held against the destination."""
-    holds = Holds()
+    holds = DestinationBackoff()
     for _ in range(9):
         holds.failed("d", 0.0, is_certain=False)
     assert holds.held(0.9) == ["d"]
@@ -31,7 +31,7 @@ def test_a_failure_that_may_be_the_brokers_makes_no_pause_longer() -> None:
 
 
 def test_one_success_forgets_all_failures() -> None:
-    holds = Holds()
+    holds = DestinationBackoff()
     for _ in range(5):
         holds.failed("d", 0.0)
     holds.succeeded("d")
@@ -41,7 +41,7 @@ def test_one_success_forgets_all_failures() -> None:
 
 
 def test_destinations_are_held_each_by_itself() -> None:
-    holds = Holds()
+    holds = DestinationBackoff()
     holds.failed("a", 0.0)
     holds.failed("b", 0.5)
     holds.succeeded("c")
@@ -50,7 +50,7 @@ def test_destinations_are_held_each_by_itself() -> None:
 
 
 def test_the_relay_is_told_its_databases_by_name() -> None:
-    assert databases("intake=postgresql://u:p=1@h/i, dispatch=postgresql://h/d,") == {
+    assert parse_databases("intake=postgresql://u:p=1@h/i, dispatch=postgresql://h/d,") == {
         "intake": "postgresql://u:p=1@h/i",
         "dispatch": "postgresql://h/d",
     }
@@ -59,4 +59,4 @@ def test_the_relay_is_told_its_databases_by_name() -> None:
 @pytest.mark.parametrize("value", ["", "intake", "intake=", " , "])
 def test_a_relay_without_a_database_does_not_start(value: str) -> None:
     with pytest.raises(ValueError, match="QIAOTOU_DATABASES"):
-        databases(value)
+        parse_databases(value)

@@ -2,10 +2,10 @@ from uuid import UUID
 
 import pytest
 
-from chassis.crypto.sealing import NoSealingKeysError, Spot, UnsealableError, Vault, version_of
+from chassis.crypto.sealing import ColumnRef, NoSealingKeysError, UnsealableError, Vault, version_of
 
 ROW, OTHER = UUID(int=1), UUID(int=2)
-HERE = Spot("person", ROW, "phone")
+HERE = ColumnRef("person", ROW, "phone")
 FIRST, SECOND, INDEX = "1" * 64, "2" * 64, "a" * 64
 
 
@@ -23,9 +23,13 @@ def test_what_is_sealed_opens_where_it_stands_and_is_never_sealed_alike_twice() 
 
 @pytest.mark.parametrize(
     "elsewhere",
-    [Spot("person", OTHER, "phone"), Spot("person", ROW, "id_number"), Spot("resident", ROW, "phone")],
+    [
+        ColumnRef("person", OTHER, "phone"),
+        ColumnRef("person", ROW, "id_number"),
+        ColumnRef("resident", ROW, "phone"),
+    ],
 )
-def test_a_value_that_is_copied_to_another_place_does_not_open(elsewhere: Spot) -> None:
+def test_a_value_that_is_copied_to_another_place_does_not_open(elsewhere: ColumnRef) -> None:
     with pytest.raises(UnsealableError):
         vault().open(vault().seal("19900000001", HERE), elsewhere)
 

@@ -4,7 +4,7 @@ from uuid import UUID
 import pytest
 from click.testing import CliRunner
 
-from chassis.crypto.sealing import Spot, Vault
+from chassis.crypto.sealing import ColumnRef, Vault
 from ops.cell import Cell
 from ops.cli import people
 from ops.errors import OperatorError
@@ -92,7 +92,7 @@ def test_registry_alone_is_told_the_keys_of_persons_and_an_older_key_stays(cell:
     told = CliRunner().invoke(people, ["--cell", str(cell.folder), "rotate-key"])
     assert (told.exit_code, "Key 2" in told.output) == (0, True)
     assert keys()["registry"].startswith(f"{first['registry']},2:")
-    assert len(Vault.parse(keys()["registry"], "a" * 64).seal("x", Spot("t", UUID(int=1), "c"))) > 0
+    assert len(Vault.parse(keys()["registry"], "a" * 64).seal("x", ColumnRef("t", UUID(int=1), "c"))) > 0
 
 
 def test_registry_alone_is_told_how_to_send_messages(cell: Cell, monkeypatch: pytest.MonkeyPatch) -> None:

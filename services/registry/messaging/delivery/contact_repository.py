@@ -8,7 +8,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA
 
-from chassis.crypto.sealing import Spot
+from chassis.crypto.sealing import ColumnRef
 from services.registry.messaging.delivery.message import Channel
 from services.registry.residents.people.settings import person_settings
 
@@ -73,5 +73,5 @@ def forget_closed(connection: Connection) -> None:
     connection.execute(_CLOSED)
 
 
-def _spot(contact_id: UUID) -> Spot:
-    return Spot("contact", contact_id, "sealed")
+def _spot(contact_id: UUID) -> ColumnRef:
+    return ColumnRef("contact", contact_id, "sealed")

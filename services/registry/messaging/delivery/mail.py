@@ -3,7 +3,7 @@
 import smtplib
 from uuid import UUID
 
-from chassis.mail import MailSettings, composed, connected, reason_of
+from chassis.mail import MailSettings, compose_email, connect_smtp, failure_reason
 from services.registry.messaging.delivery.message import Email, Outcome, State
 
 _REFUSED_FOR_NOW, _REFUSED = 400, 500
@@ -18,9 +18,9 @@ class MailServer:
     def send(self, delivery_id: UUID, email: Email) -> Outcome:
         """Send an e-mail. What fails before its text is handed over has certainly not been sent."""
         try:
-            client = connected(self._settings)
+            client = connect_smtp(self._settings)
         except (OSError, smtplib.SMTPException) as error:
-            return Outcome(State.WAITING, reason=reason_of(error))
+            return Outcome(State.WAITING, reason=failure_reason(error))
         try:
             return self._hand_over(client, delivery_id, email)
         finally:
@@ -29,13 +29,13 @@ class MailServer:
     def problem(self) -> str:
         """Sign in without sending anything; return why that fails, or nothing."""
         try:
-            connected(self._settings).close()
+            connect_smtp(self._settings).close()
         except (OSError, smtplib.SMTPException) as error:
-            return reason_of(error)
+            return failure_reason(error)
         return ""
 
     def _hand_over(self, client: smtplib.SMTP, delivery_id: UUID, email: Email) -> Outcome:
-        content = composed(
+        content = compose_email(
             self._settings.sender, delivery_id, to=email.address, subject=email.subject, text=email.text
         )
         try:
@@ -44,7 +44,7 @@ class MailServer:
                 if code >= _REFUSED_FOR_NOW:
                     return _refusal(code)
         except (OSError, smtplib.SMTPException) as error:
-            return Outcome(State.WAITING, reason=reason_of(error))
+            return Outcome(State.WAITING, reason=failure_reason(error))
         try:
             code, _ = client.data(content)
         except smtplib.SMTPDataError as error:

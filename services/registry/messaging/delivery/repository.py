@@ -10,7 +10,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
 
-from chassis.crypto.sealing import Spot
+from chassis.crypto.sealing import ColumnRef
 from chassis.data import direct
 from chassis.data.store import Journal
 from contracts.notify.events import Notice, NoticesChosen
@@ -310,5 +310,5 @@ def forget_old(connection: Connection, *, window: timedelta) -> None:
     connection.execute(_FORGET, {"window": window})
 
 
-def _spot(delivery_id: UUID) -> Spot:
-    return Spot("delivery", delivery_id, "sealed")
+def _spot(delivery_id: UUID) -> ColumnRef:
+    return ColumnRef("delivery", delivery_id, "sealed")

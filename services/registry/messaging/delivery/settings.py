@@ -8,7 +8,7 @@ from functools import lru_cache
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
-from chassis.mail import SENDER, SMTP_URL, MailSettings, WrongMailSettingsError, mail_settings
+from chassis.mail import SENDER, SMTP_URL, InvalidMailSettingsError, MailSettings, mail_settings
 from services.registry.messaging.delivery.message import Channel, Template
 from services.registry.messaging.delivery.tencent_settings import VARIABLES as TENCENT
 from services.registry.messaging.delivery.tencent_settings import (
@@ -98,7 +98,7 @@ def read(environ: Mapping[str, str]) -> DeliverySettings:
     """Read the variables. Raises: WrongDeliverySettingsError."""
     try:
         email = mail_settings(environ)
-    except WrongMailSettingsError as error:
+    except InvalidMailSettingsError as error:
         raise WrongDeliverySettingsError(str(error)) from error
     settings = DeliverySettings(
         sms=_sms(environ),

@@ -10,7 +10,7 @@ from typing import TypeVar
 import structlog
 
 from chassis.context import Context
-from chassis.crypto.transit import Recipient, UnreadableFileError, sealed_for
+from chassis.crypto.transit import Recipient, UnreadableFileError, seal_for
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
@@ -18,7 +18,7 @@ from chassis.principal import Principal, the_system
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid, NotFound
-from chassis.yielding import considerately
+from chassis.yielding import iter_yielding
 from contracts.registry.commands.imports import StartImport
 from contracts.registry.queries.imports import GetImport, GetImportFile, GetImportKey
 from contracts.registry.views.imports import ImportFile, ImportKey, ImportReceipt, ImportState, ImportView
@@ -107,13 +107,13 @@ def _carry_out(job: Job, uow: UnitOfWork, database: Database) -> Job:
     plan: Plan = compare(uow.connection, table, lines, terms, tell(ImportState.CHECKING))
     if not job.dry_run and (job.skip_faulty or not plan.report.faults):
         write(plan, uow, tell(ImportState.WRITING))
-    result = sealed_for(_own().public, result_file(table, lines, plan.report, job))
+    result = seal_for(_own().public, result_file(table, lines, plan.report, job))
     return imports.finished(job, plan.report, result, now=uow.now)
 
 
 def _paced(each: Iterable[T], tell: Callable[[int], None]) -> Iterator[T]:
     """Pass things on, and tell how many."""
-    for done, one in enumerate(considerately(each)):
+    for done, one in enumerate(iter_yielding(each)):
         if done % _STEP == 0:
             tell(done)
         yield one
@@ -148,7 +148,7 @@ def import_file(database: Database, principal: Principal, query: GetImportFile) 
     if job.result is None:
         raise NotFinished(state=job.state)
     content = person_settings().vault.open_file(job.result, largest=2 * LARGEST_BYTES)
-    return ImportFile(content=sealed_for(query.reader, content))
+    return ImportFile(content=seal_for(query.reader, content))
 
 
 def _own() -> Recipient:

@@ -7,7 +7,7 @@ from typing import NamedTuple, TypeVar
 import msgspec
 from sqlalchemy import Connection
 
-from chassis.yielding import Considerate
+from chassis.yielding import YieldingList
 from contracts.registry.commands.people import ImportRows
 from contracts.registry.queries.people import CheckRows
 from contracts.registry.views.people import ColumnRead, ImportKind, ImportReport, RowFault
@@ -72,7 +72,7 @@ def compared(
             deeds, repository.property_of(connection, deeds), faults, community=terms.community
         )
         return Plan(_report(table, len(fresh), len(deeds), faults, terms), [], [], fresh)
-    newcomers = Considerate(newcomer(line, faults, demo=demo, today=today) for line in pace(lines))
+    newcomers = YieldingList(newcomer(line, faults, demo=demo, today=today) for line in pace(lines))
     known = _on_record(connection, newcomers)
     new, changes = persons.check(
         newcomers, known, faults, community=terms.community, today=today, correct=terms.correct

@@ -9,11 +9,11 @@ import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.crypto.sealing import Spot
+from chassis.crypto.sealing import ColumnRef
 from chassis.data import bulk, direct
 from chassis.data.store import Change, Journal, Store
 from chassis.data.table_store import TableJournal, TableStore
-from chassis.yielding import considerately
+from chassis.yielding import iter_yielding
 from services.registry.residents.people.correction import Correction, Earlier
 from services.registry.residents.people.identity import Known, Register
 from services.registry.residents.people.models import corrections, persons, residences
@@ -70,7 +70,7 @@ _CORRECTIONS = sa.text(
     "SELECT correction_id, at, corrected_by, reason, earlier FROM person_correction "
     "WHERE person_id = :person_id ORDER BY at DESC, correction_id LIMIT :limit"
 )
-_EARLIER = Spot(corrections.name, UUID(int=0), "earlier")
+_EARLIER = ColumnRef(corrections.name, UUID(int=0), "earlier")
 _CHANGES = "json_to_recordset(%(rows)s::json) AS change (person_id uuid, cause text, changed_by text)"
 _REVIEW = f"""
 INSERT INTO account_review (person_id, signed_out) SELECT person_id, cause IS NOT NULL FROM {_CHANGES}
@@ -171,13 +171,13 @@ def register_of(connection: Connection, persons: Iterable[Person], households: C
     vault = person_settings().vault
     found = {
         index
-        for person in considerately(persons)
+        for person in iter_yielding(persons)
         for each in indexes(person, vault).values()
         for index in each
     }
     given = {"indexes": list(found), "households": [code for code in households if "\0" not in code]}
     rows = connection.execute(_KNOWN_BY, given).mappings()
-    return Register(_known(row) for row in considerately(rows))
+    return Register(_known(row) for row in iter_yielding(rows))
 
 
 def _known(row: sa.RowMapping) -> Known:

@@ -3,7 +3,7 @@
 from typing import Any
 from uuid import UUID
 
-from chassis.crypto.sealing import Spot, Vault
+from chassis.crypto.sealing import ColumnRef, Vault
 from services.registry.residents.people.person import Person
 
 TABLE = "person"
@@ -20,7 +20,7 @@ def row_of(person: Person, vault: Vault) -> dict[str, Any]:
     }
     for column in SEALED:
         text = getattr(person, column)
-        row[column] = None if text is None else vault.seal(text, Spot(TABLE, person.person_id, column))
+        row[column] = None if text is None else vault.seal(text, ColumnRef(TABLE, person.person_id, column))
     for column in FOUND:
         text = getattr(person, column)
         row[f"{column}_index"] = None if text is None else vault.person_index(text, column=column)
@@ -39,7 +39,7 @@ def person_of(row: Any, vault: Vault) -> Person:
 
 def opened(sealed: bytes | None, person_id: UUID, column: str, vault: Vault) -> Any:
     """Decrypt one column. Raises: UnsealableError."""
-    return None if sealed is None else vault.open(bytes(sealed), Spot(TABLE, person_id, column))
+    return None if sealed is None else vault.open(bytes(sealed), ColumnRef(TABLE, person_id, column))
 
 
 def indexes(person: Person, vault: Vault) -> dict[str, tuple[bytes, ...]]:

@@ -5,7 +5,7 @@ from typing import Any, ClassVar, Generic, TypeVar
 
 import msgspec
 
-from chassis.crypto.sealing import Spot
+from chassis.crypto.sealing import ColumnRef
 from chassis.data.table_store import TableStore
 from services.registry.residents.people.settings import person_settings
 
@@ -45,5 +45,5 @@ class SealedStore(TableStore[K, V], Generic[K, V]):
         return row
 
     @classmethod
-    def _spot(cls, row: Mapping[str, Any], column: str) -> Spot:
-        return Spot(cls.table.name, row[next(iter(cls.table.primary_key)).name], column)
+    def _spot(cls, row: Mapping[str, Any], column: str) -> ColumnRef:
+        return ColumnRef(cls.table.name, row[next(iter(cls.table.primary_key)).name], column)
