@@ -183,7 +183,7 @@ def _ranking(database: Database, _: Random, period: Any) -> None:
 def _behind(database: Database, random: Random, period: Any) -> None:
     place: Any = {"scope": "community", "group": f"c{random.randint(1, 38):02}"}
     query = ListFigureCases(figure=random.choice(list(Figure)), **place, **period)
-    queries.cases_behind(database, _INSPECTOR, query)
+    queries.figure_cases(database, _INSPECTOR, query)
 
 
 _QUESTIONS: tuple[tuple[str, Any], ...] = (

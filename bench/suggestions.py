@@ -12,8 +12,8 @@ import msgspec
 from rich.console import Console
 
 from demo.plans.plan import half_year
-from services.intake.suggestion.bayes import Knowledge, Learned
-from services.intake.suggestion.suggesting import MOST, begin_with
+from services.intake.suggestion.bayes import BayesModel, CategoryCounts
+from services.intake.suggestion.suggesting import MOST, initial_counts
 from services.registry.places import reference_data
 from services.registry.places.reference_data import ReferenceData
 
@@ -63,17 +63,17 @@ def _cases(data: ReferenceData) -> list[Classified]:
     return found
 
 
-def _knowledge(data: ReferenceData, cases: Iterable[Classified]) -> Knowledge:
+def _knowledge(data: ReferenceData, cases: Iterable[Classified]) -> BayesModel:
     texts: dict[str, list[str]] = defaultdict(list)
     for case in cases:
         texts[case.category].append(case.text)
-    begun = [begin_with(each.code, each.name_zh) for each in data.categories if each.parent]
-    return Knowledge(
-        each.plus(Learned(category=each.category).with_texts(texts[each.category])) for each in begun
+    begun = [initial_counts(each.code, each.name_zh) for each in data.categories if each.parent]
+    return BayesModel(
+        each.plus(CategoryCounts(category=each.category).with_texts(texts[each.category])) for each in begun
     )
 
 
-def _rank(knowledge: Knowledge, case: Classified) -> int:
+def _rank(knowledge: BayesModel, case: Classified) -> int:
     """Return the place of the right category among the suggestions, `MOST` where it is not there."""
     guesses: Sequence[str] = [each.category for each in knowledge.guesses(case.text, most=MOST)]
     return guesses.index(case.category) if case.category in guesses else MOST

@@ -12,7 +12,7 @@ from contracts.intake.events import Closure
 from contracts.vocabulary import Card
 from services.intake.case.case import Case, Entry, Stage
 from services.intake.case.lifecycle import By, State, Step
-from services.intake.case.seal import SALT_BYTES, Seal, sealed
+from services.intake.case.seal import SALT_BYTES, Seal, compute_seal
 from services.intake.case.time_limits import Wait, wait_of
 
 # The steps in their order, each with who takes it, what causes it and the state afterwards.
@@ -86,7 +86,7 @@ def life_of(case: Case, calendar: Calendar, random: Random, *, now: datetime) ->
     case = msgspec.structs.replace(case, version=len(entries))
     if case.archived_at is None:
         return Life(case, entries, _wait(case, calendar, now), None)
-    seal = sealed(
+    seal = compute_seal(
         case_id=case.case_id,
         number=case.number,
         text=case.text,

@@ -1,1 +1,1 @@
-"""The owner of the case, from report to archive: one aggregate, one table of steps."""
+"""The intake service, which owns each case from its report to its archiving."""

@@ -1,4 +1,4 @@
-"""What Prometheus is told of the closed loop. No ids: steps, states and communities."""
+"""Prometheus metrics of cases, labelled by step, state and community, never by id."""
 
 from collections.abc import Iterable, Sequence
 
@@ -43,12 +43,12 @@ LATE = Counter("qiaotou_case_late_facts_total", "Facts that came when they no lo
 
 
 def step_of(event: CaseEvent) -> str:
-    """Return a step's label, e.g. `closed` of `intake.case.closed.v1`."""
+    """Return an event's step label, such as `closed` for `intake.case.closed.v1`."""
     return event.type.split(".")[2]
 
 
 def count_steps(events: Sequence[CaseEvent], waited_s: float) -> None:
-    """Count the steps of one decision. The first left its state after `waited_s`, the rest at once."""
+    """Count the steps of one outcome; `waited_s` is recorded for the first and zero for the rest."""
     for event in events:
         step = step_of(event)
         STEPS.labels(step, event.community).inc()
@@ -64,7 +64,7 @@ def count_late(step: str) -> None:
 
 
 class OpenCases:
-    """Keeps the gauge of open cases; what has gone since the last look is set to zero."""
+    """Maintains the gauge of open cases, resetting labels that no longer have any to zero."""
 
     def __init__(self) -> None:
         self._shown: set[tuple[str, str]] = set()

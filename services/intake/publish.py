@@ -1,4 +1,7 @@
-"""`python -m services.intake.publish --from DAY --to DAY --out FOLDER`: what `./qiaotou publish` runs."""
+"""The program behind `./qiaotou publish`.
+
+Usage: `python -m services.intake.publish --from DAY --to DAY --out FOLDER`.
+"""
 
 import argparse
 import json
@@ -23,7 +26,7 @@ def main(arguments: list[str] | None = None) -> int:
     parser.add_argument("--to", dest="until", type=date.fromisoformat, required=True)
     parser.add_argument("--out", type=Path, required=True)
     parser.add_argument("--minimum-volume", type=int, default=MINIMUM_VOLUME)
-    asked = parser.parse_args(arguments)
+    options = parser.parse_args(arguments)
     settings = Settings.from_env()
     key = SigningKey(settings.signing_key, district=settings.district)
     database = Database(settings.database_url, source="intake", timeout_s=PATIENCE_S)
@@ -33,9 +36,9 @@ def main(arguments: list[str] | None = None) -> int:
         written = publish(
             database,
             key,
-            Period(asked.since, asked.until),
-            asked.out,
-            minimum_volume=asked.minimum_volume,
+            Period(options.since, options.until),
+            options.out,
+            minimum_volume=options.minimum_volume,
         )
     except (NotReadyError, FileExistsError) as error:
         print(f"{type(error).__name__}: {error}", file=sys.stderr)  # noqa: T201 - for whoever runs it

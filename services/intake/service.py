@@ -1,4 +1,4 @@
-"""Every entrypoint of intake; each is one line of delegation."""
+"""The entrypoints of the intake service; each only delegates."""
 
 from collections.abc import Sequence
 
@@ -31,7 +31,7 @@ from services.intake.figures.projection import project_all
 from services.intake.note import handlers as note_handlers
 from services.intake.note import queries as note_queries
 from services.intake.overview import queries as overview_queries
-from services.intake.overview.following import follow_all
+from services.intake.overview.following import refresh_current_cases
 from services.intake.publication import queries as publication_queries
 from services.intake.reference import handlers as reference_handlers
 from services.intake.reference import queries as reference_queries
@@ -79,7 +79,7 @@ OLDEST_TRANSACTION = OldestTransaction()
 
 
 class IntakeService:
-    """Cases from 上报 to 归档, with their figures, exports and the archive's log."""
+    """Manages cases from report 上报 to archive 归档, with their figures, exports and archive log."""
 
     name = "intake"
     database = DatabaseDependency()
@@ -87,12 +87,12 @@ class IntakeService:
 
     @command_batch
     def execute(self, batch: Sequence[Inbound]) -> list[bytes]:
-        """Carry out commands."""
+        """Execute a batch of commands."""
         return COMMANDS.process(self.database, batch)
 
     @event_batch(linger_s=0.04)
     def receive(self, batch: Sequence[Inbound]) -> None:
-        """Apply the events of registry, dispatch and governance."""
+        """Apply a batch of events from registry, dispatch and governance."""
         EVENTS.process(self.database, batch)
 
     @after_changes(seconds=5.0, eager=True)
@@ -107,27 +107,27 @@ class IntakeService:
 
     @when_due
     def archive_rested(self) -> None:
-        """Archive the cases that were closed fifteen days ago."""
-        timers.archive_all_rested(self.database)
+        """Archive the cases that have been closed for fifteen days."""
+        timers.archive_all_due(self.database)
 
     @when_due
     def watch_limits(self) -> None:
         """Send reminders of time limits, and cancel cases whose reporter has not answered in time."""
-        timers.watch_all_limits(self.database)
+        timers.enforce_all_limits(self.database)
 
     @when_due
     def confirm_dangers(self) -> None:
-        """Count the dangers as confirmed that no dispatcher has answered in five minutes."""
+        """Confirm the dangers that no dispatcher has answered within five minutes."""
         danger_handlers.confirm_all_overdue(self.database)
 
     @when_due
     def move_cases(self) -> None:
-        """Let open cases follow the reorganisations."""
+        """Move open cases to their new grids after a reorganisation."""
         reorganisation_handlers.move_all(self.database)
 
     @after_changes(seconds=5.0)
     def append_seals(self) -> None:
-        """Put new seals into the archive's log and sign its head."""
+        """Append new seals to the archive log and sign its head."""
         append_all_seals(self.database, self.signing_key)
 
     @after_changes(seconds=1.0, longest_s=5.0)
@@ -138,22 +138,22 @@ class IntakeService:
     @after_changes(seconds=5.0)
     def follow_cases(self) -> None:
         """Bring the overview's table of cases up to date."""
-        follow_all(self.database)
+        refresh_current_cases(self.database)
 
     @after_changes(seconds=5.0)
     def learn_categories(self) -> None:
-        """Learn from the cases that people have classified."""
+        """Train the category suggestions on cases that people have classified."""
         learn_all(self.database)
 
     @after_changes(seconds=1.0)
     def write_exports(self) -> None:
-        """Write the exports that were asked for, part by part."""
+        """Write the pending exports, chunk by chunk."""
         export_handlers.write_all(self.database)
 
     @every(seconds=600.0)
     def sum_up_week(self) -> None:
-        """Publish the figures of last week."""
-        workload.sum_up(self.database)
+        """Publish last week's summary."""
+        workload.publish_weekly_summary(self.database)
 
     @every(seconds=60.0)
     def drop_expired_exports(self) -> None:
@@ -162,7 +162,7 @@ class IntakeService:
 
     @every(seconds=15.0, first_only=True)
     def show_held_figures(self) -> None:
-        """Show whether a long transaction holds up the figures."""
+        """Refresh the gauge of how long an open transaction has delayed the figures."""
         metrics.HELD.set(OLDEST_TRANSACTION.held_s(self.database))
 
     @every(seconds=5.0, first_only=True)

@@ -1,1 +1,1 @@
-"""The archive's log: every seal a leaf of one signed Merkle tree."""
+"""The archive log: a signed Merkle tree whose leaves are the seals of archived cases."""

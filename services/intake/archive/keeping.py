@@ -1,4 +1,4 @@
-"""What the timer does: seals become leaves, and a new head is signed."""
+"""The timer job that appends new seals to the archive log and signs the new head."""
 
 from chassis.context import Context
 from chassis.crypto.signing import SigningKey
@@ -12,7 +12,7 @@ _BATCH = 2_000
 
 
 def append_all_seals(database: Database, key: SigningKey) -> None:
-    """Add every seal that the log does not hold yet, batch by batch."""
+    """Append every seal that is not yet in the log, in batches."""
     while append_seals(database, key) == _BATCH:
         pass
 
@@ -21,13 +21,13 @@ def append_seals(database: Database, key: SigningKey) -> int:
     """Add one batch of seals and sign the new head; return how many there were."""
     context = Context(principal=the_system(), correlation_id=str(uuid7()))
     with database.writing(context) as uow:
-        if not repository.lock(uow.connection):
+        if not repository.try_lock(uow.connection):
             return 0
-        waiting = repository.waiting(uow.connection, limit=_BATCH)
+        waiting = repository.pending_seals(uow.connection, limit=_BATCH)
         if not waiting:
             return 0
-        grown, leaves = log.grown(repository.frontier(uow.connection), waiting)
-        content = log.content_of(key.district, grown, uow.now)
+        grown, leaves = log.append(repository.frontier(uow.connection), waiting)
+        content = log.signed_content(key.district, grown, uow.now)
         head = Head(
             district=key.district,
             size=grown.size,

@@ -20,7 +20,7 @@ class Leaf(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Head(msgspec.Struct, frozen=True, kw_only=True):
-    """The log as it stands: size, root (hex), the cell's time, and the signature (hex) over these."""
+    """A signed head of the log: its size, root (hex) and time, and the signature (hex) over them."""
 
     district: str
     size: int
@@ -34,8 +34,8 @@ def hash_of(case_id: UUID, seal: str) -> bytes:
     return leaf_hash(_canonical.encode({"case_id": case_id, "seal": seal}))
 
 
-def grown(frontier: Frontier, seals: list[tuple[UUID, str]]) -> tuple[Frontier, tuple[Leaf, ...]]:
-    """Return the log with more seals, and their leaves."""
+def append(frontier: Frontier, seals: list[tuple[UUID, str]]) -> tuple[Frontier, tuple[Leaf, ...]]:
+    """Append seals to the log; return the new frontier and the new leaves."""
     leaves = []
     for case_id, seal in seals:
         leaves.append(Leaf(index=frontier.size, case_id=case_id, seal=seal))
@@ -43,16 +43,16 @@ def grown(frontier: Frontier, seals: list[tuple[UUID, str]]) -> tuple[Frontier, 
     return frontier, tuple(leaves)
 
 
-def content_of(district: str, frontier: Frontier, now: datetime) -> dict[str, object]:
-    """Return what is signed of a head."""
+def signed_content(district: str, frontier: Frontier, now: datetime) -> dict[str, object]:
+    """Return the fields of a head that its signature covers."""
     return {
         "district": district,
         "root": frontier.root.hex(),
         "size": frontier.size,
-        "time": stamp(now),
+        "time": format_time(now),
     }
 
 
-def stamp(at: datetime) -> str:
-    """Return a time as it is published: RFC 3339 in UTC with microseconds."""
+def format_time(at: datetime) -> str:
+    """Format a time for publication: RFC 3339 in UTC, with microseconds."""
     return at.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%S.%fZ")

@@ -1,4 +1,4 @@
-"""What anyone may ask about the archive's log."""
+"""Public queries on the archive log."""
 
 import sqlalchemy as sa
 
@@ -17,7 +17,7 @@ _LEAVES = sa.text(
 
 
 def log_head(database: Database, key: SigningKey) -> LogHead:
-    """Return the newest signed head. Raises: NotFound before anything was archived."""
+    """Return the newest signed head. Raises: NotFound if nothing has been archived yet."""
     with database.reading() as connection:
         head = repository.head(connection)
     if head is None:

@@ -1,4 +1,4 @@
-"""The archive's log in PostgreSQL. Its leaves are the seals with an index; heads are only ever added."""
+"""The archive log in PostgreSQL. Leaves are the seals that have an index; heads are append-only."""
 
 from uuid import UUID
 
@@ -33,18 +33,18 @@ _WAITING = sa.text(
 _HEAD = sa.text("SELECT district, size, root, time, signature FROM archive_head ORDER BY size DESC LIMIT 1")
 
 
-def lock(connection: Connection) -> bool:
-    """Return whether this transaction may add leaves."""
+def try_lock(connection: Connection) -> bool:
+    """Try to lock the log for this transaction; return whether that succeeded."""
     return bool(connection.scalar(_LOCK))
 
 
 def frontier(connection: Connection) -> Frontier:
-    """Return the state from which the log grows."""
+    """Return the Merkle frontier of the newest head, to which new leaves are appended."""
     row = connection.execute(_LAST).one_or_none()
     return Frontier() if row is None else Frontier(row[0], tuple(map(bytes.fromhex, row[1])))
 
 
-def waiting(connection: Connection, *, limit: int) -> list[tuple[UUID, str]]:
+def pending_seals(connection: Connection, *, limit: int) -> list[tuple[UUID, str]]:
     """Return the seals that are not in the log yet, oldest first."""
     return [(row[0], row[1]) for row in connection.execute(_WAITING, {"limit": limit})]
 

@@ -1,1 +1,1 @@
-"""The case: its life-cycle, its decisions, where it is kept and how it is read."""
+"""The case aggregate: its life cycle, steps, handlers, repository and queries."""

@@ -1,4 +1,4 @@
-"""The steps that somebody may take with a case now, and what each needs, by the life cycle's table. Pure."""
+"""The steps that a caller may take on a case now, and the input that each requires. Pure."""
 
 from datetime import datetime
 
@@ -6,10 +6,10 @@ from chassis.principal import Principal
 from chassis.refusal import Invalid, Refusal
 from contracts.intake.views.cases import CaseAction
 from contracts.intake.views.danger import DangerStatus
-from services.intake.case.authority import acting
+from services.intake.case.authority import authorize
 from services.intake.case.case import Case
 from services.intake.case.errors import MasterNotOpen
-from services.intake.case.guards import Facts
+from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import CASE, By, Step
 from services.intake.case.steps import confidentiality
 from services.refusals import EvidenceMissing, OccurredInFuture, TextTooShort, UnknownCategory
@@ -24,7 +24,7 @@ _NEEDS: dict[type[Refusal], str] = {
 
 
 def actions_of(case: Case, principal: Principal, *, follows: bool, now: datetime) -> tuple[CaseAction, ...]:
-    """Return the steps in the order of the table. Whoever `follows` a case need not join it."""
+    """Return the available steps in table order; a caller who `follows` the case is not offered 附议."""
     steps = (step for step in CASE.commands_in(case.state) if not (follows and step is Step.SUPPORT))
     found = (_action(case, step, principal, now) for step in steps)
     return (*(each for each in found if each is not None), *confidentiality.actions_of(case, principal))
@@ -32,20 +32,20 @@ def actions_of(case: Case, principal: Principal, *, follows: bool, now: datetime
 
 def _action(case: Case, step: Step, principal: Principal, now: datetime) -> CaseAction | None:
     try:
-        by = acting(principal, case.roles_for(step), case.access_scope)
+        by = authorize(principal, case.roles_for(step), case.access_scope)
     except Refusal:
         return None
-    refusals = CASE.refusals(case.state, step, _facts(case, by, principal, now))
+    refusals = CASE.refusals(case.state, step, _guard_input(case, by, principal, now))
     if refusals is None:
         return None
-    needs = [_need(each) for each in refusals]
+    needs = [_missing_input(each) for each in refusals]
     if None in needs:
         return None
     return CaseAction(step=step, needs=tuple(dict.fromkeys(each for each in needs if each is not None)))
 
 
-def _need(refusal: Refusal) -> str | None:
-    """Return what the refused person can hand in, None where that does not help."""
+def _missing_input(refusal: Refusal) -> str | None:
+    """Return the name of the input that would avoid a refusal, or None if no input would."""
     if isinstance(refusal, EvidenceMissing):
         return str(refusal.fields["missing"])
     if isinstance(refusal, Invalid) and "reason" not in refusal.fields:
@@ -53,9 +53,9 @@ def _need(refusal: Refusal) -> str | None:
     return _NEEDS.get(type(refusal))
 
 
-def _facts(case: Case, by: By, principal: Principal, now: datetime) -> Facts:
-    """Return what is known before anything is handed in."""
-    return Facts(
+def _guard_input(case: Case, by: By, principal: Principal, now: datetime) -> GuardInput:
+    """Return the guards' input for a command whose own fields are still empty."""
+    return GuardInput(
         by=by,
         now=now,
         account=principal.account,

@@ -1,4 +1,4 @@
-"""Who may act on a case, in which role, and who may see what of it. Pure."""
+"""Authorization for cases: the role in which a caller acts, and which cases are visible. Pure."""
 
 from uuid import UUID
 
@@ -21,7 +21,7 @@ _RETURN_VISIT = frozenset(
 
 
 class AccessScope(msgspec.Struct, frozen=True, kw_only=True):
-    """The fields of a case that decide who may see it and act on it; `grid` is None where it is unknown."""
+    """The fields of a case that authorization depends on; `grid` is None if it is unknown."""
 
     grid: str | None
     community: str | None
@@ -30,19 +30,19 @@ class AccessScope(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def roles_for(step: Step, state: State, *, confidential: bool) -> frozenset[By]:
-    """Return who may take a step; the return visit of a confidential case is not for the clerk."""
+    """Return the roles that may take a step; clerks make no return visit for a confidential case."""
     roles = roles_of(step, state)
     if step not in _RETURN_VISIT:
         return roles
     return roles - {By.CLERK if confidential else By.DISPATCHER}
 
 
-def acting(principal: Principal, roles: frozenset[By], at: AccessScope) -> By:
-    """Return the role in which somebody may act here.
+def authorize(principal: Principal, roles: frozenset[By], at: AccessScope) -> By:
+    """Return the role in which the caller may act on a case.
 
-    Raises: ForeignGrid where the role would do at another place; Forbidden where none would.
+    Raises: ForeignGrid if the caller has the role at another place; Forbidden without any of the roles.
     """
-    held = [role for role in sorted(roles) if _holds(principal, role, at)]
+    held = [role for role in sorted(roles) if _has_role(principal, role, at)]
     for role in held:
         if _in_scope(principal, role, at):
             return role
@@ -51,7 +51,7 @@ def acting(principal: Principal, roles: frozenset[By], at: AccessScope) -> By:
     raise Forbidden
 
 
-def _holds(principal: Principal, role: By, at: AccessScope) -> bool:
+def _has_role(principal: Principal, role: By, at: AccessScope) -> bool:
     if role is By.REPORTER:
         return at.reporter_id is not None and principal.account == at.reporter_id
     if role is By.DEPARTMENT:
@@ -70,12 +70,11 @@ def _in_scope(principal: Principal, role: By, at: AccessScope) -> bool:
 
 
 class Visibility(msgspec.Struct, frozen=True, kw_only=True):
-    """Whose cases somebody sees: the whole district's, or those that any of the rest names.
+    """The cases that a caller may see: all in the district, or those that match any other field.
 
-    The cases that `department` leads are listed for it; it reads them without their reporter. Those
-    that `reporter_id` supports are listed too: its own were merged into them. `inherited` are the
-    communities that have ended and whose closed cases `community` keeps. With `confidential`, confidential
-    reports are read too.
+    A `department` sees the cases that it leads, without their reporter. `reporter_id` also sees the cases
+    that it supports. `inherited` lists dissolved communities whose closed cases passed to `community`.
+    `confidential` grants access to confidential reports.
     """
 
     district: bool
@@ -87,7 +86,7 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
     confidential: bool = False
 
     def sees(self, at: AccessScope) -> bool:
-        """Return whether a case is among them."""
+        """Return whether a case is visible."""
         return (
             self.district
             or (self.community is not None and self.community == at.community)
@@ -98,7 +97,7 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def visibility_of(principal: Principal) -> Visibility:
-    """Return whose cases somebody sees."""
+    """Return the cases that the caller may see."""
     return Visibility(
         district=principal.has(*_SEES_DISTRICT),
         community=principal.scope.get(COMMUNITY) if principal.has(*_SEES_COMMUNITY) else None,
@@ -110,25 +109,25 @@ def visibility_of(principal: Principal) -> Visibility:
     )
 
 
-def works_at(principal: Principal, at: AccessScope) -> bool:
-    """Return whether somebody sees a case as staff of the district or of its place, not as its reporter."""
+def is_staff_for(principal: Principal, at: AccessScope) -> bool:
+    """Return whether the caller sees a case as a member of staff, rather than as its reporter."""
     return msgspec.structs.replace(visibility_of(principal), reporter_id=None).sees(at)
 
 
-def own_part(visibility: Visibility) -> Visibility:
-    """Return which cases somebody sees as their reporter or supporter only."""
+def own_cases_only(visibility: Visibility) -> Visibility:
+    """Narrow a visibility to the cases that the caller has reported or supports."""
     return msgspec.structs.replace(
         visibility, district=False, community=None, grids=(), department=None, inherited=()
     )
 
 
 def department_of(principal: Principal) -> str | None:
-    """Return the department that somebody speaks for, None for others."""
+    """Return the caller's department, or None if the caller has no department role."""
     return principal.scope.get(DEPARTMENT) if principal.has(Role.DEPARTMENT) else None
 
 
-def places_known_to(principal: Principal) -> Visibility:
-    """Return the cases whose address and point somebody may see."""
+def location_visibility(principal: Principal) -> Visibility:
+    """Return the cases whose address and coordinates the caller may see."""
     return Visibility(
         district=principal.has(Role.DISPATCHER),
         community=principal.scope.get(COMMUNITY) if principal.has(Role.CLERK) else None,
@@ -139,6 +138,6 @@ def places_known_to(principal: Principal) -> Visibility:
     )
 
 
-def knows_the_place(principal: Principal, at: AccessScope) -> bool:
-    """Return whether somebody may see the address and point of a case."""
-    return places_known_to(principal).sees(at)
+def may_see_location(principal: Principal, at: AccessScope) -> bool:
+    """Return whether the caller may see the address and coordinates of a case."""
+    return location_visibility(principal).sees(at)

@@ -1,4 +1,4 @@
-"""The case as a value, and how a step changes it. Pure."""
+"""The immutable case value, and the functions that apply a step to it. Pure."""
 
 from collections.abc import Callable, Iterable, Mapping
 from datetime import datetime
@@ -17,7 +17,7 @@ from contracts.intake.events import CancelCause, CaseEvent, Closure
 from contracts.intake.views.cases import Attempt, CaseReceipt, Channel, Redaction, TimelineEntry
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import Evidence, Kind, LawfulChannel, Point, RefusalReason, Urgency
-from services.intake.case.authority import AccessScope, acting, roles_for
+from services.intake.case.authority import AccessScope, authorize, roles_for
 from services.intake.case.lifecycle import By, Row, State, Step
 from services.intake.case.seal import Seal
 from services.offline import counted_at
@@ -28,7 +28,7 @@ WRONGDOING = "0702"
 
 
 class Stage(StrEnum):
-    """When a piece of evidence came to the case."""
+    """The stage of a case at which a piece of evidence was added."""
 
     REPORT = "report"  # 上报
     RESULT = "result"  # 办结
@@ -36,24 +36,26 @@ class Stage(StrEnum):
 
 
 class Document(Evidence, frozen=True, kw_only=True):
-    """A piece of evidence with the stage and the cycle that it came in."""
+    """A piece of evidence, with the stage and cycle in which it was added."""
 
     stage: Stage
     cycle: int
 
 
 class Case(msgspec.Struct, frozen=True, kw_only=True):
-    """One case.
+    """A case 案件, from its report to its archiving.
 
-    `reporter_id` None: anonymous. `version` counts the entries of its timeline, late facts
-    included, and is the ETag; `emitted` counts its events. `state_since` is the time of the last
-    change of state, `closed_at` that of closing, `aside_at` that of merging, refusing or cancelling.
-    `lead`, `order_id`, `handler_id`, `attempts` and `due_at` are the current cycle's, and `due_at` is
-    the department's; `conferences` counts how often it came before the joint conference. `split_with`
-    are the other cases out of the same report, `former_places` its communities and grids before
-    reorganisations. `confidential_by` is who has marked it confidential, and `redaction` what the
-    dispatcher has written for those who may not read it then.
-    At `danger_due_at` a danger that no dispatcher has answered counts as confirmed.
+    `reporter_id` is None for an anonymous report. `version` counts timeline entries, late facts included, and
+    is the ETag; `emitted` counts events. `state_since` is the time of the last change of state, and
+    `aside_at` the time when the case was merged, refused or cancelled.
+
+    `lead`, `order_id`, `handler_id`, `attempts` and `due_at` (the department's deadline) belong to the
+    current cycle. `conferences` counts referrals to the joint conference. `split_with` lists the other cases
+    split from the same report, and `former_places` the communities and grids before reorganisations.
+
+    `confidential_by` is the role that marked the case confidential, and `redaction` the dispatcher's version
+    for those who may not read the original. A danger that is still unanswered at `danger_due_at` counts as
+    confirmed.
     """
 
     case_id: CaseId
@@ -110,12 +112,12 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def longitude_deg(self) -> float | None:
-        """The longitude of its point, as a column."""
+        """The longitude of `point`, for its database column."""
         return None if self.point is None else self.point.longitude_deg
 
     @property
     def latitude_deg(self) -> float | None:
-        """The latitude of its point, as a column."""
+        """The latitude of `point`, for its database column."""
         return None if self.point is None else self.point.latitude_deg
 
     @property
@@ -135,7 +137,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def access_scope(self) -> AccessScope:
-        """What decides who may see it and act on it."""
+        """The fields that authorization depends on."""
         return AccessScope(
             grid=self.grid,
             community=self.community,
@@ -145,15 +147,15 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def departments(self) -> tuple[str, ...]:
-        """The present lead 主办 and co-handlers 协办."""
+        """The current lead 主办 and co-handlers 协办."""
         return self.co_handlers if self.lead is None else (self.lead, *self.co_handlers)
 
     def roles_for(self, step: Step) -> frozenset[By]:
-        """Return who may take a step with it."""
+        """Return the roles that may take a step on this case."""
         return roles_for(step, self.state, confidential=self.confidential)
 
     def is_reported_by(self, account: UUID | None) -> bool:
-        """Return whether an account is its reporter."""
+        """Return whether the account reported this case."""
         return self.reporter_id is not None and self.reporter_id == account
 
     def handled_by(self, department: str) -> bool:
@@ -161,7 +163,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         return department in self.departments
 
     def receipt(self) -> CaseReceipt:
-        """Return the answer to every command on it."""
+        """Return the receipt that answers a command on this case."""
         return CaseReceipt(
             case_id=self.case_id,
             number=self.number,
@@ -172,7 +174,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Entry(msgspec.Struct, frozen=True, kw_only=True):
-    """One line of a case's timeline, from position 1. `actor` is an account, stored for audits only."""
+    """One entry of a case's timeline; positions start at 1. `actor` is an account, for audits only."""
 
     case_id: CaseId
     position: int
@@ -187,7 +189,7 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True):
     detail: dict[str, str]
 
     def shown(self) -> TimelineEntry:
-        """Return what readers of the timeline see, which is also what is sealed."""
+        """Return the entry as readers see it and as it is sealed: without the account."""
         return TimelineEntry(
             position=self.position,
             at=self.at,
@@ -201,8 +203,11 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True):
         )
 
 
-class Decided(NamedTuple):
-    """The outcome of a decision; `waited_s` is the time that the case spent in the state before."""
+class Outcome(NamedTuple):
+    """The result of a step: the new case, its events and its timeline entries.
+
+    `waited_s` is the time that the case spent in its previous state.
+    """
 
     case: Case
     events: tuple[CaseEvent, ...]
@@ -211,10 +216,10 @@ class Decided(NamedTuple):
     seal: Seal | None = None
 
 
-class Mover(NamedTuple):
-    """Who takes a step of a case, and when. The entry of an anonymous report has no `account`.
+class Actor(NamedTuple):
+    """The role, account and time of a step. An anonymous report has no `account`.
 
-    `received_at` is when a step arrived that was taken without a connection, at `done_at`.
+    For a step taken offline, `done_at` is when it was taken and `received_at` when it reached the server.
     """
 
     by: By
@@ -223,17 +228,17 @@ class Mover(NamedTuple):
     done_at: datetime | None = None
     received_at: datetime | None = None
 
-    def after(self, case: "Case") -> "Mover":
-        """Return it with a time that is not before the case's last entry.
+    def after(self, case: "Case") -> "Actor":
+        """Return a copy whose time is not before the case's last entry.
 
-        A transaction that had to wait for the case began before that entry was written.
+        A transaction that waited for the case's lock began before that entry was written.
         """
         return self._replace(now=max(self.now, case.updated_at))
 
-    def since(self, done_at: datetime | UnsetType | None, case: "Case") -> "Mover":
-        """Return it with the time at which the step was done, if the case was in this state by then.
+    def since(self, done_at: datetime | UnsetType | None, case: "Case") -> "Actor":
+        """Return a copy backdated to `done_at`, provided that the case was already in this state then.
 
-        The times of a timeline never run backwards, and a reminder may have come in between.
+        The time never precedes the last timeline entry, which may be a reminder sent in the meantime.
         """
         at = counted_at(done_at, after=case.state_since, now=self.now)
         if at is None:
@@ -244,7 +249,7 @@ class Mover(NamedTuple):
 Values = Mapping[str, object]
 
 
-def mover_of(
+def actor_for(
     case: Case,
     step: Step,
     principal: Principal,
@@ -252,67 +257,69 @@ def mover_of(
     *,
     now: datetime,
     done_at: datetime | UnsetType | None = None,
-) -> Mover:
-    """Return who takes a step of a case, having seen its latest version, and when that counts as done.
+) -> Actor:
+    """Authorize the caller for a step, check the expected version, and return the actor.
 
     Raises: ForeignGrid, Forbidden, StaleVersion.
     """
-    by = acting(principal, case.roles_for(step), case.access_scope)
+    by = authorize(principal, case.roles_for(step), case.access_scope)
     if expected_version is not None and expected_version != case.version:
         raise StaleVersion(expected=expected_version, actual=case.version)
-    return Mover(by, now, principal.account).since(done_at, case)
+    return Actor(by, now, principal.account).since(done_at, case)
 
 
 def advance(
-    case: Case, row: Row, mover: Mover, *, changes: Values, detail: dict[str, str], event_fields: Values
-) -> Decided:
-    """Take a permitted step; `event_fields` are those that its event has besides the common ones."""
-    mover = mover.after(case)
+    case: Case, row: Row, actor: Actor, *, changes: Values, detail: dict[str, str], event_fields: Values
+) -> Outcome:
+    """Apply a row of the life-cycle table; `event_fields` are added to the event's common fields."""
+    actor = actor.after(case)
     left = case.state is not row.target
-    moved = msgspec.structs.replace(
+    updated = msgspec.structs.replace(
         case,
         **changes,
         state=row.target,
-        state_since=mover.now if left else case.state_since,
-        updated_at=mover.now,
+        state_since=actor.now if left else case.state_since,
+        updated_at=actor.now,
         version=case.version + 1,
         emitted=case.emitted + (row.emits is not None),
     )
-    entry = _entry(moved, mover, kind=row.kind, step=row.step, detail=detail)
+    entry = _entry(updated, actor, kind=row.kind, step=row.step, detail=detail)
     # Other services learn of a step taken offline when it arrives, and their time limits start then.
-    told_at = mover.received_at or mover.now
-    events = () if row.emits is None else (event_of(row.emits, moved, told_at, event_fields),)
-    return Decided(moved, events, (entry,), (mover.now - case.state_since).total_seconds())
+    event_time = actor.received_at or actor.now
+    events = () if row.emits is None else (event_of(row.emits, updated, event_time, event_fields),)
+    return Outcome(updated, events, (entry,), (actor.now - case.state_since).total_seconds())
 
 
-def note_late(case: Case, mover: Mover, *, kind: Trigger, step: Step, detail: dict[str, str]) -> Decided:
-    """Record a fact that no longer counts: a line of the timeline and nothing else."""
-    mover = mover.after(case)
-    noted = msgspec.structs.replace(case, updated_at=mover.now, version=case.version + 1)
-    return Decided(noted, (), (_entry(noted, mover, kind=kind, step=step, detail=detail, late=True),))
+def record_late_fact(
+    case: Case, actor: Actor, *, kind: Trigger, step: Step, detail: dict[str, str]
+) -> Outcome:
+    """Record a fact that arrived too late to count: it only adds a timeline entry."""
+    actor = actor.after(case)
+    updated = msgspec.structs.replace(case, updated_at=actor.now, version=case.version + 1)
+    return Outcome(updated, (), (_entry(updated, actor, kind=kind, step=step, detail=detail, late=True),))
 
 
-def tell(
+def record_event(
     case: Case,
-    mover: Mover,
+    actor: Actor,
     *,
     step: Step,
     emits: type[CaseEvent],
     detail: dict[str, str],
     event_fields: Values,
     kind: Trigger = Trigger.TIMER,
-) -> Decided:
-    """Record and emit the event of a step that has no row and leaves the state as it is."""
-    mover = mover.after(case)
-    noted = msgspec.structs.replace(
-        case, updated_at=mover.now, version=case.version + 1, emitted=case.emitted + 1
+) -> Outcome:
+    """Add a timeline entry and an event for a step that has no table row and changes no state."""
+    actor = actor.after(case)
+    updated = msgspec.structs.replace(
+        case, updated_at=actor.now, version=case.version + 1, emitted=case.emitted + 1
     )
-    entry = _entry(noted, mover, kind=kind, step=step, detail=detail)
-    return Decided(noted, (event_of(emits, noted, mover.now, event_fields),), (entry,))
+    entry = _entry(updated, actor, kind=kind, step=step, detail=detail)
+    return Outcome(updated, (event_of(emits, updated, actor.now, event_fields),), (entry,))
 
 
-def followed_by(first: Decided, then: Callable[[Case], Decided]) -> Decided:
-    """Return two steps as one decision."""
+def followed_by(first: Outcome, then: Callable[[Case], Outcome]) -> Outcome:
+    """Apply a second step to the outcome of the first, and combine both outcomes."""
     second = then(first.case)
     return second._replace(
         events=first.events + second.events,
@@ -322,7 +329,7 @@ def followed_by(first: Decided, then: Callable[[Case], Decided]) -> Decided:
 
 
 def next_cycle(case: Case) -> dict[str, object]:
-    """Return the changes by which a case begins its next cycle."""
+    """Return the field changes that start the case's next cycle."""
     return {
         "cycle": case.cycle + 1,
         "order_id": None,
@@ -334,43 +341,43 @@ def next_cycle(case: Case) -> dict[str, object]:
 
 
 def with_documents(case: Case, evidence: Iterable[Evidence], stage: Stage) -> tuple[Document, ...]:
-    """Return a case's documents with new evidence; a known file is not added again."""
-    new = {each.media_id: each for each in not_yet_in(case, evidence)}
+    """Return the case's documents plus new evidence, without duplicates."""
+    new = {each.media_id: each for each in new_evidence(case, evidence)}
     return case.documents + tuple(
         Document(media_id=each.media_id, sha256=each.sha256, kind=each.kind, stage=stage, cycle=case.cycle)
         for each in new.values()
     )
 
 
-def not_yet_in(case: Case, evidence: Iterable[Evidence]) -> tuple[Evidence, ...]:
+def new_evidence(case: Case, evidence: Iterable[Evidence]) -> tuple[Evidence, ...]:
     """Return the files that the case does not have yet."""
-    known = {each.media_id for each in case.documents}
-    return tuple(each for each in evidence if each.media_id not in known)
+    existing = {each.media_id for each in case.documents}
+    return tuple(each for each in evidence if each.media_id not in existing)
 
 
 def _entry(
-    case: Case, mover: Mover, *, kind: Trigger, step: Step, detail: dict[str, str], late: bool = False
+    case: Case, actor: Actor, *, kind: Trigger, step: Step, detail: dict[str, str], late: bool = False
 ) -> Entry:
-    if mover.done_at is not None and mover.received_at is not None:
-        times = {"done_at": mover.done_at, "received_at": mover.received_at}
+    if actor.done_at is not None and actor.received_at is not None:
+        times = {"done_at": actor.done_at, "received_at": actor.received_at}
         detail = detail | {name: at.isoformat() for name, at in times.items()}
     return Entry(
         case_id=case.case_id,
         position=case.version,
-        at=mover.now,
+        at=actor.now,
         kind=kind,
         step=step,
         state=case.state,
         cycle=case.cycle,
-        role=mover.by,
-        actor=mover.account,
+        role=actor.by,
+        actor=actor.account,
         late=late,
         detail=detail,
     )
 
 
 def event_of(emits: type[Payload], case: Case, at: datetime, event_fields: Values) -> CaseEvent:
-    """Return an event of a case: what each one says of it, and fields of its own."""
+    """Build an event from the fields common to all case events and its own `event_fields`."""
     make = cast("Callable[..., CaseEvent]", emits)
     if hasattr(emits, "confidential"):
         event_fields = {**event_fields, "confidential": case.confidential}

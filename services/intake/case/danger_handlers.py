@@ -1,4 +1,4 @@
-"""The dispatcher's answers to dangers, the timer that answers in their place, and the list of open ones."""
+"""Dangers to life: the dispatcher's commands, the timeout that confirms them, and the open list."""
 
 from collections.abc import Callable
 from operator import attrgetter
@@ -20,10 +20,10 @@ from contracts.intake.views.danger import OpenDanger, OpenDangers
 from contracts.vocabulary import Role
 from services.intake.case.case import Case
 from services.intake.case.lifecycle import UNRESOLVED
-from services.intake.case.persistence import case_of_command, save
+from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import CaseStore
 from services.intake.case.steps import danger
-from services.intake.case.steps.danger import Destinations
+from services.intake.case.steps.danger import DangerCategories
 from services.intake.danger.recogniser import Recogniser, Recognition
 from services.intake.danger.repository import current_recogniser, recogniser_of
 from services.intake.reference.repository import CategoryStore, category_of
@@ -40,21 +40,21 @@ ORDER BY danger_due_at NULLS LAST, reported_at DESC, case_id LIMIT %(limit)s
 
 
 def confirm(confirmation: ConfirmDanger, uow: UnitOfWork) -> CaseReceipt:
-    """确认危险."""
-    case = case_of_command(uow, confirmation.case_id)
+    """确认危险: confirm a danger and dispatch the case."""
+    case = load_for_command(uow, confirmation.case_id)
     to = _destinations_in(uow, case)
     return save(danger.confirm(case, confirmation, uow.principal, to, now=uow.now), uow)
 
 
 def dismiss(dismissal: DismissDanger, uow: UnitOfWork) -> CaseReceipt:
-    """排除危险."""
-    case = case_of_command(uow, dismissal.case_id)
+    """排除危险: dismiss a danger."""
+    case = load_for_command(uow, dismissal.case_id)
     named = category_of(uow, case.category)
     return save(danger.dismiss(case, dismissal, uow.principal, named, now=uow.now), uow)
 
 
 def confirm_all_overdue(database: Database) -> None:
-    """Count the dangers as confirmed that nobody has answered in time, batch by batch."""
+    """Confirm the dangers that no dispatcher has answered in time, in batches."""
     while _confirm_overdue(database) == _BATCH:
         pass
 
@@ -64,15 +64,15 @@ def list_dangers(database: Database, principal: Principal, _query: ListDangers) 
     if not principal.has(Role.DISPATCHER):
         raise Forbidden
     with database.reading() as connection:
-        given = {"states": [each.value for each in UNRESOLVED], "limit": _MOST_LISTED}
-        cases = CaseStore.read(connection, _UNANSWERED, given)
+        params = {"states": [each.value for each in UNRESOLVED], "limit": _MOST_LISTED}
+        cases = CaseStore.read(connection, _UNANSWERED, params)
         if not cases:
             return OpenDangers(items=())
         recogniser, today = current_recogniser(connection), local_day(cell_now(connection))
         in_force = {
             each.code: each for each in CategoryStore.read(connection, "", {}) if each.in_force(today)
         }
-    return OpenDangers(items=tuple(_listed(case, recogniser, in_force) for case in cases))
+    return OpenDangers(items=tuple(_danger_view(case, recogniser, in_force) for case in cases))
 
 
 def _confirm_overdue(database: Database) -> int:
@@ -83,27 +83,27 @@ def _confirm_overdue(database: Database) -> int:
         return len(overdue)
 
 
-def _destinations_in(uow: UnitOfWork, case: Case) -> Destinations:
+def _destinations_in(uow: UnitOfWork, case: Case) -> DangerCategories:
     recogniser = recogniser_of(uow)
     return _destinations(
-        case, _recognition(case, recogniser), recogniser, lambda code: category_of(uow, code)
+        case, _recognise_danger(case, recogniser), recogniser, lambda code: category_of(uow, code)
     )
 
 
-def _recognition(case: Case, recogniser: Recogniser) -> Recognition | None:
+def _recognise_danger(case: Case, recogniser: Recogniser) -> Recognition | None:
     return recogniser.recognise(case.text, case.address, case.answer or "")
 
 
 def _destinations(
     case: Case, found: Recognition | None, recogniser: Recogniser, category: Callable[[str], Category | None]
-) -> Destinations:
+) -> DangerCategories:
     codes = (found and found.category, case.category, recogniser.other_category)
-    return Destinations(*(category(code) if code else None for code in codes))
+    return DangerCategories(*(category(code) if code else None for code in codes))
 
 
-def _listed(case: Case, recogniser: Recogniser, categories: dict[str, Category]) -> OpenDanger:
+def _danger_view(case: Case, recogniser: Recogniser, categories: dict[str, Category]) -> OpenDanger:
     assert case.danger_status is not None, "only cases with a danger are listed"
-    found = _recognition(case, recogniser)
+    found = _recognise_danger(case, recogniser)
     destination = _destinations(case, found, recogniser, categories.get).first
     return OpenDanger(
         case_id=case.case_id,

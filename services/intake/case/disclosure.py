@@ -1,4 +1,4 @@
-"""How much of a report somebody may read. Pure. `list_terms.held` says the same for searches."""
+"""How much of a report a caller may read; `lists.conditions` applies the same to searches. Pure."""
 
 from enum import Enum, auto
 from typing import NamedTuple
@@ -8,7 +8,7 @@ import msgspec
 from chassis.principal import Principal
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import Urgency
-from services.intake.case.authority import department_of, knows_the_place, visibility_of
+from services.intake.case.authority import department_of, may_see_location, visibility_of
 from services.intake.case.case import Case, Stage
 from services.intake.case.masking import masked
 
@@ -19,7 +19,7 @@ NOT_REDACTED_YET = (
 
 
 class Access(Enum):
-    """Which version of a report somebody reads."""
+    """The version of a report that a caller may read."""
 
     ORIGINAL = auto()
     MASKED = auto()  # departments: without phone and identity numbers
@@ -27,48 +27,48 @@ class Access(Enum):
     PROGRESS = auto()  # other residents: category, grid, times and state
 
 
-class Depth(NamedTuple):
-    """How much of a case somebody sees. Without `exactly` neither address nor point."""
+class Disclosure(NamedTuple):
+    """How much of a case a caller may see; `exactly` includes the address and coordinates."""
 
     exactly: bool = False
     access: Access = Access.ORIGINAL
 
 
-OF_OTHER_RESIDENTS = Depth(access=Access.PROGRESS)
+OF_OTHER_RESIDENTS = Disclosure(access=Access.PROGRESS)
 
 
 def may_read(principal: Principal, case: Case) -> bool:
-    """Return whether somebody who sees a case reads its report itself."""
+    """Return whether a caller who can see the case may also read the original report."""
     if not case.confidential:
         return True
     return visibility_of(principal).confidential or case.is_reported_by(principal.account)
 
 
-def depth_of(principal: Principal, case: Case) -> Depth | None:
-    """Return how much the reporter or the staff see of a case; None for everybody else."""
+def disclosure_for(principal: Principal, case: Case) -> Disclosure | None:
+    """Return how much of a case its reporter or the staff may see; None for any other caller."""
     if not visibility_of(principal).sees(case.access_scope):
         return None
-    exactly = knows_the_place(principal, case.access_scope)
+    exactly = may_see_location(principal, case.access_scope)
     if not may_read(principal, case):
-        return Depth(exactly and _place_is_passed_on(case), Access.REDACTED)
-    return Depth(exactly)
+        return Disclosure(exactly and _is_location_shared(case), Access.REDACTED)
+    return Disclosure(exactly)
 
 
-def department_depth(principal: Principal, case: Case) -> Depth | None:
-    """Return how much a department sees of a case; None unless it handles it."""
+def department_disclosure(principal: Principal, case: Case) -> Disclosure | None:
+    """Return how much of a case a department may see; None unless it handles the case."""
     department = department_of(principal)
     if department is None or not case.handled_by(department):
         return None
     if case.confidential:
-        return Depth(_place_is_passed_on(case), Access.REDACTED)
-    return Depth(exactly=True, access=Access.MASKED)
+        return Disclosure(_is_location_shared(case), Access.REDACTED)
+    return Disclosure(exactly=True, access=Access.MASKED)
 
 
-def disclosed(case: Case, depth: Depth) -> Case:
-    """Return a copy of a case to be shown, without what may not be read at this depth."""
-    if not depth.exactly:
+def visible_copy(case: Case, disclosure: Disclosure) -> Case:
+    """Return a copy of a case without the fields that the caller may not read."""
+    if not disclosure.exactly:
         case = msgspec.structs.replace(case, address="", point=None)
-    match depth.access:
+    match disclosure.access:
         case Access.ORIGINAL:
             return case
         case Access.MASKED:
@@ -82,14 +82,14 @@ def disclosed(case: Case, depth: Depth) -> Case:
         case Access.REDACTED:
             return _redacted(case)
         case Access.PROGRESS:
-            return msgspec.structs.replace(_without_words(case), documents=(), score=None, resolved=None)
+            return msgspec.structs.replace(_without_text(case), documents=(), score=None, resolved=None)
 
 
 def _redacted(case: Case) -> Case:
     redaction = case.redaction
     files = () if redaction is None else redaction.files
     return msgspec.structs.replace(
-        _without_words(case),
+        _without_text(case),
         text=NOT_REDACTED_YET if redaction is None else redaction.text,
         address=masked(case.address),
         documents=tuple(
@@ -98,12 +98,15 @@ def _redacted(case: Case) -> Case:
     )
 
 
-def _without_words(case: Case) -> Case:
+def _without_text(case: Case) -> Case:
     return msgspec.structs.replace(case, text="", question=None, answer=None, redaction=None)
 
 
-def _place_is_passed_on(case: Case) -> bool:
-    """The place of a report is often its reporter's home, but help has to find it at once."""
+def _is_location_shared(case: Case) -> bool:
+    """Return whether the location of a confidential report is shared with those who handle it.
+
+    It is often the reporter's home, so this takes an emergency or the dispatcher's decision.
+    """
     is_doubtful = case.danger_status in {DangerStatus.SUSPECTED, DangerStatus.DISMISSED}
     is_emergency = (case.danger or case.urgency is Urgency.URGENT) and not is_doubtful
     return is_emergency or (case.redaction is not None and case.redaction.place)

@@ -1,4 +1,4 @@
-"""Refusals of cases: one class a cause, each with its public code. Pure."""
+"""Refusals of case commands: one class for each cause, with its public code. Pure."""
 
 from chassis.refusal import Refusal
 
@@ -10,7 +10,7 @@ class ForeignGrid(Refusal):
 
 
 class PlaceUnclear(Refusal):
-    """Nothing in a report leads to a grid."""
+    """The report names neither a grid nor a building."""
 
     code = "place_unclear"
 
@@ -22,13 +22,13 @@ class TooFarAway(Refusal):
 
 
 class HandlerMayNotCheck(Refusal):
-    """Whoever handled a case may not check it."""
+    """The person who handled a case may not also check it."""
 
     code = "handler_may_not_check"
 
 
 class NotSmall(Refusal):
-    """Matters of this category are not settled on the spot."""
+    """Cases of this category cannot be settled on the spot."""
 
     code = "not_small"
 
@@ -70,11 +70,11 @@ class TooLateToReopen(Refusal):
 
 
 class UnknownCaseError(LookupError):
-    """An event is about a case that does not exist: not a refusal, but an error to investigate."""
+    """An event refers to a case that does not exist. This is an error to investigate, not a refusal."""
 
 
 class UnknownPlaceError(LookupError):
-    """An event names an unknown grid or category: an error to investigate and to try again."""
+    """An event names an unknown grid or category; investigate, then replay the event."""
 
 
 class DangerWouldBeLost(Refusal):

@@ -1,4 +1,4 @@
-"""The conditions of a case's steps: what chooses between rows, and what refuses a step. Pure."""
+"""Conditions of the life-cycle table: predicates select a row, and guards refuse a step. Pure."""
 
 from datetime import datetime, timedelta
 from uuid import UUID
@@ -48,14 +48,14 @@ NOTHING_TO_ADD = frozenset({Closure.SATISFIED, Closure.ANONYMOUS, Closure.SELF})
 REACH_M = 200.0
 
 
-class Facts(msgspec.Struct, frozen=True, kw_only=True):
-    """The input of the guards; a decision fills in what its step needs.
+class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
+    """The values that guards inspect; each step fills in only the ones that it needs.
 
-    `by` is who acts, as the table names it, and `account` that person's; `grid` and `category` are
-    registry's as intake knows them; `place_named` is whether a report names a grid or something that
-    leads to one; `place` is the case's point and `own_point` the grid worker's; `before` shows the place
-    before it was settled, `evidence` afterwards; `files` is the number that the case would have;
-    `corrected` names what would change of the place; `waits_since` and `due_at` are those of the state.
+    `by` is the acting role and `account` the caller. `grid` and `category` come from the mirror of registry's
+    data. `place_named` says whether the report names a grid or a building. `place` is the case's position and
+    `own_point` the grid worker's. `before` and `evidence` show the place before and after the work. `files`
+    is the file count after the step, and `corrected` names the location fields that would change.
+    `waits_since` and `due_at` belong to the current state.
     """
 
     by: str
@@ -96,68 +96,68 @@ class Facts(msgspec.Struct, frozen=True, kw_only=True):
     documents_present: bool = False
 
 
-def reporter_known(facts: Facts) -> bool:
+def reporter_known(facts: GuardInput) -> bool:
     """The reporter is known."""
     return not facts.anonymous
 
 
-def anonymous(facts: Facts) -> bool:
+def anonymous(facts: GuardInput) -> bool:
     """The report is anonymous."""
     return facts.anonymous
 
 
-def below_the_conference(facts: Facts) -> bool:
+def below_the_conference(facts: GuardInput) -> bool:
     """The case has been reopened once at most."""
     return facts.escalation < DISSATISFACTIONS_BEFORE_CONFERENCE
 
 
-def due_for_the_conference(facts: Facts) -> bool:
+def due_for_the_conference(facts: GuardInput) -> bool:
     """The case has been reopened twice."""
     return facts.escalation >= DISSATISFACTIONS_BEFORE_CONFERENCE
 
 
-def limit_passed(facts: Facts) -> bool:
+def limit_passed(facts: GuardInput) -> bool:
     """The time limit of the state has passed."""
     return facts.due_at is not None and facts.now > facts.due_at
 
 
-def in_danger(facts: Facts) -> bool:
+def in_danger(facts: GuardInput) -> bool:
     """The case counts as a danger to life."""
     return facts.danger
 
 
-def question_open(facts: Facts) -> bool:
+def question_open(facts: GuardInput) -> bool:
     """The reporter has not answered the last question."""
     return facts.question_open
 
 
-def danger_kept(facts: Facts) -> None:
-    """A danger is merged only into another that is still being dealt with. Raises: DangerWouldBeLost."""
+def danger_preserved(facts: GuardInput) -> None:
+    """A danger is merged only into another unresolved danger. Raises: DangerWouldBeLost."""
     if facts.danger and facts.master_open and not facts.master_in_danger:
         raise DangerWouldBeLost
 
 
-def danger_unconfirmed(facts: Facts) -> bool:
+def danger_unconfirmed(facts: GuardInput) -> bool:
     """No dispatcher has confirmed a danger."""
     return not facts.danger_confirmed
 
 
-def danger_unanswered(facts: Facts) -> bool:
+def danger_unanswered(facts: GuardInput) -> bool:
     """A danger has waited five minutes for a dispatcher."""
     return facts.danger and limit_passed(facts)
 
 
-def rested(facts: Facts) -> bool:
+def reopening_period_over(facts: GuardInput) -> bool:
     """The case was closed fifteen days ago or more."""
     return facts.closed_at is not None and facts.now - facts.closed_at >= REOPENING_PERIOD
 
 
-def settled(facts: Facts) -> bool:
+def ready_to_archive(facts: GuardInput) -> bool:
     """The reporter is satisfied or anonymous, or the case was closed fifteen days ago or more."""
-    return facts.closure in NOTHING_TO_ADD or rested(facts)
+    return facts.closure in NOTHING_TO_ADD or reopening_period_over(facts)
 
 
-def place_known(facts: Facts) -> None:
+def place_known(facts: GuardInput) -> None:
     """The grid is known and exists. Raises: PlaceUnclear, UnknownGrid."""
     if not facts.place_named:
         raise PlaceUnclear
@@ -165,7 +165,7 @@ def place_known(facts: Facts) -> None:
         raise UnknownGrid
 
 
-def not_in_future(facts: Facts) -> None:
+def not_in_future(facts: GuardInput) -> None:
     """The time is not in the future. Raises: OccurredInFuture."""
     if facts.occurred_at is None or facts.occurred_at > facts.now:
         raise OccurredInFuture
@@ -179,18 +179,18 @@ def check_length(text: str, *, if_empty: str = "write a few words") -> None:
         raise TextTooLong(maximum=LONGEST_TEXT)
 
 
-def text_length(facts: Facts) -> None:
+def text_length(facts: GuardInput) -> None:
     """A text of 1 to 5,000 characters. Raises: TextTooShort, TextTooLong."""
     check_length(facts.text)
 
 
-def text_or_evidence(facts: Facts) -> None:
+def text_or_evidence(facts: GuardInput) -> None:
     """A text of 1 to 5,000 characters, or an attachment. Raises: TextTooShort, TextTooLong."""
     if facts.text or not facts.evidence:
         check_length(facts.text, if_empty="write a few words, or add a photo")
 
 
-def matter_described(facts: Facts) -> None:
+def matter_described(facts: GuardInput) -> None:
     """A text of 1 to 5,000 characters, a photo or video with a category, or a danger.
 
     Raises: TextTooShort, TextTooLong.
@@ -200,8 +200,8 @@ def matter_described(facts: Facts) -> None:
         check_length(facts.text, if_empty="write a few words, or add a photo and choose a category")
 
 
-def shown_where_visible(facts: Facts) -> None:
-    """A grid worker shows what is visible and not urgent in a photo or video. Raises: EvidenceMissing."""
+def picture_if_visible(facts: GuardInput) -> None:
+    """A grid worker attaches a photo or video of a visible, non-urgent matter. Raises: EvidenceMissing."""
     is_urgent = facts.danger or facts.urgency is Urgency.URGENT
     if facts.by != Role.GRID_WORKER or facts.kind not in VISIBLE_KINDS or is_urgent:
         return
@@ -209,8 +209,8 @@ def shown_where_visible(facts: Facts) -> None:
         raise EvidenceMissing(missing="photo_or_video")
 
 
-def shown_before_and_after(facts: Facts) -> None:
-    """Photos show before and after what was mended in public. Raises: EvidenceMissing."""
+def photos_before_and_after(facts: GuardInput) -> None:
+    """A repair in a public place has photos from before and after. Raises: EvidenceMissing."""
     if facts.category is None or not facts.category.photos:
         return
     if not _has_photo(facts.before):
@@ -219,106 +219,106 @@ def shown_before_and_after(facts: Facts) -> None:
         raise EvidenceMissing(missing="photo_after")
 
 
-def confirmed(facts: Facts) -> None:
+def resident_confirmed(facts: GuardInput) -> None:
     """The resident confirms that it is settled. Raises: NotConfirmed."""
     if not facts.confirmed:
         raise NotConfirmed
 
 
-def category_known(facts: Facts) -> None:
+def category_known(facts: GuardInput) -> None:
     """The category is in force. Raises: UnknownCategory."""
     if facts.category is None:
         raise UnknownCategory
 
 
-def small(facts: Facts) -> None:
+def small_matter(facts: GuardInput) -> None:
     """The category may be settled on the spot. Raises: NotSmall."""
     if facts.category is not None and not facts.category.small:
         raise NotSmall(category=facts.category.code)
 
 
-def reporter_to_ask(facts: Facts) -> None:
+def reporter_to_ask(facts: GuardInput) -> None:
     """The reporter is known. Raises: ReporterUnknown."""
     if facts.anonymous:
         raise ReporterUnknown
 
 
-def another_case(facts: Facts) -> None:
+def another_case(facts: GuardInput) -> None:
     """The main case is another one. Raises: SameCase."""
     if facts.same_case:
         raise SameCase
 
 
-def master_open(facts: Facts) -> None:
+def master_open(facts: GuardInput) -> None:
     """The main case is open. Raises: MasterNotOpen."""
     if not facts.master_open:
         raise MasterNotOpen
 
 
-def departments_known(facts: Facts) -> None:
+def departments_known(facts: GuardInput) -> None:
     """The lead and the co-handlers exist. Raises: UnknownDepartment."""
     if facts.unknown_departments:
         raise UnknownDepartment(department=facts.unknown_departments[0])
 
 
-def not_the_handler(facts: Facts) -> None:
+def not_the_handler(facts: GuardInput) -> None:
     """The grid worker has not handled the case. Raises: HandlerMayNotCheck."""
     if facts.account is not None and facts.account == facts.handler_id:
         raise HandlerMayNotCheck
 
 
-def photo_of_visible(facts: Facts) -> None:
-    """A photo shows events and components as they are now. Raises: EvidenceMissing."""
+def photo_if_visible(facts: GuardInput) -> None:
+    """An event or component has a photo of its current condition. Raises: EvidenceMissing."""
     if facts.kind in VISIBLE_KINDS:
         photo(facts)
 
 
-def photo(facts: Facts) -> None:
+def photo(facts: GuardInput) -> None:
     """A photo shows the place. Raises: EvidenceMissing."""
     if not _has_photo(facts.evidence):
         raise EvidenceMissing(missing="photo")
 
 
-def few_files(facts: Facts) -> None:
+def within_file_limit(facts: GuardInput) -> None:
     """A case has at most 100 files. Raises: Invalid."""
     if facts.files > FILES_MAX:
         raise Invalid(field="evidence", reason="too_many")
 
 
-def new_file(facts: Facts) -> None:
-    """A file that the case does not have yet. Raises: EvidenceMissing."""
+def new_file(facts: GuardInput) -> None:
+    """At least one file is new to the case. Raises: EvidenceMissing."""
     if not facts.evidence:
         raise EvidenceMissing(missing="file")
 
 
-def since_the_check(facts: Facts) -> None:
+def since_the_check(facts: GuardInput) -> None:
     """The attempt was made after the check. Raises: Invalid."""
     begun, at = facts.waits_since, facts.occurred_at
     if begun is None or at is None or at < begun:
         raise Invalid(field="at")
 
 
-def enough_attempts(facts: Facts) -> None:
+def enough_attempts(facts: GuardInput) -> None:
     """Three attempts at different times, on two days of Asia/Shanghai. Raises: TooFewAttempts."""
     times = set(facts.attempts)
     if len(times) < ATTEMPTS or len(set(map(local_day, times))) < ATTEMPT_DAYS:
         raise TooFewAttempts(attempts=ATTEMPTS, days=ATTEMPT_DAYS)
 
 
-def scored(facts: Facts) -> None:
+def valid_score(facts: GuardInput) -> None:
     """The score is 1 to 5. Raises: Invalid."""
     if not SCORE_MIN <= facts.score <= SCORE_MAX:
         raise Invalid(field="score")
 
 
-def closed_recently(facts: Facts) -> None:
+def closed_recently(facts: GuardInput) -> None:
     """The case was closed fifteen days ago at most. Raises: TooLateToReopen."""
     if facts.closed_at is None or facts.now - facts.closed_at > REOPENING_PERIOD:
         raise TooLateToReopen(days=REOPENING_PERIOD.days)
 
 
-def all_documents(facts: Facts) -> None:
-    """Every entry of the timeline is there to be sealed. Raises: EvidenceMissing."""
+def timeline_complete(facts: GuardInput) -> None:
+    """No entry is missing from the timeline to be sealed. Raises: EvidenceMissing."""
     if not facts.documents_present:
         raise EvidenceMissing(missing="documents")
 
@@ -331,15 +331,15 @@ def _has_picture(evidence: tuple[Evidence, ...]) -> bool:
     return any(each.kind in {MediaKind.PHOTO, MediaKind.VIDEO} for each in evidence)
 
 
-def from_afar(facts: Facts) -> bool:
-    """Return whether an event or component with a point is checked elsewhere, or nobody knows where."""
+def from_afar(facts: GuardInput) -> bool:
+    """Return whether an event or component is checked from too far away, or from an unknown position."""
     if facts.kind not in VISIBLE_KINDS or facts.place is None:
         return False
     return facts.own_point is None or distance_m(facts.place, facts.own_point) > REACH_M
 
 
-def within_reach(facts: Facts) -> None:
-    """The grid worker is within 200 m of an event or component with a point, or says why not.
+def within_reach(facts: GuardInput) -> None:
+    """The grid worker is within 200 m of a located event or component, or gives a reason.
 
     Raises: EvidenceMissing, TooFarAway, TextTooShort, TextTooLong.
     """
@@ -353,19 +353,19 @@ def within_reach(facts: Facts) -> None:
         raise TooFarAway(reach_m=REACH_M)
 
 
-def public_matter(facts: Facts) -> None:
-    """An event or a component, which is not confidential. Raises: NotFound."""
+def public_matter(facts: GuardInput) -> None:
+    """The case is an event or a component and is not confidential. Raises: NotFound."""
     if facts.kind not in VISIBLE_KINDS or facts.confidential:
         raise NotFound
 
 
-def new_grid_known(facts: Facts) -> None:
-    """A new grid exists. Raises: UnknownGrid."""
+def new_grid_known(facts: GuardInput) -> None:
+    """The new grid, if any, exists. Raises: UnknownGrid."""
     if "grid" in facts.corrected and facts.grid is None:
         raise UnknownGrid
 
 
-def another_place(facts: Facts) -> None:
-    """A point, an address or a grid that is another one. Raises: EvidenceMissing."""
+def place_changed(facts: GuardInput) -> None:
+    """The point, the address or the grid changes. Raises: EvidenceMissing."""
     if not facts.corrected:
         raise EvidenceMissing(missing="place")

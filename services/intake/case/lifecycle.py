@@ -1,6 +1,6 @@
-"""The life cycle of a case: every step of the six, who may take it, and what it depends on. Pure.
+"""The life cycle of a case as a table: each transition, its permitted roles and its guards. Pure.
 
-The rows of the table are in the order of the six steps.
+The rows follow the order of the six steps 六步闭环.
 """
 
 from enum import StrEnum
@@ -10,11 +10,11 @@ from chassis import lifecycle
 from chassis.lifecycle import LifeCycle, Trigger
 from contracts.intake import events
 from services.intake.case import guards
-from services.intake.case.guards import Facts
+from services.intake.case.guards import GuardInput
 
 
 class State(StrEnum):
-    """Where a case stands."""
+    """The state of a case."""
 
     REPORTED = "reported"  # 已上报
     AWAITING_REPORTER = "awaiting_reporter"  # 待上报人补充
@@ -32,7 +32,7 @@ class State(StrEnum):
 
 
 class Step(StrEnum):
-    """What is done to a case."""
+    """A command, event or timer action that applies to a case."""
 
     REPORT = "report"  # 上报
     SETTLE_ON_SPOT = "settle_on_spot"  # 当场解决
@@ -76,7 +76,7 @@ class Step(StrEnum):
 
 
 class By(StrEnum):
-    """Who moves a case: a role, a relation to it, or a part of the system."""
+    """The role in which a step is taken: a user's role, the reporter, or a part of the system."""
 
     RESIDENT = "resident"  # 居民
     GRID_WORKER = "grid_worker"  # 网格员
@@ -93,7 +93,7 @@ class By(StrEnum):
     SYSTEM = "system"  # 系统
 
 
-Row = lifecycle.Row[State, Step, By, Facts]
+Row = lifecycle.Row[State, Step, By, GuardInput]
 command = partial(Row, Trigger.COMMAND)
 fact = partial(Row, Trigger.FACT)  # an event of another service
 timer = partial(Row, Trigger.TIMER)
@@ -114,7 +114,7 @@ _TAKING_PART = frozenset({By.REPORTER, By.GRID_WORKER, By.CLERK, By.DISPATCHER, 
 _DISPATCH = frozenset({By.DISPATCH})
 _GOVERNANCE = frozenset({By.GOVERNANCE})
 _SYSTEM = frozenset({By.SYSTEM})
-_MERGE_GUARD = (guards.another_case, guards.master_open, guards.danger_kept)
+_MERGE_GUARD = (guards.another_case, guards.master_open, guards.danger_preserved)
 _CHECK_GUARD = (guards.not_the_handler, guards.within_reach)
 _CHECK_LIMIT = "1wd (urgent 4h)"
 _ON_THE_WAY = (
@@ -137,10 +137,10 @@ TABLE: tuple[Row, ...] = (
     # 1 上报 report
     command(None, Step.REPORT, State.REPORTED, _REPORTERS | _SYSTEM,
             guard=(guards.place_known, guards.not_in_future),
-            evidence=(guards.matter_described, guards.shown_where_visible), emits=events.CaseReported),
+            evidence=(guards.matter_described, guards.picture_if_visible), emits=events.CaseReported),
     command(None, Step.SETTLE_ON_SPOT, State.CLOSED, _GRID_WORKER,
-            guard=(guards.place_known, guards.not_in_future, guards.category_known, guards.small),
-            evidence=(guards.matter_described, guards.shown_before_and_after, guards.confirmed),
+            guard=(guards.place_known, guards.not_in_future, guards.category_known, guards.small_matter),
+            evidence=(guards.matter_described, guards.photos_before_and_after, guards.resident_confirmed),
             emits=events.CaseSettled),
     fact(None, Step.RESOLUTION_CERTIFIED, State.REPORTED, _GOVERNANCE, emits=events.CaseReported),
     command(State.REPORTED, Step.WITHDRAW, State.CANCELLED, _REPORTER, emits=events.CaseCancelled),
@@ -181,10 +181,10 @@ TABLE: tuple[Row, ...] = (
     # 4 反馈 answer, 核查 check, 回访 return visit, 联席会议 conference
     fact(State.IN_PROGRESS, Step.ORDER_COMPLETED, State.ANSWERED, _DISPATCH, emits=events.CaseAnswered),
     command(State.ANSWERED, Step.PASS_CHECK, State.CHECKED, _GRID_WORKER, when=guards.reporter_known,
-            guard=_CHECK_GUARD, evidence=(guards.photo_of_visible,), limit=_CHECK_LIMIT,
+            guard=_CHECK_GUARD, evidence=(guards.photo_if_visible,), limit=_CHECK_LIMIT,
             emits=events.CaseChecked),
     command(State.ANSWERED, Step.PASS_CHECK, State.CLOSED, _GRID_WORKER, when=guards.anonymous,
-            guard=_CHECK_GUARD, evidence=(guards.photo_of_visible,), limit=_CHECK_LIMIT,
+            guard=_CHECK_GUARD, evidence=(guards.photo_if_visible,), limit=_CHECK_LIMIT,
             emits=events.CaseClosed),
     command(State.ANSWERED, Step.FAIL_CHECK, State.CLASSIFIED, _GRID_WORKER, guard=_CHECK_GUARD,
             evidence=(guards.photo, guards.text_length), limit=_CHECK_LIMIT, emits=events.CaseReworked),
@@ -198,7 +198,7 @@ TABLE: tuple[Row, ...] = (
          emits=events.CaseReopened),
     # 5 结案 close, 重新办理 reopen
     command(State.CHECKED, Step.RECORD_SATISFIED, State.CLOSED, _VISITORS, limit="3wd",
-            evidence=(guards.scored,), emits=events.CaseClosed),
+            evidence=(guards.valid_score,), emits=events.CaseClosed),
     command(State.CHECKED, Step.RECORD_UNREACHABLE, State.CLOSED, _CALLERS, limit="3wd",
             guard=(guards.enough_attempts,), emits=events.CaseClosed),
     fact(State.AWAITING_CONFERENCE, Step.RESOLUTION_DECLINED, State.CLOSED, _GOVERNANCE,
@@ -209,14 +209,14 @@ TABLE: tuple[Row, ...] = (
             when=guards.due_for_the_conference, guard=(guards.closed_recently,),
             evidence=(guards.text_length,), emits=events.CaseEscalated),
     # 补充佐证 evidence that follows: a video takes longer to arrive than the step that it belongs to
-    *(command(state, Step.ADD_EVIDENCE, state, _TAKING_PART, guard=(guards.few_files,),
+    *(command(state, Step.ADD_EVIDENCE, state, _TAKING_PART, guard=(guards.within_file_limit,),
               evidence=(guards.new_file,)) for state in (*_ON_THE_WAY, State.CLOSED)),
     # 附议 support
     *(command(state, Step.SUPPORT, state, _NEIGHBOURS, guard=(guards.public_matter,),
               emits=events.CaseSupported) for state in _CLASSIFIED),
     # 更正地点 correct the place
     *(command(state, Step.CORRECT_PLACE, state, _AT_THE_PLACE, guard=(guards.new_grid_known,),
-              evidence=(guards.another_place, guards.text_length), emits=events.CasePlaceCorrected)
+              evidence=(guards.place_changed, guards.text_length), emits=events.CasePlaceCorrected)
       for state in _ON_THE_WAY),
     # 确认危险 confirm a danger, 排除危险 dismiss it
     *(command(state, Step.CONFIRM_DANGER, state, _DISPATCHER, when=guards.danger_unconfirmed,
@@ -226,10 +226,10 @@ TABLE: tuple[Row, ...] = (
     *(command(state, Step.DISMISS_DANGER, state, _DISPATCHER, when=guards.in_danger,
               emits=events.CaseDangerDismissed) for state in UNRESOLVED),
     # 6 归档 archive
-    command(State.CLOSED, Step.ARCHIVE, State.ARCHIVED, frozenset({By.ARCHIVIST}), when=guards.settled,
-            evidence=(guards.all_documents,), emits=events.CaseArchived),
-    timer(State.CLOSED, Step.ARCHIVE, State.ARCHIVED, _SYSTEM, when=guards.rested,
-          evidence=(guards.all_documents,), emits=events.CaseArchived),
+    command(State.CLOSED, Step.ARCHIVE, State.ARCHIVED, frozenset({By.ARCHIVIST}),
+            when=guards.ready_to_archive, evidence=(guards.timeline_complete,), emits=events.CaseArchived),
+    timer(State.CLOSED, Step.ARCHIVE, State.ARCHIVED, _SYSTEM, when=guards.reopening_period_over,
+          evidence=(guards.timeline_complete,), emits=events.CaseArchived),
 )
 # fmt: on
 

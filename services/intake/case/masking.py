@@ -1,4 +1,4 @@
-"""Masking phone and identity numbers in a text, as people type them. Pure."""
+"""Masking of phone and identity numbers in free text, however they are formatted. Pure."""
 
 import re
 
@@ -37,12 +37,12 @@ INDEXED_NUMBER = f"{_INDEXED_DIGIT}( ?{_INDEXED_DIGIT}){{6,}}( ?x)?"
 
 
 def masked(text: str) -> str:
-    """Return a text without its phone and identity numbers; dates, amounts and flats stay."""
+    """Mask the phone and identity numbers in a text, but not dates, amounts or flat numbers."""
     # Digits go first: in "张三13800000000" the name is no part of the number.
-    return _masked(_masked(text, _DIGITS_ONLY), _PLAIN)
+    return _mask_numbers(_mask_numbers(text, _DIGITS_ONLY), _PLAIN)
 
 
-def _masked(text: str, spelling: dict[int, str]) -> str:
+def _mask_numbers(text: str, spelling: dict[int, str]) -> str:
     found = [each for each in _NUMBER.finditer(text.translate(spelling)) if each["kept"] is None]
     for each in reversed(found):
         text = text[: each.start()] + MASK + text[each.end() :]

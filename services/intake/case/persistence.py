@@ -1,4 +1,4 @@
-"""Loading and storing cases, for every handler."""
+"""Loading and saving cases, shared by all handlers."""
 
 from functools import partial
 from uuid import UUID
@@ -8,22 +8,22 @@ from chassis.data.working_years import WorkingYears
 from chassis.refusal import NotFound
 from contracts.intake.views.cases import CaseReceipt
 from services.intake import metrics
-from services.intake.case.case import Case, Decided
+from services.intake.case.case import Case, Outcome
 from services.intake.case.errors import UnknownCaseError
 from services.intake.case.repository import CaseStore, Seals, Timeline, WaitStore
 from services.intake.case.time_limits import LIMITS, wait_of
 
 
-def case_of_command(uow: UnitOfWork, case_id: UUID) -> Case:
-    """Return the case of a command. Raises: NotFound."""
+def load_for_command(uow: UnitOfWork, case_id: UUID) -> Case:
+    """Load the case that a command refers to. Raises: NotFound."""
     case = uow.store(CaseStore).get(case_id)
     if case is None:
         raise NotFound
     return case
 
 
-def case_of_event(uow: UnitOfWork, case_id: UUID) -> Case:
-    """Return the case of a fact. Raises: UnknownCaseError."""
+def load_for_event(uow: UnitOfWork, case_id: UUID) -> Case:
+    """Load the case that an event refers to. Raises: UnknownCaseError."""
     case = uow.store(CaseStore).get(case_id)
     if case is None:
         # Without a case there is no timeline to record it in: the message is parked for an operator.
@@ -31,34 +31,34 @@ def case_of_event(uow: UnitOfWork, case_id: UUID) -> Case:
     return case
 
 
-def save(decided: Decided, uow: UnitOfWork) -> CaseReceipt:
-    """Store a decision: the case, its timeline, its time limit, its seal and its events."""
-    case = decided.case
-    _limit(case, uow)
+def save(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:
+    """Save an outcome: the case, its timeline entries, time limit, seal and events."""
+    case = outcome.case
+    _update_time_limit(case, uow)
     uow.store(CaseStore).put(case.case_id, case)
     timeline = uow.store(Timeline)
-    for entry in decided.entries:
+    for entry in outcome.entries:
         timeline.append(entry)
         if entry.late:
             uow.after_commit(partial(metrics.count_late, entry.step))
-    if decided.seal is not None:
-        uow.store(Seals).append(decided.seal)
+    if outcome.seal is not None:
+        uow.store(Seals).append(outcome.seal)
     subject = str(case.case_id)
-    for sequence, event in enumerate(decided.events, case.emitted - len(decided.events) + 1):
+    for sequence, event in enumerate(outcome.events, case.emitted - len(outcome.events) + 1):
         uow.outbox.event(event, subject=subject, sequence=sequence, ordering_key=subject)
-    if decided.events:
-        uow.after_commit(partial(metrics.count_steps, decided.events, decided.waited_s))
+    if outcome.events:
+        uow.after_commit(partial(metrics.count_steps, outcome.events, outcome.waited_s))
     return case.receipt()
 
 
-def _limit(case: Case, uow: UnitOfWork) -> None:
-    """Start the time limit of a state that is entered, and end that of the state before."""
+def _update_time_limit(case: Case, uow: UnitOfWork) -> None:
+    """On a change of state, end the old state's time limit and start the new one's."""
     before = uow.store(CaseStore).get(case.case_id)
-    left = None if before is None else before.state
-    if case.state is left:
+    old_state = None if before is None else before.state
+    if case.state is old_state:
         return
     if case.state in LIMITS:
         calendar = uow.store(WorkingYears).calendar
         uow.store(WaitStore).put(case.case_id, wait_of(case, calendar, known_at=uow.now))
-    elif left in LIMITS:
+    elif old_state in LIMITS:
         uow.store(WaitStore).put(case.case_id, None)

@@ -1,4 +1,4 @@
-"""What can be asked about cases, and by whom."""
+"""Query handlers for cases, with their permission checks."""
 
 import time
 from typing import NamedTuple
@@ -40,52 +40,59 @@ from contracts.intake.views.cases import Timeline as TimelineView
 from contracts.vocabulary import Evidence
 from services.intake.case import reads
 from services.intake.case.actions import actions_of
-from services.intake.case.authority import (
-    acting,
-    places_known_to,
-    visibility_of,
-)
+from services.intake.case.authority import authorize, location_visibility, visibility_of
 from services.intake.case.case import Case
-from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Depth, department_depth, depth_of
+from services.intake.case.disclosure import (
+    OF_OTHER_RESIDENTS,
+    Disclosure,
+    department_disclosure,
+    disclosure_for,
+)
 from services.intake.case.errors import ReporterUnknown
 from services.intake.case.lifecycle import CASE, Step
 from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.department_search import handled_cases
-from services.intake.case.lists.filters import CURSORS, Cursor, asked_for
-from services.intake.case.views import entry_shown, evidence_held, evidence_shown, excerpt_of, view_of
+from services.intake.case.lists.filters import CURSORS, Cursor, parse_filters
+from services.intake.case.views import (
+    entry_view,
+    excerpt_of,
+    view_of,
+    visible_evidence,
+    visible_evidence_with_stages,
+)
 
 WAIT_S = 2.0
 _LOOK_AGAIN_S = 0.03
 LIMIT_MAX = 100
 
 
-class Found(NamedTuple):
-    """A case, and how deep the caller sees into it."""
+class VisibleCase(NamedTuple):
+    """A case, and how much of it the caller may see."""
 
     case: Case
-    depth: Depth
+    depth: Disclosure
 
 
 def get_case(database: Database, principal: Principal, query: GetCase) -> CaseView:
-    """Return a case; wait up to 2 s for the version that the caller has just caused.
+    """Return a case, waiting up to 2 s for it to reach `min_version`.
 
-    Raises: NotFound where it does not exist or is none of the caller's business.
+    Raises: NotFound if it does not exist or is not visible to the caller.
     """
-    _awaited(database, query.case_id, query.min_version)
+    _wait_for_version(database, query.case_id, query.min_version)
     with database.reading() as connection:
-        found = _found(connection, principal, query.case_id, to_departments=True)
+        found = _load_visible(connection, principal, query.case_id, to_departments=True)
         return _view(connection, found, principal)
 
 
 def reporter_to_call(database: Database, principal: Principal, query: GetReporterToCall) -> ReporterToCall:
-    """Return the reporter to whoever may record now that nobody was reached.
+    """Return the reporter's account to a caller who may make the return visit now.
 
     Raises: NotFound, Forbidden, ForeignGrid, IllegalTransition, ReporterUnknown.
     """
     with database.reading() as connection:
-        case = _found(connection, principal, query.case_id).case
-    acting(principal, case.roles_for(Step.RECORD_ATTEMPT), case.access_scope)
+        case = _load_visible(connection, principal, query.case_id).case
+    authorize(principal, case.roles_for(Step.RECORD_ATTEMPT), case.access_scope)
     if Step.RECORD_ATTEMPT not in CASE.commands_in(case.state):
         raise IllegalTransition(case.state, Step.RECORD_ATTEMPT)
     if case.reporter_id is None:
@@ -94,45 +101,51 @@ def reporter_to_call(database: Database, principal: Principal, query: GetReporte
 
 
 def case_for_department(database: Database, principal: Principal, query: GetCaseForDepartment) -> CaseView:
-    """Return what the lead and the co-handlers need: all but who reported. Raises: NotFound."""
+    """Return a case to its lead or a co-handler, without the reporter. Raises: NotFound."""
     with database.reading() as connection:
         case = reads.case_of(connection, query.case_id)
-        if case is None or (depth := department_depth(principal, case)) is None:
+        if case is None or (disclosure := department_disclosure(principal, case)) is None:
             raise NotFound
-        return _view(connection, Found(case, depth), principal)
+        return _view(connection, VisibleCase(case, disclosure), principal)
 
 
 def evidence_of(database: Database, principal: Principal, query: GetEvidence) -> Evidence:
-    """Return a file's reference to those who may see the file. Raises: NotFound."""
-    case, depth = _files_of(database, principal, query.case_id)
-    found = next((each for each in evidence_shown(case, depth) if each.media_id == query.media_id), None)
+    """Return the reference to one evidence file, if the caller may see it. Raises: NotFound."""
+    case, disclosure = _load_for_evidence(database, principal, query.case_id)
+    found = next(
+        (each for each in visible_evidence(case, disclosure) if each.media_id == query.media_id), None
+    )
     if found is None:
         raise NotFound
     return found
 
 
 def evidence_listing(database: Database, principal: Principal, query: ListEvidence) -> EvidenceListing:
-    """Return a case's evidence to those who may see the files; departments may not know where they were.
+    """Return the evidence that the caller may see; departments do not learn where it was taken.
 
     Raises: NotFound.
     """
-    case, depth = _files_of(database, principal, query.case_id)
-    return EvidenceListing(case_id=query.case_id, items=evidence_held(case, depth), exactly=depth.exactly)
+    case, disclosure = _load_for_evidence(database, principal, query.case_id)
+    return EvidenceListing(
+        case_id=query.case_id,
+        items=visible_evidence_with_stages(case, disclosure),
+        exactly=disclosure.exactly,
+    )
 
 
 def case_timeline(database: Database, principal: Principal, query: GetTimeline) -> TimelineView:
     """Return a case's whole timeline. Raises: NotFound."""
     with database.reading() as connection:
-        found = _found(connection, principal, query.case_id)
+        found = _load_visible(connection, principal, query.case_id)
         entries = reads.timeline_of(connection, query.case_id)
-    shown = tuple(entry_shown(each, found.depth) for each in entries)
+    shown = tuple(entry_view(each, found.depth) for each in entries)
     return TimelineView(case_id=query.case_id, entries=shown)
 
 
 def case_seal(database: Database, principal: Principal, query: GetSeal) -> SealView:
-    """Return the proof of an archived case. Raises: NotFound."""
+    """Return the seal of an archived case. Raises: NotFound."""
     with database.reading() as connection:
-        _found(connection, principal, query.case_id)
+        _load_visible(connection, principal, query.case_id)
         seal = reads.seal_of(connection, query.case_id)
     if seal is None:
         raise NotFound
@@ -140,50 +153,50 @@ def case_seal(database: Database, principal: Principal, query: GetSeal) -> SealV
 
 
 def supporters(database: Database, principal: Principal, query: CountSupporters) -> Supporters:
-    """Return how many others have reported the same. Raises: NotFound."""
+    """Return the number of supporters of a case. Raises: NotFound."""
     with database.reading() as connection:
-        _found(connection, principal, query.case_id)
+        _load_visible(connection, principal, query.case_id)
         support = reads.support_of(connection, query.case_id, None)
     return Supporters(case_id=query.case_id, number=support.number, since=support.since)
 
 
 def list_cases(database: Database, principal: Principal, query: ListCases) -> CasePage:
-    """Return a page of the cases that the caller sees, newest first unless `order` says otherwise.
+    """Return a page of the cases visible to the caller, newest first by default.
 
-    Raises: Invalid for a filter, order or limit that makes no sense, MalformedCursor.
+    Raises: Invalid for a bad filter, order or limit; MalformedCursor.
     """
     limit = query.limit
     if not 1 <= limit <= LIMIT_MAX:
         raise Invalid(field="limit")
-    filters = asked_for(principal, query, mine=query.mine)
-    behind = CURSORS.decode(query.cursor)
+    filters = parse_filters(principal, query, mine=query.mine)
+    cursor = CURSORS.decode(query.cursor)
     listing = Listing(
         visibility=visibility_of(principal),
-        places=places_known_to(principal),
+        places=location_visibility(principal),
         filters=filters,
-        order=_order(query.order, behind),
+        order=_page_order(query.order, cursor),
     )
     with database.reading() as connection:
-        found = list_reads.lines(connection, listing, behind=behind, limit=limit + 1)
+        found = list_reads.read_page(connection, listing, behind=cursor, limit=limit + 1)
         cases = reads.cases_of(connection, (line.summary.case_id for line in found))
     summaries = [_with_excerpt(line.summary, cases[line.summary.case_id], principal) for line in found]
-    items, further = CURSORS.page(summaries, query.limit, lambda last: Cursor.of(last, listing.order))
-    return CasePage(items=items, next_cursor=further)
+    items, next_cursor = CURSORS.page(summaries, query.limit, lambda last: Cursor.of(last, listing.order))
+    return CasePage(items=items, next_cursor=next_cursor)
 
 
 def case_excerpts(database: Database, principal: Principal, query: ListExcerpts) -> CaseExcerpts:
-    """Return excerpts of those cases that the caller may see. Raises: Invalid for too many."""
+    """Return excerpts of the given cases that the caller may see. Raises: Invalid for too many ids."""
     if len(query.case_ids) > LIMIT_MAX:
         raise Invalid(field="case_ids")
     with database.reading() as connection:
         cases = reads.cases_of(connection, query.case_ids).values()
         supported = reads.supported_by(connection, principal.account, query.case_ids)
-    seen = ((case, _depth(principal, case)) for case in cases)
+    seen = ((case, _disclosure_by_role(principal, case)) for case in cases)
     return CaseExcerpts(
         items=tuple(
-            excerpt_of(case, depth or OF_OTHER_RESIDENTS)
-            for case, depth in seen
-            if depth is not None or case.case_id in supported
+            excerpt_of(case, disclosure or OF_OTHER_RESIDENTS)
+            for case, disclosure in seen
+            if disclosure is not None or case.case_id in supported
         )
     )
 
@@ -194,8 +207,8 @@ def open_by_state(database: Database) -> list[tuple[str, str, int]]:
         return reads.open_by_state(connection)
 
 
-def _awaited(database: Database, case_id: UUID, min_version: int | None) -> None:
-    """Return as soon as a case has reached a version, or does not in time."""
+def _wait_for_version(database: Database, case_id: UUID, min_version: int | None) -> None:
+    """Poll until a case reaches `min_version` or the timeout expires."""
     until = time.monotonic() + WAIT_S
     while min_version is not None:
         with database.reading() as connection:
@@ -205,28 +218,31 @@ def _awaited(database: Database, case_id: UUID, min_version: int | None) -> None
         time.sleep(_LOOK_AGAIN_S)
 
 
-def _found(
+def _load_visible(
     connection: Connection, principal: Principal, case_id: UUID, *, to_departments: bool = False
-) -> Found:
-    """Return a case that the caller may see, and how deep; departments only if said. Raises: NotFound."""
+) -> VisibleCase:
+    """Load a case that the caller may see; departments count only with `to_departments`.
+
+    Raises: NotFound.
+    """
     case = reads.case_of(connection, case_id)
     if case is None:
         raise NotFound
-    depth = _depth(principal, case) if to_departments else depth_of(principal, case)
-    if depth is not None:
-        return Found(case, depth)
+    disclosure = _disclosure_by_role(principal, case) if to_departments else disclosure_for(principal, case)
+    if disclosure is not None:
+        return VisibleCase(case, disclosure)
     if reads.support_of(connection, case_id, principal.account).own:
-        return Found(case, OF_OTHER_RESIDENTS)
+        return VisibleCase(case, OF_OTHER_RESIDENTS)
     raise NotFound
 
 
-def _depth(principal: Principal, case: Case) -> Depth | None:
-    """Return how deep somebody sees into a case by role and place, None where by these not at all."""
-    return depth_of(principal, case) or department_depth(principal, case)
+def _disclosure_by_role(principal: Principal, case: Case) -> Disclosure | None:
+    """Return how much of a case the caller's roles disclose, or None if they give no access."""
+    return disclosure_for(principal, case) or department_disclosure(principal, case)
 
 
 def _with_excerpt(summary: CaseSummary, case: Case, principal: Principal) -> CaseSummary:
-    excerpt = excerpt_of(case, _depth(principal, case) or OF_OTHER_RESIDENTS)
+    excerpt = excerpt_of(case, _disclosure_by_role(principal, case) or OF_OTHER_RESIDENTS)
     return msgspec.structs.replace(
         summary,
         **msgspec.structs.asdict(excerpt),
@@ -235,27 +251,27 @@ def _with_excerpt(summary: CaseSummary, case: Case, principal: Principal) -> Cas
     )
 
 
-def _files_of(database: Database, principal: Principal, case_id: UUID) -> Found:
-    """Return a case for its files; a department is not told where they were taken."""
+def _load_for_evidence(database: Database, principal: Principal, case_id: UUID) -> VisibleCase:
+    """Load a case to show its evidence; a department does not see where the files were taken."""
     with database.reading() as connection:
-        case, depth = _found(connection, principal, case_id, to_departments=True)
-    return Found(case, depth_of(principal, case) or depth._replace(exactly=False))
+        case, disclosure = _load_visible(connection, principal, case_id, to_departments=True)
+    return VisibleCase(case, disclosure_for(principal, case) or disclosure._replace(exactly=False))
 
 
-def _view(connection: Connection, found: Found, principal: Principal) -> CaseView:
-    around = reads.around(connection, found.case.case_id, principal.account)
-    view = view_of(found.case, principal, found.depth, around)
-    follows, now = view.mine or around.supported, cell_now(connection)
+def _view(connection: Connection, found: VisibleCase, principal: Principal) -> CaseView:
+    extras = reads.extras_of(connection, found.case.case_id, principal.account)
+    view = view_of(found.case, principal, found.depth, extras)
+    follows, now = view.mine or extras.supported, cell_now(connection)
     return msgspec.structs.replace(view, actions=actions_of(found.case, principal, follows=follows, now=now))
 
 
-def _order(asked: PageOrder | None, behind: Cursor | None) -> PageOrder:
-    """Return the order of a list; a further page keeps that of the first. Raises: Invalid."""
-    if behind is None:
-        return asked or PageOrder.NEWEST
-    if asked is not None and asked is not behind.order:
+def _page_order(requested: PageOrder | None, cursor: Cursor | None) -> PageOrder:
+    """Return the order of a page, which must match that of its cursor. Raises: Invalid."""
+    if cursor is None:
+        return requested or PageOrder.NEWEST
+    if requested is not None and requested is not cursor.order:
         raise Invalid(field="order")
-    return behind.order
+    return cursor.order
 
 
 QUERIES = (

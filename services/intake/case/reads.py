@@ -1,4 +1,4 @@
-"""Read-only queries about cases."""
+"""Read-only SQL for single cases, their timelines, seals and supporters."""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
@@ -13,8 +13,8 @@ from services.distance import square
 from services.intake.case.case import Case, Entry
 from services.intake.case.guards import VISIBLE_KINDS
 from services.intake.case.repository import CaseStore, Timeline, WaitStore
-from services.intake.case.search.similarity import NEAR_M, Sketch
-from services.intake.case.views import Around
+from services.intake.case.search.similarity import NEAR_M, DraftReport
+from services.intake.case.views import CaseExtras
 
 _VERSION = sa.text("SELECT version FROM cases WHERE case_id = :case_id")
 _SEAL = sa.text(
@@ -45,7 +45,7 @@ _SUPPORTED = sa.text(
 
 
 class Support(NamedTuple):
-    """The number of supporters of a case, since when, and whether the caller is one."""
+    """A case's supporters: how many, since when, and whether the caller is one."""
 
     number: int
     since: datetime | None
@@ -58,49 +58,49 @@ def case_of(connection: Connection, case_id: UUID) -> Case | None:
 
 
 def cases_of(connection: Connection, case_ids: Iterable[UUID]) -> dict[UUID, Case]:
-    """Return cases as they stand, as far as they exist."""
+    """Return cases by id, omitting those that do not exist."""
     return CaseStore.find(connection, case_ids)
 
 
 def version_of(connection: Connection, case_id: UUID) -> int | None:
-    """Return the version of a case, None where it does not exist."""
+    """Return the version of a case, or None if it does not exist."""
     version: int | None = connection.scalar(_VERSION, {"case_id": case_id})
     return version
 
 
-def around(connection: Connection, case_id: UUID, account_id: UUID | None) -> Around:
-    """Return the time limit of a case's state and its supporters."""
+def extras_of(connection: Connection, case_id: UUID, account_id: UUID | None) -> CaseExtras:
+    """Return the time limit and the supporter count of a case."""
     wait, support = (
         WaitStore.find(connection, [case_id]).get(case_id),
         support_of(connection, case_id, account_id),
     )
-    return Around(wait=wait, supporters=support.number, supported=support.own)
+    return CaseExtras(wait=wait, supporters=support.number, supported=support.own)
 
 
 def supported_by(connection: Connection, account_id: UUID | None, case_ids: Iterable[UUID]) -> set[UUID]:
     """Return which of the cases an account supports."""
-    given = {"account_id": account_id, "ids": list(case_ids)}
-    return set(connection.execute(_SUPPORTED, given).scalars())
+    params = {"account_id": account_id, "ids": list(case_ids)}
+    return set(connection.execute(_SUPPORTED, params).scalars())
 
 
 def support_of(connection: Connection, case_id: UUID, account_id: UUID | None) -> Support:
-    """Return the supporters of a case."""
+    """Return the supporter count of a case."""
     return Support(*connection.execute(_SUPPORTERS, {"case_id": case_id, "account_id": account_id}).one())
 
 
 def support_of_each(
     connection: Connection, case_ids: Sequence[UUID], account_id: UUID | None
 ) -> dict[UUID, Support]:
-    """Return how many support each of the cases."""
-    given = {"ids": list(case_ids), "account_id": account_id}
-    found = {row[0]: Support(*row[1:]) for row in connection.execute(_SUPPORTERS_OF_EACH, given)}
+    """Return the supporter count of each of the cases."""
+    params = {"ids": list(case_ids), "account_id": account_id}
+    found = {row[0]: Support(*row[1:]) for row in connection.execute(_SUPPORTERS_OF_EACH, params)}
     return dict.fromkeys(case_ids, Support(0, None, own=False)) | found
 
 
-def open_near(connection: Connection, sketch: Sketch, *, since: datetime) -> list[Case]:
-    """Return open cases about events and components in the grid and around the point of a new report."""
+def open_near(connection: Connection, sketch: DraftReport, *, since: datetime) -> list[Case]:
+    """Return open event and component cases in the grid or near the point of a draft report."""
     west, east, south, north = (None,) * 4 if sketch.point is None else square(sketch.point, NEAR_M)
-    given = {
+    params = {
         "since": since,
         "kinds": sorted(VISIBLE_KINDS),
         "grid": sketch.grid,
@@ -109,7 +109,7 @@ def open_near(connection: Connection, sketch: Sketch, *, since: datetime) -> lis
         "south": south,
         "north": north,
     }
-    return CaseStore.read(connection, _NEARBY, given)
+    return CaseStore.read(connection, _NEARBY, params)
 
 
 def timeline_of(connection: Connection, case_id: UUID) -> tuple[Entry, ...]:

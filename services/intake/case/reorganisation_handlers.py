@@ -1,7 +1,7 @@
-"""Open cases follow a reorganisation, each in one step; closed ones stay as they are.
+"""Moves open cases to their new community and grid after a reorganisation; closed cases stay.
 
-A case is moved whenever it is found open at a place that has changed, so a report that crossed the event, or
-a case that is reopened later, follows too.
+The timer moves any open case that it finds at a changed place. This also covers a report that raced with the
+reorganisation, and a case that is reopened later.
 """
 
 from datetime import datetime
@@ -14,7 +14,7 @@ from chassis.local_time import local_day
 from chassis.principal import the_system
 from contracts.envelope import uuid7
 from contracts.intake.events import CaseMoved
-from services.intake.case.case import Case, Decided, Mover, tell
+from services.intake.case.case import Actor, Case, Outcome, record_event
 from services.intake.case.lifecycle import By, Step
 from services.intake.case.persistence import save
 from services.intake.case.repository import CaseStore
@@ -25,14 +25,14 @@ from services.intake.reference.values import Grid
 _BATCH = 100
 
 
-def move(case: Case, to: Grid, *, now: datetime) -> Decided:
-    """随区划调整. Pure."""
+def move(case: Case, to: Grid, *, now: datetime) -> Outcome:
+    """随区划调整: move a case to another grid, and remember its former place. Pure."""
     left = (code for code in (case.community, case.grid) if code not in (to.community, to.code))
     former = tuple(dict.fromkeys((*case.former_places, *left)))
     came_from = {"from_community": case.community, "from_grid": case.grid}
-    return tell(
+    return record_event(
         replace(case, community=to.community, grid=to.code, former_places=former),
-        Mover(By.SYSTEM, now),
+        Actor(By.SYSTEM, now),
         step=Step.MOVE,
         emits=CaseMoved,
         detail={**came_from, "community": to.community, "grid": to.code},
@@ -41,7 +41,7 @@ def move(case: Case, to: Grid, *, now: datetime) -> Decided:
 
 
 def move_all(database: Database) -> None:
-    """Move the open cases of the places that have changed, batch by batch."""
+    """Move the open cases of all changed places, in batches."""
     with database.reading() as connection:
         changes = grid_changes(connection)
     moved = _BATCH if changes else 0

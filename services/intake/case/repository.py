@@ -1,4 +1,4 @@
-"""The SQL with which handlers and timers load and save cases; queries have theirs in `reads.py`."""
+"""Stores through which handlers and timers load and save cases. Queries use `reads.py`."""
 
 from collections.abc import Mapping
 from datetime import date, datetime
@@ -52,7 +52,7 @@ _REINDEX = (
 
 
 class CaseStore(TableStore[UUID, Case], table=cases, lock="UPDATE"):
-    """The cases of one unit of work, locked."""
+    """Loads, locks and saves the cases of one unit of work."""
 
     @classmethod
     def from_row(cls, row: Mapping[str, Any]) -> Case:
@@ -64,13 +64,13 @@ class CaseStore(TableStore[UUID, Case], table=cases, lock="UPDATE"):
     def save_many(self, changes: list[Change[UUID, Case]]) -> None:
         """Write cases, and their search index where the indexed texts have changed."""
         super().save_many(changes)
-        anew = [
+        index_rows = [
             {"case_id": each.key, "reported_at": each.new.reported_at}
-            | msgspec.structs.asdict(_findable(each.new))
+            | msgspec.structs.asdict(_index_entry(each.new))
             for each in changes
-            if each.old is None or not _found_alike(each.old, each.new)
+            if each.old is None or not _same_index_entry(each.old, each.new)
         ]
-        bulk.insert(self.connection, words, anew, on_conflict=_REINDEX)
+        bulk.insert(self.connection, words, index_rows, on_conflict=_REINDEX)
 
     def lock_archivable(self, *, closed_before: datetime, limit: int) -> list[Case]:
         """Lock and read cases closed before a time and not archived; skip those locked elsewhere."""
@@ -78,31 +78,31 @@ class CaseStore(TableStore[UUID, Case], table=cases, lock="UPDATE"):
 
     def lock_open_at(self, places: list[tuple[str, str]], *, limit: int) -> list[Case]:
         """Lock and read open cases by community and grid; skip those locked elsewhere."""
-        given = {"communities": [each for each, _ in places], "grids": [each for _, each in places]}
-        return self.lock_where(_OPEN_AT, {**given, "limit": limit})
+        params = {"communities": [each for each, _ in places], "grids": [each for _, each in places]}
+        return self.lock_where(_OPEN_AT, {**params, "limit": limit})
 
     def lock_unlocked(self, ids: list[UUID]) -> list[Case]:
-        """Lock and read those of the cases that are not locked elsewhere."""
+        """Lock and read cases by id; skip those locked elsewhere."""
         return self.lock_where(_NOT_LOCKED, {"ids": ids})
 
 
-def _findable(case: Case) -> terms.Findable:
-    found = terms.findable(terms.told_of(case))
+def _index_entry(case: Case) -> terms.IndexEntry:
+    found = terms.index_entry(terms.indexed_fields(case))
     if not case.confidential:
         return found
     return terms.as_confidential(found, "" if case.redaction is None else case.redaction.text)
 
 
-def _found_alike(old: Case, new: Case) -> bool:
+def _same_index_entry(old: Case, new: Case) -> bool:
     disclosed_alike = (old.confidential, old.redaction) == (new.confidential, new.redaction)
-    return disclosed_alike and terms.found_alike(terms.told_of(old), terms.told_of(new))
+    return disclosed_alike and terms.same_index_entry(terms.indexed_fields(old), terms.indexed_fields(new))
 
 
 class Timeline(TableJournal[Entry], table=timeline):
     """The timeline entries added by this unit of work."""
 
     def timeline_of(self, case: Case) -> tuple[Entry, ...]:
-        """Return a case's whole timeline, with what this unit has added and not written yet."""
+        """Return a case's whole timeline, including the unsaved entries of this unit of work."""
         written = self._uow.store(StoredTimelines).get(case.case_id) or ()
         if len(written) == case.version:
             return written
@@ -111,18 +111,18 @@ class Timeline(TableJournal[Entry], table=timeline):
 
 
 class StoredTimelines(Store[UUID, tuple[Entry, ...]]):
-    """The timelines as they stand in the database; only read."""
+    """Read-only access to the timelines that are already in the database."""
 
     def load_many(self, keys: list[UUID]) -> dict[UUID, tuple[Entry, ...]]:
         """Read complete timelines."""
-        lives: dict[UUID, tuple[Entry, ...]] = {}
+        timelines: dict[UUID, tuple[Entry, ...]] = {}
         for entry in Timeline.read(self.connection, _TIMELINES, {"ids": keys}):
-            lives[entry.case_id] = (*lives.get(entry.case_id, ()), entry)
-        return lives
+            timelines[entry.case_id] = (*timelines.get(entry.case_id, ()), entry)
+        return timelines
 
 
 class NumberStore(Store[date, int]):
-    """The last case number of each day; the day's row stays locked from the first read to the commit."""
+    """The last case number of each day. A day's row stays locked from first read to commit."""
 
     flush_order: ClassVar[int] = 5
 
@@ -136,7 +136,7 @@ class NumberStore(Store[date, int]):
         bulk.update(self.connection, numbers, counted, key=("day",))
 
     def next_on(self, day: date) -> int:
-        """Return the next number of a day, from 1. The number of a refused report is used again."""
+        """Return a day's next number, starting at 1. A refused report does not use one up."""
         following = (self.get(day) or 0) + 1
         self.put(day, following)
         return following
@@ -146,14 +146,14 @@ class Seals(TableJournal[Seal], table=seals):
     """The seals that this unit of work adds."""
 
     def write_many(self, rows: list[Seal]) -> None:
-        """Write seals, and their salts to a table of their own."""
+        """Write seals, and their salts to a separate table."""
         super().write_many(rows)
-        kept_apart = [{"case_id": seal.case_id, "salt": seal.salt} for seal in rows]
-        bulk.insert(self.connection, salts, kept_apart)
+        salt_rows = [{"case_id": seal.case_id, "salt": seal.salt} for seal in rows]
+        bulk.insert(self.connection, salts, salt_rows)
 
 
 class SupporterStore(Store[UUID, Supporters]):
-    """The supporters of cases, protected by the lock on the case; they are only ever added."""
+    """The supporters of cases: append-only, and protected by the lock on the case."""
 
     def load_many(self, keys: list[UUID]) -> dict[UUID, Supporters]:
         """Read supporters, the earliest first."""
@@ -165,26 +165,26 @@ class SupporterStore(Store[UUID, Supporters]):
 
     def save_many(self, changes: list[Change[UUID, Supporters]]) -> None:
         """Write the new supporters."""
-        come = [
+        added = [
             {"case_id": change.key} | msgspec.structs.asdict(each)
             for change in changes
             for each in change.new
             if each not in (change.old or ())
         ]
-        bulk.insert(self.connection, supporters, come)
+        bulk.insert(self.connection, supporters, added)
 
 
 class WaitStore(TableStore[UUID, Wait | None], table=waits, upsert=True):
-    """The time limit of each case's present state, None without one; guarded by the case's own lock."""
+    """The time limit of each case's current state, or None; protected by the lock on the case."""
 
     def save_many(self, changes: list[Change[UUID, Wait | None]]) -> None:
         """Write the limits of states that were entered, and delete those of states that were left."""
         super().save_many([change for change in changes if change.new is not None])
-        over = [change.key for change in changes if change.new is None]
-        if over:
-            direct.execute(self.connection, _DELETE_WAITS, {"ids": over})
+        ended = [change.key for change in changes if change.new is None]
+        if ended:
+            direct.execute(self.connection, _DELETE_WAITS, {"ids": ended})
 
     def reminders_due(self, *, limit: int) -> list[UUID]:
-        """Return cases whose next card is due, the longest overdue first; none is locked."""
+        """Return the ids of cases whose next card is due, longest overdue first, without locking."""
         found = self.connection.execute(_REMINDERS_DUE, {"now": self._uow.now, "limit": limit})
         return [row[0] for row in found]

@@ -28,7 +28,7 @@ _canonical = msgspec.json.Encoder(order="sorted")
 
 
 class Seal(msgspec.Struct, frozen=True, kw_only=True):
-    """A sealed case: the commitments in order and the hash over them, in hex. The salt is apart."""
+    """The seal of a case: its ordered commitments and their hash, in hex. The salt is stored separately."""
 
     case_id: UUID
     number: str
@@ -39,12 +39,12 @@ class Seal(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def text_document(text: str) -> bytes:
-    """Return the reported text as it is sealed."""
+    """Return the canonical bytes of the report's text, for sealing."""
     return _canonical.encode({"document": "text", "text": text})
 
 
 def evidence_document(evidence: Evidence) -> bytes:
-    """Return a piece of evidence as it is sealed: never its content, always its hash."""
+    """Return the canonical bytes of a piece of evidence: its id, kind and hash, not its content."""
     return _canonical.encode(
         {
             "document": "evidence",
@@ -56,7 +56,7 @@ def evidence_document(evidence: Evidence) -> bytes:
 
 
 def entry_document(entry: TimelineEntry) -> bytes:
-    """Return an entry of the timeline as it is sealed: all that a reader of the timeline sees."""
+    """Return the canonical bytes of a timeline entry, with every field that readers see."""
     return _canonical.encode({"document": "entry", **msgspec.structs.asdict(entry)})
 
 
@@ -77,7 +77,7 @@ def seal_over(case_id: UUID, number: str, commitments: Sequence[str]) -> str:
     return sha256(b"\0" + _canonical.encode(sealed)).hexdigest()
 
 
-def sealed(
+def compute_seal(
     *,
     case_id: UUID,
     number: str,
@@ -87,7 +87,7 @@ def sealed(
     salt: bytes,
     now: datetime,
 ) -> Seal:
-    """Return the seal of a case; `salt` is 32 random bytes used for this case alone."""
+    """Compute the seal of a case; `salt` is 32 random bytes used for this case alone."""
     documents = [text_document(text), *map(evidence_document, evidence), *map(entry_document, entries)]
     commitments = commitments_to(salt, documents)
     return Seal(

@@ -1,4 +1,4 @@
-"""Time limits of states: who has to act by when, and the yellow and red cards that remind them. Pure."""
+"""Time limits of case states, and the yellow and red cards that remind the responsible role. Pure."""
 
 from datetime import datetime
 from typing import NamedTuple
@@ -10,7 +10,7 @@ from chassis.working_calendar import Calendar
 from chassis.working_time import Due, Limit, due, yellow_at
 from contracts.intake.events import CaseReminded
 from contracts.vocabulary import Card, Urgency
-from services.intake.case.case import Case, Decided, Mover, tell
+from services.intake.case.case import Actor, Case, Outcome, record_event
 from services.intake.case.lifecycle import TABLE, By, State, Step
 
 _WAITS_FOR = {
@@ -24,8 +24,8 @@ DUE_BY_DEPARTMENT = (State.CLASSIFIED, State.IN_PROGRESS)
 _URGENT_APART = " (urgent "
 
 
-class DueNow(NamedTuple):
-    """What a case waits for now, as it is shown."""
+class CurrentDeadline(NamedTuple):
+    """The deadline that currently applies to a case, as shown in views."""
 
     due_at: datetime | None = None
     provisional: bool = False
@@ -34,7 +34,7 @@ class DueNow(NamedTuple):
 
 
 class Wait(msgspec.Struct, frozen=True, kw_only=True):
-    """The time limit of a case in its state; `card` is the last one shown."""
+    """The time limit of a case's current state; `card` is the last card issued."""
 
     case_id: UUID
     state: State
@@ -47,7 +47,7 @@ class Wait(msgspec.Struct, frozen=True, kw_only=True):
     card: Card | None = None
 
 
-def _limits() -> dict[State, tuple[Limit, Limit]]:
+def _limits_by_state() -> dict[State, tuple[Limit, Limit]]:
     """Return the (usual, urgent) limit of each state that has one in the table."""
     found = {}
     for row in TABLE:
@@ -57,30 +57,30 @@ def _limits() -> dict[State, tuple[Limit, Limit]]:
     return found
 
 
-LIMITS = _limits()
+LIMITS = _limits_by_state()
 
 
 def limit_of(state: State, urgency: Urgency | None) -> Limit | None:
-    """Return the time limit of a state, None where dispatch has the deadline, or there is none."""
+    """Return the time limit of a state; None if it has none or dispatch owns the deadline."""
     usual, urgent = LIMITS.get(state, (None, None))
     return urgent if urgency is Urgency.URGENT else usual
 
 
 def answer_due(asked_at: datetime, calendar: Calendar) -> Due:
-    """Return until when a reporter who is asked may answer."""
+    """Return the deadline for the reporter's answer to a question."""
     usual, _ = LIMITS[State.AWAITING_REPORTER]
     return due(asked_at, usual, calendar)
 
 
-def waited_for(case: Case) -> By:
-    """Return who has to act in a state with a time limit."""
+def responsible_role(case: Case) -> By:
+    """Return the role that must act before the current state's time limit expires."""
     return By.DISPATCHER if case.confidential and case.state is State.CHECKED else _WAITS_FOR[case.state]
 
 
 def wait_of(case: Case, calendar: Calendar, *, known_at: datetime | None = None) -> Wait | None:
-    """Return the time limit of a case that has just changed its state, None where there is none.
+    """Return the time limit of the state that a case has just entered, or None.
 
-    A change that was known later than it was made leaves whoever is next the whole limit.
+    If the change was synchronised late, the limit runs from `known_at`, so the next role gets the full time.
     """
     limit = limit_of(case.state, case.urgency)
     if limit is None:
@@ -90,7 +90,7 @@ def wait_of(case: Case, calendar: Calendar, *, known_at: datetime | None = None)
     return Wait(
         case_id=case.case_id,
         state=case.state,
-        waits_for=waited_for(case),
+        waits_for=responsible_role(case),
         since=since,
         due_at=ends.at,
         yellow_at=yellow_at(since, ends.at, limit, calendar),
@@ -99,21 +99,23 @@ def wait_of(case: Case, calendar: Calendar, *, known_at: datetime | None = None)
     )
 
 
-def due_of(state: State, wait: Wait | None, *, due_at: datetime | None, provisional: bool) -> DueNow:
-    """Return what a case waits for: the end of its state's limit, or the department's answer.
+def current_deadline(
+    state: State, wait: Wait | None, *, due_at: datetime | None, provisional: bool
+) -> CurrentDeadline:
+    """Return the deadline that applies now: the state's time limit, or the department's.
 
-    `due_at` is the department's; it no longer applies once the department has answered.
+    `due_at` is the department's deadline, which no longer applies once it has answered.
     """
     if state in LIMITS:
         # The state may have changed between the two queries.
         if wait is None or wait.state is not state:
-            return DueNow()
-        return DueNow(wait.due_at, wait.provisional, wait.waits_for, wait.card)
-    return DueNow(due_at, provisional) if state in DUE_BY_DEPARTMENT else DueNow()
+            return CurrentDeadline()
+        return CurrentDeadline(wait.due_at, wait.provisional, wait.waits_for, wait.card)
+    return CurrentDeadline(due_at, provisional) if state in DUE_BY_DEPARTMENT else CurrentDeadline()
 
 
 def card_due(wait: Wait, now: datetime) -> Card | None:
-    """Return the card that is to be shown now; one that was shown is not shown again."""
+    """Return the card to issue now, or None; each card is issued only once."""
     if now > wait.due_at:
         return None if wait.card is Card.RED else Card.RED
     if now >= wait.yellow_at and wait.card is None:
@@ -121,11 +123,11 @@ def card_due(wait: Wait, now: datetime) -> Card | None:
     return None
 
 
-def remind(case: Case, wait: Wait, card: Card, *, now: datetime) -> Decided:
-    """Show a card to whoever is waited for; the state stays the same."""
-    return tell(
+def remind(case: Case, wait: Wait, card: Card, *, now: datetime) -> Outcome:
+    """Issue a card to the responsible role, without changing the state."""
+    return record_event(
         case,
-        Mover(By.SYSTEM, now),
+        Actor(By.SYSTEM, now),
         step=Step.REMIND,
         emits=CaseReminded,
         detail={"card": card, "waits_for": wait.waits_for, "due_at": wait.due_at.isoformat()},

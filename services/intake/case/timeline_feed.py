@@ -1,4 +1,4 @@
-"""Reading the timeline on, for steps in the background that follow what happens to cases."""
+"""Incremental reading of the timeline, for background jobs that follow changes to cases."""
 
 from collections.abc import Callable
 from typing import NamedTuple
@@ -27,15 +27,15 @@ _MOVED = sa.text(f"SELECT DISTINCT case_id FROM case_timeline WHERE {WITHIN}")  
 
 
 class Window(NamedTuple):
-    """A range of transaction ids of the timeline; more may lie behind it if it was `cut`."""
+    """A range of transaction ids in the timeline; `cut` means that more entries may follow."""
 
     since: int
     below: int
     cut: bool = False
 
 
-class Follower:
-    """Keeps in a table of one row, `below`, up to where the timeline was read."""
+class TimelineReader:
+    """Reads the timeline incrementally; its position is the column `below` of a one-row table."""
 
     def __init__(self, table: sa.Table) -> None:
         self._is_behind = sa.text(f"SELECT CAST(CAST(below AS text) AS xid8) <= ({_LAST}) FROM {table.name}")  # noqa: S608
@@ -43,10 +43,10 @@ class Follower:
         self._move = sa.text(f"UPDATE {table.name} SET below = :below")  # noqa: S608
 
     def read_on(self, database: Database, take: Callable[[UnitOfWork, Window], bool], *, most: int) -> None:
-        """Have `take` read what has been settled by now, with about `most` entries in each transaction.
+        """Pass all committed entries to `take`, in windows of about `most`, one transaction each.
 
-        It returns whether it found anything. What is settled meanwhile waits for the next time: under load
-        there would always be more, and each case would be read again at each of its steps.
+        `take` returns whether it found anything. Entries committed meanwhile wait for the next run: under
+        load the loop would otherwise never end, and each case would be read again after every step.
         """
         with database.reading() as connection:
             is_waiting = connection.scalar(self._is_behind)
@@ -65,7 +65,7 @@ class Follower:
         return window.cut
 
     def _next_window(self, connection: Connection, most: int) -> Window | None:
-        """Lock the cursor and return what is to be read next; None where another process does."""
+        """Lock the cursor and return the next window; None if another process holds the lock."""
         since = connection.scalar(self._cursor)
         if since is None:
             return None
@@ -77,6 +77,6 @@ class Follower:
         return Window(since, max(int(cut), since + 1), cut=True)
 
 
-def moved(connection: Connection, window: Window) -> list[UUID]:
-    """Return the cases that have entries in a window."""
+def changed_case_ids(connection: Connection, window: Window) -> list[UUID]:
+    """Return the ids of the cases that have entries in a window."""
     return sorted(connection.scalars(_MOVED, window._asdict()))

@@ -1,4 +1,4 @@
-"""Timers of cases; they work in batches, and several processes can run them at once."""
+"""Timer jobs for cases. They work in batches and may run in several processes at once."""
 
 from secrets import token_bytes
 
@@ -23,28 +23,28 @@ log = structlog.get_logger()
 _BATCH = 100
 
 
-def archive_all_rested(database: Database) -> None:
-    """Archive the cases closed fifteen days ago, batch by batch."""
-    while archive_rested(database) == _BATCH:
+def archive_all_due(database: Database) -> None:
+    """Archive all cases that have been closed for fifteen days, in batches."""
+    while archive_batch(database) == _BATCH:
         pass
 
 
-def archive_rested(database: Database) -> int:
-    """Archive one batch of the cases closed fifteen days ago; return how many."""
+def archive_batch(database: Database) -> int:
+    """Archive one batch of cases that have been closed for fifteen days; return how many."""
     with database.writing(_system_context()) as uow:
-        rested = uow.store(CaseStore).lock_archivable(closed_before=uow.now - REOPENING_PERIOD, limit=_BATCH)
-        uow.store(StoredTimelines).prefetch(case.case_id for case in rested)
-        return sum(_archive_rested(case, uow) for case in rested)
+        cases = uow.store(CaseStore).lock_archivable(closed_before=uow.now - REOPENING_PERIOD, limit=_BATCH)
+        uow.store(StoredTimelines).prefetch(case.case_id for case in cases)
+        return sum(_try_archive(case, uow) for case in cases)
 
 
-def watch_all_limits(database: Database) -> None:
-    """Show the cards that are due and cancel cases without an answer, batch by batch."""
-    while watch_limits(database) == _BATCH:
+def enforce_all_limits(database: Database) -> None:
+    """Issue due cards and cancel cases whose reporter has not answered, in batches."""
+    while enforce_limits(database) == _BATCH:
         pass
 
 
-def watch_limits(database: Database) -> int:
-    """Show cards and cancel cases in one batch; return how many cases were changed."""
+def enforce_limits(database: Database) -> int:
+    """Issue cards and cancel cases for one batch; return how many cases changed."""
     with database.writing(_system_context()) as uow:
         waits = uow.store(WaitStore)
         waiting = uow.store(CaseStore).lock_unlocked(waits.reminders_due(limit=_BATCH))
@@ -57,17 +57,17 @@ def _system_context() -> Context:
     return Context(principal=the_system(), correlation_id=str(uuid7()))
 
 
-def _archive_rested(case: Case, uow: UnitOfWork) -> bool:
+def _try_archive(case: Case, uow: UnitOfWork) -> bool:
     entries = uow.store(Timeline).timeline_of(case)
     try:
-        decided = archiving.archive_rested(case, entries, salt=token_bytes(SALT_BYTES), now=uow.now)
+        outcome = archiving.archive_if_due(case, entries, salt=token_bytes(SALT_BYTES), now=uow.now)
     except Refusal as refusal:
         # The case stays closed and is tried again with the next batch.
         log.warning("case.not_archived", case_id=str(case.case_id), code=refusal.code)
         return False
-    if decided is not None:
-        save(decided, uow)
-    return decided is not None
+    if outcome is not None:
+        save(outcome, uow)
+    return outcome is not None
 
 
 def _remind_or_cancel(case: Case, uow: UnitOfWork) -> bool:

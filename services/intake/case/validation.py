@@ -1,4 +1,4 @@
-"""Validation of single fields of commands. Pure."""
+"""Validation of individual command fields. Pure."""
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
@@ -14,14 +14,14 @@ _SHA256 = pattern(r"[0-9a-f]{64}")
 
 
 def cleaned(value: str, field: str) -> str:
-    """Return a text without blanks around it. Raises: Invalid where it holds a NUL."""
+    """Return a text stripped of surrounding whitespace. Raises: Invalid if it contains NUL."""
     if "\0" in value:
         raise Invalid(field=field)
     return value.strip()
 
 
 def checked_address(value: str) -> str:
-    """Return an address. Raises: Invalid where it is longer than 200 characters."""
+    """Return a stripped address. Raises: Invalid if it is longer than 200 characters."""
     address = cleaned(value, "address")
     if len(address) > LONGEST_PLACE:
         raise Invalid(field="address")
@@ -29,9 +29,9 @@ def checked_address(value: str) -> str:
 
 
 def checked_instant(value: datetime, field: str, *, now: datetime) -> datetime:
-    """Return an aware time, now if it is up to five minutes ahead: a phone's clock may be fast.
+    """Return an aware time, clamped to `now` if a fast phone clock put it up to five minutes ahead.
 
-    Raises: Invalid where it has no zone.
+    Raises: Invalid if it has no time zone.
     """
     if value.tzinfo is None:
         raise Invalid(field=field)
@@ -39,7 +39,7 @@ def checked_instant(value: datetime, field: str, *, now: datetime) -> datetime:
 
 
 def checked_point(value: Point | None) -> Point | None:
-    """Return a valid position; None for 0, 0, which phones send without one. Raises: Invalid."""
+    """Return a valid position; None for (0, 0), which phones send without a fix. Raises: Invalid."""
     if value is None or not (value.longitude_deg or value.latitude_deg):
         return None
     if not (abs(value.longitude_deg) <= 180 and abs(value.latitude_deg) <= 90):  # noqa: PLR2004 - degrees
@@ -47,9 +47,9 @@ def checked_point(value: Point | None) -> Point | None:
     return value
 
 
-def checked_evidence(given: Iterable[Evidence]) -> tuple[Evidence, ...]:
-    """Return at most 20 references, each file once. Raises: Invalid."""
-    evidence = tuple(given)
+def checked_evidence(files: Iterable[Evidence]) -> tuple[Evidence, ...]:
+    """Validate evidence: at most 20 distinct files, each with a well-formed hash. Raises: Invalid."""
+    evidence = tuple(files)
     ids = {each.media_id for each in evidence}
     if len(evidence) > EVIDENCE_MAX or len(ids) < len(evidence):
         raise Invalid(field="evidence")

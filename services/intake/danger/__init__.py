@@ -1,1 +1,1 @@
-"""Danger to life: the rules by which the words of a report are recognised as one."""
+"""Danger to life: rules and a model that recognise an emergency in the text of a report."""

@@ -1,4 +1,4 @@
-"""The danger rules that a district has until it saves its own."""
+"""The default danger rules, used until a district saves its own."""
 
 from functools import cache
 from pathlib import Path

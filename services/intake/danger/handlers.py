@@ -1,4 +1,4 @@
-"""Reading, trying and saving the danger rules."""
+"""Handlers that read, test and save the danger rules."""
 
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
@@ -15,7 +15,7 @@ from services.intake.danger.repository import (
     BUILT_IN,
     RuleVersions,
     SavedRules,
-    compiled,
+    compile_rules,
     current_recogniser,
     latest_version,
     lock_versions,
@@ -28,10 +28,10 @@ _READERS = (*_EDITORS, Role.INSPECTOR)
 
 
 def save_rules(save: SaveDangerRules, uow: UnitOfWork) -> DangerRulesReceipt:
-    """Add a version. Raises: Forbidden, UnreadableRule, UnknownCategory, StaleVersion."""
+    """Save a new version of the rules. Raises: Forbidden, UnreadableRule, UnknownCategory, StaleVersion."""
     if not uow.principal.has(*_EDITORS):
         raise Forbidden
-    compiled(save.rules)
+    compile_rules(save.rules)
     _check_categories(save.rules, uow)
     lock_versions(uow.connection)
     versions, latest = uow.store(RuleVersions), latest_version(uow.connection)
@@ -63,11 +63,11 @@ def get_rules(database: Database, principal: Principal, query: GetDangerRules) -
 
 
 def try_rules(database: Database, principal: Principal, query: TryDangerRules) -> DangerTrial:
-    """Return what rules make of a text. Raises: Forbidden, UnreadableRule."""
+    """Test the given or current rules against a text. Raises: Forbidden, UnreadableRule."""
     if not principal.has(*_READERS):
         raise Forbidden
     if query.rules is not None:
-        recogniser = compiled(query.rules)
+        recogniser = compile_rules(query.rules)
     else:
         with database.reading() as connection:
             recogniser = current_recogniser(connection)

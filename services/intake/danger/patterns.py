@@ -26,7 +26,7 @@ Lists = Mapping[str, tuple[str, ...]]
 
 
 class NotationError(ValueError):
-    """A line cannot be read; `cause` is a key of `contracts.details.VALUES`."""
+    """A line of a rule cannot be parsed; `cause` is a key of `contracts.details.VALUES`."""
 
     def __init__(self, cause: str) -> None:
         super().__init__(cause)
@@ -34,7 +34,7 @@ class NotationError(ValueError):
 
 
 class Line(NamedTuple):
-    """One line of a rule: the words for the event, and what must and must not stand near them."""
+    """A parsed line of a rule: patterns for the event, and for required and excluded words near it."""
 
     event: re.Pattern[str]
     required: tuple[re.Pattern[str], ...]
@@ -42,28 +42,28 @@ class Line(NamedTuple):
 
     @property
     def size(self) -> int:
-        """The length of its expressions, to which the time of a search is proportional."""
+        """The total length of its patterns; search time is proportional to it."""
         return sum(len(each.pattern) for each in (self.event, *self.required, *self.excluded))
 
 
 def normalised(text: str) -> str:
-    """Return a text in lower case, with plain letters, digits and punctuation for full-width ones."""
+    """Return a text in lower case, with full-width characters converted to their plain forms."""
     return unicodedata.normalize("NFKC", text).lower().replace("’", "'")
 
 
 def words_of(text: str) -> tuple[str, ...]:
-    """Return the alternatives that a text lists."""
+    """Split a text into the alternatives that it lists."""
     found = (each.strip() for line in normalised(text).splitlines() for each in _ALTERNATIVES.split(line))
     return tuple(each for each in found if each)
 
 
 def any_of(words: Iterable[str]) -> re.Pattern[str]:
-    """Return the pattern of plain words; the longest one wins."""
+    """Return a pattern that matches any of the literal words, preferring the longest."""
     return re.compile(_alternatives(words))
 
 
-def line_of(text: str, lists: Lists) -> Line:
-    """Read one line of a rule. Raises: NotationError."""
+def parse_line(text: str, lists: Lists) -> Line:
+    """Parse one line of a rule. Raises: NotationError."""
     event, *rest = _OPERATOR.split(normalised(text))
     if len(rest) > 2 * MOST_CONDITIONS:
         raise NotationError("rules_too_large")
@@ -81,25 +81,25 @@ def _pattern(text: str, lists: Lists) -> re.Pattern[str]:
         raise NotationError("words_missing")
     expressions, length = [], 0
     for word in words:
-        expressions.append(_word(word, lists))
+        expressions.append(_word_regex(word, lists))
         length += len(expressions[-1])
         if length > LONGEST_EXPRESSION:
             raise NotationError("rules_too_large")
     return re.compile("|".join(expressions))
 
 
-def _word(word: str, lists: Lists) -> str:
-    """Return the expression of one alternative; each gap is a group, so that it can be read for a denial."""
+def _word_regex(word: str, lists: Lists) -> str:
+    """Return the regex for one alternative; gaps are captured so they can be checked for negation."""
     if word.count("*") > MOST_GAPS or word.startswith("*") or word.endswith("*"):
         raise NotationError("gaps_misplaced")
     if word.count("{") > MOST_LISTS:
         raise NotationError("rules_too_large")
     gap = f"([^{CLAUSE_ENDS}]{{0,{LATIN_GAP if word.isascii() else GAP}}}?)"
     pieces = (each.strip() for each in _PIECE.split(word))
-    return "".join(gap if each == "*" else _piece(each, lists) for each in pieces if each)
+    return "".join(gap if each == "*" else _piece_regex(each, lists) for each in pieces if each)
 
 
-def _piece(piece: str, lists: Lists) -> str:
+def _piece_regex(piece: str, lists: Lists) -> str:
     if piece.startswith("{") and piece.endswith("}"):
         if piece[1:-1] not in lists:
             raise NotationError("list_unknown")
@@ -114,7 +114,7 @@ def _alternatives(words: Iterable[str]) -> str:
 
 
 def _literal(word: str) -> str:
-    """Return the expression of plain characters. A Latin word or a number matches only as a whole."""
+    """Return the regex for literal text. A Latin word or a number matches only as a whole."""
     first, rest = re.escape(word[0]), re.escape(word[1:])
     # The look-behind follows the first character, so that the search can still skip to that character.
     begins = f"{first}(?<![a-z0-9].)" if _is_latin(word[0]) else first

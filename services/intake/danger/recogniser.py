@@ -1,7 +1,7 @@
-"""Whether a text speaks of a present danger to life, by a district's rules. Pure.
+"""Recognises a present danger to life in a text, using a district's rules. Pure.
 
-Every rule is tried at every place of the text, and only the words around that place can take a match back.
-No score is added up, so an address or a long story does not dilute a danger.
+Every rule is tried at every position, and only nearby words can cancel a match. There is no overall score, so
+an address or a long story does not dilute a danger.
 """
 
 import re
@@ -15,8 +15,8 @@ from services.intake.danger.patterns import (
     Line,
     NotationError,
     any_of,
-    line_of,
     normalised,
+    parse_line,
     words_of,
 )
 from services.intake.danger.resemblance import resembling_passage
@@ -41,15 +41,15 @@ class UnreadableRule(Refusal):
 
 
 class Recognition(NamedTuple):
-    """The words that speak of a danger, and the rule that they meet; None if they resemble the examples."""
+    """The words that indicate a danger, and the matching rule; `rule` is None if the model found them."""
 
     words: str
     rule: str | None = None
     category: str | None = None
 
 
-class _Place(NamedTuple):
-    """A match with the text around it; `scale` widens distances in Latin script."""
+class _MatchSite(NamedTuple):
+    """A regex match with access to its surrounding text; `scale` widens distances in Latin script."""
 
     match: re.Match[str]
     scale: int
@@ -73,7 +73,7 @@ class Recogniser:
     def __init__(self, rules: DangerRules) -> None:
         self.other_category = rules.category
         self._with_examples = rules.examples
-        self._lines = list(_lines_of(rules))
+        self._lines = list(_parse_rules(rules))
         self._context = _Context(rules.context)
         self._spellings = {
             wrong: normalised(each.name) for each in rules.misspellings for wrong in words_of(each.words)
@@ -82,34 +82,34 @@ class Recogniser:
         self._harmless = any_of(words_of(rules.context.harmless))
 
     def recognise(self, *texts: str) -> Recognition | None:
-        """Return the first rule that one of the texts meets, else a passage that resembles the examples."""
+        """Return the first rule match in any text, or else a passage that resembles the examples."""
         plain = [normalised(each) for each in texts if each]
         readings = dict.fromkeys(_BLANKS.sub(joint, each) for each in plain for joint in (",", ""))
-        found = next(filter(None, (self._first(self._corrected(each)) for each in readings)), None)
+        found = next(filter(None, (self._first_match(self._fix_spelling(each)) for each in readings)), None)
         if found is None and self._with_examples:
-            passages = (resembling_passage(self._corrected(each)) for each in plain)
+            passages = (resembling_passage(self._fix_spelling(each)) for each in plain)
             return next((Recognition(each) for each in passages if each), None)
         return found
 
-    def _corrected(self, text: str) -> str:
+    def _fix_spelling(self, text: str) -> str:
         spelt = self._misspelt.sub(lambda found: self._spellings[found[0]], text)
         return self._harmless.sub(lambda found: _BLANK * len(found[0]), spelt)
 
-    def _first(self, text: str) -> Recognition | None:
+    def _first_match(self, text: str) -> Recognition | None:
         for rule, line in self._lines:
             for match in line.event.finditer(text):
-                place = _Place(match, 1 if _HAN.search(match[0]) else _LETTERS_PER_CHARACTER)
-                if _fits(line, place) and self._context.is_present(place):
+                site = _MatchSite(match, 1 if _HAN.search(match[0]) else _LETTERS_PER_CHARACTER)
+                if _meets_conditions(line, site) and self._context.is_present(site):
                     return Recognition(match[0], rule.name, rule.category)
         return None
 
 
-def _lines_of(rules: DangerRules) -> Iterator[tuple[DangerRule, Line]]:
+def _parse_rules(rules: DangerRules) -> Iterator[tuple[DangerRule, Line]]:
     lists, size = {normalised(each.name).strip(): words_of(each.words) for each in rules.lists}, 0
     for rule in rules.rules:
         for number, text in enumerate(rule.lines, start=1):
             try:
-                line = line_of(text, lists)
+                line = parse_line(text, lists)
             except NotationError as error:
                 raise UnreadableRule(rule=rule.name, line=number, why=error.cause) from error
             size += line.size
@@ -118,61 +118,61 @@ def _lines_of(rules: DangerRules) -> Iterator[tuple[DangerRule, Line]]:
             yield rule, line
 
 
-def _fits(line: Line, place: _Place) -> bool:
-    nearby, close = place.around(NEARBY), place.around(BEFORE)
+def _meets_conditions(line: Line, site: _MatchSite) -> bool:
+    nearby, close = site.around(NEARBY), site.around(BEFORE)
     return all(each.search(nearby) for each in line.required) and not any(
         each.search(close) for each in line.excluded
     )
 
 
 class _Context:
-    """The words that say whether an event is real and present."""
+    """Patterns for the context words that show whether an event is real and happening now."""
 
     def __init__(self, words: ContextWords) -> None:
         self._denial, self._possibility, self._topic = _patterns(words.denial, words.possibility, words.topic)
         self._past, self._recent, self._over = _patterns(words.past, words.recent, words.over)
         self._present, self._urgency = _patterns(words.present, words.urgency)
 
-    def is_present(self, place: _Place) -> bool:
-        """Return whether the matched event is happening; a call for help outweighs a doubt about that."""
-        if self._is_denied(place) or self._is_topic(place):
+    def is_present(self, site: _MatchSite) -> bool:
+        """Return whether the matched event is happening now; a call for help overrides any doubt."""
+        if self._is_denied(site) or self._is_topic(site):
             return False
-        if self._urgency.search(place.around(NEARBY)):
+        if self._urgency.search(site.around(NEARBY)):
             return True
-        return not (self._is_possibility(place) or self._is_past(place) or self._is_over(place))
+        return not (self._is_possibility(site) or self._is_past(site) or self._is_over(site))
 
-    def _is_denied(self, place: _Place) -> bool:
-        if any(self._denial.search(gap) for gap in place.match.groups("")):
+    def _is_denied(self, site: _MatchSite) -> bool:
+        if any(self._denial.search(gap) for gap in site.match.groups("")):
             return True
-        clause = _last_clause(place.before(BEFORE))
-        return any(len(clause) - each.end() < NEXT_TO * place.scale for each in self._denial.finditer(clause))
+        clause = _last_clause(site.before(BEFORE))
+        return any(len(clause) - each.end() < NEXT_TO * site.scale for each in self._denial.finditer(clause))
 
-    def _is_topic(self, place: _Place) -> bool:
-        following = self._topic.search(_CLAUSE_END.split(place.after(BEFORE))[0])
-        return following is not None and following.start() <= NEXT_TO * place.scale
+    def _is_topic(self, site: _MatchSite) -> bool:
+        following = self._topic.search(_CLAUSE_END.split(site.after(BEFORE))[0])
+        return following is not None and following.start() <= NEXT_TO * site.scale
 
-    def _is_possibility(self, place: _Place) -> bool:
-        return self._holds(self._possibility, _last_clause(place.before(BEFORE)), place)
+    def _is_possibility(self, site: _MatchSite) -> bool:
+        return self._marker_applies(self._possibility, _last_clause(site.before(BEFORE)), site)
 
-    def _is_past(self, place: _Place) -> bool:
-        earlier, clause = ["", *_CLAUSE_END.split(place.before(NEARBY))][-2:]
+    def _is_past(self, site: _MatchSite) -> bool:
+        earlier, clause = ["", *_CLAUSE_END.split(site.before(NEARBY))][-2:]
         # A date often stands apart: "去年冬天，楼里起火".
         is_date = _DATE.fullmatch(self._recent.sub("", self._past.sub("", earlier)))
-        lead = (earlier if is_date else "") + clause[-BEFORE * place.scale :]
-        if self._holds(self._past, lead, place):
+        lead = (earlier if is_date else "") + clause[-BEFORE * site.scale :]
+        if self._marker_applies(self._past, lead, site):
             return True
-        return bool(self._recent.search(lead)) and not self._present.search(place.around(NEARBY))
+        return bool(self._recent.search(lead)) and not self._present.search(site.around(NEARBY))
 
-    def _is_over(self, place: _Place) -> bool:
-        following = place.after(AFTER)
+    def _is_over(self, site: _MatchSite) -> bool:
+        following = site.after(AFTER)
         ended = self._over.search(following)
         return ended is not None and not self._present.search(following, ended.end())
 
-    def _holds(self, marker: re.Pattern[str], lead: str, place: _Place) -> bool:
-        """Return whether a marker stands before the event or in its gaps, and no word for 'now' after it."""
-        text = lead + "".join(place.match.groups(""))
+    def _marker_applies(self, marker: re.Pattern[str], lead: str, site: _MatchSite) -> bool:
+        """Return whether a marker occurs before or inside the match, with no word for 'now' after it."""
+        text = lead + "".join(site.match.groups(""))
         ends = [each.end() for each in marker.finditer(text)]
-        return bool(ends) and not self._present.search(text[ends[-1] :] + place.match[0])
+        return bool(ends) and not self._present.search(text[ends[-1] :] + site.match[0])
 
 
 def _patterns(*lists: str) -> list[re.Pattern[str]]:

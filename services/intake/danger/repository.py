@@ -37,7 +37,7 @@ _rules_in_force: dict[Stamp, DangerRules] = {}
 
 
 class SavedRules(msgspec.Struct, frozen=True, kw_only=True):
-    """One version of the rules, with who saved it."""
+    """One saved version of the rules, with its author and time."""
 
     version: int
     saved_at: datetime
@@ -58,15 +58,15 @@ class CurrentRecogniser(Store[str, Recogniser]):
 
 
 def recogniser_of(uow: UnitOfWork) -> Recogniser:
-    """Return the rules in force for a unit of work."""
+    """Return the recogniser for the current rules, cached in the unit of work."""
     found = uow.store(CurrentRecogniser).get("current")
     assert found is not None, "there are always rules"
     return found
 
 
 def current_recogniser(connection: Connection) -> Recogniser:
-    """Return the rules in force; they are read and compiled only when they have changed."""
-    stamp = _latest(connection)
+    """Return the recogniser for the current rules; it is recompiled only when they change."""
+    stamp = _latest_stamp(connection)
     if stamp is None:
         return default_recogniser()
     rules = _rules_in_force.get(stamp)
@@ -74,7 +74,7 @@ def current_recogniser(connection: Connection) -> Recogniser:
         rules = RuleVersions.find(connection, [stamp[0]])[stamp[0]].rules
         _rules_in_force.clear()
         _rules_in_force[stamp] = rules
-    return compiled(rules)
+    return compile_rules(rules)
 
 
 @cache
@@ -84,21 +84,21 @@ def default_recogniser() -> Recogniser:
 
 
 @lru_cache(maxsize=4)
-def compiled(rules: DangerRules) -> Recogniser:
-    """Return rules compiled, which takes a fifth of a second the first time. Raises: UnreadableRule."""
+def compile_rules(rules: DangerRules) -> Recogniser:
+    """Compile rules, which takes about 0.2 s and is cached. Raises: UnreadableRule."""
     return Recogniser(rules)
 
 
 def latest_version(connection: Connection) -> int:
     """Return the number of the version in force."""
-    stamp = _latest(connection)
+    stamp = _latest_stamp(connection)
     return BUILT_IN if stamp is None else stamp[0]
 
 
 def lock_versions(connection: Connection) -> None:
-    """Make other saves wait until the end of the transaction; reading goes on."""
+    """Block other saves until the transaction ends; reads are not blocked."""
     direct.execute(connection, "LOCK TABLE danger_rules IN SHARE ROW EXCLUSIVE MODE", {})
 
 
-def _latest(connection: Connection) -> Stamp | None:
+def _latest_stamp(connection: Connection) -> Stamp | None:
     return next(((version, at) for version, at in direct.rows(connection, _LATEST, {})), None)

@@ -1,7 +1,7 @@
-"""Whether a passage of a text resembles the examples of emergencies. Pure, once the weights are read.
+"""Scores how much a passage resembles the example emergencies. Pure once the weights are loaded.
 
-People often describe an emergency without naming it. A linear model over characters finds many of these. It
-scores every passage by itself, and the best one counts.
+People often describe an emergency without naming it. A linear model over characters finds many such reports.
+Each passage is scored separately, and the highest score counts.
 """
 
 import math
@@ -22,20 +22,20 @@ _SHORT, _LONG = 30, 90
 
 
 def resembling_passage(text: str) -> str | None:
-    """Return the passage of a normalised text that most resembles an emergency, None if none does enough."""
+    """Return the most emergency-like passage of a normalised text; None if below the threshold."""
     score, passage = best_passage(text, weights())
     length = min(1.0, max(0.0, (len(text) - _SHORT) / (_LONG - _SHORT)))
     return passage if score > _ENOUGH + length * (_ENOUGH_IF_LONG - _ENOUGH) else None
 
 
-def best_passage(text: str, known: Mapping[str, float]) -> tuple[float, str]:
-    """Return the highest score of a passage, as the logarithm of the odds, and that passage."""
-    return max((score_of(features, known), passage) for passage, features in passages(text))
+def best_passage(text: str, feature_weights: Mapping[str, float]) -> tuple[float, str]:
+    """Return the highest passage score, in log-odds, and that passage."""
+    return max((score_of(features, feature_weights), passage) for passage, features in passages(text))
 
 
-def score_of(features: frozenset[str], known: Mapping[str, float]) -> float:
+def score_of(features: frozenset[str], feature_weights: Mapping[str, float]) -> float:
     """Return the score of one passage."""
-    return math.fsum(known.get(each, 0.0) for each in features)
+    return math.fsum(feature_weights.get(each, 0.0) for each in features)
 
 
 def passages(text: str) -> Iterator[tuple[str, frozenset[str]]]:
@@ -52,6 +52,6 @@ def passages(text: str) -> Iterator[tuple[str, frozenset[str]]]:
 
 @cache
 def weights() -> dict[str, float]:
-    """Return the weight of each feature, as `training.py` has written them."""
+    """Return the weight of each feature, as written by `training.py`."""
     rows = (line.split("\t") for line in WEIGHTS.read_text(encoding="utf-8").splitlines())
     return {feature: float(weight) for feature, weight in rows}

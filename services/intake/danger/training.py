@@ -19,26 +19,26 @@ _ROUNDS, _RATE, _FEWEST_USES, _SMALLEST = 12, 0.05, 2, 0.02
 
 
 class Example(NamedTuple):
-    """A text as the features of its passages."""
+    """A labelled training text, as the features of its passages."""
 
     is_danger: bool
     passages: list[frozenset[str]]
 
 
 def examples() -> Iterator[Example]:
-    """Yield the examples; a line begins with `+` for a danger and with `-` for none."""
+    """Yield the training examples; a line starts with `+` for a danger and `-` otherwise."""
     for line in EXAMPLES.read_text(encoding="utf-8").splitlines():
         if line.startswith(("+", "-")):
             yield Example(line[0] == "+", [features for _, features in passages(normalised(line[2:]))])
 
 
-def learn(given: Sequence[Example]) -> dict[str, float]:
-    """Return the weight of each feature; the same examples give the same weights."""
-    scales, order = _scales(given), list(given)
+def learn(samples: Sequence[Example]) -> dict[str, float]:
+    """Train the model and return each feature's weight. The result is deterministic."""
+    scales, order = _scales(samples), list(samples)
     weights: dict[str, float] = defaultdict(float)
-    chance = random.Random(0)  # noqa: S311 - it only orders the examples
+    rng = random.Random(0)  # noqa: S311 - it only orders the examples
     for _ in range(_ROUNDS):
-        chance.shuffle(order)
+        rng.shuffle(order)
         for example in order:
             best = max(example.passages, key=lambda each: score_of(each, weights))
             error = example.is_danger - (1 + math.tanh(score_of(best, weights) / 2)) / 2
@@ -55,9 +55,9 @@ def table() -> str:
     )
 
 
-def _scales(given: Sequence[Example]) -> dict[str, float]:
+def _scales(samples: Sequence[Example]) -> dict[str, float]:
     dangers, others = Counter[str](), Counter[str]()
-    for example in given:
+    for example in samples:
         (dangers if example.is_danger else others).update(frozenset[str]().union(*example.passages))
     balance = others.total() / dangers.total()
     return {

@@ -1,1 +1,1 @@
-"""Lists of cases as files 导出: written by a timer, fetched in parts."""
+"""Exports 导出 of case lists as CSV files, written by a timer and downloaded in chunks."""

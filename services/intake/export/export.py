@@ -1,4 +1,4 @@
-"""An export as a value, and how it grows. Pure."""
+"""The immutable export value and its state changes. Pure."""
 
 from datetime import datetime, timedelta
 from typing import ClassVar
@@ -12,9 +12,9 @@ from contracts.intake.commands.exports import ExportFilters, Language, MakeExpor
 from contracts.intake.views.cases import PageOrder
 from contracts.intake.views.exports import Encoding, ExportReceipt, ExportState, ExportView
 from contracts.vocabulary import Role
-from services.intake.case.authority import COMMUNITY, Visibility, places_known_to, visibility_of
+from services.intake.case.authority import COMMUNITY, Visibility, location_visibility, visibility_of
 from services.intake.case.lists.conditions import Listing
-from services.intake.case.lists.filters import Cursor, Filters, asked_for
+from services.intake.case.lists.filters import Cursor, Filters, parse_filters
 
 AT_A_TIME = 3
 KEPT_FOR = timedelta(hours=24)
@@ -23,15 +23,15 @@ _OF_DISTRICT = (Role.DISPATCHER, Role.INSPECTOR)
 
 
 class TooManyExports(Refusal):
-    """As many of the account's exports are under way as may be at a time."""
+    """The account already has the maximum number of exports in progress."""
 
     code: ClassVar[str] = "too_many_exports"
 
 
 class Export(msgspec.Struct, frozen=True, kw_only=True):
-    """One export. `behind` is the last case written; `filters` are forgotten once it is finished.
+    """An export job. `behind` is the last case written; `filters` are erased when it finishes.
 
-    `size_bytes` and `chunks` are those of the file as far as it is written, `sha256` (hex) of the whole.
+    `size_bytes` and `chunks` describe the part written so far; `sha256` (hex) covers the complete file.
     """
 
     export_id: UUID
@@ -52,26 +52,26 @@ class Export(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def account_id(self) -> UUID:
-        """Whose it is."""
+        """The account that requested the export."""
         return own_account(self.principal)
 
     @property
     def listing(self) -> Listing:
-        """The list that is written: as the caller saw it when asking."""
+        """The list to export, with the permissions that the caller had at the time of the request."""
         assert self.filters is not None, "a finished export is not written on"
         return Listing(
-            visibility=_exported_to(self.principal),
-            places=places_known_to(self.principal),
+            visibility=_export_visibility(self.principal),
+            places=location_visibility(self.principal),
             filters=_filters(self.filters, self.principal),
             order=PageOrder.NEWEST,
         )
 
     def receipt(self) -> ExportReceipt:
-        """Return the answer to the command."""
+        """Return the receipt that answers the export command."""
         return ExportReceipt(export_id=self.export_id, state=self.state)
 
     def view(self) -> ExportView:
-        """Return how far it has come."""
+        """Return the export's state and progress."""
         return ExportView(
             export_id=self.export_id,
             state=self.state,
@@ -85,13 +85,13 @@ class Export(msgspec.Struct, frozen=True, kw_only=True):
         )
 
 
-def begun(command: MakeExport, principal: Principal, under_way: int, *, now: datetime) -> Export:
-    """Return a new export.
+def create(command: MakeExport, principal: Principal, under_way: int, *, now: datetime) -> Export:
+    """Return a new, queued export.
 
-    Raises: Forbidden for others than dispatcher, inspector and clerk; Invalid for filters that make
-    no sense; TooManyExports where three of the account's are `under_way`.
+    Raises: Forbidden unless the caller is a dispatcher, inspector or clerk; Invalid for malformed filters;
+    TooManyExports if the account already has three `under_way`.
     """
-    _exported_to(principal)
+    _export_visibility(principal)
     _filters(command.filters, principal)
     if under_way >= AT_A_TIME:
         raise TooManyExports(at_a_time=AT_A_TIME)
@@ -109,8 +109,8 @@ def begun(command: MakeExport, principal: Principal, under_way: int, *, now: dat
     )
 
 
-def grown(export: Export, *, rows: int, size_bytes: int, last: Cursor | None, now: datetime) -> Export:
-    """Return an export with one more part of so many rows and bytes."""
+def with_chunk(export: Export, *, rows: int, size_bytes: int, last: Cursor | None, now: datetime) -> Export:
+    """Return the export after one more chunk has been written."""
     return msgspec.structs.replace(
         export,
         state=ExportState.RUNNING,
@@ -123,19 +123,19 @@ def grown(export: Export, *, rows: int, size_bytes: int, last: Cursor | None, no
 
 
 def finished(export: Export, *, sha256: str) -> Export:
-    """Return an export whose file is whole. What was looked for may name somebody, and is forgotten."""
+    """Return the export marked as ready. Its filters are erased, since a search may name a person."""
     return msgspec.structs.replace(export, state=ExportState.READY, sha256=sha256, filters=None)
 
 
 def too_large(export: Export) -> Export:
-    """Return an export that has no file: of so many rows nobody makes a use."""
+    """Return the export marked as over the row limit, without a file."""
     return msgspec.structs.replace(
         export, state=ExportState.TOO_LARGE, size_bytes=0, chunks=0, filters=None, behind=None
     )
 
 
-def _exported_to(principal: Principal) -> Visibility:
-    """Return whose cases somebody may take away: the district's, or those of the own community.
+def _export_visibility(principal: Principal) -> Visibility:
+    """Return the cases that the caller may export: the district's or their community's.
 
     Raises: Forbidden.
     """
@@ -153,4 +153,4 @@ def _exported_to(principal: Principal) -> Visibility:
 
 
 def _filters(command: ExportFilters, principal: Principal) -> Filters:
-    return asked_for(principal, command)
+    return parse_filters(principal, command)

@@ -1,4 +1,4 @@
-"""Making an export, and what the timers do: write its parts, take away what has expired."""
+"""The export command, and the timer jobs that write chunks and delete expired exports."""
 
 import time
 from hashlib import sha256
@@ -17,11 +17,11 @@ from contracts.intake.views.cases import PageOrder
 from contracts.intake.views.exports import ExportReceipt, ExportState
 from services.intake.case.lists import reads
 from services.intake.case.lists.filters import Cursor
-from services.intake.case.lists.reads import Line
+from services.intake.case.lists.reads import ListRow
 from services.intake.export import export as exports
 from services.intake.export import repository, table
 from services.intake.export.export import MOST_ROWS, Export
-from services.intake.export.repository import UnderWay
+from services.intake.export.repository import PendingExports
 
 log = structlog.get_logger()
 # A part of so many rows is at most 200 KB, and less than 270 KB in an answer.
@@ -31,25 +31,25 @@ _PAUSE_S = 0.02
 _EXPIRED_TOGETHER = 20
 
 
-def make(command: MakeExport, uow: UnitOfWork) -> ExportReceipt:
-    """导出."""
+def queue_export(command: MakeExport, uow: UnitOfWork) -> ExportReceipt:
+    """导出: queue an export of a case list."""
     account = own_account(uow.principal)
-    under_way = uow.store(UnderWay).get(account) or ()
-    export = exports.begun(command, uow.principal, len(under_way), now=uow.now)
-    uow.store(UnderWay).put(account, (*under_way, export))
+    under_way = uow.store(PendingExports).get(account) or ()
+    export = exports.create(command, uow.principal, len(under_way), now=uow.now)
+    uow.store(PendingExports).put(account, (*under_way, export))
     return export.receipt()
 
 
 def write_all(database: Database) -> None:
-    """Write part after part, of each export in its turn, until none is left."""
+    """Write chunks for all pending exports in turn, until none is left."""
     while write_part(database):
         time.sleep(_PAUSE_S)
 
 
 def write_part(database: Database) -> bool:
-    """Write one part of the export that has waited longest; return whether there was any.
+    """Write one chunk of the export that has waited longest; return whether there was one.
 
-    What it reads is one snapshot. A process that is killed leaves the parts before; another goes on.
+    Each chunk is read from one snapshot. If the process is killed, another resumes after the last chunk.
     """
     try:
         written = _write_part(database)
@@ -59,43 +59,47 @@ def write_part(database: Database) -> bool:
         # Another process has just written a part of the same export: there may be more to do.
         return True
     if written is not None:
-        _tell(written)
+        _log_export(written)
     return written is not None
 
 
 def _write_part(database: Database) -> Export | None:
     with database.snapshot() as connection:
-        export = repository.take(connection)
+        export = repository.lock_next(connection)
         if export is None:
             return None
-        lines = reads.lines(
+        lines = reads.read_page(
             connection, export.listing, behind=export.behind, limit=ROWS_OF_A_PART, further=table.FURTHER
         )
         head = table.head(export.language, export.encoding) if export.chunks == 0 else b""
         content = head + table.body(lines, export.encoding, plain_codes=bool(export.plain_codes))
-        more = exports.grown(
-            export, rows=len(lines), size_bytes=len(content), last=_last(lines), now=cell_now(connection)
+        more = exports.with_chunk(
+            export,
+            rows=len(lines),
+            size_bytes=len(content),
+            last=_last_cursor(lines),
+            now=cell_now(connection),
         )
-        repository.keep(connection, more, content)
+        repository.save(connection, more, content)
         whole = len(lines) < ROWS_OF_A_PART
-        return _end(connection, more) if whole or more.rows > MOST_ROWS else more
+        return _finish(connection, more) if whole or more.rows > MOST_ROWS else more
 
 
-def _last(lines: list[Line]) -> Cursor | None:
+def _last_cursor(lines: list[ListRow]) -> Cursor | None:
     if not lines:
         return None
     return Cursor(lines[-1].summary.reported_at, lines[-1].summary.case_id, PageOrder.NEWEST)
 
 
 def drop_expired(database: Database) -> None:
-    """Take away the exports of more than a day ago, some at a time."""
+    """Delete exports older than a day, in batches."""
     left = _EXPIRED_TOGETHER
     while left == _EXPIRED_TOGETHER:
         with database.engine.begin() as connection:
             left = repository.drop_expired(connection, limit=_EXPIRED_TOGETHER)
 
 
-def _end(connection: Connection, export: Export) -> Export:
+def _finish(connection: Connection, export: Export) -> Export:
     if export.rows > MOST_ROWS:
         ended = exports.too_large(export)
         repository.drop_parts(connection, [export.export_id])
@@ -104,12 +108,12 @@ def _end(connection: Connection, export: Export) -> Export:
         for part in repository.parts(connection, export):
             whole.update(part)
         ended = exports.finished(export, sha256=whole.hexdigest())
-    repository.keep(connection, ended)
+    repository.save(connection, ended)
     return ended
 
 
-def _tell(export: Export) -> None:
-    """Leave a trace of what was taken out of the system, by whom; never of what was looked for."""
+def _log_export(export: Export) -> None:
+    """Log who exported how many rows, but never the search terms."""
     if export.state in (ExportState.READY, ExportState.TOO_LARGE):
         log.info(
             "export.finished",
@@ -120,4 +124,4 @@ def _tell(export: Export) -> None:
         )
 
 
-COMMANDS = (command(MakeExport, make),)
+COMMANDS = (command(MakeExport, queue_export),)

@@ -1,4 +1,4 @@
-"""What can be asked about exports: by whoever asked for them, and nobody else."""
+"""Queries on an export, for the account that requested it only."""
 
 from chassis.data.engine import Database
 from chassis.principal import Principal, own_account
@@ -10,7 +10,7 @@ from services.intake.export import repository
 
 
 def export_state(database: Database, principal: Principal, query: GetExport) -> ExportView:
-    """Return how far an export has come. Raises: NotFound for another's, and for an expired one."""
+    """Return an export's progress. Raises: NotFound if it has expired or belongs to another account."""
     with database.reading() as connection:
         export = repository.export_of(connection, query.export_id, own_account(principal))
     if export is None:
@@ -19,7 +19,7 @@ def export_state(database: Database, principal: Principal, query: GetExport) -> 
 
 
 def export_chunk(database: Database, principal: Principal, query: GetExportChunk) -> ExportChunk:
-    """Return a part of an export's file. Raises: NotFound."""
+    """Return one chunk of an export's file. Raises: NotFound."""
     with database.reading() as connection:
         export = repository.export_of(connection, query.export_id, own_account(principal))
         content = None if export is None else repository.part(connection, query.export_id, query.number)

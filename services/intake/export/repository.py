@@ -65,7 +65,7 @@ _DROP_EXPIRED = sa.text(
 
 
 class Exports(TableStore[UUID, Export], table=exports):
-    """Exports; the position in the list is stored in two columns."""
+    """The store of exports; the list cursor occupies two columns."""
 
     @classmethod
     def to_row(cls, value: Export) -> dict[str, Any]:
@@ -81,32 +81,32 @@ class Exports(TableStore[UUID, Export], table=exports):
         return msgspec.convert({**row, "behind": behind}, Export)
 
 
-class UnderWay(Store[UUID, tuple[Export, ...]]):
+class PendingExports(Store[UUID, tuple[Export, ...]]):
     """The unfinished exports of each account."""
 
     def load_many(self, keys: list[UUID]) -> dict[UUID, tuple[Export, ...]]:
-        """Read an account's exports, and keep others from adding one meanwhile."""
-        return {key: self._of(key) for key in keys}
+        """Read each account's unfinished exports, and lock out concurrent additions."""
+        return {key: self._lock_and_read(key) for key in keys}
 
     def save_many(self, changes: list[Change[UUID, tuple[Export, ...]]]) -> None:
         """Write new exports."""
         new = [each for change in changes for each in change.new if each not in (change.old or ())]
         bulk.insert(self.connection, exports, list(map(Exports.to_row, new)))
 
-    def _of(self, account_id: UUID) -> tuple[Export, ...]:
-        given = {"account_id": account_id}
-        direct.execute(self.connection, _LOCK, given)
-        return tuple(Exports.read(self.connection, _OF_ACCOUNT, given))
+    def _lock_and_read(self, account_id: UUID) -> tuple[Export, ...]:
+        params = {"account_id": account_id}
+        direct.execute(self.connection, _LOCK, params)
+        return tuple(Exports.read(self.connection, _OF_ACCOUNT, params))
 
 
-def take(connection: Connection) -> Export | None:
-    """Lock and return the export that has waited longest for its next part, or None."""
+def lock_next(connection: Connection) -> Export | None:
+    """Lock and return the export that has waited longest for its next chunk, or None."""
     found = Exports.read(connection, _NEXT, {})
     return found[0] if found else None
 
 
-def keep(connection: Connection, export: Export, content: bytes | None = None) -> None:
-    """Update an export, and insert its latest part."""
+def save(connection: Connection, export: Export, content: bytes | None = None) -> None:
+    """Update an export, and insert its latest chunk."""
     bulk.update(connection, exports, [Exports.to_row(export)], key=("export_id",))
     if content is not None:
         part = {"export_id": export.export_id, "number": export.chunks - 1, "content": content}
@@ -114,19 +114,19 @@ def keep(connection: Connection, export: Export, content: bytes | None = None) -
 
 
 def parts(connection: Connection, export: Export) -> Iterator[bytes]:
-    """Yield the parts of a file in order."""
+    """Yield the chunks of an export's file in order."""
     for number in range(export.chunks):
         yield part(connection, export.export_id, number) or b""
 
 
 def part(connection: Connection, export_id: UUID, number: int) -> bytes | None:
-    """Return one part of a file."""
+    """Return one chunk of an export's file, or None."""
     found = connection.scalar(_CHUNK, {"export_id": export_id, "number": number})
     return None if found is None else bytes(found)
 
 
 def drop_parts(connection: Connection, ids: list[UUID]) -> None:
-    """Delete the parts of exports."""
+    """Delete the chunks of exports."""
     connection.execute(_DROP_CHUNKS, {"ids": ids})
 
 

@@ -1,4 +1,4 @@
-"""The rows of an export's file: no free text, no reporter, no address. Pure."""
+"""The CSV content of an export, which has no free text, reporter or address. Pure."""
 
 import csv
 import io
@@ -32,18 +32,18 @@ _MARK = "\ufeff"
 
 
 def head(language: Language, encoding: Encoding) -> bytes:
-    """Return how a file begins: the mark of UTF-8, and the names of the columns."""
+    """Return the start of the file: the byte order mark for UTF-8, and the header row."""
     names = _COLUMNS.values() if language is Language.ZH else _COLUMNS
     mark = _MARK if encoding is Encoding.UTF_8 else ""
-    return mark.encode(encoding) + _written([list(names)], encoding)
+    return mark.encode(encoding) + _encode_csv([list(names)], encoding)
 
 
 def body(
     lines: Iterable[tuple[CaseSummary, Sequence[Any]]], encoding: Encoding, *, plain_codes: bool = False
 ) -> bytes:
-    """Return the rows of cases, each with the `FURTHER` values."""
+    """Return the CSV rows of cases, each including the `FURTHER` columns."""
     rows = ([cell(value, plain_codes=plain_codes) for value in _row(*line)] for line in lines)
-    return _written(rows, encoding)
+    return _encode_csv(rows, encoding)
 
 
 def _row(summary: CaseSummary, further: Sequence[Any]) -> list[object]:
@@ -51,7 +51,7 @@ def _row(summary: CaseSummary, further: Sequence[Any]) -> list[object]:
     return [values[name] if name in values else getattr(summary, name) for name in _COLUMNS]
 
 
-def _written(rows: Iterable[list[str]], encoding: Encoding) -> bytes:
+def _encode_csv(rows: Iterable[list[str]], encoding: Encoding) -> bytes:
     stream = io.StringIO()
     csv.writer(stream, lineterminator="\r\n").writerows(rows)
     return stream.getvalue().encode(encoding)

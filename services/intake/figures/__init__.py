@@ -1,1 +1,1 @@
-"""The figures 指标: recomputed from each case's entries, step by step."""
+"""Performance figures 指标, computed incrementally from the timelines of cases."""

@@ -30,7 +30,7 @@ class Figure(StrEnum):
 
 
 class Formula(NamedTuple):
-    """A figure's two sums of counters."""
+    """The counters that are summed for a figure's numerator and denominator."""
 
     numerator: tuple[str, ...]
     denominator: tuple[str, ...]
@@ -59,19 +59,19 @@ _ALL = ("headline", "others", "disputes", "petitions", "spot")
 
 
 def formula_of(name: str) -> Formula:
-    """Return the sums whose cases can be listed. Raises: ValueError."""
+    """Return the formula of a figure by name, to list its cases. Raises: ValueError."""
     return Formula(_ALL, _ALL) if name == REPORTED else FORMULAS[Figure(name)]
 
 
 class Ratio(NamedTuple):
-    """A figure's two whole numbers."""
+    """The numerator and denominator of a figure."""
 
     numerator: int
     denominator: int
 
     @property
     def value(self) -> str | None:
-        """The quotient, rounded half up to six places; None, never 100%, where nothing divides."""
+        """The quotient, rounded half up to six places; None if the denominator is zero."""
         if self.denominator == 0:
             return None
         scaled = (2 * self.numerator * _ONE + self.denominator) // (2 * self.denominator)
@@ -79,8 +79,8 @@ class Ratio(NamedTuple):
         return f"{whole}.{rest:06d}"
 
 
-class Ranked(NamedTuple):
-    """A community's place; None and `few` where its denominator is below the minimum."""
+class RankingEntry(NamedTuple):
+    """A community's rank; if its denominator is below the minimum, `few` is set and `rank` is None."""
 
     community: str
     ratio: Ratio
@@ -88,32 +88,32 @@ class Ranked(NamedTuple):
     few: bool
 
 
-def ratio(figure: Figure, counted: Mapping[str, int]) -> Ratio:
-    """Return a figure of one group from its counters."""
+def ratio(figure: Figure, counters: Mapping[str, int]) -> Ratio:
+    """Compute one group's figure from its counters."""
     formula = FORMULAS[figure]
-    return Ratio(_sum(formula.numerator, counted), _sum(formula.denominator, counted))
+    return Ratio(_sum(formula.numerator, counters), _sum(formula.denominator, counters))
 
 
-def _sum(names: tuple[str, ...], counted: Mapping[str, int]) -> int:
+def _sum(names: tuple[str, ...], counters: Mapping[str, int]) -> int:
     # Mostly one name; the figures of 248 grids come here 6,448 times.
-    return counted.get(names[0], 0) if len(names) == 1 else sum([counted.get(name, 0) for name in names])
+    return counters.get(names[0], 0) if len(names) == 1 else sum([counters.get(name, 0) for name in names])
 
 
-def ranked(rates: Mapping[str, Ratio], *, minimum_volume: int) -> Iterator[Ranked]:
-    """Give communities best first: equal rates share a rank, and the next one is skipped (1, 2, 2, 4)."""
+def rank_groups(rates: Mapping[str, Ratio], *, minimum_volume: int) -> Iterator[RankingEntry]:
+    """Yield communities best first; ties share a rank and skip the next (1, 2, 2, 4)."""
     enough = {each: rate for each, rate in rates.items() if rate.denominator >= max(1, minimum_volume)}
-    better = cmp_to_key(_compared)
+    better = cmp_to_key(_compare_rates)
     order: Callable[[str], object] = lambda each: (better(enough[each]), each)  # noqa: E731
     rank, before = 0, None
     for place, community in enumerate(sorted(enough, key=order), 1):  # type: ignore[arg-type]
         rate = enough[community]
-        if before is None or _compared(rate, before) != 0:
+        if before is None or _compare_rates(rate, before) != 0:
             rank, before = place, rate
-        yield Ranked(community, rate, rank, few=False)
+        yield RankingEntry(community, rate, rank, few=False)
     for community in sorted(rates.keys() - enough.keys()):
-        yield Ranked(community, rates[community], None, few=True)
+        yield RankingEntry(community, rates[community], None, few=True)
 
 
-def _compared(one: Ratio, other: Ratio) -> int:
+def _compare_rates(one: Ratio, other: Ratio) -> int:
     """Compare two rates by cross-multiplication, the higher one first."""
     return other.numerator * one.denominator - one.numerator * other.denominator

@@ -1,4 +1,4 @@
-"""Notices a transaction that keeps what has happened since out of the figures."""
+"""Detects a long-running transaction that keeps newer changes out of the figures."""
 
 import time
 from collections.abc import Callable
@@ -15,7 +15,7 @@ _RUNNING = sa.text(
 
 
 class OldestTransaction:
-    """Measures for how long the same transaction has been the oldest one that writes."""
+    """Measures how long the same transaction has been the oldest open writer."""
 
     def __init__(self, monotonic: Callable[[], float] = time.monotonic) -> None:
         self._monotonic = monotonic
@@ -23,7 +23,7 @@ class OldestTransaction:
         self._since = 0.0
 
     def held_s(self, database: Database) -> float:
-        """Return for how long others have committed behind it; 0 if none has."""
+        """Return how long the oldest transaction has held back newer commits, or 0."""
         with database.reading() as connection:
             oldest, following = connection.execute(_RUNNING).one()
         if oldest != self._oldest:

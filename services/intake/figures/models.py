@@ -1,4 +1,4 @@
-"""The tables of the figures: a row a case, sums by group and time, and how far the timeline was read."""
+"""Tables of the figures: one row per case, sums by group and time, and the timeline cursor."""
 
 import sqlalchemy as sa
 from sqlalchemy.dialects.postgresql import JSONB, TIMESTAMP, UUID
@@ -24,7 +24,7 @@ cases = sa.Table(
 )
 
 
-def _sums(name: str, time: str) -> sa.Table:
+def _sums_table(name: str, time: str) -> sa.Table:
     return sa.Table(
         name,
         metadata,
@@ -36,9 +36,9 @@ def _sums(name: str, time: str) -> sa.Table:
     )
 
 
-sums = _sums("figure_sum", "day")
+sums = _sums_table("figure_sum", "day")
 # The same once more by the month's first day: of a year eleven months and two times some days are added up.
-months = _sums("figure_month", "month")
+months = _sums_table("figure_month", "month")
 
 # Everything below this transaction id has been counted.
 cursor = sa.Table(

@@ -1,4 +1,4 @@
-"""The projection: the timeline is read on, each case's tally goes on, differences are added to the sums."""
+"""The projection: reads new timeline entries, updates each case's tally, and adjusts the sums."""
 
 from collections import defaultdict
 from itertools import groupby
@@ -13,7 +13,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import the_system
 from contracts.envelope import uuid7
 from services.intake.case.case import Entry
-from services.intake.case.timeline_feed import Window, moved
+from services.intake.case.timeline_feed import Window, changed_case_ids
 from services.intake.figures import repository
 from services.intake.figures.repository import Cell
 from services.intake.figures.tally import Tally, counters_of, groups_of
@@ -24,34 +24,34 @@ Deltas = dict[Cell, dict[str, int]]
 
 
 def project_all(database: Database) -> None:
-    """Count everything that has been settled."""
+    """Add all committed timeline entries to the figures."""
     repository.FOLLOWER.read_on(database, _project, most=_BATCH)
 
 
 def _project(uow: UnitOfWork, window: Window) -> bool:
-    ids = moved(uow.connection, window)
+    ids = changed_case_ids(uow.connection, window)
     if ids:
         before = repository.tallies(uow.connection, ids)
         reached = {each: before[each].position if each in before else 0 for each in ids}
         new = repository.entries(uow.connection, reached)
-        after = counted(new, before, repository.places(uow.connection, ids))
+        after = update_tallies(new, before, repository.places(uow.connection, ids))
         repository.save(uow.connection, after.values())
         repository.add(uow.connection, deltas(before, after))
     return bool(ids)
 
 
 def rebuild(database: Database) -> None:
-    """Forget every figure and count the whole timeline again; readers see none or all of a batch."""
+    """Delete all figures and recompute them from the timeline; each batch is atomic for readers."""
     context = Context(principal=the_system(), correlation_id=str(uuid7()))
     with database.writing(context) as uow:
-        repository.forget(uow.connection)
+        repository.reset(uow.connection)
     project_all(database)
 
 
-def counted(
+def update_tallies(
     entries: list[Entry], before: dict[UUID, Tally], places: dict[UUID, tuple[str, str]]
 ) -> dict[UUID, Tally]:
-    """Return each case's tally with its new entries. Pure."""
+    """Return each case's tally updated with its new entries. Pure."""
     after = {}
     for case_id, life in groupby(entries, key=attrgetter("case_id")):
         tally = before.get(case_id)
@@ -68,7 +68,7 @@ def counted(
 
 
 def deltas(before: dict[UUID, Tally], after: dict[UUID, Tally]) -> Deltas:
-    """Return what changes in the sum of each group and day. Pure."""
+    """Return the changes to the sums of each group and day. Pure."""
     found: Deltas = defaultdict(lambda: defaultdict(int))
     for case_id, tally in after.items():
         for sign, each in ((-1, before.get(case_id)), (1, tally)):

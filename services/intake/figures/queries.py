@@ -1,4 +1,4 @@
-"""What can be asked about the figures."""
+"""Query handlers for figures and rankings."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable
@@ -30,7 +30,7 @@ from services.intake.figures.formulas import (
     Formula,
     Ratio,
     formula_of,
-    ranked,
+    rank_groups,
     ratio,
 )
 from services.intake.figures.reads import Period
@@ -53,15 +53,15 @@ _CURSORS = Cursors(_Cursor)
 
 
 def figures(database: Database, context: Context, query: GetFigures) -> views.Figures:
-    """Return every figure of each group of a scope.
+    """Return all figures for each group of a scope.
 
-    A grid has one worker, so the figures of grids are for those who look after them.
-    Raises: Invalid, Forbidden.
+    A grid's figures describe a single worker, so only supervising roles may see them. Raises: Invalid,
+    Forbidden.
     """
-    wanted, principal = _scope(query.scope), context.principal
-    if wanted is Scope.GRID and (principal is None or not principal.has(*_MAY_SEE_GRIDS)):
+    scope, principal = _parse_scope(query.scope), context.principal
+    if scope is Scope.GRID and (principal is None or not principal.has(*_MAY_SEE_GRIDS)):
         raise Forbidden
-    return _figures(database, wanted, query)
+    return _figures(database, scope, query)
 
 
 def _figures(database: Database, scope: Scope, query: GetFigures | RankCommunities) -> views.Figures:
@@ -74,9 +74,9 @@ def _figures(database: Database, scope: Scope, query: GetFigures | RankCommuniti
 def figures_in(
     connection: Connection, scope: Scope, period: Period, *, now: datetime, cut_on: date | None = None
 ) -> views.Figures:
-    """Return every figure of each group of a scope, as this connection sees it at `now`.
+    """Compute all figures for each group of a scope, using the given connection and time.
 
-    With `cut_on` the groups are the communities of that day, each with the cases of the grids that it had.
+    With `cut_on`, cases are grouped by the community that their grid belonged to on that day.
     """
     calendar = calendar_of(connection)
     working_days = working_days_between(period.since, period.last, calendar)
@@ -85,12 +85,14 @@ def figures_in(
     counted = reads.sums(connection, summed, period)
     for group, number in reads.overdue(connection, summed, period, now).items():
         counted.setdefault(group, {})[OVERDUE] = number
-    for group, grids in _grids_of(summed, counted, communities).items():
+    for group, grids in _grid_counts(summed, counted, communities).items():
         counted.setdefault(group, {})[CAPACITY] = grids * working_days
     if cut_on is not None:
-        counted = _added_up(counted, reads.grids(connection, Period(date.min, date.max), on=cut_on))
+        counted = _sum_by_community(counted, reads.grids(connection, Period(date.min, date.max), on=cut_on))
     groups = tuple(
-        views.GroupFigures(group=group, figures=tuple(_shown(each, ratio(each, counts)) for each in Figure))
+        views.GroupFigures(
+            group=group, figures=tuple(_figure_view(each, ratio(each, counts)) for each in Figure)
+        )
         for group, counts in sorted(counted.items())
     )
     return views.Figures(
@@ -104,7 +106,9 @@ def figures_in(
     )
 
 
-def _added_up(by_grid: dict[str, dict[str, int]], communities: dict[str, str]) -> dict[str, dict[str, int]]:
+def _sum_by_community(
+    by_grid: dict[str, dict[str, int]], communities: dict[str, str]
+) -> dict[str, dict[str, int]]:
     """Add up the counters of grids by their communities."""
     found = defaultdict[str, Counter[str]](Counter)
     for grid, counts in by_grid.items():
@@ -113,18 +117,18 @@ def _added_up(by_grid: dict[str, dict[str, int]], communities: dict[str, str]) -
 
 
 def ranking(database: Database, query: RankCommunities) -> views.Ranking:
-    """Return the communities by one rate. Raises: Invalid."""
-    wanted = _figure(query.figure)
-    if wanted not in RANKED:
+    """Return the communities ranked by one rate. Raises: Invalid."""
+    figure = _parse_figure(query.figure)
+    if figure not in RANKED:
         raise Invalid(field="figure")
     if query.minimum_volume < 0:
         raise Invalid(field="minimum_volume")
     found = _figures(database, Scope.COMMUNITY, query)
-    return ranking_of(found, wanted, minimum_volume=query.minimum_volume)
+    return ranking_of(found, figure, minimum_volume=query.minimum_volume)
 
 
 def ranking_of(found: views.Figures, figure: Figure, *, minimum_volume: int) -> views.Ranking:
-    """Return the communities by one rate from their figures."""
+    """Rank the communities by one rate, given their figures."""
     rates = {each.group: _ratio_in(each.figures, figure) for each in found.groups}
     return views.Ranking(
         figure=figure,
@@ -141,29 +145,29 @@ def ranking_of(found: views.Figures, figure: Figure, *, minimum_volume: int) -> 
                 denominator=each.ratio.denominator,
                 value=each.ratio.value,
             )
-            for each in ranked(rates, minimum_volume=minimum_volume)
+            for each in rank_groups(rates, minimum_volume=minimum_volume)
         ),
     )
 
 
-def cases_behind(database: Database, principal: Principal, query: ListFigureCases) -> views.FigureCases:
-    """Return a page of the cases behind a figure. Raises: Forbidden, Invalid, MalformedCursor."""
+def figure_cases(database: Database, principal: Principal, query: ListFigureCases) -> views.FigureCases:
+    """Return a page of the cases counted in a figure. Raises: Forbidden, Invalid, MalformedCursor."""
     if not principal.has(*_MAY_LOOK_BEHIND):
         raise Forbidden
     group, limit = query.group, query.limit
     if not 1 <= limit <= PAGE_MAX:
         raise Invalid(field="limit")
-    wanted, formula = _scope(query.scope), _formula(query.figure)
+    scope, formula = _parse_scope(query.scope), _parse_formula(query.figure)
     after = _CURSORS.decode(query.cursor)
     with database.reading() as connection:
         now = cell_now(connection)
         period = _period(query, today=local_day(now))
-        found = reads.behind(
-            connection, (wanted, group), formula, period, now=now, after=after, limit=limit + 1
+        found = reads.counted_cases(
+            connection, (scope, group), formula, period, now=now, after=after, limit=limit + 1
         )
     cases, further = _CURSORS.page(found, limit, lambda last: _Cursor(last.day, last.case_id))
     return views.FigureCases(
-        scope=wanted,
+        scope=scope,
         group=group,
         figure=query.figure,
         numerator_of=formula.numerator,
@@ -173,8 +177,8 @@ def cases_behind(database: Database, principal: Principal, query: ListFigureCase
     )
 
 
-def _grids_of(scope: Scope, counted: Iterable[str], communities: dict[str, str]) -> dict[str, int]:
-    """Return how many grids each group of a scope has; those of a department are the district's."""
+def _grid_counts(scope: Scope, counted: Iterable[str], communities: dict[str, str]) -> dict[str, int]:
+    """Return the number of grids in each group; a department counts all grids of the district."""
     if scope is Scope.GRID:
         return dict.fromkeys(communities, 1)
     if scope is Scope.COMMUNITY:
@@ -184,7 +188,7 @@ def _grids_of(scope: Scope, counted: Iterable[str], communities: dict[str, str])
     return dict.fromkeys(groups, len(communities))
 
 
-def _shown(figure: Figure, found: Ratio) -> views.FigureView:
+def _figure_view(figure: Figure, found: Ratio) -> views.FigureView:
     numerator, denominator = found
     return views.FigureView(figure=figure, numerator=numerator, denominator=denominator, value=found.value)
 
@@ -194,21 +198,21 @@ def _ratio_in(shown: tuple[views.FigureView, ...], figure: Figure) -> Ratio:
     return Ratio(found.numerator, found.denominator)
 
 
-def _scope(name: str) -> Scope:
+def _parse_scope(name: str) -> Scope:
     try:
         return Scope(name)
     except ValueError as error:
         raise Invalid(field="scope") from error
 
 
-def _formula(name: str) -> Formula:
+def _parse_formula(name: str) -> Formula:
     try:
         return formula_of(name)
     except ValueError as error:
         raise Invalid(field="figure") from error
 
 
-def _figure(name: str) -> Figure:
+def _parse_figure(name: str) -> Figure:
     try:
         return Figure(name)
     except ValueError as error:
@@ -226,5 +230,5 @@ def _period(query: GetFigures | RankCommunities | ListFigureCases, *, today: dat
 QUERIES = (
     answer_in_context(GetFigures, figures),
     answer_anyone(RankCommunities, ranking),
-    answer(ListFigureCases, cases_behind),
+    answer(ListFigureCases, figure_cases),
 )

@@ -1,4 +1,4 @@
-"""The SQL of the figures' queries: nothing here locks or writes."""
+"""Read-only SQL for the figures."""
 
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
@@ -43,39 +43,38 @@ _COLUMN = {
 
 
 class Period(NamedTuple):
-    """Days of reporting, from the first up to, not including, the last."""
+    """A range of report days, from `since` up to, not including, `until`."""
 
     since: date
     until: date
 
     @property
     def last(self) -> date:
-        """The last of the days."""
+        """The last day in the period."""
         return self.until - timedelta(days=1)
 
     @property
     def months(self) -> tuple[date, date]:
-        """The months to add up, by the first day of the first and of the one after the last.
+        """The range of whole months that best approximates the period, as two first days of a month.
 
-        They begin and end as near to the period as months can: what they miss of it is added by days, what
-        they have too much is taken away, and neither is more than half a month. A short period is days alone:
-        `until` twice.
+        The query corrects the difference, at most half a month at each end, with daily sums. A short period
+        uses daily sums only, and gets the empty range (`until`, `until`).
         """
         if self.until - self.since < _SHORTEST_MONTH:
             return (self.until, self.until)
-        first, last = _nearest(self.since), _nearest(self.until)
+        first, last = _nearest_month_start(self.since), _nearest_month_start(self.until)
         return (first, last) if first < last else (self.until, self.until)
 
 
-def _nearest(day: date) -> date:
-    """Return the first day of a month that is nearest to a day, the earlier one of two."""
+def _nearest_month_start(day: date) -> date:
+    """Return the first of a month that is nearest to a day; the earlier one in a tie."""
     before = day.replace(day=1)
     after = (before + _INTO_THE_NEXT).replace(day=1)
     return before if day - before <= after - day else after
 
 
-class Behind(NamedTuple):
-    """A case behind a figure."""
+class CountedCase(NamedTuple):
+    """A case with its contribution to a figure's numerator and denominator."""
 
     case_id: UUID
     number: str
@@ -87,8 +86,8 @@ class Behind(NamedTuple):
 def sums(connection: Connection, scope: Scope, period: Period) -> dict[str, dict[str, int]]:
     """Return the counters of each group that has any."""
     first, last = period.months
-    given = {"scope": scope.value, "first": first, "last": last, **period._asdict()}
-    found = connection.execute(_SUMS, given)
+    params = {"scope": scope.value, "first": first, "last": last, **period._asdict()}
+    found = connection.execute(_SUMS, params)
     # A group whose cases have all gone elsewhere is none any more.
     return {row[0]: dict(zip(COUNTERS, map(int, row[1:]), strict=True)) for row in found if any(row[1:])}
 
@@ -106,7 +105,7 @@ def overdue(connection: Connection, scope: Scope, period: Period, now: datetime)
 
 
 def grids(connection: Connection, period: Period, *, on: date) -> dict[str, str]:
-    """Return every grid that existed in the period, with the community that it had on a day."""
+    """Return every grid that existed in the period, with its community on the day `on`."""
     found = {row[0]: row[1] for row in connection.execute(_GRIDS, period._asdict())}
     if not (changes := grid_changes(connection)):
         return found
@@ -115,7 +114,7 @@ def grids(connection: Connection, period: Period, *, on: date) -> dict[str, str]
     return {grid: community or today.get(code, found[grid]) for grid, (code, community) in then.items()}
 
 
-def behind(
+def counted_cases(
     connection: Connection,
     place: tuple[Scope, str],
     formula: Formula,
@@ -124,10 +123,10 @@ def behind(
     now: datetime,
     after: tuple[date, UUID] | None,
     limit: int,
-) -> list[Behind]:
-    """Return the cases that count in a figure of one group, by day and id."""
+) -> list[CountedCase]:
+    """Return the cases counted in one group's figure, ordered by day and id."""
     scope, group = place
-    above, below = _counted(formula.numerator), _counted(formula.denominator)
+    above, below = _sum_expression(formula.numerator), _sum_expression(formula.denominator)
     further = "" if after is None else "AND (f.day, f.case_id) > (:after_day, :after_id) "
     where = "" if scope is Scope.DISTRICT else f"AND f.{_COLUMN[scope]} = :group "
     statement = sa.text(
@@ -135,13 +134,13 @@ def behind(
         "JOIN cases c ON c.case_id = f.case_id WHERE f.day >= :since AND f.day < :until "
         f"{where}{further}AND ({above} > 0 OR {below} > 0) ORDER BY f.day, f.case_id LIMIT :limit"
     )
-    given = {"group": group, "now": now, "limit": limit, **period._asdict()}
+    params = {"group": group, "now": now, "limit": limit, **period._asdict()}
     if after is not None:
-        given |= {"after_day": after[0], "after_id": after[1]}
-    used = {name: value for name, value in given.items() if f":{name}" in statement.text}
-    return [Behind(*row) for row in connection.execute(statement, used)]
+        params |= {"after_day": after[0], "after_id": after[1]}
+    used = {name: value for name, value in params.items() if f":{name}" in statement.text}
+    return [CountedCase(*row) for row in connection.execute(statement, used)]
 
 
-def _counted(names: tuple[str, ...]) -> str:
+def _sum_expression(names: tuple[str, ...]) -> str:
     terms = ["(f.runs AND f.due_at < :now)::int" if name == OVERDUE else f"f.{name}" for name in names]
     return f"({' + '.join(term for term in terms if term != 'f.capacity') or '0'})"

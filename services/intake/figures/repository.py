@@ -1,4 +1,4 @@
-"""The only SQL that changes the figures."""
+"""SQL with which the projection updates the figures."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -12,7 +12,7 @@ from sqlalchemy import Connection
 from chassis.data import bulk
 from services.intake.case.case import Entry
 from services.intake.case.repository import Timeline
-from services.intake.case.timeline_feed import Follower
+from services.intake.case.timeline_feed import TimelineReader
 from services.intake.figures.models import cases, cursor, months, sums
 from services.intake.figures.tally import COUNTERS, Scope, Tally, counters_of
 
@@ -29,19 +29,19 @@ _FORGET = ("TRUNCATE figure_case, figure_sum, figure_month", "UPDATE figure_curs
 
 _tallies = msgspec.json.Decoder(Tally)
 Cell = tuple[Scope, str, date]
-FOLLOWER = Follower(cursor)
+FOLLOWER = TimelineReader(cursor)
 
 
 def entries(connection: Connection, after: Mapping[UUID, int]) -> list[Entry]:
-    """Return every entry of cases after a position, each case's in their order.
+    """Return each case's timeline entries after the given position, in order.
 
-    Not of the window alone: of two transactions on one case the later one may have the lower id.
+    This reads past the window, because the later of two transactions on a case may have the lower id.
     """
     return Timeline.read(connection, _ENTRIES, {"ids": list(after), "positions": list(after.values())})
 
 
 def tallies(connection: Connection, case_ids: Sequence[UUID]) -> dict[UUID, Tally]:
-    """Return what was counted of cases before."""
+    """Return the stored tallies of cases."""
     found = connection.execute(_TALLIES, {"ids": list(case_ids)})
     return {tally.case_id: tally for tally in (_tallies.decode(row[0]) for row in found)}
 
@@ -53,12 +53,12 @@ def places(connection: Connection, case_ids: Sequence[UUID]) -> dict[UUID, tuple
 
 
 def save(connection: Connection, counted: Iterable[Tally]) -> None:
-    """Write the cases as they count now."""
+    """Insert or update the tallies of cases."""
     bulk.insert(connection, cases, [_row(tally) for tally in counted], on_conflict=_KEEP_CASE)
 
 
 def add(connection: Connection, deltas: Mapping[Cell, Mapping[str, int]]) -> None:
-    """Add differences to the sums of groups and days, and of groups and months."""
+    """Add deltas to the daily and monthly sums of each group."""
     _add(connection, sums, "day", deltas)
     by_month: dict[Cell, Counter[str]] = defaultdict(Counter)
     for (scope, group, day), changes in deltas.items():
@@ -66,8 +66,8 @@ def add(connection: Connection, deltas: Mapping[Cell, Mapping[str, int]]) -> Non
     _add(connection, months, "month", by_month)
 
 
-def forget(connection: Connection) -> None:
-    """Begin from the first entry again."""
+def reset(connection: Connection) -> None:
+    """Delete all figures and rewind the cursor to the first entry."""
     for statement in _FORGET:
         connection.execute(sa.text(statement))
 

@@ -20,8 +20,8 @@ _INVALID = frozenset({State.MERGED, State.CANCELLED})
 _SATISFIED_FROM = 4
 
 
-class Count(StrEnum):
-    """The kind of count that a case belongs to: none is ever in two."""
+class Cohort(StrEnum):
+    """The cohort in which a case is counted; cohorts do not overlap."""
 
     HEADLINE = "headline"  # 网格员上报
     OTHERS = "others"  # 其他人上报
@@ -30,11 +30,11 @@ class Count(StrEnum):
     SPOT = "spot"  # 当场解决
 
 
-_GROUPS_APART = {"06": Count.DISPUTE, "07": Count.PETITION}
+_GROUPS_APART = {"06": Cohort.DISPUTE, "07": Cohort.PETITION}
 
 
 class Tally(msgspec.Struct, frozen=True, kw_only=True):
-    """One case as the figures see it. `position` is that of the last entry that was counted."""
+    """The state of one case for the figures; `position` is the last timeline entry counted."""
 
     case_id: UUID
     day: date
@@ -61,7 +61,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
 
     @classmethod
     def begun(cls, entry: Entry, *, community: str, grid: str) -> Self:
-        """Return the tally that a case's first entry begins, the entry itself not counted yet."""
+        """Return the empty tally for a case's first entry, before that entry is counted."""
         return cls(
             case_id=entry.case_id,
             day=local_day(entry.at),
@@ -72,14 +72,14 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
         )
 
     def with_entry(self, entry: Entry) -> Self:
-        """Return the tally with the next entry counted. A late one moves the position alone."""
-        changes = {} if entry.late else self._counted(entry)
+        """Return the tally with one more entry counted; a late fact only advances the position."""
+        changes = {} if entry.late else self._changes_for(entry)
         return msgspec.structs.replace(self, position=entry.position, state=entry.state, **changes)
 
-    def _counted(self, entry: Entry) -> dict[str, object]:
+    def _changes_for(self, entry: Entry) -> dict[str, object]:
         due_at = self.due_at if entry.cycle == self.cycle else None
-        told = entry.detail.get("due_at") if entry.step in _TELL_DUE else None
-        due_at = due_at if told is None else datetime.fromisoformat(told)
+        new_due = entry.detail.get("due_at") if entry.step in _TELL_DUE else None
+        due_at = due_at if new_due is None else datetime.fromisoformat(new_due)
         changes: dict[str, object] = {
             "cycle": entry.cycle,
             "due_at": due_at,
@@ -94,12 +94,12 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
         elif entry.step is Step.ORDER_OFFERED:
             changes |= {"lead": entry.detail["department"], "offered": True}
         elif entry.step is Step.ORDER_COMPLETED:
-            changes |= _answer(entry, due_at)
+            changes |= _answer_changes(entry, due_at)
         elif entry.step in _VISITS:
-            changes |= self._visit(entry)
+            changes |= self._visit_changes(entry)
         return changes
 
-    def _visit(self, entry: Entry) -> dict[str, object]:
+    def _visit_changes(self, entry: Entry) -> dict[str, object]:
         good = entry.step is Step.RECORD_SATISFIED
         return {
             "visits": self.visits + 1,
@@ -109,7 +109,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def valid(self) -> bool:
-        """Whether it belongs to a cohort."""
+        """Whether the case is counted at all: it is neither merged nor cancelled."""
         return self.state not in _INVALID
 
     @property
@@ -118,26 +118,26 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
         return self.state in _CLOSED
 
     @property
-    def count(self) -> Count:
-        """The kind of count that it belongs to."""
+    def count(self) -> Cohort:
+        """The cohort of the case."""
         if self.begun_by is Step.SETTLE_ON_SPOT:
-            return Count.SPOT
+            return Cohort.SPOT
         apart = _GROUPS_APART.get((self.category or "")[:2])
         if apart is not None:
             return apart
-        return Count.HEADLINE if self.role is By.GRID_WORKER else Count.OTHERS
+        return Cohort.HEADLINE if self.role is By.GRID_WORKER else Cohort.OTHERS
 
     @property
     def runs(self) -> bool:
-        """Whether its clock runs towards a due time that it may miss."""
-        common = self.valid and self.count in (Count.HEADLINE, Count.OTHERS)
+        """Whether the case has a running deadline, and so can become overdue."""
+        common = self.valid and self.count in (Cohort.HEADLINE, Cohort.OTHERS)
         return common and not self.closed and self.due_at is not None and self.state is not State.SUSPENDED
 
 
 _TELL_DUE = frozenset({Step.ORDER_OFFERED, Step.ORDER_EXTENDED, Step.ORDER_RESUMED})
 
 
-def _answer(entry: Entry, due_at: datetime | None) -> dict[str, object]:
+def _answer_changes(entry: Entry, due_at: datetime | None) -> dict[str, object]:
     contacted = entry.detail.get("contacted_at")
     return {
         "answered": True,
@@ -175,24 +175,24 @@ COUNTERS = (
 
 
 def counters_of(tally: Tally | None) -> dict[str, int]:
-    """Return what a case adds to each counter of its groups; nothing where it is not valid."""
+    """Return what a case adds to each counter; nothing if it is merged or cancelled."""
     if tally is None or not tally.valid:
         return {}
     closed = int(tally.closed)
     match tally.count:
-        case Count.SPOT:
+        case Cohort.SPOT:
             return {"spot": 1}
-        case Count.DISPUTE:
+        case Cohort.DISPUTE:
             return {"disputes": 1, "disputes_closed": closed}
-        case Count.PETITION:
+        case Cohort.PETITION:
             return {"petitions": 1, "petitions_closed": closed}
-        case Count.HEADLINE:
-            return {"headline": 1, "headline_closed": closed} | _common(tally)
-        case Count.OTHERS:
-            return {"others": 1} | _common(tally)
+        case Cohort.HEADLINE:
+            return {"headline": 1, "headline_closed": closed} | _common_counters(tally)
+        case Cohort.OTHERS:
+            return {"others": 1} | _common_counters(tally)
 
 
-def _common(tally: Tally) -> dict[str, int]:
+def _common_counters(tally: Tally) -> dict[str, int]:
     accepted = tally.closed and tally.answered
     return {
         "classified": int(tally.classified),
@@ -210,7 +210,7 @@ def _common(tally: Tally) -> dict[str, int]:
 
 
 class Scope(StrEnum):
-    """What figures are grouped by."""
+    """The dimension by which figures are grouped."""
 
     DISTRICT = "district"  # 全区
     COMMUNITY = "community"  # 社区
@@ -223,7 +223,7 @@ WHOLE_DISTRICT = "*"
 
 
 def groups_of(tally: Tally) -> Iterator[tuple[Scope, str]]:
-    """Give every group that a case belongs to."""
+    """Yield every group that a case belongs to."""
     yield Scope.DISTRICT, WHOLE_DISTRICT
     yield Scope.COMMUNITY, tally.community
     yield Scope.GRID, tally.grid

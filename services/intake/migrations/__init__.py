@@ -1,1 +1,1 @@
-"""Intake's own database, step by step."""
+"""Migrations of intake's database."""

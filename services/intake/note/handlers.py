@@ -1,4 +1,4 @@
-"""Writing a note: load the case, decide, save."""
+"""The command handler for internal notes."""
 
 from operator import attrgetter
 
@@ -6,22 +6,22 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import command
 from contracts.intake.commands.notes import AddNote
 from contracts.intake.views.notes import NoteReceipt
-from services.intake.case.persistence import case_of_command
+from services.intake.case.persistence import load_for_command
 from services.intake.case.repository import CaseStore
 from services.intake.note import note
-from services.intake.note.repository import Written
+from services.intake.note.repository import NoteJournal
 
 
 def add_note(command: AddNote, uow: UnitOfWork) -> NoteReceipt:
-    """内部备注, 交接."""
-    case = case_of_command(uow, command.case_id)
+    """内部备注, 交接: add a note to a case, and hand the case over if a colleague is named."""
+    case = load_for_command(uow, command.case_id)
     written = note.write(case, command, uow.principal, now=uow.now)
-    uow.store(Written).append(written)
+    uow.store(NoteJournal).append(written)
     if written.to is not None:
-        told, event = note.handed_over(case, written.to, now=uow.now)
-        uow.store(CaseStore).put(case.case_id, told)
+        updated, event = note.hand_over(case, written.to, now=uow.now)
+        uow.store(CaseStore).put(case.case_id, updated)
         subject = str(case.case_id)
-        uow.outbox.event(event, subject=subject, sequence=told.emitted, ordering_key=subject)
+        uow.outbox.event(event, subject=subject, sequence=updated.emitted, ordering_key=subject)
     return NoteReceipt(note_id=written.note_id, case_id=case.case_id)
 
 

@@ -1,4 +1,4 @@
-"""What the staff of a case read: its notes, and what was reported before."""
+"""Staff queries on a case: its notes, and related earlier cases."""
 
 from collections.abc import Iterable
 from uuid import UUID
@@ -13,7 +13,7 @@ from contracts.intake.queries import ListEarlierCases, ListNotes
 from contracts.intake.views import notes as views
 from services.distance import square
 from services.intake.case import reads
-from services.intake.case.authority import acting, works_at
+from services.intake.case.authority import authorize, is_staff_for
 from services.intake.case.case import Case
 from services.intake.case.disclosure import may_read
 from services.intake.case.lifecycle import Step
@@ -39,9 +39,12 @@ _LOOKED_AT = 50
 
 
 def notes_on_case(database: Database, principal: Principal, query: ListNotes) -> views.Notes:
-    """Return the notes on a case; who may not read its report gets those by and to them. Raises: NotFound."""
+    """Return a case's notes; without access to its report, only those by or to the caller.
+
+    Raises: NotFound.
+    """
     with database.reading() as connection:
-        case = _case(connection, principal, query.case_id)
+        case = _load_for_staff(connection, principal, query.case_id)
         found = notes_on(connection, query.case_id)
     if not may_read(principal, case):
         found = [each for each in found if principal.account in {each.by, each.to}]
@@ -52,51 +55,54 @@ def notes_on_case(database: Database, principal: Principal, query: ListNotes) ->
 
 
 def earlier_cases(database: Database, principal: Principal, query: ListEarlierCases) -> views.EarlierCases:
-    """Return what was reported before at a case's place and, to those who may call them, by its reporter.
+    """Return earlier cases at the same place and, if the caller may know, by the same reporter.
 
     Raises: NotFound.
     """
     with database.reading() as connection:
-        case = _case(connection, principal, query.case_id)
-        place = _of_place(connection, case) if may_read(principal, case) else []
-        reporter = _of_reporter(connection, case) if _may_call(principal, case) else None
+        case = _load_for_staff(connection, principal, query.case_id)
+        place = _earlier_at_place(connection, case) if may_read(principal, case) else []
+        reporter = _earlier_by_reporter(connection, case) if _may_call(principal, case) else None
     return views.EarlierCases(
-        place=_shown(place, principal), reporter=None if reporter is None else _shown(reporter, principal)
+        place=_earlier_case_views(place, principal),
+        reporter=None if reporter is None else _earlier_case_views(reporter, principal),
     )
 
 
-def _case(connection: Connection, principal: Principal, case_id: UUID) -> Case:
+def _load_for_staff(connection: Connection, principal: Principal, case_id: UUID) -> Case:
     case = reads.case_of(connection, case_id)
-    if case is None or not works_at(principal, case.access_scope):
+    if case is None or not is_staff_for(principal, case.access_scope):
         raise NotFound
     return case
 
 
 def _may_call(principal: Principal, case: Case) -> bool:
-    """Return whether somebody may know the reporter: whoever makes the return visit."""
+    """Return whether the caller makes the return visit, and so may know the reporter."""
     try:
-        acting(principal, case.roles_for(Step.RECORD_ATTEMPT), case.access_scope)
+        authorize(principal, case.roles_for(Step.RECORD_ATTEMPT), case.access_scope)
     except Forbidden:
         return False
     return True
 
 
-def _of_place(connection: Connection, case: Case) -> list[Case]:
+def _earlier_at_place(connection: Connection, case: Case) -> list[Case]:
     around = (None,) * 4 if case.point is None else square(case.point, SAME_PLACE_M)
     sides = dict(zip(("west", "east", "south", "north"), around, strict=True))
-    given = {"grid": case.grid, "address": case.address, "before": case.reported_at, "limit": MOST}
-    return CaseStore.read(connection, _SAME_PLACE, {**given, **sides})
+    params = {"grid": case.grid, "address": case.address, "before": case.reported_at, "limit": MOST}
+    return CaseStore.read(connection, _SAME_PLACE, {**params, **sides})
 
 
-def _of_reporter(connection: Connection, case: Case) -> list[Case]:
+def _earlier_by_reporter(connection: Connection, case: Case) -> list[Case]:
     if case.reporter_id is None:
         return []
-    given = {"reporter_id": case.reporter_id, "before": case.reported_at, "limit": _LOOKED_AT}
-    return CaseStore.read(connection, _SAME_REPORTER, given)
+    params = {"reporter_id": case.reporter_id, "before": case.reported_at, "limit": _LOOKED_AT}
+    return CaseStore.read(connection, _SAME_REPORTER, params)
 
 
-def _shown(cases: Iterable[Case], principal: Principal) -> tuple[views.EarlierCase, ...]:
-    seen = [case for case in cases if works_at(principal, case.access_scope) and may_read(principal, case)]
+def _earlier_case_views(cases: Iterable[Case], principal: Principal) -> tuple[views.EarlierCase, ...]:
+    seen = [
+        case for case in cases if is_staff_for(principal, case.access_scope) and may_read(principal, case)
+    ]
     return tuple(
         views.EarlierCase(
             case_id=case.case_id,

@@ -28,10 +28,10 @@ notes = sa.Table(
 _OF_CASE = "WHERE case_id = %(case_id)s ORDER BY at DESC, note_id DESC LIMIT %(limit)s"
 
 
-class Written(TableJournal[Note], table=notes):
+class NoteJournal(TableJournal[Note], table=notes):
     """The notes that this unit of work adds."""
 
 
 def notes_on(connection: Connection, case_id: UUID) -> Sequence[Note]:
     """Return the latest notes on a case, latest first."""
-    return Written.read(connection, _OF_CASE, {"case_id": case_id, "limit": MOST})
+    return NoteJournal.read(connection, _OF_CASE, {"case_id": case_id, "limit": MOST})

@@ -1,1 +1,1 @@
-"""The district at one moment: what stands at each step, what is late, and what has come of the rest."""
+"""The district overview 总览: current case counts by step and group, overdue cases, and trends."""

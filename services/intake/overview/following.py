@@ -1,4 +1,4 @@
-"""Keeps the table of current cases: the timeline says which have moved, and these are copied again."""
+"""Maintains the table of current cases by copying each case that has new timeline entries."""
 
 import sqlalchemy as sa
 
@@ -6,11 +6,11 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from services.intake.case.lifecycle import State
 from services.intake.case.time_limits import DUE_BY_DEPARTMENT
-from services.intake.case.timeline_feed import Follower, Window, moved
+from services.intake.case.timeline_feed import TimelineReader, Window, changed_case_ids
 from services.intake.overview.models import current, cursor
 
 _BATCH = 5_000
-FOLLOWER = Follower(cursor)
+FOLLOWER = TimelineReader(cursor)
 _WITH_A_DEPARTMENT = (*DUE_BY_DEPARTMENT, State.SUSPENDED)
 _ALL = ", ".join(f"{each.name} = EXCLUDED.{each.name}" for each in current.c if each.name != "case_id")
 _GONE = sa.text("""
@@ -29,15 +29,15 @@ ON CONFLICT (case_id) DO UPDATE SET
 """)  # noqa: S608 - our own words
 
 
-def follow_all(database: Database) -> None:
-    """Copy everything that has moved since the last time."""
-    FOLLOWER.read_on(database, _copy, most=_BATCH)
+def refresh_current_cases(database: Database) -> None:
+    """Copy every case that has changed since the last run."""
+    FOLLOWER.read_on(database, _copy_changed, most=_BATCH)
 
 
-def _copy(uow: UnitOfWork, window: Window) -> bool:
-    ids = moved(uow.connection, window)
+def _copy_changed(uow: UnitOfWork, window: Window) -> bool:
+    ids = changed_case_ids(uow.connection, window)
     if ids:
-        given = {"ids": ids, "running": list(DUE_BY_DEPARTMENT), "with_department": list(_WITH_A_DEPARTMENT)}
+        params = {"ids": ids, "running": list(DUE_BY_DEPARTMENT), "with_department": list(_WITH_A_DEPARTMENT)}
         uow.connection.execute(_GONE, {"ids": ids})
-        uow.connection.execute(_COPIED, given)
+        uow.connection.execute(_COPIED, params)
     return bool(ids)

@@ -1,4 +1,4 @@
-"""The tables of the overview: a narrow row for each case that is not archived, and what was read."""
+"""Tables of the overview: a narrow row for each unarchived case, and the timeline cursor."""
 
 import sqlalchemy as sa
 from sqlalchemy.dialects.postgresql import TIMESTAMP, UUID

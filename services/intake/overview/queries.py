@@ -1,4 +1,4 @@
-"""The answer to the question how the district stands."""
+"""Query handlers for the district overview."""
 
 from collections.abc import Iterator, Mapping
 from datetime import date, datetime, timedelta
@@ -27,14 +27,14 @@ from contracts.intake.views.figures import (
 from services.intake.case.authority import visibility_of
 from services.intake.case.lifecycle import SIX_STEPS, State
 from services.intake.figures import reads as figure_reads
-from services.intake.figures.formulas import OVERDUE, Figure, ranked, ratio
+from services.intake.figures.formulas import OVERDUE, Figure, rank_groups, ratio
 from services.intake.figures.projection import project_all
 from services.intake.figures.queries import HALF_A_YEAR, MINIMUM_VOLUME
 from services.intake.figures.reads import Period
 from services.intake.figures.tally import Scope
 from services.intake.overview import reads
-from services.intake.overview.following import follow_all
-from services.intake.overview.reads import Counted, Due, Reported
+from services.intake.overview.following import refresh_current_cases
+from services.intake.overview.reads import CaseCounts, DueRange, ReportCounts
 
 DAYS, MONTHS, MOVES = 30, 12, 8
 A_DAY = timedelta(days=1)
@@ -51,39 +51,39 @@ _CURSORS = Cursors(_Cursor)
 
 
 def overview(database: Database, principal: Principal, _query: GetOverview) -> Overview:
-    """Return how the district stands now, every committed step counted. Raises: Forbidden."""
+    """Return the overview, including every committed step. Raises: Forbidden."""
     if not visibility_of(principal).district:
         raise Forbidden
     # Whoever looks because something has changed must see it: not wait for the next turn of the timers.
-    follow_all(database)
+    refresh_current_cases(database)
     project_all(database)
     with database.reading() as connection:
         return overview_in(connection, now=cell_now(connection))
 
 
 def overview_in(connection: Connection, *, now: datetime) -> Overview:
-    """Return how the district stands at `now`, as this connection sees it."""
+    """Compute the overview using the given connection and time."""
     tomorrow = local_day(now) + A_DAY
-    standing = reads.standing(connection, now=now, tomorrow=first_moment(tomorrow))
+    standing = reads.counts_by_group(connection, now=now, tomorrow=first_moment(tomorrow))
     period = Period(tomorrow - HALF_A_YEAR, tomorrow)
     return Overview(
         at=now,
-        steps=tuple(_steps(standing.states, reads.archived(connection))),
-        communities=_groups(standing.communities),
-        departments=_groups(standing.departments),
-        grids=_groups(standing.grids),
+        steps=tuple(_step_counts(standing.states, reads.count_archived(connection))),
+        communities=_group_counts(standing.communities),
+        departments=_group_counts(standing.departments),
+        grids=_group_counts(standing.grids),
         since=period.since,
         until=period.until,
-        completion=_ranked(connection, Scope.COMMUNITY, Figure.COMPLETION, period, now=now),
-        on_time=_ranked(connection, Scope.DEPARTMENT, Figure.ON_TIME, period, now=now),
-        days=_counted(connection, "day", last_days(tomorrow, DAYS)),
-        months=_counted(connection, "month", last_months(tomorrow, MONTHS)),
-        moved=reads.latest(connection, MOVES),
+        completion=_ranking(connection, Scope.COMMUNITY, Figure.COMPLETION, period, now=now),
+        on_time=_ranking(connection, Scope.DEPARTMENT, Figure.ON_TIME, period, now=now),
+        days=_period_counts(connection, "day", last_days(tomorrow, DAYS)),
+        months=_period_counts(connection, "month", last_months(tomorrow, MONTHS)),
+        moved=reads.latest_movements(connection, MOVES),
     )
 
 
-def _steps(states: Mapping[str, Counted], archived: int) -> Iterator[StepCount]:
-    """Give the six steps."""
+def _step_counts(states: Mapping[str, CaseCounts], archived: int) -> Iterator[StepCount]:
+    """Yield the case counts for each of the six steps."""
     for step in range(1, _ARCHIVED_STEP):
         at_step = [counted for state, counted in states.items() if SIX_STEPS[State(state)] == step]
         yield StepCount(
@@ -95,8 +95,8 @@ def _steps(states: Mapping[str, Counted], archived: int) -> Iterator[StepCount]:
     yield StepCount(step=_ARCHIVED_STEP, cases=archived, late=0, today=0)
 
 
-def _groups(counted: Mapping[str, Counted]) -> tuple[GroupCount, ...]:
-    """Return the groups that have open cases."""
+def _group_counts(counted: Mapping[str, CaseCounts]) -> tuple[GroupCount, ...]:
+    """Return the counts of the groups that have open cases."""
     return tuple(
         GroupCount(group=group, open=each.open, late=each.late, today=each.today)
         for group, each in sorted(counted.items())
@@ -104,7 +104,7 @@ def _groups(counted: Mapping[str, Counted]) -> tuple[GroupCount, ...]:
     )
 
 
-def _ranked(
+def _ranking(
     connection: Connection, scope: Scope, figure: Figure, period: Period, *, now: datetime
 ) -> tuple[RankedGroup, ...]:
     counted = figure_reads.sums(connection, scope, period)
@@ -120,34 +120,37 @@ def _ranked(
             numerator=each.ratio.numerator,
             denominator=each.ratio.denominator,
         )
-        for each in ranked(rates, minimum_volume=MINIMUM_VOLUME)
+        for each in rank_groups(rates, minimum_volume=MINIMUM_VOLUME)
     )
 
 
-def _counted(connection: Connection, time: str, periods: list[Period]) -> tuple[PeriodCount, ...]:
-    found = reads.by_time(connection, time, since=periods[0].since)
+def _period_counts(connection: Connection, time: str, periods: list[Period]) -> tuple[PeriodCount, ...]:
+    found = reads.reports_by_time(connection, time, since=periods[0].since)
     return tuple(
-        PeriodCount(since=each.since, until=each.until, **found.get(each.since, Reported())._asdict())
+        PeriodCount(since=each.since, until=each.until, **found.get(each.since, ReportCounts())._asdict())
         for each in periods
     )
 
 
 def last_days(tomorrow: date, number: int) -> list[Period]:
-    """Return the last days, up to today."""
+    """Return the last `number` days, including today, as periods."""
     firsts = [tomorrow - number * A_DAY + days * A_DAY for days in range(number)]
     return [Period(first, first + A_DAY) for first in firsts]
 
 
 def last_months(tomorrow: date, number: int) -> list[Period]:
-    """Return the last months, up to the present one, each from its first day to that of the next."""
+    """Return the last `number` calendar months, including the current one, as periods."""
     today = tomorrow - A_DAY
     present = today.year * 12 + today.month - 1
     firsts = [date(month // 12, month % 12 + 1, 1) for month in range(present - number + 1, present + 2)]
     return [Period(first, after) for first, after in pairwise(firsts)]
 
 
-def cases_behind(database: Database, principal: Principal, query: ListCurrentCases) -> CurrentCases:
-    """Return a page of the cases behind a number. Raises: Forbidden, Invalid, MalformedCursor."""
+def current_cases(database: Database, principal: Principal, query: ListCurrentCases) -> CurrentCases:
+    """Return a page of the cases in one count of the overview.
+
+    Raises: Forbidden, Invalid, MalformedCursor.
+    """
     if not visibility_of(principal).district:
         raise Forbidden
     if not 1 <= query.limit <= LIMIT_MAX:
@@ -158,10 +161,10 @@ def cases_behind(database: Database, principal: Principal, query: ListCurrentCas
     with database.reading() as connection:
         now = cell_now(connection)
         end_of_today = first_moment(local_day(now) + A_DAY)
-        due = {None: None, "late": Due(None, now), "today": Due(now, end_of_today)}[query.due]
-        found = reads.behind(connection, query, due=due, after=after, limit=query.limit + 1)
+        due = {None: None, "late": DueRange(None, now), "today": DueRange(now, end_of_today)}[query.due]
+        found = reads.current_cases(connection, query, due=due, after=after, limit=query.limit + 1)
     items, further = _CURSORS.page(found, query.limit, lambda last: _Cursor(last.reported_at, last.case_id))
     return CurrentCases(items=items, next_cursor=further)
 
 
-QUERIES = (answer(GetOverview, overview), answer(ListCurrentCases, cases_behind))
+QUERIES = (answer(GetOverview, overview), answer(ListCurrentCases, current_cases))

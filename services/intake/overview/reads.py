@@ -1,4 +1,4 @@
-"""The SQL of the overview. Nothing here locks or writes."""
+"""Read-only SQL for the overview."""
 
 from datetime import date, datetime
 from typing import NamedTuple
@@ -68,15 +68,15 @@ _MOVES = (
 )
 
 
-class Due(NamedTuple):
-    """A stretch of due times, from `since` (None: the beginning) up to, not including, `until`."""
+class DueRange(NamedTuple):
+    """A range of due times from `since` (None: unbounded) up to, not including, `until`."""
 
     since: datetime | None
     until: datetime
 
 
-class Counted(NamedTuple):
-    """The cases of one group: all, and the open ones; of these, those that are late or due today."""
+class CaseCounts(NamedTuple):
+    """The case counts of one group: all, open, overdue, and due today."""
 
     cases: int
     open: int
@@ -84,76 +84,76 @@ class Counted(NamedTuple):
     today: int
 
 
-class Standing(NamedTuple):
-    """The cases that are neither archived nor set aside, by each of four things."""
+class CountsByGroup(NamedTuple):
+    """Counts of the cases that are neither archived nor set aside, grouped in four ways."""
 
-    states: dict[str, Counted]
-    communities: dict[str, Counted]
-    grids: dict[str, Counted]
-    departments: dict[str, Counted]
+    states: dict[str, CaseCounts]
+    communities: dict[str, CaseCounts]
+    grids: dict[str, CaseCounts]
+    departments: dict[str, CaseCounts]
 
 
-def standing(connection: Connection, *, now: datetime, tomorrow: datetime) -> Standing:
-    """Return how many cases stand where, with how many of them are late or due before `tomorrow`."""
-    found = Standing({}, {}, {}, {})
+def counts_by_group(connection: Connection, *, now: datetime, tomorrow: datetime) -> CountsByGroup:
+    """Count current cases by state, community, grid and department; `tomorrow` is when today ends."""
+    found = CountsByGroup({}, {}, {}, {})
     for *groups, cases, still_open, late, today in direct.rows(
         connection, _STANDING, {"now": now, "tomorrow": tomorrow}
     ):
         for group, counts in zip(groups, found, strict=True):
             if group is not None:
-                counts[group] = Counted(cases, still_open, late, today)
+                counts[group] = CaseCounts(cases, still_open, late, today)
     return found
 
 
-def behind(
+def current_cases(
     connection: Connection,
     query: ListCurrentCases,
     *,
-    due: Due | None,
+    due: DueRange | None,
     after: tuple[datetime, UUID] | None,
     limit: int,
 ) -> list[CurrentCase]:
-    """Return the cases that an overview counts in one of its numbers, by the time of their report."""
+    """Return the cases in one count of the overview, ordered by report time."""
     states = _AT_STEP.get(query.step, ()) if query.step is not None else STILL_OPEN
-    given: dict[str, object] = {"states": list(states), "limit": limit, "excerpt": EXCERPT_CHARACTERS}
+    params: dict[str, object] = {"states": list(states), "limit": limit, "excerpt": EXCERPT_CHARACTERS}
     places = {name: getattr(query, name) for name in ("community", "grid", "department")}
-    given |= {name: code for name, code in places.items() if code is not None}
-    terms = ["state = ANY(%(states)s)", *(f"{name} = %({name})s" for name in places if name in given)]
+    params |= {name: code for name, code in places.items() if code is not None}
+    terms = ["state = ANY(%(states)s)", *(f"{name} = %({name})s" for name in places if name in params)]
     if due is not None:
-        given |= due._asdict()
+        params |= due._asdict()
         terms += ["due_at < %(until)s", *(["due_at >= %(since)s"] if due.since is not None else [])]
     if after is not None:
-        given |= {"after_at": after[0], "after_id": after[1]}
+        params |= {"after_at": after[0], "after_id": after[1]}
         terms.append("(reported_at, case_id) > (%(after_at)s, %(after_id)s)")
-    return direct.values(connection, CurrentCase, _BEHIND.format(terms=" AND ".join(terms)), given)
+    return direct.values(connection, CurrentCase, _BEHIND.format(terms=" AND ".join(terms)), params)
 
 
-def archived(connection: Connection) -> int:
+def count_archived(connection: Connection) -> int:
     """Return how many cases have ever been archived."""
     return int(direct.rows(connection, _ARCHIVED, {})[0][0])
 
 
-class Reported(NamedTuple):
-    """The cases reported in a period: all, those of the headline cohort, and the closed ones of these."""
+class ReportCounts(NamedTuple):
+    """The cases reported in a period: all, the headline cohort, and its closed cases."""
 
     reported: int = 0
     headline: int = 0
     headline_closed: int = 0
 
 
-def by_time(connection: Connection, time: str, *, since: date) -> dict[date, Reported]:
-    """Return what was reported, by `day` or `month` of the report."""
+def reports_by_time(connection: Connection, time: str, *, since: date) -> dict[date, ReportCounts]:
+    """Return the report counts by `day` or `month`."""
     table = {"day": "figure_sum", "month": "figure_month"}[time]
-    given = {"scope": Scope.DISTRICT.value, "group": WHOLE_DISTRICT, "since": since}
+    params = {"scope": Scope.DISTRICT.value, "group": WHOLE_DISTRICT, "since": since}
     sql = _BY_TIME.format(time=time, table=table)
-    return {first: Reported(*counts) for first, *counts in direct.rows(connection, sql, given)}
+    return {first: ReportCounts(*counts) for first, *counts in direct.rows(connection, sql, params)}
 
 
-def latest(connection: Connection, most: int) -> tuple[Movement, ...]:
-    """Return the cases that moved last, each once, the latest first."""
-    given = {"read": most * _READ_FOR_EACH, "steps": list(_MOVES)}
+def latest_movements(connection: Connection, most: int) -> tuple[Movement, ...]:
+    """Return the latest step of the most recently changed cases, newest first."""
+    params = {"read": most * _READ_FOR_EACH, "steps": list(_MOVES)}
     moves: dict[object, Movement] = {}
-    for case_id, at, state, category, community in direct.rows(connection, _LATEST, given):
+    for case_id, at, state, category, community in direct.rows(connection, _LATEST, params):
         if case_id not in moves:
             moves[case_id] = Movement(
                 case_id=case_id,

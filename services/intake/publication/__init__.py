@@ -1,1 +1,1 @@
-"""What a cell publishes of its cases, figures and archive; docs/reference/publication.md is the format."""
+"""The signed publication of cases, figures and archive log; see docs/reference/publication.md."""

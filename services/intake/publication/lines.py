@@ -1,10 +1,10 @@
-"""Entries, places and figures as they are published: no free text, nobody's name. Pure."""
+"""Converts entries, figures and rankings to published lines, without free text or names. Pure."""
 
 from collections.abc import Callable, Mapping
 from datetime import UTC, datetime
 
 from contracts.intake.views import figures as views
-from services.intake.archive.log import stamp
+from services.intake.archive.log import format_time
 from services.intake.case.case import Entry
 from services.intake.case.lifecycle import Step
 
@@ -13,7 +13,7 @@ Facts = Callable[[Mapping[str, str], "Origin"], Line]
 
 
 class Origin:
-    """What a case's first entry is published with, from the case itself."""
+    """The fields of a case that are published with its first timeline entry."""
 
     def __init__(self, *, number: str, community: str, grid: str, anonymous: bool) -> None:
         self.number = number
@@ -22,7 +22,7 @@ class Origin:
         self.anonymous = anonymous
 
 
-def _begun(detail: Mapping[str, str], origin: Origin) -> Line:
+def _report_fields(detail: Mapping[str, str], origin: Origin) -> Line:
     return {
         "community": origin.community,
         "grid": origin.grid,
@@ -31,25 +31,25 @@ def _begun(detail: Mapping[str, str], origin: Origin) -> Line:
     }
 
 
-def _due(detail: Mapping[str, str], _: Origin) -> Line:
-    return {"due_at": _moment(detail.get("due_at"))}
+def _deadline_fields(detail: Mapping[str, str], _: Origin) -> Line:
+    return {"due_at": _format_optional_time(detail.get("due_at"))}
 
 
 # The steps whose detail says something that a figure rests on; nothing else of a detail is told.
 _FACTS: dict[Step, Facts] = {
-    Step.REPORT: _begun,
-    Step.SETTLE_ON_SPOT: _begun,
-    Step.RESOLUTION_CERTIFIED: _begun,
+    Step.REPORT: _report_fields,
+    Step.SETTLE_ON_SPOT: _report_fields,
+    Step.RESOLUTION_CERTIFIED: _report_fields,
     Step.CLASSIFY: lambda detail, _: {"category": detail["category"], "lead": detail["lead"]},
     Step.ORDER_OFFERED: lambda detail, _: {
         "lead": detail["department"],
-        "due_at": _moment(detail.get("due_at")),
+        "due_at": _format_optional_time(detail.get("due_at")),
     },
-    Step.ORDER_EXTENDED: _due,
-    Step.ORDER_RESUMED: _due,
+    Step.ORDER_EXTENDED: _deadline_fields,
+    Step.ORDER_RESUMED: _deadline_fields,
     Step.ORDER_COMPLETED: lambda detail, _: {
-        "answered_at": _moment(detail["answered_at"]),
-        "contacted_at": _moment(detail.get("contacted_at")),
+        "answered_at": _format_optional_time(detail["answered_at"]),
+        "contacted_at": _format_optional_time(detail.get("contacted_at")),
     },
     Step.RECORD_SATISFIED: lambda detail, _: {
         "resolved": detail["resolved"] == "true",
@@ -59,13 +59,13 @@ _FACTS: dict[Step, Facts] = {
 
 
 def entry_line(entry: Entry, origin: Origin) -> Line:
-    """Return an entry as it is published."""
+    """Return the published line for a timeline entry."""
     facts = _FACTS.get(entry.step)
     return {
         "case_id": str(entry.case_id),
         "number": origin.number,
         "position": entry.position,
-        "at": stamp(entry.at),
+        "at": format_time(entry.at),
         "kind": entry.kind.value,
         "step": entry.step.value,
         "state": entry.state.value,
@@ -77,7 +77,7 @@ def entry_line(entry: Entry, origin: Origin) -> Line:
 
 
 def figure_lines(found: views.Figures) -> list[Line]:
-    """Return the figures of one scope."""
+    """Return the published lines for the figures of one scope."""
     return [
         {
             "scope": found.scope,
@@ -93,12 +93,12 @@ def figure_lines(found: views.Figures) -> list[Line]:
 
 
 def rank_lines(found: views.Ranking) -> list[Line]:
-    """Return one ranking, in its order."""
+    """Return the published lines for a ranking, in rank order."""
     return [
         {"figure": found.figure, "community": each.community, "rank": each.rank, "few": each.few}
         for each in found.communities
     ]
 
 
-def _moment(text: str | None) -> str | None:
-    return None if text is None else stamp(datetime.fromisoformat(text).astimezone(UTC))
+def _format_optional_time(text: str | None) -> str | None:
+    return None if text is None else format_time(datetime.fromisoformat(text).astimezone(UTC))

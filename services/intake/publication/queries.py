@@ -1,4 +1,4 @@
-"""The published facts of single cases, for anybody."""
+"""The public query for the published fields of individual cases."""
 
 from chassis.data import direct
 from chassis.data.engine import Database
@@ -23,12 +23,12 @@ _FILTERS = {
 
 
 def published_cases(database: Database, query: ListPublishedCases) -> PublishedCases:
-    """Return what the publication says of cases: neither text, address nor position, and nobody's name."""
+    """Return the published fields of cases: no text, address, position or names."""
     asked = {name: getattr(query, name) for name in (*_NAMED, *_FILTERS)}
-    given = {name: value for name, value in asked.items() if value not in (None, ())}
+    params = {name: value for name, value in asked.items() if value not in (None, ())}
     # Whoever names cases gets them, whatever else is asked for.
-    terms = [_NAMED[name] for name in given if name in _NAMED] or [_FILTERS[name] for name in given]
-    values = {name: list(value) if isinstance(value, tuple) else value for name, value in given.items()}
+    terms = [_NAMED[name] for name in params if name in _NAMED] or [_FILTERS[name] for name in params]
+    values = {name: list(value) if isinstance(value, tuple) else value for name, value in params.items()}
     page = {"limit": max(0, min(query.limit, MOST)), "offset": max(0, query.offset)}
     sql = _CASES.format(terms=" AND ".join(terms) or "true")
     with database.reading() as connection:

@@ -1,4 +1,4 @@
-"""What a publication reads, all of it in one snapshot: the only SQL of this room."""
+"""SQL that reads the content of a publication, all from one snapshot."""
 
 from collections.abc import Iterator, Mapping
 from datetime import datetime
@@ -8,7 +8,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.local_time import SHANGHAI
-from services.intake.archive.log import stamp
+from services.intake.archive.log import format_time
 from services.intake.case.case import Entry
 from services.intake.figures.reads import Period
 from services.intake.publication.lines import Line, Origin, entry_line
@@ -33,47 +33,47 @@ _LOG = sa.text("SELECT log_index, case_id, seal FROM case_seal WHERE log_index <
 _CATEGORIES = sa.text("SELECT code, kind FROM categories ORDER BY code")
 
 
-def _ends(period: Period) -> dict[str, datetime]:
+def _period_bounds(period: Period) -> dict[str, datetime]:
     def midnight(of: object) -> datetime:
         return datetime.fromisoformat(f"{of}T00:00:00").replace(tzinfo=SHANGHAI)
 
     return {"begin": midnight(period.since), "end": midnight(period.until)}
 
 
-def not_counted(connection: Connection, period: Period) -> int:
-    """Return how many cases of the period the figures have not caught up with."""
-    return int(connection.scalar(_BEHIND, _ends(period)) or 0)
+def count_unprojected(connection: Connection, period: Period) -> int:
+    """Return how many cases of the period have entries that are not in the figures yet."""
+    return int(connection.scalar(_BEHIND, _period_bounds(period)) or 0)
 
 
 def events(connection: Connection, period: Period, communities: Mapping[str, str]) -> Iterator[Line]:
-    """Give every entry of the period's cases, by number and position; `communities` is that of each grid."""
-    for number, community, grid, anonymous, *entry in connection.execute(_LIVES, _ends(period)):
+    """Yield the entries of the period's cases by number and position; `communities` is keyed by grid."""
+    for number, community, grid, anonymous, *entry in connection.execute(_LIVES, _period_bounds(period)):
         origin = Origin(
             number=number, community=communities.get(grid, community), grid=grid, anonymous=anonymous
         )
-        given = dict(zip(Entry.__struct_fields__, entry, strict=True))
-        yield entry_line(msgspec.convert(given, Entry), origin)
+        params = dict(zip(Entry.__struct_fields__, entry, strict=True))
+        yield entry_line(msgspec.convert(params, Entry), origin)
 
 
 def seals(connection: Connection, period: Period) -> Iterator[Line]:
-    """Give the seals of the period's cases, in the order of the log."""
-    for case_id, number, sealed_at, commitments, seal in connection.execute(_SEALS, _ends(period)):
+    """Yield the seals of the period's cases, in log order."""
+    for case_id, number, sealed_at, commitments, seal in connection.execute(_SEALS, _period_bounds(period)):
         yield {
             "case_id": str(case_id),
             "number": number,
-            "sealed_at": stamp(sealed_at),
+            "sealed_at": format_time(sealed_at),
             "commitments": list(commitments),
             "seal": seal,
         }
 
 
 def log(connection: Connection, size: int) -> Iterator[Line]:
-    """Give the first `size` leaves of the log."""
+    """Yield the first `size` leaves of the log."""
     for index, case_id, seal in connection.execute(_LOG, {"size": size}):
         yield {"index": index, "case_id": str(case_id), "seal": seal}
 
 
 def categories(connection: Connection) -> Iterator[Line]:
-    """Give every category with the group that it is counted in."""
+    """Yield every category with the group in which it is counted."""
     for code, kind in connection.execute(_CATEGORIES):
         yield {"code": code, "kind": kind, "group": code[:2]}

@@ -1,4 +1,4 @@
-"""Writing a publication: lines to files, their hashes to the manifest, a signature over it."""
+"""Writes a publication: the data files, and a signed manifest of their hashes."""
 
 import json
 from collections.abc import Iterable
@@ -14,7 +14,7 @@ from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.epochs import own_epoch
 from services.intake.archive import repository as archive
-from services.intake.archive.log import stamp
+from services.intake.archive.log import format_time
 from services.intake.figures import queries, reads
 from services.intake.figures.formulas import RANKED
 from services.intake.figures.reads import Period
@@ -30,11 +30,11 @@ PATIENCE_S = 600.0
 
 
 class NotReadyError(RuntimeError):
-    """The figures have not caught up with the cases, or nothing was archived yet."""
+    """The figures lag behind the cases, or nothing has been archived yet."""
 
 
-class Written(NamedTuple):
-    """What a file holds."""
+class FileSummary(NamedTuple):
+    """The hash and line count of a written file."""
 
     sha256: str
     lines: int
@@ -42,8 +42,8 @@ class Written(NamedTuple):
 
 def publish(
     database: Database, key: SigningKey, period: Period, folder: Path, *, minimum_volume: int
-) -> dict[str, Written]:
-    """Write everything for a period, as it stands now, into an empty folder. Raises: NotReadyError."""
+) -> dict[str, FileSummary]:
+    """Write the publication for a period into a new folder. Raises: NotReadyError."""
     folder.mkdir(parents=True, exist_ok=False)
     with database.engine.connect() as connection:
         # One snapshot: figures, events and seals are of the same moment.
@@ -60,9 +60,9 @@ def _write(
     folder: Path,
     *,
     minimum_volume: int,
-) -> dict[str, Written]:
+) -> dict[str, FileSummary]:
     head = archive.head(connection)
-    behind = reading.not_counted(connection, period)
+    behind = reading.count_unprojected(connection, period)
     if head is None or behind:
         raise NotReadyError(f"{behind} cases are not counted yet" if head else "nothing was archived yet")
     now = cell_now(connection)
@@ -79,26 +79,26 @@ def _write(
     figure_lines.sort(key=lambda line: (str(line["scope"]), str(line["group"]), str(line["figure"])))
     places = reads.grids(connection, period, on=period.last)
     written = {
-        "places.jsonl": _lines(
+        "places.jsonl": _write_jsonl(
             folder / "places.jsonl",
             ({"grid": grid, "community": above} for grid, above in sorted(places.items())),
         ),
-        "categories.jsonl": _lines(folder / "categories.jsonl", reading.categories(connection)),
-        "events.jsonl": _lines(folder / "events.jsonl", reading.events(connection, period, places)),
-        "figures.jsonl": _lines(folder / "figures.jsonl", figure_lines),
-        "rankings.jsonl": _lines(
+        "categories.jsonl": _write_jsonl(folder / "categories.jsonl", reading.categories(connection)),
+        "events.jsonl": _write_jsonl(folder / "events.jsonl", reading.events(connection, period, places)),
+        "figures.jsonl": _write_jsonl(folder / "figures.jsonl", figure_lines),
+        "rankings.jsonl": _write_jsonl(
             folder / "rankings.jsonl", (line for each in ranks for line in lines.rank_lines(each))
         ),
-        "seals.jsonl": _lines(folder / "seals.jsonl", reading.seals(connection, period)),
-        "log.jsonl": _lines(folder / "log.jsonl", reading.log(connection, head.size)),
-        "head.json": _lines(
+        "seals.jsonl": _write_jsonl(folder / "seals.jsonl", reading.seals(connection, period)),
+        "log.jsonl": _write_jsonl(folder / "log.jsonl", reading.log(connection, head.size)),
+        "head.json": _write_jsonl(
             folder / "head.json",
             [
                 {
                     "district": head.district,
                     "root": head.root,
                     "size": head.size,
-                    "time": stamp(head.time),
+                    "time": format_time(head.time),
                     "signature": head.signature,
                 }
             ],
@@ -109,11 +109,11 @@ def _write(
         "district": key.district,
         "from": period.since.isoformat(),
         "to": period.until.isoformat(),
-        "cut_off": stamp(now),
+        "cut_off": format_time(now),
         "epoch": own_epoch(connection, SOURCE),
         "minimum_volume": minimum_volume,
         "working_days": found[Scope.DISTRICT].working_days,
-        "published_at": stamp(now),
+        "published_at": format_time(now),
         "files": {name: each._asdict() for name, each in written.items()},
         "key": key.public,
     }
@@ -122,12 +122,12 @@ def _write(
     return written
 
 
-def _lines(path: Path, content: Iterable[Line]) -> Written:
-    """Write a line an object; return what was written."""
+def _write_jsonl(path: Path, content: Iterable[Line]) -> FileSummary:
+    """Write one JSON object per line; return the file's hash and line count."""
     digest, number = sha256(), 0
     with path.open("wb") as file:
         for number, line in enumerate(content, 1):  # noqa: B007 - the number of lines is asked for
             encoded = json.dumps(line, ensure_ascii=False, separators=(",", ":")).encode() + b"\n"
             digest.update(encoded)
             file.write(encoded)
-    return Written(digest.hexdigest(), number)
+    return FileSummary(digest.hexdigest(), number)

@@ -1,1 +1,1 @@
-"""What registry says of places, categories, departments and days, mirrored: only what a case needs."""
+"""A mirror of the registry data that cases need: places, categories, departments and the calendar."""

@@ -1,4 +1,4 @@
-"""What reorganisations have done to grids. Pure."""
+"""Changes to grids caused by reorganisations. Pure."""
 
 from collections.abc import Callable, Sequence
 from datetime import date
@@ -9,7 +9,7 @@ from services.intake.reference.values import Grid, Place
 
 
 class GridChange(msgspec.Struct, frozen=True, kw_only=True):
-    """A grid that began, ended or moved on a day; `successor` is itself unless it ended."""
+    """A grid that was created, dissolved or moved on a day; `successor` differs only if dissolved."""
 
     day: date
     grid: str
@@ -21,9 +21,9 @@ class GridChange(msgspec.Struct, frozen=True, kw_only=True):
 def destinations(
     changes: Sequence[GridChange], place_of: Callable[[str], Place | None], today: date
 ) -> dict[tuple[str, str], Grid]:
-    """Return where the cases of a community and a grid belong that a reorganisation has changed.
+    """Map each (community, grid) changed by a reorganisation to the grid that takes its cases.
 
-    Places and reorganisations arrive in any order. A destination counts once the places agree with it.
+    Place and reorganisation events arrive in any order, so a destination is used only once both agree.
     """
     found = {}
     for each in changes:
@@ -36,15 +36,15 @@ def destinations(
 
 
 def community_on(grid: str, day: date, changes: Sequence[GridChange]) -> tuple[str, str | None]:
-    """Return the grid that stood for one on a day, and its community; None if that has never changed."""
-    code = _standing_for(grid, changes, day)
+    """Return a grid or its successor on a day, and its community then; None if that never changed."""
+    code = _successor_on(grid, changes, day)
     own = sorted((each for each in changes if each.grid == code), key=lambda each: each.day)
     later = next((each.community_before for each in own if each.day > day), None)
     return code, later or (own[-1].community_after if own else None)
 
 
-def _standing_for(grid: str, changes: Sequence[GridChange], day: date) -> str:
-    """Return a grid, or its heir if it had ended by a day."""
+def _successor_on(grid: str, changes: Sequence[GridChange], day: date) -> str:
+    """Return the grid itself, or its successor if it had been dissolved by that day."""
     heirs = {
         each.grid: each.successor for each in sorted(changes, key=lambda each: each.day) if each.day <= day
     }

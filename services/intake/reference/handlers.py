@@ -1,4 +1,4 @@
-"""Registry's events, taken into the mirror."""
+"""Event handlers that copy registry's reference data into the mirror."""
 
 import msgspec
 
@@ -20,7 +20,7 @@ from services.intake.reference.values import Category, Department, Place
 
 
 def mirror_place(event: PlaceDefined, uow: UnitOfWork) -> None:
-    """Keep a place as it was last defined."""
+    """Save the latest definition of a place."""
     place = Place(
         code=event.code,
         tier=event.tier,
@@ -31,15 +31,15 @@ def mirror_place(event: PlaceDefined, uow: UnitOfWork) -> None:
     uow.store(PlaceStore).put(place.code, place)
 
 
-def note_reorganisation(event: ReorganisationInForce, uow: UnitOfWork) -> None:
-    """Keep what has become of each grid; its open cases are moved by that."""
+def mirror_reorganisation(event: ReorganisationInForce, uow: UnitOfWork) -> None:
+    """Save the grid changes of a reorganisation; a timer then moves the open cases."""
     for each in event.grids:
         change = GridChange(day=event.on, **msgspec.structs.asdict(each))
         uow.store(GridChanges).put((change.day, change.grid), change)
 
 
 def mirror_category(event: CategoryDefined, uow: UnitOfWork) -> None:
-    """Keep a category as it was last defined."""
+    """Save the latest definition of a category."""
     category = Category(
         code=event.code,
         kind=event.kind,
@@ -55,23 +55,23 @@ def mirror_category(event: CategoryDefined, uow: UnitOfWork) -> None:
 
 
 def mirror_department(event: DepartmentDefined, uow: UnitOfWork) -> None:
-    """Know a department."""
+    """Save a department's code."""
     uow.store(DepartmentStore).put(event.code, Department(code=event.code))
 
 
 def mirror_year(event: CalendarPublished, uow: UnitOfWork) -> None:
-    """Count by a year as it was last published; what is due stays due."""
+    """Save a year's working calendar; existing deadlines do not change."""
     uow.store(WorkingYears).put(event.year, msgspec.convert(event, Year, from_attributes=True))
 
 
 def mirror_hours(event: WorkingHoursDefined, uow: UnitOfWork) -> None:
-    """Count by the hours that the district has set; what is due stays due."""
+    """Save the district's working hours; existing deadlines do not change."""
     uow.store(WorkingHours).put(DISTRICT, DistrictHours(DISTRICT, event.hours))
 
 
 EVENTS = (
     on(PlaceDefined, mirror_place),
-    on(ReorganisationInForce, note_reorganisation),
+    on(ReorganisationInForce, mirror_reorganisation),
     on(CategoryDefined, mirror_category),
     on(DepartmentDefined, mirror_department),
     on(CalendarPublished, mirror_year),

@@ -1,4 +1,4 @@
-"""What can be asked about the mirror, and about the cases that depend on it."""
+"""Queries that count the mirrored data, and the open cases that refer to it."""
 
 from chassis.data.engine import Database
 from chassis.principal import Principal

@@ -89,11 +89,11 @@ class DepartmentStore(TableStore[str, Department], table=departments, upsert=Tru
 
 
 class GridChanges(TableStore[tuple[date, str], GridChange], table=grid_change, upsert=True):
-    """What reorganisations have done, by day and grid."""
+    """The grid changes of reorganisations, by day and grid."""
 
 
 def grid_changes(connection: Connection) -> list[GridChange]:
-    """Return what reorganisations have done to grids, the earliest first."""
+    """Return all grid changes, earliest first."""
     return GridChanges.read(connection, "ORDER BY day, grid", {})
 
 
@@ -104,7 +104,7 @@ def counts(connection: Connection) -> tuple[int, int, int, int]:
 
 
 def open_cases_by_code(connection: Connection) -> tuple[int, dict[str, dict[str, int]]]:
-    """Return the number of open cases, and that of each code by the column that names it."""
+    """Return the total of open cases, and their counts by category, grid and lead."""
     total, by_code = 0, {column: dict[str, int]() for column in _NAMED_BY_CASES}
     for *codes, number in connection.execute(_OPEN_CASES):
         named = [(column, code) for column, code in zip(_NAMED_BY_CASES, codes, strict=True) if code]
@@ -128,11 +128,11 @@ def category_of(uow: UnitOfWork, code: str | None) -> Category | None:
 
 
 def unknown_departments(uow: UnitOfWork, codes: Iterable[str]) -> tuple[str, ...]:
-    """Return those codes that do not belong to a department."""
+    """Return the codes that match no department."""
     departments = uow.store(DepartmentStore)
     return tuple(code for code in codes if not is_code(code) or departments.get(code) is None)
 
 
-def possible(*codes: str | None) -> list[str]:
+def well_formed_codes(*codes: str | None) -> list[str]:
     """Return the codes that are well-formed."""
     return [code for code in codes if code is not None and is_code(code)]

@@ -1,4 +1,4 @@
-"""Places, categories and departments as a case's decisions see them. Pure."""
+"""Places, categories and departments, with the fields that case steps need. Pure."""
 
 from datetime import date
 from re import compile as pattern
@@ -12,7 +12,7 @@ _CODE = pattern(r"[A-Za-z0-9-]{1,32}")
 
 
 def is_code(value: str) -> bool:
-    """Return whether this can be the code of a place, category or department at all."""
+    """Return whether a string is well-formed as the code of a place, category or department."""
     return _CODE.fullmatch(value) is not None
 
 
@@ -25,7 +25,7 @@ class Grid(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Place(msgspec.Struct, frozen=True, kw_only=True):
-    """A unit of the district's tree; `above` is its parent's parent, as far as it is known."""
+    """A node in the district's tree of places; `above` is its grandparent, if known."""
 
     code: str
     tier: Tier
@@ -35,7 +35,7 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
     above: str | None = None
 
     def as_grid(self, day: date) -> Grid | None:
-        """Return this place as a grid that exists on `day`, None where it is none."""
+        """Return this place as a grid, or None if it is not a grid that exists on `day`."""
         exists = self.valid_from <= day and (self.valid_to is None or day < self.valid_to)
         if self.tier is not Tier.GRID or not exists or self.parent is None or self.above is None:
             return None
@@ -43,9 +43,9 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Category(msgspec.Struct, frozen=True, kw_only=True):
-    """A second-level category; `department` is the lead that the rule names.
+    """A second-level category; `department` is its default lead.
 
-    A matter of a `small` one may be settled on the spot, which `photos` show if something public was mended.
+    `small` cases may be settled on the spot; `photos` then requires pictures from before and after.
     """
 
     code: str
@@ -59,7 +59,7 @@ class Category(msgspec.Struct, frozen=True, kw_only=True):
     valid_to: date | None = None
 
     def in_force(self, day: date) -> bool:
-        """Return whether there can be new cases of it on `day`."""
+        """Return whether new cases may use this category on `day`."""
         return self.valid_from <= day and (self.valid_to is None or day < self.valid_to)
 
 

@@ -1,1 +1,1 @@
-"""Ready-made replies 常用语: texts that staff write again and again."""
+"""Ready-made replies 常用语: reusable texts for staff."""

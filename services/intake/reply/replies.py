@@ -11,11 +11,11 @@ from contracts.intake.commands.notes import DropReply, WriteReply
 from contracts.intake.queries import ListReplies
 from contracts.intake.views.notes import ReadyReplies, ReadyReply, ReplyReceipt
 from services.intake.reply import reply
-from services.intake.reply.repository import Replies, known_to
+from services.intake.reply.repository import Replies, replies_for
 
 
 def write_reply(command: WriteReply, uow: UnitOfWork) -> ReplyReceipt:
-    """常用语."""
+    """常用语: save a new ready-made reply."""
     replies = uow.store(Replies)
     written = reply.write(command, replies.get(command.reply_id), uow.principal, now=uow.now)
     replies.put(written.reply_id, written)
@@ -23,17 +23,17 @@ def write_reply(command: WriteReply, uow: UnitOfWork) -> ReplyReceipt:
 
 
 def drop_reply(command: DropReply, uow: UnitOfWork) -> ReplyReceipt:
-    """Delete one."""
+    """Delete a ready-made reply."""
     replies = uow.store(Replies)
     replies.put(command.reply_id, reply.drop(replies.get(command.reply_id), uow.principal))
     return ReplyReceipt(reply_id=command.reply_id)
 
 
 def ready_replies(database: Database, principal: Principal, _query: ListReplies) -> ReadyReplies:
-    """Return the replies that somebody can use. Raises: Forbidden."""
+    """Return the caller's own replies and the district's. Raises: Forbidden."""
     reply.check_staff(principal)
     with database.reading() as connection:
-        found = known_to(connection, own_account(principal))
+        found = replies_for(connection, own_account(principal))
     return ReadyReplies(
         items=tuple(
             ReadyReply(

@@ -1,4 +1,4 @@
-"""A ready-made reply as a value, and who may keep or delete one. Pure."""
+"""The ready-made reply value, and the permissions to write or delete one. Pure."""
 
 from datetime import datetime
 from uuid import UUID
@@ -14,7 +14,7 @@ from services.intake.case.validation import cleaned
 
 
 class Reply(msgspec.Struct, frozen=True, kw_only=True):
-    """A ready-made reply; without an `owner` it is the district's."""
+    """A ready-made reply; one without an `owner` is shared across the district."""
 
     reply_id: UUID
     owner: UUID | None
@@ -23,10 +23,10 @@ class Reply(msgspec.Struct, frozen=True, kw_only=True):
     dropped: bool = False
 
 
-def write(command: WriteReply, known: Reply | None, principal: Principal, *, now: datetime) -> Reply:
+def write(command: WriteReply, existing: Reply | None, principal: Principal, *, now: datetime) -> Reply:
     """Return a new reply. Raises: Forbidden, Invalid, Conflict."""
     check_staff(principal)
-    if known is not None:
+    if existing is not None:
         raise Conflict(reply_id=str(command.reply_id))
     text = cleaned(command.text, "text")
     if not 1 <= len(text) <= LONGEST_TEXT:
@@ -37,21 +37,21 @@ def write(command: WriteReply, known: Reply | None, principal: Principal, *, now
     return Reply(reply_id=command.reply_id, owner=owner, text=text, written_at=now)
 
 
-def drop(known: Reply | None, principal: Principal) -> Reply:
-    """Return a reply that is no longer offered. Raises: NotFound, Forbidden."""
-    if known is None or known.owner not in (None, principal.account):
+def drop(existing: Reply | None, principal: Principal) -> Reply:
+    """Return the reply marked as deleted. Raises: NotFound, Forbidden."""
+    if existing is None or existing.owner not in (None, principal.account):
         raise NotFound
-    if not is_editable(known.owner, principal):
+    if not is_editable(existing.owner, principal):
         raise Forbidden("operators delete the replies of the district")
-    return msgspec.structs.replace(known, dropped=True)
+    return msgspec.structs.replace(existing, dropped=True)
 
 
 def is_editable(owner: UUID | None, principal: Principal) -> bool:
-    """Return whether somebody may write or delete a reply: their own, or as an operator the district's."""
+    """Return whether the caller may edit a reply: their own, or a shared one if they are an operator."""
     return principal.has(Role.OPERATOR) if owner is None else owner == principal.account
 
 
 def check_staff(principal: Principal) -> None:
-    """Check that somebody works for the district. Raises: Forbidden."""
+    """Check that the caller is a member of staff. Raises: Forbidden."""
     if not principal.has(*(role for role in Role if role is not Role.RESIDENT)):
         raise Forbidden("ready-made replies are for staff")

@@ -34,6 +34,6 @@ class Replies(TableStore[UUID, Reply], table=replies, lock="UPDATE"):
     """Ready-made replies by id."""
 
 
-def known_to(connection: Connection, account_id: UUID) -> Sequence[Reply]:
-    """Return the replies of an account, then those of the district, oldest first."""
+def replies_for(connection: Connection, account_id: UUID) -> Sequence[Reply]:
+    """Return an account's own replies, then the shared ones, oldest first."""
     return Replies.read(connection, _KNOWN_TO, {"account_id": account_id, "limit": MOST})

@@ -1,4 +1,4 @@
-"""Naive Bayes over one to three characters in a row: which category a report's words speak for. Pure."""
+"""A naive Bayes classifier of reports over n-grams of one to three characters. Pure."""
 
 import math
 import re
@@ -20,38 +20,38 @@ _MOST, _KEPT = 6_000, 3_000
 _EVERYWHERE = 0.97
 
 
-class Learned(msgspec.Struct, frozen=True, kw_only=True):
-    """In how many cases of a category each part of their texts stood."""
+class CategoryCounts(msgspec.Struct, frozen=True, kw_only=True):
+    """The training counts of one category: its cases, and how many of them contain each n-gram."""
 
     category: str
     cases: int = 0
     parts: dict[str, int] = {}
 
-    def with_texts(self, texts: Sequence[str]) -> "Learned":
-        """Return it with further cases."""
+    def with_texts(self, texts: Sequence[str]) -> "CategoryCounts":
+        """Return the counts with the texts of more cases added."""
         parts = Counter(self.parts)
-        parts.update(chain.from_iterable(map(parts_of, texts)))
+        parts.update(chain.from_iterable(map(ngrams_of, texts)))
         kept = parts if len(parts) <= _MOST else dict(parts.most_common(_KEPT))
-        return Learned(category=self.category, cases=self.cases + len(texts), parts=dict(kept))
+        return CategoryCounts(category=self.category, cases=self.cases + len(texts), parts=dict(kept))
 
-    def plus(self, other: "Learned") -> "Learned":
-        """Return both together."""
+    def plus(self, other: "CategoryCounts") -> "CategoryCounts":
+        """Return the sum of both sets of counts."""
         parts = Counter(self.parts)
         parts.update(other.parts)
-        return Learned(category=self.category, cases=self.cases + other.cases, parts=dict(parts))
+        return CategoryCounts(category=self.category, cases=self.cases + other.cases, parts=dict(parts))
 
 
 class Guess(NamedTuple):
-    """A category, and how probable it is: from 0 to 1, all categories together have 1."""
+    """A category and its probability; the probabilities of all categories add up to 1."""
 
     category: str
     share: float
 
 
-class Knowledge:
-    """What is known of every category, by the parts of texts."""
+class BayesModel:
+    """The classifier, built from the n-gram counts of all categories."""
 
-    def __init__(self, learned: Iterable[Learned]) -> None:
+    def __init__(self, learned: Iterable[CategoryCounts]) -> None:
         self._categories: list[str] = []
         self._cases: list[int] = []
         self._sums: list[float] = []
@@ -63,7 +63,7 @@ class Knowledge:
         self._all = sum(self._sums) or 1.0
         self._weights: dict[str, list[tuple[int, float]]] = {}
 
-    def _add(self, learned: Learned) -> None:
+    def _add(self, learned: CategoryCounts) -> None:
         number = len(self._categories)
         self._categories.append(learned.category)
         self._cases.append(learned.cases)
@@ -77,13 +77,13 @@ class Knowledge:
         """Return the likeliest categories of a text, the best first."""
         cases = sum(self._cases)
         scores = [math.log(each / cases) for each in self._cases]
-        for part in parts_of(text):
-            for number, weight in self._speaks_for(part):
+        for part in ngrams_of(text):
+            for number, weight in self._weights_of(part):
                 scores[number] += weight
         return self._best(scores, most)
 
-    def _speaks_for(self, part: str) -> list[tuple[int, float]]:
-        """Return the categories that a part speaks for and how much, worked out at the first question."""
+    def _weights_of(self, part: str) -> list[tuple[int, float]]:
+        """Return an n-gram's weight for each category, computed on first use."""
         found, weights = self._found.get(part, []), self._weights.get(part)
         if found and weights is None:
             everywhere = sum(times for _, times in found) / self._all
@@ -104,8 +104,8 @@ class Knowledge:
         return tuple(Guess(category, weight / sum(weights)) for weight, category in ranked[:most])
 
 
-def parts_of(text: str) -> set[str]:
-    """Return every one, two and three characters that stand in a row."""
+def ngrams_of(text: str) -> set[str]:
+    """Return all n-grams of one to three characters in a text."""
     return {
         run[start : start + length]
         for run in _RUNS.findall(text.casefold())

@@ -1,4 +1,4 @@
-"""The tables of what was learned."""
+"""Tables of the training counts for category suggestions."""
 
 import sqlalchemy as sa
 from sqlalchemy.dialects.postgresql import JSONB

@@ -1,4 +1,4 @@
-"""The triage desk: the reports that wait to be classified, with what helps to decide."""
+"""The triage desk: unclassified reports, with suggested categories and possible duplicates."""
 
 from datetime import datetime
 from typing import Any, NamedTuple
@@ -18,19 +18,19 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.intake.queries import ListCases, ListNearbyCases, ListTriage
 from contracts.intake.views.cases import CaseSummary, PageOrder, TriageItem, TriagePage
 from services.intake.case import reads
-from services.intake.case.authority import places_known_to, visibility_of
+from services.intake.case.authority import location_visibility, visibility_of
 from services.intake.case.case import Case
-from services.intake.case.disclosure import Depth
+from services.intake.case.disclosure import Disclosure
 from services.intake.case.lifecycle import SIX_STEPS, State, Step, roles_of
-from services.intake.case.lists import conditions as terms
+from services.intake.case.lists import conditions
 from services.intake.case.lists import reads as list_reads
-from services.intake.case.lists.filters import Cursor, asked_for
+from services.intake.case.lists.filters import Cursor, parse_filters
 from services.intake.case.queries import LIMIT_MAX
 from services.intake.case.repository import WaitStore
-from services.intake.case.time_limits import Wait, due_of
+from services.intake.case.time_limits import Wait, current_deadline
 from services.intake.case.views import excerpt_of
 from services.intake.suggestion.suggesting import suggester_of
-from services.intake.triage.duplicates import alike
+from services.intake.triage.duplicates import find_duplicates
 from services.intake.triage.nearby import nearby_cases
 
 _WAITING = """
@@ -43,10 +43,10 @@ SELECT c.case_id FROM cases AS c WHERE {passing} AND (
 _ALIKE = tuple(name for name in CaseSummary.__struct_fields__ if hasattr(Case, name))
 
 
-class Place(NamedTuple):
-    """The last report of a page: those with a danger to life come first, then the oldest.
+class TriageCursor(NamedTuple):
+    """The sort key of a page's last report: dangers to life first, then oldest first.
 
-    A list by due time has `due_at`.
+    `due_at` is set only when the list is ordered by due time.
     """
 
     danger: bool
@@ -55,7 +55,7 @@ class Place(NamedTuple):
     due_at: datetime | None = None
 
 
-CURSORS = Cursors(Place)
+CURSORS = Cursors(TriageCursor)
 
 
 def list_triage(database: Database, principal: Principal, query: ListTriage) -> TriagePage:
@@ -68,50 +68,54 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
     if not 1 <= query.limit <= LIMIT_MAX:
         raise Invalid(field="limit")
     behind = CURSORS.decode(query.cursor)
-    order = _order(query.order, behind)
+    order = _page_order(query.order, behind)
     suggester = suggester_of(database)
     with database.reading() as connection:
-        ids = _waiting(connection, principal, query, order, behind)
+        ids = _page_ids(connection, principal, query, order, behind)
         now, found = cell_now(connection), reads.cases_of(connection, ids)
         suggester.refresh(connection, local_day(now))
         waits = WaitStore.find(connection, ids)
         cases = [found[each] for each in ids if each in found]
-        page, further = CURSORS.page(
-            cases, query.limit, lambda last: _place_of(last, waits.get(last.case_id), order)
+        page, next_cursor = CURSORS.page(
+            cases, query.limit, lambda last: _cursor_of(last, waits.get(last.case_id), order)
         )
-        similar = alike(connection, page, now=now)
+        similar = find_duplicates(connection, page, now=now)
     items = (
-        _item(case, principal, waits.get(case.case_id))
+        _item_fields(case, principal, waits.get(case.case_id))
         | {
             "suggestions": suggester.suggestions(case.text, named=case.category),
             "similar": similar[case.case_id],
         }
         for case in page
     )
-    return TriagePage(items=tuple(TriageItem(**each) for each in items), next_cursor=further)
+    return TriagePage(items=tuple(TriageItem(**each) for each in items), next_cursor=next_cursor)
 
 
-def _order(asked: str | None, behind: Place | None) -> PageOrder:
-    """Return the order of the list; a further page keeps that of the first. Raises: Invalid."""
-    if asked not in (None, PageOrder.OLDEST, PageOrder.DUE):
+def _page_order(requested: str | None, behind: TriageCursor | None) -> PageOrder:
+    """Return the order of a page, which must match that of its cursor. Raises: Invalid."""
+    if requested not in (None, PageOrder.OLDEST, PageOrder.DUE):
         raise Invalid(field="order")
     if behind is None:
-        return PageOrder(asked or PageOrder.OLDEST)
-    begun = PageOrder.OLDEST if behind.due_at is None else PageOrder.DUE
-    if asked not in (None, begun):
+        return PageOrder(requested or PageOrder.OLDEST)
+    cursor_order = PageOrder.OLDEST if behind.due_at is None else PageOrder.DUE
+    if requested not in (None, cursor_order):
         raise Invalid(field="order")
-    return begun
+    return cursor_order
 
 
-def _place_of(last: Case, wait: Wait | None, order: PageOrder) -> Place:
+def _cursor_of(last: Case, wait: Wait | None, order: PageOrder) -> TriageCursor:
     due_at = wait.due_at if wait is not None and order is PageOrder.DUE else None
-    return Place(last.danger, last.reported_at, last.case_id, due_at)
+    return TriageCursor(last.danger, last.reported_at, last.case_id, due_at)
 
 
-def _waiting(
-    connection: Connection, principal: Principal, query: ListTriage, order: PageOrder, behind: Place | None
+def _page_ids(
+    connection: Connection,
+    principal: Principal,
+    query: ListTriage,
+    order: PageOrder,
+    behind: TriageCursor | None,
 ) -> list[UUID]:
-    """Return the ids of a page and one more, in its order."""
+    """Return the case ids of a page in order, plus one more if another page follows."""
     message = ListCases(
         state=State.REPORTED,
         community=query.community,
@@ -119,30 +123,30 @@ def _waiting(
         since=query.since,
         until=query.until,
     )
-    listing = terms.Listing(
+    listing = conditions.Listing(
         visibility=visibility_of(principal),
-        places=places_known_to(principal),
-        filters=asked_for(principal, message),
+        places=location_visibility(principal),
+        filters=parse_filters(principal, message),
         order=order,
     )
     if order is PageOrder.DUE:
         after = behind and Cursor(behind.reported_at, behind.case_id, order, behind.danger, behind.due_at)
-        found = list_reads.lines(connection, listing, behind=after, limit=query.limit + 1)
+        found = list_reads.read_page(connection, listing, behind=after, limit=query.limit + 1)
         return [line.summary.case_id for line in found]
     place = (None, None, None) if behind is None else behind[:3]
-    given = {**terms.given(listing), "limit": query.limit + 1}
-    given |= dict(zip(("behind_danger", "behind_at", "behind_id"), place, strict=True))
-    statement = _WAITING.format(passing=terms.passing(listing, None))
-    return [row[0] for row in direct.rows(connection, statement, given, prepare=False)]
+    params = {**conditions.sql_parameters(listing), "limit": query.limit + 1}
+    params |= dict(zip(("behind_danger", "behind_at", "behind_id"), place, strict=True))
+    statement = _WAITING.format(passing=conditions.filter_condition(listing, None))
+    return [row[0] for row in direct.rows(connection, statement, params, prepare=False)]
 
 
-def _item(case: Case, principal: Principal, wait: Wait | None) -> dict[str, Any]:
-    """Return what every list shows of a case, and its whole text."""
-    due = due_of(case.state, wait, due_at=case.due_at, provisional=case.due_provisional)
+def _item_fields(case: Case, principal: Principal, wait: Wait | None) -> dict[str, Any]:
+    """Return the summary fields of a case, plus its full text."""
+    due = current_deadline(case.state, wait, due_at=case.due_at, provisional=case.due_provisional)
     return {
         **{name: getattr(case, name) for name in _ALIKE},
         **due._asdict(),
-        **msgspec.structs.asdict(excerpt_of(case, Depth(exactly=True))),
+        **msgspec.structs.asdict(excerpt_of(case, Disclosure(exactly=True))),
         "text": case.text,
         "step": SIX_STEPS[case.state],
         "attempts": len(case.attempts),

@@ -1,4 +1,4 @@
-"""Which open cases may be the same as reports that wait to be classified."""
+"""Finds open cases that may duplicate unclassified reports."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -13,7 +13,7 @@ from contracts.intake.views.cases import SimilarCase
 from contracts.vocabulary import Point
 from services.distance import square
 from services.intake.case.case import Case
-from services.intake.case.search.similarity import LATELY, NEAR_M, Likely, Sketch, likely
+from services.intake.case.search.similarity import LATELY, NEAR_M, DraftReport, Match, best_matches
 from services.intake.case.search.terms import pairs_of
 from services.intake.case.views import EXCERPT_CHARACTERS
 
@@ -39,7 +39,7 @@ CROSS JOIN LATERAL (
 
 
 class OpenCase(NamedTuple):
-    """What is compared and shown of an open case."""
+    """The fields of an open case that are compared and displayed."""
 
     case_id: UUID
     number: str
@@ -50,21 +50,21 @@ class OpenCase(NamedTuple):
     reported_at: datetime
 
 
-def alike(
+def find_duplicates(
     connection: Connection, reports: Iterable[Case], *, now: datetime
 ) -> dict[UUID, tuple[SimilarCase, ...]]:
-    """Return at most three open cases for each report, the likeliest first."""
+    """Return up to three possible duplicates for each report, best match first."""
     reports = list(reports)
-    around = _around(connection, reports, since=now - LATELY)
-    return {each.case_id: _likely(each, around[each.case_id], now) for each in reports}
+    nearby = _open_cases_near(connection, reports, since=now - LATELY)
+    return {each.case_id: _duplicates_of(each, nearby[each.case_id], now) for each in reports}
 
 
-def _likely(report: Case, around: list[OpenCase], now: datetime) -> tuple[SimilarCase, ...]:
-    sketch = Sketch(None, report.point, report.grid, pairs_of(report.text))
-    return tuple(map(_shown, likely(around, sketch, now=now, most=_MOST)))
+def _duplicates_of(report: Case, nearby: list[OpenCase], now: datetime) -> tuple[SimilarCase, ...]:
+    draft = DraftReport(None, report.point, report.grid, pairs_of(report.text))
+    return tuple(map(_similar_case_view, best_matches(nearby, draft, now=now, most=_MOST)))
 
 
-def _shown(found: Likely[OpenCase]) -> SimilarCase:
+def _similar_case_view(found: Match[OpenCase]) -> SimilarCase:
     return SimilarCase(
         case_id=found.case.case_id,
         number=found.case.number,
@@ -73,9 +73,11 @@ def _shown(found: Likely[OpenCase]) -> SimilarCase:
     )
 
 
-def _around(connection: Connection, reports: list[Case], *, since: datetime) -> dict[UUID, list[OpenCase]]:
+def _open_cases_near(
+    connection: Connection, reports: list[Case], *, since: datetime
+) -> dict[UUID, list[OpenCase]]:
     squares = [(None,) * 4 if each.point is None else square(each.point, NEAR_M) for each in reports]
-    given = {
+    params = {
         "since": since,
         "ids": [each.case_id for each in reports],
         "communities": [each.community for each in reports],
@@ -86,7 +88,7 @@ def _around(connection: Connection, reports: list[Case], *, since: datetime) -> 
         },
     }
     found: dict[UUID, list[OpenCase]] = defaultdict(list)
-    for report_id, *row in direct.rows(connection, _AROUND, given):
+    for report_id, *row in direct.rows(connection, _AROUND, params):
         case_id, number, category, grid, longitude, latitude, text, at = row
         point = None if longitude is None else Point(longitude_deg=longitude, latitude_deg=latitude)
         found[report_id].append(OpenCase(case_id, number, category, grid, point, text, at))

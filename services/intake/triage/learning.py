@@ -1,4 +1,4 @@
-"""The step in the background that learns from cases which people have classified."""
+"""The background job that trains category suggestions on cases classified by people."""
 
 from collections import defaultdict
 
@@ -9,14 +9,14 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.yielding import YieldingList
 from services.intake.case.lifecycle import By, Step
-from services.intake.case.timeline_feed import WITHIN, Follower, Window
-from services.intake.suggestion.bayes import Learned
+from services.intake.case.timeline_feed import WITHIN, TimelineReader, Window
+from services.intake.suggestion.bayes import CategoryCounts
 from services.intake.suggestion.models import cursor
-from services.intake.suggestion.suggesting import LearnedStore
+from services.intake.suggestion.suggesting import CategoryCountsStore
 
 # Each category is written once a window, however many of its cases there are.
 _BATCH = 20_000
-FOLLOWER = Follower(cursor)
+FOLLOWER = TimelineReader(cursor)
 # The rule follows the category that a reporter names. Staff know the categories; residents may err.
 _STAFF = (By.GRID_WORKER, By.CLERK, By.HOTLINE)
 _CLASSIFIED = sa.text(f"""
@@ -27,28 +27,28 @@ WHERE {WITHIN} AND entry.step = ANY(:steps) AND (entry.role <> :rule OR cases.re
 
 
 def learn_all(database: Database) -> None:
-    """Learn from everything that has been settled."""
+    """Train on all classifications committed since the last run."""
     FOLLOWER.read_on(database, _learn, most=_BATCH)
 
 
 def _learn(uow: UnitOfWork, window: Window) -> bool:
-    texts = _classified(uow.connection, window)
-    store = uow.store(LearnedStore)
-    for category, said in texts.items():
-        known = store.get(category) or Learned(category=category)
-        store.put(category, known.with_texts(YieldingList(said)))
+    texts = _classified_texts(uow.connection, window)
+    store = uow.store(CategoryCountsStore)
+    for category, new_texts in texts.items():
+        counts = store.get(category) or CategoryCounts(category=category)
+        store.put(category, counts.with_texts(YieldingList(new_texts)))
     return bool(texts)
 
 
-def _classified(connection: Connection, window: Window) -> dict[str, list[str]]:
+def _classified_texts(connection: Connection, window: Window) -> dict[str, list[str]]:
     """Return the texts of the cases that people classified within a window, by category."""
-    given = {
+    params = {
         **window._asdict(),
         "steps": [Step.CLASSIFY, Step.SETTLE_ON_SPOT],
         "rule": By.RULE,
         "staff": list(_STAFF),
     }
     found: dict[str, list[str]] = defaultdict(list)
-    for category, text in connection.execute(_CLASSIFIED, given):
+    for category, text in connection.execute(_CLASSIFIED, params):
         found[category].append(text)
     return found

@@ -1,4 +1,4 @@
-"""The query for open cases near by, before somebody reports the same again."""
+"""The query for nearby open cases, which helps a reporter avoid a duplicate report."""
 
 import msgspec
 
@@ -12,11 +12,11 @@ from contracts.intake.views.cases import NearbyCase, NearbyCases
 from contracts.vocabulary import Point
 from services.intake.case import reads, validation
 from services.intake.case.case import Case
-from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Depth, depth_of, disclosed
+from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Disclosure, disclosure_for, visible_copy
 from services.intake.case.lifecycle import Step, roles_of
 from services.intake.case.masking import masked
 from services.intake.case.reads import Support
-from services.intake.case.search.similarity import LATELY, Likely, Sketch, likely
+from services.intake.case.search.similarity import LATELY, DraftReport, Match, best_matches
 from services.intake.case.search.terms import pairs_of
 from services.intake.case.views import excerpt_of
 from services.intake.suggestion.suggesting import suggester_of
@@ -28,13 +28,13 @@ _LEAST_SHARE = 0.2
 
 
 def nearby_cases(database: Database, principal: Principal, query: ListNearbyCases) -> NearbyCases:
-    """Return open cases that may be the same as a new report. Raises: Forbidden, Invalid.
+    """Return open cases that may duplicate a new report. Raises: Forbidden, Invalid.
 
-    Only what the caller may read is compared: a match would confirm a guessed name.
+    Only text that the caller may read is compared; otherwise a match could confirm a guessed name.
     """
     if not principal.has(*roles_of(Step.REPORT, None)):
         raise Forbidden
-    sketch = Sketch(query.category, _point(query), query.grid, pairs_of(query.text or ""))
+    draft = DraftReport(query.category, _point(query), query.grid, pairs_of(query.text or ""))
     suggester = suggester_of(database)
     with database.reading() as connection:
         now = cell_now(connection)
@@ -44,22 +44,24 @@ def nearby_cases(database: Database, principal: Principal, query: ListNearbyCase
             suggested = (
                 code for code, share in suggester.by_sample_words(query.text) if share >= _LEAST_SHARE
             )
-            sketch = sketch._replace(suggested=frozenset(suggested))
+            draft = draft._replace(suggested=frozenset(suggested))
         cases = (
-            _as_seen(each, principal)
-            for each in reads.open_near(connection, sketch, since=now - LATELY)
+            _as_visible(each, principal)
+            for each in reads.open_near(connection, draft, since=now - LATELY)
             if not each.confidential or each.is_reported_by(principal.account)
         )
-        found = likely(cases, sketch, now=now, most=MOST)
+        found = best_matches(cases, draft, now=now, most=MOST)
         support = reads.support_of_each(connection, [each.case.case_id for each in found], principal.account)
-    return NearbyCases(items=tuple(_shown(each, support[each.case.case_id], principal) for each in found))
+    return NearbyCases(
+        items=tuple(_nearby_case_view(each, support[each.case.case_id], principal) for each in found)
+    )
 
 
-def _as_seen(case: Case, principal: Principal) -> Case:
-    """Return what the caller may know of a case, with a rough point in place of one that is not for them."""
-    depth = depth_of(principal, case) or OF_OTHER_RESIDENTS
-    seen = disclosed(case, depth)
-    if depth.exactly or case.point is None:
+def _as_visible(case: Case, principal: Principal) -> Case:
+    """Return the case as the caller may see it, with rounded coordinates if the exact ones are hidden."""
+    disclosure = disclosure_for(principal, case) or OF_OTHER_RESIDENTS
+    seen = visible_copy(case, disclosure)
+    if disclosure.exactly or case.point is None:
         return seen
     rough = Point(
         longitude_deg=round(case.point.longitude_deg, _ROUGH_DIGITS),
@@ -74,8 +76,8 @@ def _point(query: ListNearbyCases) -> Point | None:
     return validation.checked_point(Point(longitude_deg=query.longitude_deg, latitude_deg=query.latitude_deg))
 
 
-def _shown(found: Likely[Case], support: Support, principal: Principal) -> NearbyCase:
-    case, excerpt = found.case, excerpt_of(found.case, Depth())
+def _nearby_case_view(found: Match[Case], support: Support, principal: Principal) -> NearbyCase:
+    case, excerpt = found.case, excerpt_of(found.case, Disclosure())
     return NearbyCase(
         case_id=case.case_id,
         category=case.category or "",

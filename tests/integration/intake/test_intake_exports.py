@@ -280,7 +280,7 @@ def test_two_processes_never_write_the_same_part(intake: Intake) -> None:
     reported(intake)
     ask(intake)
     with intake.database.snapshot() as elsewhere:
-        assert repository.take(elsewhere) is not None
+        assert repository.lock_next(elsewhere) is not None
         assert not handlers.write_part(intake.database)
     assert handlers.write_part(intake.database)
 
@@ -290,17 +290,17 @@ def test_a_part_that_another_process_has_just_written_is_no_fault(
 ) -> None:
     reported(intake)
     export_id = ask(intake)
-    take = repository.take
+    take = repository.lock_next
 
     def take_late(connection: Any) -> exports.Export | None:
-        monkeypatch.setattr(repository, "take", take)
+        monkeypatch.setattr(repository, "lock_next", take)
         connection.exec_driver_sql("SELECT 1")
         assert handlers.write_part(intake.database)
         with intake.database.engine.begin() as other:
             other.exec_driver_sql("UPDATE case_export SET state = 'running', sha256 = NULL")
         return take(connection)
 
-    monkeypatch.setattr(repository, "take", take_late)
+    monkeypatch.setattr(repository, "lock_next", take_late)
     assert handlers.write_part(intake.database)
     assert state(intake, export_id).chunks == 1
 

@@ -214,7 +214,7 @@ def test_behind_each_figure_stand_its_cases(intake: Intake) -> None:
     closed(intake)
     case = reported(intake, by=WORKER)
     projection.project_all(intake.database)
-    behind = queries.cases_behind(
+    behind = queries.figure_cases(
         intake.database,
         DISPATCHER,
         ListFigureCases(figure="completion", scope="community", group="c01", **PERIOD._asdict()),
@@ -223,14 +223,14 @@ def test_behind_each_figure_stand_its_cases(intake: Intake) -> None:
     assert numbers[case.number] == (0, 1)
     sums = [sum(pair) for pair in zip(*numbers.values(), strict=True)]
     assert tuple(sums) == found(intake, "community")["c01", "completion"]
-    everything = queries.cases_behind(
+    everything = queries.figure_cases(
         intake.database, DISPATCHER, ListFigureCases(figure="reported", **PERIOD._asdict())
     )
     assert {each.number for each in everything.items} > set(numbers)
-    first = queries.cases_behind(
+    first = queries.figure_cases(
         intake.database, DISPATCHER, ListFigureCases(figure="reporting", limit=1, **PERIOD._asdict())
     )
-    second = queries.cases_behind(
+    second = queries.figure_cases(
         intake.database,
         DISPATCHER,
         ListFigureCases(figure="reporting", limit=1, cursor=first.next_cursor, **PERIOD._asdict()),
@@ -244,7 +244,7 @@ def test_the_overdue_stand_behind_the_figure_too(intake: Intake) -> None:
     late = datetime.now(UTC) - timedelta(seconds=1)
     intake.tell("dispatch", an_order(WorkOrderOffered, case, uuid4(), due_at=late))
     projection.project_all(intake.database)
-    behind = queries.cases_behind(
+    behind = queries.figure_cases(
         intake.database, DISPATCHER, ListFigureCases(figure="on_time", **PERIOD._asdict())
     )
     assert [(each.number, each.numerator, each.denominator) for each in behind.items] == [(case.number, 0, 1)]
@@ -254,14 +254,14 @@ def test_who_may_not_look_is_refused_and_what_makes_no_sense_too(intake: Intake)
     with pytest.raises(Forbidden):
         queries.figures(intake.database, asking(None), GetFigures(scope="grid"))
     with pytest.raises(Forbidden):
-        queries.cases_behind(intake.database, RESIDENT, ListFigureCases(figure="completion"))
+        queries.figure_cases(intake.database, RESIDENT, ListFigureCases(figure="completion"))
     for wrong in ({"scope": "street"}, {"since": date(2020, 1, 2), "until": date(2020, 1, 1)}):
         with pytest.raises(Invalid):
             queries.figures(intake.database, asking(None), GetFigures(**wrong))  # type: ignore[arg-type]
     with pytest.raises(Invalid):
         queries.ranking(intake.database, RankCommunities(figure="satisfaction"))
     with pytest.raises(MalformedCursor):
-        queries.cases_behind(
+        queries.figure_cases(
             intake.database, DISPATCHER, ListFigureCases(figure="completion", cursor="nonsense")
         )
 

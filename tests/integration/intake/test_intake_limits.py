@@ -106,13 +106,13 @@ def test_a_yellow_and_a_red_card_are_shown_once_each_at_their_time(intake: Intak
     case = answered(intake)
     wait = the_wait(intake, case)
     move_clock_to(intake, wait.yellow_at - 30 * SECOND)
-    assert timers.watch_limits(intake.database) == 0
+    assert timers.enforce_limits(intake.database) == 0
     move_clock_to(intake, wait.yellow_at)
-    assert [timers.watch_limits(intake.database) for _ in range(2)] == [1, 0]
+    assert [timers.enforce_limits(intake.database) for _ in range(2)] == [1, 0]
     move_clock_to(intake, wait.due_at - 30 * SECOND)
-    assert timers.watch_limits(intake.database) == 0
+    assert timers.enforce_limits(intake.database) == 0
     move_clock_to(intake, wait.due_at + SECOND)
-    assert [timers.watch_limits(intake.database) for _ in range(2)] == [1, 0]
+    assert [timers.enforce_limits(intake.database) for _ in range(2)] == [1, 0]
     shown = reminders(intake, case)
     assert [(each.card, each.state, each.waits_for) for each in shown] == [
         ("yellow", "answered", "grid_worker"),
@@ -132,11 +132,11 @@ def test_what_moves_nothing_makes_no_card_forgotten(intake: Intake) -> None:
     case = answered(intake)
     intake.ask((a_check(case), WORKER))
     move_clock_to(intake, the_wait(intake, case).yellow_at)
-    assert timers.watch_limits(intake.database) == 1
+    assert timers.enforce_limits(intake.database) == 1
     intake.tell("dispatch", an_order(WorkOrderSigned, case, uuid4()))
     intake.ask((an_attempt(case, the_wait(intake, case).since), CLERK))
     assert the_wait(intake, case).card == "yellow"
-    assert timers.watch_limits(intake.database) == 0
+    assert timers.enforce_limits(intake.database) == 0
 
 
 def test_a_case_that_moves_on_is_reminded_of_no_more(intake: Intake) -> None:
@@ -144,7 +144,7 @@ def test_a_case_that_moves_on_is_reminded_of_no_more(intake: Intake) -> None:
     wait = the_wait(intake, case)
     intake.ask((a_check(case), WORKER), (a_good_answer(case), CLERK))
     move_clock_to(intake, wait.due_at + timedelta(days=1))
-    assert timers.watch_limits(intake.database) == 0
+    assert timers.enforce_limits(intake.database) == 0
     assert reminders(intake, case) == []
 
 
@@ -153,15 +153,15 @@ def test_what_nobody_explains_is_cancelled_when_the_time_is_over(intake: Intake)
     intake.ask((a_question(case), DISPATCHER))
     due_at = the_wait(intake, case).due_at
     move_clock_to(intake, due_at - 30 * SECOND)
-    assert timers.watch_limits(intake.database) == 1
+    assert timers.enforce_limits(intake.database) == 1
     move_clock_to(intake, due_at + SECOND)
-    assert timers.watch_limits(intake.database) == 1
+    assert timers.enforce_limits(intake.database) == 1
     assert [each.card for each in reminders(intake, case)] == ["yellow"]
     view = queries.get_case(intake.database, RESIDENT, GetCase(case_id=case.case_id))
     assert (view.state, view.cancelled_for, view.due_at) == ("cancelled", "no_answer", None)
     assert waits(intake) == {}
     assert code_of(intake.ask((an_answer(case), RESIDENT))[0]) == "illegal_transition"
-    assert timers.watch_limits(intake.database) == 0
+    assert timers.enforce_limits(intake.database) == 0
 
 
 def test_a_case_locked_elsewhere_is_left_for_the_next_look_and_holds_up_no_other(intake: Intake) -> None:
@@ -169,9 +169,9 @@ def test_a_case_locked_elsewhere_is_left_for_the_next_look_and_holds_up_no_other
     move_clock_to(intake, the_wait(intake, held).due_at + timedelta(minutes=1))
     with intake.database.engine.begin() as elsewhere:
         elsewhere.execute(sa.text("SELECT 1 FROM cases WHERE case_id = :id FOR UPDATE"), {"id": held.case_id})
-        assert timers.watch_limits(intake.database) == 1
+        assert timers.enforce_limits(intake.database) == 1
     assert [len(reminders(intake, case)) for case in (held, other)] == [0, 1]
-    assert timers.watch_limits(intake.database) == 1
+    assert timers.enforce_limits(intake.database) == 1
 
 
 def test_any_number_of_overdue_cases_is_gone_through_batch_by_batch(
@@ -181,7 +181,7 @@ def test_any_number_of_overdue_cases_is_gone_through_batch_by_batch(
     outcomes = intake.ask(*((a_report(category=None), RESIDENT) for _ in range(8)))
     cases = [receipt(each) for each in outcomes]
     move_clock_to(intake, the_wait(intake, cases[0]).due_at + timedelta(minutes=1))
-    timers.watch_all_limits(intake.database)
+    timers.enforce_all_limits(intake.database)
     assert {row.card for row in waits(intake).values()} == {"red"}
     assert [len(reminders(intake, case)) for case in cases] == [1] * 8
 

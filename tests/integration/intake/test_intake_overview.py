@@ -15,7 +15,7 @@ from contracts.intake.queries import GetFigures, GetOverview, GetWorkload, ListC
 from contracts.intake.views.figures import CurrentCase, GroupCount, Overview
 from services.intake.case.lists.workload import workload
 from services.intake.figures.queries import figures
-from services.intake.overview.queries import cases_behind, overview
+from services.intake.overview.queries import current_cases, overview
 from tests.integration.intake.district import (
     ARCHIVIST,
     CLERK,
@@ -140,7 +140,7 @@ def behind(intake: Intake, **asked: Any) -> list[CurrentCase]:
     cursor = None
     while True:
         query = ListCurrentCases(**asked, cursor=cursor, limit=2)
-        page = cases_behind(intake.database, DISPATCHER, query)
+        page = current_cases(intake.database, DISPATCHER, query)
         items += page.items
         cursor = page.next_cursor
         if cursor is None:
@@ -151,9 +151,9 @@ def behind(intake: Intake, **asked: Any) -> list[CurrentCase]:
 def test_a_question_that_makes_no_sense_is_refused(intake: Intake) -> None:
     for asked in ({"due": "tomorrow"}, {"limit": 0}, {"limit": 101}):
         with pytest.raises(Invalid):
-            cases_behind(intake.database, DISPATCHER, ListCurrentCases(**asked))
+            current_cases(intake.database, DISPATCHER, ListCurrentCases(**asked))
     with pytest.raises(Forbidden):
-        cases_behind(intake.database, CLERK, ListCurrentCases())
+        current_cases(intake.database, CLERK, ListCurrentCases())
 
 
 def test_an_overview_is_for_those_who_work_for_the_district(intake: Intake) -> None:

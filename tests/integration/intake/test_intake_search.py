@@ -16,7 +16,7 @@ from contracts.intake.queries import ListCases
 from contracts.intake.views.cases import CaseReceipt, Channel, PageOrder
 from contracts.vocabulary import Kind, Urgency
 from services.intake.case import queries
-from services.intake.case.authority import knows_the_place, visibility_of
+from services.intake.case.authority import may_see_location, visibility_of
 from services.intake.case.case import Case, CaseId
 from services.intake.case.lifecycle import SIX_STEPS, By, State
 from services.intake.case.repository import CaseStore
@@ -92,7 +92,9 @@ def test_a_longer_word_stands_in_one_piece(intake: Intake) -> None:
     scattered = "路灯旁边的灯坏，坏了的门也请来看看。"
     reported(intake, text=scattered)
     whole = reported(intake, text="门口路灯坏了，请来看看。")
-    assert set(terms.sought("路灯坏了").keys) <= {terms.plain(scattered)[i : i + 2] for i in range(20)}
+    assert set(terms.parse_search("路灯坏了").keys) <= {
+        terms.normalise(scattered)[i : i + 2] for i in range(20)
+    }
     assert found(intake, DISPATCHER, "路灯坏了") == [whole.case_id]
 
 
@@ -228,14 +230,14 @@ def is_visible(case: Case, principal: Principal) -> bool:
 
 
 def holds(case: Case, principal: Principal, typed: str) -> bool:
-    place_known = knows_the_place(principal, case.access_scope)
+    place_known = may_see_location(principal, case.access_scope)
 
     def stands(word: str) -> bool:
         in_number = word.isdigit() and len(word) > 2 and word in case.number
-        in_address = place_known and word in terms.plain(case.address)
-        return word in terms.plain(case.text) or in_number or in_address
+        in_address = place_known and word in terms.normalise(case.address)
+        return word in terms.normalise(case.text) or in_number or in_address
 
-    return all(map(stands, terms.plain(typed).split()))
+    return all(map(stands, terms.normalise(typed).split()))
 
 
 def some_filters(chance: random.Random) -> dict[str, Any]:

@@ -85,7 +85,7 @@ def test_what_is_withdrawn_or_refused_stands_aside_and_is_not_open(intake: Intak
     listed = queries.list_cases(intake.database, RESIDENT, ListCases(state="cancelled")).items
     assert [item.case_id for item in listed] == [one.case_id]
     move_clock(intake, timedelta(days=20))
-    assert timers.archive_rested(intake.database) == 0
+    assert timers.archive_batch(intake.database) == 0
 
 
 def test_a_failed_check_is_a_new_cycle_for_dispatch_to_hear_of(intake: Intake) -> None:
@@ -199,14 +199,14 @@ def test_a_closed_case_is_reopened_and_leaves_no_trace_of_its_closing(intake: In
     assert (view.escalation, open_cases(intake)) == (1, 1)
     assert kinds(intake, case)[-2:] == ["closed", "reopened"]
     move_clock(intake, timedelta(days=16))
-    assert timers.archive_rested(intake.database) == 0
+    assert timers.archive_batch(intake.database) == 0
 
 
 def test_after_fifteen_days_nobody_reopens(intake: Intake) -> None:
     case = closed(intake)
     move_clock(intake, timedelta(days=15, minutes=1))
     assert code_of(intake.ask((a_reopening(case), INSPECTOR))[0]) == "too_late_to_reopen"
-    timers.archive_all_rested(intake.database)
+    timers.archive_all_due(intake.database)
     assert code_of(intake.ask((a_reopening(case), INSPECTOR))[0]) == "illegal_transition"
 
 

@@ -8,7 +8,7 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.dispatch.events import WorkOrderOffered
 from contracts.intake.queries import GetWorkload
 from contracts.intake.views.figures import GroupWork
-from services.intake.case.lists.workload import sum_up, workload
+from services.intake.case.lists.workload import publish_weekly_summary, workload
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,
@@ -73,7 +73,7 @@ def test_a_week_is_summed_up_once_and_an_empty_one_is_not(intake):
     closed(intake)
     reported(intake)
     for _ in range(8):
-        sum_up(intake.database)
+        publish_weekly_summary(intake.database)
         with intake.database.engine.begin() as connection:
             connection.exec_driver_sql("UPDATE cell_clock SET ahead = ahead + interval '3 days'")
     (week,) = (data_of(each) for each in sent(intake.database) if each.type == "intake.week.summed.v1")

@@ -31,8 +31,8 @@ from services.intake.case.queries import (
     reporter_to_call,
 )
 from services.intake.note.queries import earlier_cases, notes_on_case
-from services.intake.overview.following import follow_all
-from services.intake.overview.queries import cases_behind
+from services.intake.overview.following import refresh_current_cases
+from services.intake.overview.queries import current_cases
 from services.intake.triage.nearby import nearby_cases
 from tests.integration.intake.district import (
     ARCHIVIST,
@@ -108,7 +108,7 @@ def view(intake: Intake, case: CaseReceipt, who: Principal) -> CaseView:
 
 def read_by(intake: Intake, case: CaseReceipt, who: Principal) -> set[str]:
     """Return the secrets in any answer that somebody can get about a case."""
-    follow_all(intake.database)
+    refresh_current_cases(intake.database)
     of: dict[str, Any] = {"case_id": case.case_id}
     questions: list[tuple[Any, Any]] = [
         (get_case, q.GetCase(**of)),
@@ -122,7 +122,7 @@ def read_by(intake: Intake, case: CaseReceipt, who: Principal) -> set[str]:
         (own_reports, q.ListOwnReports()),
         (notes_on_case, q.ListNotes(**of)),
         (earlier_cases, q.ListEarlierCases(**of)),
-        (cases_behind, q.ListCurrentCases()),
+        (current_cases, q.ListCurrentCases()),
     ]
     answers = []
     for answer, query in questions:

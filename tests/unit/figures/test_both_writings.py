@@ -13,8 +13,8 @@ from qiaotou_verifier.figures import rankings as ranked_again
 
 from services.intake.case.case import CaseId, Entry
 from services.intake.case.lifecycle import By, State, Step, Trigger
-from services.intake.figures.formulas import CAPACITY, OVERDUE, RANKED, Figure, Ratio, ranked, ratio
-from services.intake.figures.projection import counted, deltas
+from services.intake.figures.formulas import CAPACITY, OVERDUE, RANKED, Figure, Ratio, rank_groups, ratio
+from services.intake.figures.projection import deltas, update_tallies
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope, Tally
 from services.intake.publication.lines import Origin, entry_line
 from tests.support.examples import examples
@@ -130,7 +130,7 @@ def _projected(made: list[tuple[list[Entry], Origin]], cuts: list[int]) -> tuple
     sums: Sums = defaultdict(lambda: defaultdict(int))
     for begin, end in zip([0, *cuts], [*cuts, len(entries)], strict=True):
         batch = sorted(entries[begin:end], key=lambda each: (str(each.case_id), each.position))
-        after = counted(batch, tallies, places)
+        after = update_tallies(batch, tallies, places)
         for (scope, group, _), changes in deltas(tallies, after).items():
             for name, amount in changes.items():
                 sums[scope, group][name] += amount
@@ -196,7 +196,8 @@ def _ranks(ours: dict[tuple[str, str, str], Ratio]) -> list[tuple[str, str, int 
             if (scope, name) == ("community", figure)
         }
         found += [
-            (figure.value, each.community, each.rank, each.few) for each in ranked(rates, minimum_volume=1)
+            (figure.value, each.community, each.rank, each.few)
+            for each in rank_groups(rates, minimum_volume=1)
         ]
     return found
 

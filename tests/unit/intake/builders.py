@@ -18,7 +18,7 @@ from contracts.governance.events import ResolutionAdopted, ResolutionDeclined
 from contracts.intake.commands.cases import PassCheck, RecordDissatisfied, RecordSatisfied, ReportCase
 from contracts.intake.views.cases import Channel
 from contracts.vocabulary import Evidence, Kind, MediaKind, Point, Urgency
-from services.intake.case.case import Case, CaseId, Decided
+from services.intake.case.case import Case, CaseId, Outcome
 from services.intake.case.lifecycle import By, State
 from services.intake.case.steps import external_events, reporting
 from services.intake.case.steps.reporting import ReportContext
@@ -116,7 +116,7 @@ def a_bad_answer(**fields: Any) -> RecordDissatisfied:
 
 def reported(
     *, by: Principal = RESIDENT, category: Category | None = LAMP, now: datetime = NOW, **fields: Any
-) -> Decided:
+) -> Outcome:
     code = None if category is None else category.code
     asked = a_report(category=code, **fields)
     return reporting.report(asked, by, ReportContext(NUMBER, GRID, category), now=now)
@@ -205,5 +205,7 @@ def a_case(**fields: Any) -> Case:
 
 def after_facts(case: Case, *kinds: type[WorkOrderEvent]) -> Case:
     return reduce(
-        lambda known, kind: external_events.order_moved(known, a_fact(kind, known), now=NOW).case, kinds, case
+        lambda known, kind: external_events.apply_order_event(known, a_fact(kind, known), now=NOW).case,
+        kinds,
+        case,
     )

@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Protocol
 
 from contracts.dispatch.events import WorkOrderEvent, WorkOrderOffered
-from services.intake.case.case import Case, Decided, Entry
+from services.intake.case.case import Case, Entry, Outcome
 from services.intake.case.lifecycle import Step
 from services.intake.case.steps import (
     archiving,
@@ -74,72 +74,72 @@ class Going(Protocol):
     def a_photo(self) -> str: ...
 
 
-Move = Callable[[Going], Decided | None]
+Move = Callable[[Going], Outcome | None]
 
 
-def order(life: Going, kind: type[WorkOrderEvent], **fields: object) -> Decided:
+def order(life: Going, kind: type[WorkOrderEvent], **fields: object) -> Outcome:
     fact = a_fact(kind, life.case, at=life.clock, **fields)
-    return external_events.order_moved(life.case, fact, now=life.clock)
+    return external_events.apply_order_event(life.case, fact, now=life.clock)
 
 
-def offered(life: Going) -> Decided:
+def offered(life: Going) -> Outcome:
     """Return the offer of this cycle's first order, or of the next after that was given back."""
     fields = {} if life.case.order_id is not None else {"order_id": an_id(f"order at {life.clock}")}
     return order(life, WorkOrderOffered, **fields)
 
 
-def passed(life: Going) -> Decided:
+def passed(life: Going) -> Outcome:
     asked = a_check(evidence=(a_photo(life.a_photo()),))
     return checking.pass_check(life.case, asked, WORKER, now=life.clock)
 
 
-def failed(life: Going) -> Decided:
+def failed(life: Going) -> Outcome:
     asked = a_failed_check(evidence=(a_photo(life.a_photo()),))
     return checking.fail_check(life.case, asked, WORKER, now=life.clock)
 
 
-def added(life: Going) -> Decided:
+def added(life: Going) -> Outcome:
     asked = more_evidence(evidence=(a_photo(life.a_photo()),))
     return corrections.add_evidence(life.case, asked, RESIDENT, now=life.clock)
 
 
-def corrected(life: Going) -> Decided:
+def corrected(life: Going) -> Outcome:
     asked = a_correction(address=f"桥头街 {life.clock:%d%H%M%S} 号")
     return corrections.correct_place(life.case, asked, DISPATCHER, None, now=life.clock)
 
 
-def supported(life: Going) -> Decided | None:
+def supported(life: Going) -> Outcome | None:
     outcome = merging.support(SupportedCase(life.case, ()), a_support(), NEIGHBOUR, now=life.clock)
     return None if outcome is None else outcome.decided
 
 
-def asked_back(life: Going) -> Decided:
+def asked_back(life: Going) -> Outcome:
     return triage.ask_reporter(life.case, a_question(), DISPATCHER, CHINA, now=life.clock)
 
 
-def gave_up(life: Going) -> Decided | None:
+def gave_up(life: Going) -> Outcome | None:
     return None if life.wait is None else triage.give_up(life.case, life.wait, now=life.clock)
 
 
-def split_off(life: Going) -> Decided:
+def split_off(life: Going) -> Outcome:
     asked = a_split(second_id=an_id(f"second at {life.clock}"))
     return splitting.split(life.case, asked, DISPATCHER, GRID, "second", now=life.clock).first
 
 
-def merged(life: Going) -> Decided:
+def merged(life: Going) -> Outcome:
     sides = (SupportedCase(life.case, ()), SupportedCase(life.master, ()))
     return merging.merge(*sides, a_merging(), DISPATCHER, now=life.clock).decided
 
 
-def archived(life: Going) -> Decided | None:
+def archived(life: Going) -> Outcome | None:
     salt, entries = bytes(32), life.entries
     # Now the one, now the other.
     if life.clock.hour % 2:
-        return archiving.archive_rested(life.case, entries, salt=salt, now=life.clock)
+        return archiving.archive_if_due(life.case, entries, salt=salt, now=life.clock)
     return archiving.archive(life.case, entries, ARCHIVIST, expected_version=None, salt=salt, now=life.clock)
 
 
-def reopened(life: Going) -> Decided:
+def reopened(life: Going) -> Outcome:
     return return_visit.reopen(life.case, a_reopening(), INSPECTOR, now=life.clock)
 
 
@@ -155,7 +155,7 @@ MOVES: dict[Step, Move] = {
     Step.SUPPORT: supported,
     Step.CORRECT_PLACE: corrected,
     Step.CONFIRM_DANGER: lambda life: danger.confirm(
-        life.case, a_confirmation(), DISPATCHER, danger.Destinations(), now=life.clock
+        life.case, a_confirmation(), DISPATCHER, danger.DangerCategories(), now=life.clock
     ),
     Step.DISMISS_DANGER: lambda life: danger.dismiss(
         life.case, a_dismissal(), DISPATCHER, None, now=life.clock

@@ -15,7 +15,7 @@ from contracts.intake.events import (
     ReopenCause,
 )
 from contracts.vocabulary import Kind, MediaKind, Point
-from services.intake.case.case import Case, Decided
+from services.intake.case.case import Case, Outcome
 from services.intake.case.errors import ForeignGrid, HandlerMayNotCheck, TooFarAway
 from services.intake.case.lifecycle import State
 from services.intake.case.steps import checking, return_visit
@@ -54,19 +54,19 @@ def metres_north(metres: float) -> Point:
     )
 
 
-def check(case: Case = ANSWERED, by: Principal = WORKER, **fields: Any) -> Decided:
+def check(case: Case = ANSWERED, by: Principal = WORKER, **fields: Any) -> Outcome:
     return checking.pass_check(case, a_check(**fields), by, now=LATER)
 
 
-def fail(case: Case = ANSWERED, by: Principal = WORKER, **fields: Any) -> Decided:
+def fail(case: Case = ANSWERED, by: Principal = WORKER, **fields: Any) -> Outcome:
     return checking.fail_check(case, a_failed_check(**fields), by, now=LATER)
 
 
-def satisfied(case: Case = CHECKED, by: Principal = CLERK, **fields: Any) -> Decided:
+def satisfied(case: Case = CHECKED, by: Principal = CLERK, **fields: Any) -> Outcome:
     return return_visit.record_satisfied(case, a_good_answer(**fields), by, now=LATER)
 
 
-def dissatisfied(case: Case = CHECKED, by: Principal = CLERK, **fields: Any) -> Decided:
+def dissatisfied(case: Case = CHECKED, by: Principal = CLERK, **fields: Any) -> Outcome:
     return return_visit.record_dissatisfied(case, a_bad_answer(**fields), by, now=LATER)
 
 

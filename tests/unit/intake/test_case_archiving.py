@@ -13,7 +13,7 @@ from chassis.refusal import Forbidden, IllegalTransition, StaleVersion
 from contracts.dispatch.events import WorkOrderCompleted, WorkOrderOffered, WorkOrderSigned
 from contracts.intake.events import CaseArchived, Closure
 from contracts.intake.views.cases import TimelineEntry
-from services.intake.case.case import Case, Decided, Entry
+from services.intake.case.case import Case, Entry, Outcome
 from services.intake.case.guards import REOPENING_PERIOD
 from services.intake.case.lifecycle import State
 from services.intake.case.seal import (
@@ -47,13 +47,13 @@ def a_closed_case() -> tuple[Case, tuple[Entry, ...]]:
     decided = reported(evidence=(a_photo(),))
     entries = list(decided.entries)
 
-    def then(step: Decided) -> Case:
+    def then(step: Outcome) -> Case:
         entries.extend(step.entries)
         return step.case
 
     case = decided.case
     for kind in (WorkOrderOffered, WorkOrderSigned, WorkOrderCompleted):
-        case = then(external_events.order_moved(case, a_fact(kind, case), now=NOW))
+        case = then(external_events.apply_order_event(case, a_fact(kind, case), now=NOW))
     case = then(checking.pass_check(case, a_check(point=None), WORKER, now=NOW))
     case = then(return_visit.record_satisfied(case, a_good_answer(), CLERK, now=NOW))
     return case, tuple(entries)
@@ -62,7 +62,7 @@ def a_closed_case() -> tuple[Case, tuple[Entry, ...]]:
 CLOSED, LIFE = a_closed_case()
 
 
-def archive(case: Case = CLOSED, life: tuple[Entry, ...] = LIFE, **fields: Any) -> Decided:
+def archive(case: Case = CLOSED, life: tuple[Entry, ...] = LIFE, **fields: Any) -> Outcome:
     asked = {"principal": ARCHIVIST, "expected_version": None, "salt": SALT, "now": NOW} | fields
     return archiving.archive(case, life, **asked)
 
@@ -97,10 +97,10 @@ def test_time_archives_after_fifteen_days_and_not_before() -> None:
     for closure in Closure:
         case, life = resting(closure)
         assert (
-            archiving.archive_rested(case, life, salt=SALT, now=NOW + REOPENING_PERIOD - timedelta(seconds=1))
+            archiving.archive_if_due(case, life, salt=SALT, now=NOW + REOPENING_PERIOD - timedelta(seconds=1))
             is None
         )
-        decided = archiving.archive_rested(case, life, salt=SALT, now=NOW + REOPENING_PERIOD)
+        decided = archiving.archive_if_due(case, life, salt=SALT, now=NOW + REOPENING_PERIOD)
         assert decided is not None
         assert decided.entries[0].role == "system"
 

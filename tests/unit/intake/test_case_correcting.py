@@ -6,7 +6,7 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden, IllegalTransition, Refusal
 from contracts.intake.events import CasePlaceCorrected
 from contracts.vocabulary import Point
-from services.intake.case.case import Case, Decided
+from services.intake.case.case import Case, Outcome
 from services.intake.case.errors import ForeignGrid
 from services.intake.case.lifecycle import State
 from services.intake.case.steps.corrections import correct_place
@@ -30,7 +30,7 @@ OTHER = Grid(code="c02-g01", community="c02", district="140303")
 
 def correct(
     by: Principal = WORKER, *, case: Case | None = None, found: Grid | None = None, **fields: Any
-) -> Decided:
+) -> Outcome:
     return correct_place(case or a_case(state=State.ANSWERED), a_correction(**fields), by, found, now=NOW)
 
 

@@ -25,7 +25,7 @@ from contracts.intake.events import (
     Closure,
     ReopenCause,
 )
-from services.intake.case.case import Case, Decided
+from services.intake.case.case import Case, Outcome
 from services.intake.case.lifecycle import State
 from services.intake.case.steps import external_events
 from tests.unit.intake.builders import (
@@ -44,8 +44,8 @@ from tests.unit.intake.builders import (
 LATER = NOW + timedelta(hours=3)
 
 
-def take(kind: type[WorkOrderEvent], case: Case, **fields: Any) -> Decided:
-    return external_events.order_moved(case, a_fact(kind, case, **fields), now=LATER)
+def take(kind: type[WorkOrderEvent], case: Case, **fields: Any) -> Outcome:
+    return external_events.apply_order_event(case, a_fact(kind, case, **fields), now=LATER)
 
 
 def test_an_offer_makes_its_order_the_current_one_and_tells_nobody() -> None:
@@ -84,12 +84,12 @@ def test_a_completion_answers_and_remembers_who_handled_it() -> None:
 
 def test_what_a_department_did_offline_is_answered_when_it_was_done() -> None:
     signed_at, done_at, now = (NOW + timedelta(hours=hours) for hours in (1, 2, 9))
-    signed = external_events.order_moved(
+    signed = external_events.apply_order_event(
         a_case(), a_fact(WorkOrderSigned, a_case(), done_at=signed_at), now=now
     )
     assert (signed.entries[0].at, signed.case.state_since) == (signed_at, signed_at)
     fact = a_fact(WorkOrderCompleted, signed.case, at=now, done_at=done_at)
-    (entry,) = external_events.order_moved(signed.case, fact, now=now).entries
+    (entry,) = external_events.apply_order_event(signed.case, fact, now=now).entries
     assert (entry.at, entry.detail["answered_at"]) == (done_at, done_at.isoformat())
     assert entry.detail["received_at"] == now.isoformat()
 

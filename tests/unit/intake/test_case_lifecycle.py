@@ -10,7 +10,7 @@ from chassis.lifecycle import Trigger
 from chassis.refusal import Forbidden, IllegalTransition, Refusal
 from contracts.intake.events import Closure
 from services.intake.case.case import Case
-from services.intake.case.guards import REOPENING_PERIOD, Facts
+from services.intake.case.guards import REOPENING_PERIOD, GuardInput
 from services.intake.case.lifecycle import (
     SIX_STEPS,
     TABLE,
@@ -64,7 +64,7 @@ def test_rows_of_one_source_and_step_never_apply_together_and_one_always_does() 
     chosen = {step: [row for row in TABLE if row.step is step] for step in CHOSEN}
     for anonymous in (False, True):
         for escalation in range(5):
-            facts = Facts(by=By.CLERK, now=NOW, anonymous=anonymous, escalation=escalation)
+            facts = GuardInput(by=By.CLERK, now=NOW, anonymous=anonymous, escalation=escalation)
             for rows in chosen.values():
                 assert len({row.source for row in rows}) == 1
                 assert sum(row.when(facts) for row in rows) == 1
@@ -84,7 +84,7 @@ def test_a_command_outside_of_the_table_is_refused() -> None:
     for state, step in outside(Trigger.COMMAND, COMMANDS):
         for role in roles_of(step, state):
             with pytest.raises(IllegalTransition) as refused:
-                transition(state, step, Facts(by=role, now=NOW))
+                transition(state, step, GuardInput(by=role, now=NOW))
             assert refused.value.code == "illegal_transition"
             assert refused.value.fields == {"state": state or "-", "step": step}
 
@@ -92,7 +92,7 @@ def test_a_command_outside_of_the_table_is_refused() -> None:
 def the_fact(step: Step, case: Case) -> tuple[Case, tuple[object, ...], bool]:
     orders = {step: kind for kind, step in external_events.ORDER_STEPS.items()}
     if step in orders:
-        decided = external_events.order_moved(case, a_fact(orders[step], case), now=NOW)
+        decided = external_events.apply_order_event(case, a_fact(orders[step], case), now=NOW)
     elif step is Step.RESOLUTION_CERTIFIED:
         decided = external_events.certified_again(case, a_certification(), now=NOW)
     elif step is Step.RESOLUTION_ADOPTED:
@@ -125,7 +125,7 @@ def test_a_fact_in_the_table_is_taken(state: State, step: Step) -> None:
 @pytest.mark.parametrize("row", [row for row in TABLE if row.kind is Trigger.COMMAND])
 def test_only_the_roles_of_a_row_take_its_step(row: Row) -> None:
     for role in set(By) - row.roles:
-        facts = Facts(by=role, now=NOW, anonymous=row.target is State.CLOSED, closure=Closure.SATISFIED)
+        facts = GuardInput(by=role, now=NOW, anonymous=row.target is State.CLOSED, closure=Closure.SATISFIED)
         if row.when(facts):
             with pytest.raises(Forbidden):
                 transition(row.source, row.step, facts)
@@ -133,20 +133,20 @@ def test_only_the_roles_of_a_row_take_its_step(row: Row) -> None:
 
 @pytest.mark.parametrize("state", [state for state in PLACES if state is not State.AWAITING_REPORTER])
 def test_the_timer_gives_up_nothing_that_does_not_wait_for_its_reporter(state: State | None) -> None:
-    facts = Facts(by=By.SYSTEM, now=NOW, due_at=NOW - timedelta(days=9))
+    facts = GuardInput(by=By.SYSTEM, now=NOW, due_at=NOW - timedelta(days=9))
     assert transition(state, Step.GIVE_UP, facts, kind=Trigger.TIMER) is None
 
 
 @pytest.mark.parametrize("state", [state for state in PLACES if state is not State.CLOSED])
 def test_the_timer_archives_nothing_that_is_not_closed(state: State | None) -> None:
-    facts = Facts(by=By.SYSTEM, now=NOW, closed_at=NOW - REOPENING_PERIOD, documents_present=True)
+    facts = GuardInput(by=By.SYSTEM, now=NOW, closed_at=NOW - REOPENING_PERIOD, documents_present=True)
     assert transition(state, Step.ARCHIVE, facts, kind=Trigger.TIMER) is None
 
 
 def test_the_timer_waits_for_fifteen_days_to_the_second() -> None:
-    facts = Facts(by=By.SYSTEM, now=NOW, closed_at=NOW - REOPENING_PERIOD, documents_present=True)
+    facts = GuardInput(by=By.SYSTEM, now=NOW, closed_at=NOW - REOPENING_PERIOD, documents_present=True)
     assert transition(State.CLOSED, Step.ARCHIVE, facts, kind=Trigger.TIMER) is not None
-    early = Facts(
+    early = GuardInput(
         by=By.SYSTEM, now=NOW - timedelta(seconds=1), closed_at=NOW - REOPENING_PERIOD, documents_present=True
     )
     assert transition(State.CLOSED, Step.ARCHIVE, early, kind=Trigger.TIMER) is None
@@ -162,4 +162,4 @@ def test_no_step_fails_in_any_state_but_with_a_refusal() -> None:
         for row in TABLE:
             for role in row.roles:
                 with suppress(Refusal):
-                    transition(state, row.step, Facts(by=role, now=NOW))
+                    transition(state, row.step, GuardInput(by=role, now=NOW))

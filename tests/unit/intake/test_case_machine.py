@@ -13,7 +13,7 @@ from chassis.lifecycle import Trigger
 from chassis.refusal import IllegalTransition, Refusal
 from contracts.intake.events import CaseEvent
 from contracts.vocabulary import Card
-from services.intake.case.case import Case, Decided, Entry
+from services.intake.case.case import Case, Entry, Outcome
 from services.intake.case.lifecycle import SIX_STEPS, STILL_OPEN, TABLE, State, Step
 from services.intake.case.steps import reporting
 from services.intake.case.steps.reporting import ReportContext
@@ -124,7 +124,7 @@ class Life(RuleBasedStateMachine):
         if decided is not None:
             self.take(decided)
 
-    def take(self, decided: Decided, *, new: bool = False) -> None:
+    def take(self, decided: Outcome, *, new: bool = False) -> None:
         before, after = self.case, decided.case
         if not new:
             assert before.state is after.state or (before.state, after.state) in ALLOWED
@@ -183,7 +183,7 @@ class CertifiedLife(Life):
     @initialize(anonymous=st.just(value=False), known=st.just(value=True))
     def begin(self, *, anonymous: bool, known: bool) -> None:  # noqa: ARG002 - one way to begin
         self.take(
-            reporting.certified(a_certification(), ReportContext(NUMBER, GRID, LAMP), now=NOW), new=True
+            reporting.from_resolution(a_certification(), ReportContext(NUMBER, GRID, LAMP), now=NOW), new=True
         )
 
 

@@ -8,7 +8,7 @@ import pytest
 from msgspec import UNSET
 
 from chassis.refusal import Invalid
-from services.intake.case.case import Case, Decided
+from services.intake.case.case import Case, Outcome
 from services.intake.case.lifecycle import State
 from services.intake.case.steps import checking, return_visit
 from services.intake.case.time_limits import wait_of
@@ -26,22 +26,22 @@ from tests.unit.intake.builders import (
 
 ARRIVED = NOW + timedelta(hours=5)
 DONE = NOW + timedelta(hours=2)
-Step = Callable[..., Decided]
+Step = Callable[..., Outcome]
 
 
-def passed(case: Case, now: datetime = ARRIVED, **fields: Any) -> Decided:
+def passed(case: Case, now: datetime = ARRIVED, **fields: Any) -> Outcome:
     return checking.pass_check(case, a_check(**fields), WORKER, now=now)
 
 
-def failed(case: Case, now: datetime = ARRIVED, **fields: Any) -> Decided:
+def failed(case: Case, now: datetime = ARRIVED, **fields: Any) -> Outcome:
     return checking.fail_check(case, a_failed_check(**fields), WORKER, now=now)
 
 
-def satisfied(case: Case, now: datetime = ARRIVED, **fields: Any) -> Decided:
+def satisfied(case: Case, now: datetime = ARRIVED, **fields: Any) -> Outcome:
     return return_visit.record_satisfied(case, a_good_answer(**fields), RESIDENT, now=now)
 
 
-def dissatisfied(case: Case, now: datetime = ARRIVED, **fields: Any) -> Decided:
+def dissatisfied(case: Case, now: datetime = ARRIVED, **fields: Any) -> Outcome:
     return return_visit.record_dissatisfied(case, a_bad_answer(**fields), RESIDENT, now=now)
 
 

@@ -10,7 +10,7 @@ from chassis.refusal import Forbidden, IllegalTransition, Invalid, Refusal
 from contracts.intake.commands.cases import ClassifyCase
 from contracts.intake.events import CaseClassified, CaseReported, Classifier
 from contracts.vocabulary import Evidence, Kind, MediaKind, Point, Urgency
-from services.intake.case.case import Case, Decided
+from services.intake.case.case import Case, Outcome
 from services.intake.case.errors import ForeignGrid, PlaceUnclear
 from services.intake.case.lifecycle import State
 from services.intake.case.steps import reporting, triage
@@ -50,7 +50,7 @@ from tests.unit.intake.builders import (
 LATER = NOW + timedelta(hours=2)
 
 
-def report(by: Principal = RESIDENT, named: ReportContext | None = None, **fields: Any) -> Decided:
+def report(by: Principal = RESIDENT, named: ReportContext | None = None, **fields: Any) -> Outcome:
     known = ReportContext("n", GRID) if named is None else named
     return reporting.report(a_report(**fields), by, known, now=NOW)
 
@@ -62,7 +62,7 @@ def classify(
     unknown: tuple[str, ...] = (),
     now: datetime = LATER,
     **fields: Any,
-) -> Decided:
+) -> Outcome:
     given = {"command_id": an_id("classify"), "case_id": case.case_id, "category": "0202"}
     command = ClassifyCase(**(given | fields))
     return triage.classify(case, command, by, category, unknown_departments=unknown, now=now)

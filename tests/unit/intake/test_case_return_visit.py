@@ -8,7 +8,7 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden, IllegalTransition, Invalid, Refusal, StaleVersion
 from contracts.intake.events import CaseClosed, CaseEscalated, CaseReopened, Closure, ReopenCause
 from contracts.intake.views.cases import Attempt, Channel
-from services.intake.case.case import Case, Decided
+from services.intake.case.case import Case, Outcome
 from services.intake.case.errors import ForeignGrid, TooFewAttempts, TooLateToReopen
 from services.intake.case.guards import REOPENING_PERIOD
 from services.intake.case.lifecycle import State
@@ -45,15 +45,15 @@ CLOSED = a_case(
 )
 
 
-def attempt(case: Case = CHECKED, by: Principal = CLERK, **fields: Any) -> Decided:
+def attempt(case: Case = CHECKED, by: Principal = CLERK, **fields: Any) -> Outcome:
     return return_visit.record_attempt(case, an_attempt(**fields), by, now=LATER)
 
 
-def unreachable(case: Case, by: Principal = CLERK, **fields: Any) -> Decided:
+def unreachable(case: Case, by: Principal = CLERK, **fields: Any) -> Outcome:
     return return_visit.record_unreachable(case, an_unreachable(**fields), by, now=LATER)
 
 
-def reopen(case: Case = CLOSED, by: Principal = RESIDENT, now: datetime = LATER, **fields: Any) -> Decided:
+def reopen(case: Case = CLOSED, by: Principal = RESIDENT, now: datetime = LATER, **fields: Any) -> Outcome:
     return return_visit.reopen(case, a_reopening(**fields), by, now=now)
 
 

@@ -103,7 +103,9 @@ COMMANDS: dict[Step, tuple[Principal, Move]] = {
     ),
     Step.CONFIRM_DANGER: (
         DISPATCHER,
-        lambda case, who: danger.confirm(case, asked.a_confirmation(), who, danger.Destinations(), now=NOW),
+        lambda case, who: danger.confirm(
+            case, asked.a_confirmation(), who, danger.DangerCategories(), now=NOW
+        ),
     ),
     Step.DISMISS_DANGER: (
         DISPATCHER,
@@ -140,9 +142,9 @@ COMMANDS: dict[Step, tuple[Principal, Move]] = {
 def a_limit_passes(case: Case, step: Step) -> None:
     """Let the timer take a step."""
     if step is Step.ARCHIVE:
-        archiving.archive_rested(case, (), salt=bytes(32), now=LATER)
+        archiving.archive_if_due(case, (), salt=bytes(32), now=LATER)
     elif step is Step.CONFIRM_DANGER:
-        danger.time_out(case, danger.Destinations(), now=LATER)
+        danger.time_out(case, danger.DangerCategories(), now=LATER)
     else:
         wait = wait_of(case, CHINA)
         assert wait is not None
@@ -153,13 +155,13 @@ def a_fact_comes(case: Case | None, step: Step) -> None:
     """Let another service report what a step is taken for."""
     orders = {step: kind for kind, step in external_events.ORDER_STEPS.items()}
     if case is None:
-        reporting.certified(asked.a_certification(), ReportContext(NUMBER, GRID, LAMP), now=NOW)
+        reporting.from_resolution(asked.a_certification(), ReportContext(NUMBER, GRID, LAMP), now=NOW)
     elif step is Step.RESOLUTION_ADOPTED:
         external_events.resolution_adopted(case, an_adoption(case), now=NOW)
     elif step is Step.RESOLUTION_DECLINED:
         external_events.resolution_declined(case, a_decline(case), now=NOW)
     else:
-        external_events.order_moved(case, a_fact(orders[step], case), now=NOW)
+        external_events.apply_order_event(case, a_fact(orders[step], case), now=NOW)
 
 
 @pytest.mark.parametrize("row", TABLE, ids=lambda row: f"{row.source}-{row.kind}-{row.step}-{row.target}")

@@ -11,7 +11,7 @@ from chassis.refusal import Invalid
 from services.intake.case.case import Case
 from services.intake.case.lifecycle import State
 from services.intake.case.search import terms
-from services.intake.case.search.tags import stretches, tags_of_time
+from services.intake.case.search.tags import tags_of_time, time_ranges
 from tests.unit.intake.builders import NOW, NUMBER, RESIDENT, a_case
 
 TEXTS = st.text(
@@ -27,17 +27,17 @@ def a_case_of(text: str, address: str = "") -> Case:
     return a_case(text=text, address=address)
 
 
-def findable(case: Case) -> terms.Findable:
-    return terms.findable(terms.told_of(case))
+def findable(case: Case) -> terms.IndexEntry:
+    return terms.index_entry(terms.indexed_fields(case))
 
 
 def alike(one: Case, other: Case) -> bool:
-    return terms.found_alike(terms.told_of(one), terms.told_of(other))
+    return terms.same_index_entry(terms.indexed_fields(one), terms.indexed_fields(other))
 
 
 def leads_to(case: Case, typed: str) -> bool:
     """What the index does for somebody who may not know the place."""
-    return set(terms.sought(typed).keys) <= set(findable(case).keys)
+    return set(terms.parse_search(typed).keys) <= set(findable(case).keys)
 
 
 @given(text=TEXTS)
@@ -46,34 +46,34 @@ def leads_to(case: Case, typed: str) -> bool:
 @example(text="İİ")
 def test_every_two_characters_that_stand_side_by_side_in_a_text_find_it(text: str) -> None:
     case = a_case_of(text)
-    plain = terms.plain(text)
+    plain = terms.normalise(text)
     for start in range(len(plain) - 1):
         pair = plain[start : start + 2]
         if " " not in pair:
-            assert terms.sought(pair).words == (pair,)
+            assert terms.parse_search(pair).words == (pair,)
             assert leads_to(case, pair)
 
 
 @given(text=TEXTS, data=st.data())
 def test_whatever_is_cut_out_of_a_text_finds_it(text: str, data: st.DataObject) -> None:
-    plain = terms.plain(text)
+    plain = terms.normalise(text)
     assume(len(plain) >= 2)
     start = data.draw(st.integers(0, len(plain) - 2))
     typed = plain[start : data.draw(st.integers(start + 2, start + 40))]
     assume(any(len(word) >= 2 for word in typed.split()))
     assert leads_to(a_case_of(text), typed)
-    assert all(word in plain for word in terms.sought(typed).words)
+    assert all(word in plain for word in terms.parse_search(typed).words)
 
 
 @given(text=TEXTS, pair=st.text(st.sampled_from("路灯坏了桥头街号楼ab"), min_size=2, max_size=2))
 def test_two_characters_that_stand_nowhere_side_by_side_do_not(text: str, pair: str) -> None:
-    assert leads_to(a_case_of(text), pair) == (pair in terms.plain(text))
+    assert leads_to(a_case_of(text), pair) == (pair in terms.normalise(text))
 
 
 @given(text=TEXTS)
 def test_a_plain_text_is_plain_already_and_has_no_upper_case_no_marks_no_blanks_in_a_row(text: str) -> None:
-    plain = terms.plain(text)
-    assert terms.plain(plain) == plain
+    plain = terms.normalise(text)
+    assert terms.normalise(plain) == plain
     assert plain == plain.lower() == unicodedata.normalize("NFKC", plain)
     assert re.fullmatch(r"(\w+( \w+)*)?", plain)
     assert "_" not in plain
@@ -94,7 +94,7 @@ def test_a_plain_text_is_plain_already_and_has_no_upper_case_no_marks_no_blanks_
 def test_several_words_are_all_looked_for_and_punctuation_is_a_blank(
     typed: str, words: tuple[str, ...]
 ) -> None:
-    assert terms.sought(typed).words == words
+    assert terms.parse_search(typed).words == words
 
 
 @pytest.mark.parametrize(
@@ -113,22 +113,22 @@ def test_several_words_are_all_looked_for_and_punctuation_is_a_blank(
 )
 def test_what_is_no_search_is_refused_with_the_reason(typed: str, reason: str) -> None:
     with pytest.raises(Invalid) as refused:
-        terms.sought(typed)
+        terms.parse_search(typed)
     assert refused.value.fields == {"field": "q", "reason": reason}
 
 
 def test_forty_characters_are_a_search() -> None:
-    assert terms.sought("路灯" * 20 + "。").words == ("路灯" * 20,)
+    assert terms.parse_search("路灯" * 20 + "。").words == ("路灯" * 20,)
 
 
 def test_a_number_is_found_by_three_of_its_digits_in_a_row_and_not_by_two() -> None:
     case = a_case(number=NUMBER, text="街口的路灯不亮了，晚上很黑。")
     for typed in (NUMBER, "000001", "001", "20260302", "0303"):
         assert leads_to(case, typed)
-        assert all(map(terms.in_numbers, terms.sought(typed).words))
+        assert all(map(terms.may_be_case_number, terms.parse_search(typed).words))
     assert not leads_to(case, "00")
-    assert not terms.in_numbers("00")
-    assert not terms.in_numbers("12号")
+    assert not terms.may_be_case_number("00")
+    assert not terms.may_be_case_number("12号")
 
 
 def test_digits_in_a_text_are_found_by_any_two_of_them() -> None:
@@ -200,7 +200,7 @@ def test_a_step_that_changes_nothing_decisive_leaves_the_words_alone() -> None:
     ],
 )
 def test_a_word_is_covered_by_few_keys(word: str, keys: tuple[str, ...]) -> None:
-    assert terms.sought(word).keys == keys
+    assert terms.parse_search(word).keys == keys
 
 
 # The parts of a list.
@@ -218,7 +218,7 @@ INSTANTS = st.integers(0, 28 * 365 * 24).map(lambda hours: NOW.replace(year=2012
 def test_every_case_between_two_places_of_a_list_is_in_exactly_one_part_of_it(
     here: datetime, end: datetime, at: datetime, *, forth: bool
 ) -> None:
-    parts = stretches(here, end, forth=forth)
+    parts = time_ranges(here, end, forth=forth)
     holding = [part for part in parts if set(part.tags) & set(tags_of_time(at))]
     assert len(holding) <= 1
     if (here <= at <= end) if forth else (end <= at <= here):
@@ -231,7 +231,7 @@ def test_what_lies_before_the_end_of_a_part_is_in_it_or_in_one_before(
 ) -> None:
     first, at, last = moments
     here, end = (first, last) if forth else (last, first)
-    parts = stretches(here, end, forth=forth)
+    parts = time_ranges(here, end, forth=forth)
     for number, part in enumerate(parts, 1):
         before = at < part.ends if forth else at >= part.ends
         tags = {tag for each in parts[:number] for tag in each.tags}
@@ -239,6 +239,6 @@ def test_what_lies_before_the_end_of_a_part_is_in_it_or_in_one_before(
 
 
 def test_a_list_has_three_parts_at_most_however_long_it_is() -> None:
-    parts = stretches(datetime(2026, 11, 15, tzinfo=UTC), datetime(2012, 6, 1, tzinfo=UTC), forth=False)
+    parts = time_ranges(datetime(2026, 11, 15, tzinfo=UTC), datetime(2012, 6, 1, tzinfo=UTC), forth=False)
     assert [len(part.tags) for part in parts] == [2, 10, 13]
-    assert stretches(NOW, NOW, forth=True)[0].tags == ["month:24314", "month:24315"]
+    assert time_ranges(NOW, NOW, forth=True)[0].tags == ["month:24314", "month:24315"]

@@ -11,7 +11,7 @@ from chassis.refusal import Forbidden, Invalid, Refusal
 from contracts.intake.events import CaseClassified, CaseReported, CaseSettled, Classifier, Closure
 from contracts.intake.views.cases import Channel
 from contracts.vocabulary import MediaKind, Urgency
-from services.intake.case.case import Decided
+from services.intake.case.case import Outcome
 from services.intake.case.errors import ForeignGrid, NotConfirmed, NotSmall
 from services.intake.case.lifecycle import State
 from services.intake.case.steps import archiving, reporting
@@ -38,12 +38,12 @@ from tests.unit.intake.builders import (
 NAMED = ReportContext(NUMBER, GRID, RUBBISH)
 
 
-def settle(by: Principal = WORKER, named: ReportContext = NAMED, **fields: Any) -> Decided:
+def settle(by: Principal = WORKER, named: ReportContext = NAMED, **fields: Any) -> Outcome:
     return reporting.settle_on_spot(a_settlement(**fields), by, named, now=NOW)
 
 
-def certify(**fields: Any) -> Decided:
-    return reporting.certified(a_certification(**fields), ReportContext(NUMBER, GRID, LAMP), now=NOW)
+def certify(**fields: Any) -> Outcome:
+    return reporting.from_resolution(a_certification(**fields), ReportContext(NUMBER, GRID, LAMP), now=NOW)
 
 
 # 当场解决

@@ -13,7 +13,7 @@ from contracts.intake.events import (
     CaseReporterAsked,
 )
 from contracts.vocabulary import LawfulChannel, RefusalReason
-from services.intake.case.case import Case, Decided
+from services.intake.case.case import Case, Outcome
 from services.intake.case.errors import ReporterUnknown
 from services.intake.case.lifecycle import State
 from services.intake.case.steps import triage
@@ -49,19 +49,19 @@ ASKED = a_case(state=State.AWAITING_REPORTER, question=QUESTION, order_id=None, 
 DUE = datetime(2026, 3, 4, 10, 0, tzinfo=UTC)
 
 
-def withdraw(case: Case = REPORTED, by: Principal = RESIDENT, **fields: Any) -> Decided:
+def withdraw(case: Case = REPORTED, by: Principal = RESIDENT, **fields: Any) -> Outcome:
     return triage.withdraw(case, a_withdrawal(**fields), by, now=LATER)
 
 
-def ask(case: Case = REPORTED, by: Principal = DISPATCHER, **fields: Any) -> Decided:
+def ask(case: Case = REPORTED, by: Principal = DISPATCHER, **fields: Any) -> Outcome:
     return triage.ask_reporter(case, a_question(**fields), by, CHINA, now=LATER)
 
 
-def answer(case: Case = ASKED, by: Principal = RESIDENT, **fields: Any) -> Decided:
+def answer(case: Case = ASKED, by: Principal = RESIDENT, **fields: Any) -> Outcome:
     return triage.answer_question(case, an_answer(**fields), by, now=LATER)
 
 
-def refuse(case: Case = REPORTED, by: Principal = DISPATCHER, **fields: Any) -> Decided:
+def refuse(case: Case = REPORTED, by: Principal = DISPATCHER, **fields: Any) -> Outcome:
     return triage.refuse(case, a_refusal(**fields), by, now=LATER)
 
 

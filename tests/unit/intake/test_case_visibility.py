@@ -6,14 +6,14 @@ import pytest
 from chassis.principal import Principal
 from contracts.intake.views.cases import Attempt, Channel
 from contracts.vocabulary import Card, MediaKind, Urgency
-from services.intake.case.authority import department_of, knows_the_place, visibility_of
+from services.intake.case.authority import department_of, may_see_location, visibility_of
 from services.intake.case.case import Document, Stage
-from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Depth
+from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Disclosure
 from services.intake.case.guards import REOPENING_PERIOD
 from services.intake.case.lifecycle import State
 from services.intake.case.steps import return_visit, triage
 from services.intake.case.time_limits import wait_of
-from services.intake.case.views import Around, entry_shown, excerpt_of, view_of
+from services.intake.case.views import CaseExtras, entry_view, excerpt_of, view_of
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.asked import ANSWER, QUESTION, a_question, a_refusal, a_withdrawal
 from tests.unit.intake.builders import (
@@ -58,12 +58,12 @@ def test_others_do_not(principal: Principal) -> None:
 
 @pytest.mark.parametrize("principal", EXACTLY)
 def test_those_who_work_on_it_know_the_place_exactly(principal: Principal) -> None:
-    assert knows_the_place(principal, CASE.access_scope)
+    assert may_see_location(principal, CASE.access_scope)
 
 
 @pytest.mark.parametrize("principal", [*ROUGHLY, *NOT_AT_ALL])
 def test_others_know_the_grid(principal: Principal) -> None:
-    assert not knows_the_place(principal, CASE.access_scope)
+    assert not may_see_location(principal, CASE.access_scope)
 
 
 def test_the_hotline_sees_what_it_has_reported() -> None:
@@ -74,7 +74,7 @@ def test_the_hotline_sees_what_it_has_reported() -> None:
 def test_an_anonymous_case_is_nobodys_own() -> None:
     anonymous = a_case(reporter_id=None)
     assert not visibility_of(RESIDENT).sees(anonymous.access_scope)
-    assert not view_of(anonymous, SYSTEM, Depth(exactly=True), Around()).mine
+    assert not view_of(anonymous, SYSTEM, Disclosure(exactly=True), CaseExtras()).mine
 
 
 def test_a_role_without_a_place_sees_nothing_by_it() -> None:
@@ -96,9 +96,9 @@ def test_the_lead_and_the_co_handlers_handle_a_case() -> None:
 
 
 def test_a_view_says_the_place_only_exactly_and_never_the_reporter() -> None:
-    rough = view_of(CASE, OPERATOR, Depth(), Around())
+    rough = view_of(CASE, OPERATOR, Disclosure(), CaseExtras())
     assert (rough.address, rough.point, rough.mine) == (None, None, False)
-    own = view_of(CASE, RESIDENT, Depth(exactly=True), Around())
+    own = view_of(CASE, RESIDENT, Disclosure(exactly=True), CaseExtras())
     assert (own.address, own.point, own.mine) == (CASE.address, CASE.point, True)
     assert str(CASE.reporter_id) not in repr(own)
 
@@ -109,57 +109,61 @@ def test_whoever_supports_a_case_gets_neither_its_words_nor_its_pictures_nor_its
         for stage in ("report", "result", "check")
     ]
     case = a_case(documents=tuple(photos), question=QUESTION, answer=ANSWER)
-    seen = view_of(case, NEIGHBOUR, OF_OTHER_RESIDENTS, Around(supporters=2))
+    seen = view_of(case, NEIGHBOUR, OF_OTHER_RESIDENTS, CaseExtras(supporters=2))
     assert (seen.text, seen.supporters, seen.mine) == ("", 2, False)
     assert (seen.address, seen.point, seen.question, seen.answer) == (None, None, None, None)
     assert (seen.evidence, seen.withheld) == ((), True)
     assert str(case.reporter_id) not in repr(seen)
-    inside = view_of(case, RESIDENT, Depth(exactly=True), Around())
+    inside = view_of(case, RESIDENT, Disclosure(exactly=True), CaseExtras())
     assert (inside.question, inside.answer, len(inside.evidence)) == (QUESTION, ANSWER, 3)
 
 
 def test_an_excerpt_is_how_a_report_begins_with_its_first_picture() -> None:
     paper, photo, later = a_photo("paper", MediaKind.DOCUMENT), a_photo("lamp"), a_photo("lamp 2")
     case = reported(text="路灯不亮。" * 20, address="桥头街 8 号", evidence=(paper, photo, later)).case
-    excerpt = excerpt_of(case, Depth(exactly=True))
+    excerpt = excerpt_of(case, Disclosure(exactly=True))
     assert (excerpt.excerpt, excerpt.address) == ("路灯不亮。" * 16, "桥头街 8 号")
     assert excerpt.picture == photo.media_id
-    assert excerpt_of(case, Depth()).address is None
+    assert excerpt_of(case, Disclosure()).address is None
     assert excerpt_of(case, OF_OTHER_RESIDENTS).picture is None
 
 
 def test_a_supporter_is_not_told_what_people_have_said_on_the_way() -> None:
     checked = a_case(state=State.CHECKED)
     entry = return_visit.record_dissatisfied(checked, a_bad_answer(), CLERK, now=NOW).entries[0]
-    assert entry_shown(entry, Depth()).detail == {"reason": a_bad_answer().reason, "channel": "phone"}
-    assert entry_shown(entry, OF_OTHER_RESIDENTS).detail == {}
+    assert entry_view(entry, Disclosure()).detail == {"reason": a_bad_answer().reason, "channel": "phone"}
+    assert entry_view(entry, OF_OTHER_RESIDENTS).detail == {}
     asked = triage.ask_reporter(
         reported(category=None).case, a_question(), DISPATCHER, CHINA, now=NOW
     ).entries[0]
-    assert entry_shown(asked, OF_OTHER_RESIDENTS).detail == {}
+    assert entry_view(asked, OF_OTHER_RESIDENTS).detail == {}
 
 
 def test_a_view_shows_how_a_case_ended_and_until_when_it_may_be_reopened() -> None:
     attempts = (Attempt(channel=Channel.PHONE, at=NOW),)
-    closed = view_of(a_case(state=State.CLOSED, closed_at=NOW, attempts=attempts), CLERK, Depth(), Around())
+    closed = view_of(
+        a_case(state=State.CLOSED, closed_at=NOW, attempts=attempts), CLERK, Disclosure(), CaseExtras()
+    )
     assert (closed.reopen_until, closed.attempts, closed.tried) == (NOW + REOPENING_PERIOD, 1, attempts)
-    archived = view_of(a_case(state=State.ARCHIVED, closed_at=NOW), CLERK, Depth(), Around())
+    archived = view_of(a_case(state=State.ARCHIVED, closed_at=NOW), CLERK, Disclosure(), CaseExtras())
     assert archived.reopen_until is None
     refused = triage.refuse(reported(category=None).case, a_refusal(), DISPATCHER, now=NOW).case
-    shown = view_of(refused, RESIDENT, Depth(), Around())
+    shown = view_of(refused, RESIDENT, Disclosure(), CaseExtras())
     assert (shown.refusal, shown.lawful_channel) == ("in_court", "court")
     withdrawn = triage.withdraw(reported(category=None).case, a_withdrawal(), RESIDENT, now=NOW).case
-    assert view_of(withdrawn, RESIDENT, Depth(), Around()).cancelled_for == "withdrawn"
+    assert view_of(withdrawn, RESIDENT, Disclosure(), CaseExtras()).cancelled_for == "withdrawn"
     merged = a_case(state=State.MERGED, master_id=an_id("master"))
-    assert view_of(merged, RESIDENT, Depth(), Around()).master_id == an_id("master")
+    assert view_of(merged, RESIDENT, Disclosure(), CaseExtras()).master_id == an_id("master")
 
 
 def test_a_view_says_what_the_case_waits_for() -> None:
     case = a_case(state=State.ANSWERED, due_at=NOW, urgency=Urgency.URGENT)
     wait = wait_of(case, CHINA)
     assert wait is not None
-    seen = view_of(case, CLERK, Depth(), Around(wait=msgspec.structs.replace(wait, card=Card.YELLOW)))
+    seen = view_of(
+        case, CLERK, Disclosure(), CaseExtras(wait=msgspec.structs.replace(wait, card=Card.YELLOW))
+    )
     assert (seen.due_at, seen.waits_for, seen.card) == (NOW + timedelta(hours=4), "grid_worker", "yellow")
-    with_department = view_of(a_case(due_at=NOW, due_provisional=True), CLERK, Depth(), Around())
+    with_department = view_of(a_case(due_at=NOW, due_provisional=True), CLERK, Disclosure(), CaseExtras())
     assert (with_department.due_at, with_department.provisional) == (NOW, True)
     assert with_department.waits_for is None

@@ -7,7 +7,15 @@ from chassis.working_time import Limit
 from contracts.intake.events import CaseReminded
 from contracts.vocabulary import Card, Urgency
 from services.intake.case.lifecycle import TABLE, State
-from services.intake.case.time_limits import LIMITS, Wait, card_due, due_of, limit_of, remind, wait_of
+from services.intake.case.time_limits import (
+    LIMITS,
+    Wait,
+    card_due,
+    current_deadline,
+    limit_of,
+    remind,
+    wait_of,
+)
 from tests.unit.chassis.calendars import CHINA, MONDAY_TO_FRIDAY
 from tests.unit.intake.builders import NOW, a_case
 
@@ -128,7 +136,7 @@ def test_a_reminder_is_told_and_written_down_and_moves_nothing() -> None:
 @pytest.mark.parametrize("state", list(State))
 def test_what_is_due_is_the_departments_answer_or_what_the_state_waits_for(state: State) -> None:
     wait = wait_of(a_case(state=state), CHINA)
-    due = due_of(state, wait, due_at=NOW, provisional=True)
+    due = current_deadline(state, wait, due_at=NOW, provisional=True)
     if wait is not None:
         assert due == (wait.due_at, False, wait.waits_for, None)
     elif state in {State.CLASSIFIED, State.IN_PROGRESS}:
@@ -138,6 +146,6 @@ def test_what_is_due_is_the_departments_answer_or_what_the_state_waits_for(state
 
 
 def test_the_wait_of_a_state_that_was_left_meanwhile_is_not_shown() -> None:
-    assert due_of(State.CHECKED, waiting(State.ANSWERED), due_at=NOW, provisional=False) == due_of(
-        State.CHECKED, None, due_at=NOW, provisional=False
-    )
+    assert current_deadline(
+        State.CHECKED, waiting(State.ANSWERED), due_at=NOW, provisional=False
+    ) == current_deadline(State.CHECKED, None, due_at=NOW, provisional=False)

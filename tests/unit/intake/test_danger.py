@@ -9,11 +9,11 @@ from chassis.refusal import Forbidden, IllegalTransition
 from contracts.intake.events import CaseClassified, CaseDangerConfirmed, CaseDangerDismissed
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import Kind, Urgency
-from services.intake.case.disclosure import depth_of
+from services.intake.case.disclosure import disclosure_for
 from services.intake.case.errors import DangerWouldBeLost
 from services.intake.case.lifecycle import By, State
 from services.intake.case.steps import danger, merging, reporting, splitting, triage
-from services.intake.case.steps.danger import Destinations
+from services.intake.case.steps.danger import DangerCategories
 from services.intake.case.steps.merging import SupportedCase
 from services.intake.case.steps.reporting import ReportContext
 from tests.unit.intake.asked import a_confirmation, a_dismissal, a_merging, a_split, an_answer
@@ -79,10 +79,10 @@ def test_a_danger_is_accepted_although_its_category_has_been_closed() -> None:
 @pytest.mark.parametrize(
     ("to", "lead"),
     [
-        (Destinations(LEAK, LAMP, RESCUE), "RQS"),
-        (Destinations(None, LAMP, RESCUE), LAMP.department),
-        (Destinations(None, None, RESCUE), "YJJ"),
-        (Destinations(), None),
+        (DangerCategories(LEAK, LAMP, RESCUE), "RQS"),
+        (DangerCategories(None, LAMP, RESCUE), LAMP.department),
+        (DangerCategories(None, None, RESCUE), "YJJ"),
+        (DangerCategories(), None),
     ],
 )
 def test_a_confirmation_sends_a_danger_to_the_department_for_its_kind(to, lead) -> None:
@@ -94,21 +94,21 @@ def test_a_confirmation_sends_a_danger_to_the_department_for_its_kind(to, lead) 
 
 
 def test_a_danger_counts_as_confirmed_after_five_minutes_and_stays_before_the_dispatcher() -> None:
-    decided = danger.time_out(recognised().case, Destinations(LEAK), now=TOO_LATE)
+    decided = danger.time_out(recognised().case, DangerCategories(LEAK), now=TOO_LATE)
     assert [type(each) for each in decided.events] == [CaseDangerConfirmed, CaseClassified]
     assert (decided.case.lead, decided.case.danger_status) == ("RQS", DangerStatus.ALERTED)
     assert decided.entries[0].role is By.SYSTEM
 
 
 def test_a_ticked_danger_is_dispatched_after_five_minutes_without_waking_the_worker_again() -> None:
-    decided = danger.time_out(reported(danger=True).case, Destinations(named=LAMP), now=TOO_LATE)
+    decided = danger.time_out(reported(danger=True).case, DangerCategories(named=LAMP), now=TOO_LATE)
     assert decided.case.state is State.CLASSIFIED
     assert decided.events[0].alerted
 
 
 def test_the_timer_leaves_a_withdrawn_danger_alone() -> None:
     withdrawn = msgspec.structs.replace(recognised().case, state=State.CANCELLED)
-    case, events, entries = danger.time_out(withdrawn, Destinations(LEAK), now=TOO_LATE)[:3]
+    case, events, entries = danger.time_out(withdrawn, DangerCategories(LEAK), now=TOO_LATE)[:3]
     assert (case.state, case.danger_due_at, events, entries) == (State.CANCELLED, None, (), ())
 
 
@@ -127,7 +127,7 @@ def test_a_dismissed_confidential_report_still_waits_for_the_dispatcher() -> Non
 def test_a_wrong_dismissal_or_a_missed_danger_is_put_right_and_the_department_is_told() -> None:
     dismissed = danger.dismiss(recognised().case, a_dismissal(), DISPATCHER, LAMP, now=NOW).case
     for case in (dismissed, reported().case):
-        (event,) = danger.confirm(case, a_confirmation(), DISPATCHER, Destinations(LEAK), now=NOW).events
+        (event,) = danger.confirm(case, a_confirmation(), DISPATCHER, DangerCategories(LEAK), now=NOW).events
         assert (event.danger, event.lead, event.alerted) == (True, LAMP.department, False)
 
 
@@ -135,9 +135,9 @@ def test_only_a_dispatcher_answers_a_danger_and_only_once() -> None:
     case = recognised().case
     with pytest.raises(Forbidden):
         danger.dismiss(case, a_dismissal(), WORKER, None, now=NOW)
-    confirmed = danger.confirm(case, a_confirmation(), DISPATCHER, Destinations(), now=NOW).case
+    confirmed = danger.confirm(case, a_confirmation(), DISPATCHER, DangerCategories(), now=NOW).case
     with pytest.raises(IllegalTransition):
-        danger.confirm(confirmed, a_confirmation(), DISPATCHER, Destinations(), now=NOW)
+        danger.confirm(confirmed, a_confirmation(), DISPATCHER, DangerCategories(), now=NOW)
 
 
 def test_classifying_a_danger_confirms_it() -> None:
@@ -155,7 +155,7 @@ def test_a_danger_can_come_out_with_the_answer_to_a_question() -> None:
 
 def test_a_danger_does_not_wait_for_an_answer_and_the_answer_can_still_come() -> None:
     waiting = msgspec.structs.replace(recognised().case, state=State.AWAITING_REPORTER, question="哪一栋?")
-    case = danger.time_out(waiting, Destinations(LEAK), now=TOO_LATE).case
+    case = danger.time_out(waiting, DangerCategories(LEAK), now=TOO_LATE).case
     assert (case.state, case.lead) == (State.CLASSIFIED, "RQS")
     case = triage.answer_question(case, an_answer(text="5栋"), RESIDENT, now=TOO_LATE).case
     assert (case.state, case.answer, case.danger_due_at) == (State.CLASSIFIED, "5栋", None)
@@ -187,9 +187,9 @@ def test_the_second_case_of_a_split_has_a_danger_only_by_its_own_words(*, is_rec
 
 def test_an_informers_address_is_passed_on_only_while_a_danger_is_in_force() -> None:
     suspected = recognised(confidential=True).case
-    alerted = danger.time_out(suspected, Destinations(LEAK), now=TOO_LATE).case
+    alerted = danger.time_out(suspected, DangerCategories(LEAK), now=TOO_LATE).case
     dismissed = danger.dismiss(alerted, a_dismissal(), DISPATCHER, None, now=TOO_LATE).case
-    assert [depth_of(WORKER, each).exactly for each in (suspected, alerted, dismissed)] == [
+    assert [disclosure_for(WORKER, each).exactly for each in (suspected, alerted, dismissed)] == [
         False,
         True,
         False,

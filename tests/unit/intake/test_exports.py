@@ -59,7 +59,7 @@ def asked(**filters: Any) -> MakeExport:
 
 
 def begun(principal: Principal = DISPATCHER, under_way: int = 0, **filters: Any) -> exports.Export:
-    return exports.begun(asked(**filters), principal, under_way, now=NOW)
+    return exports.create(asked(**filters), principal, under_way, now=NOW)
 
 
 @pytest.mark.parametrize("principal", [DISPATCHER, INSPECTOR, CLERK])
@@ -102,7 +102,7 @@ def test_three_are_made_at_a_time() -> None:
 
 def test_what_was_looked_for_is_forgotten_once_the_file_is_whole() -> None:
     last = Cursor(NOW, an_id("case"), PageOrder.NEWEST)
-    grown = exports.grown(begun(q="路灯"), rows=2, size_bytes=99, last=last, now=NOW)
+    grown = exports.with_chunk(begun(q="路灯"), rows=2, size_bytes=99, last=last, now=NOW)
     assert (grown.state, grown.rows, grown.size_bytes, grown.chunks, grown.behind) == (
         "running",
         2,
@@ -110,7 +110,7 @@ def test_what_was_looked_for_is_forgotten_once_the_file_is_whole() -> None:
         1,
         last,
     )
-    assert exports.grown(grown, rows=0, size_bytes=0, last=None, now=NOW).behind == last
+    assert exports.with_chunk(grown, rows=0, size_bytes=0, last=None, now=NOW).behind == last
     ready = exports.finished(grown, sha256="ab" * 32)
     assert (ready.state, ready.filters, ready.rows) == ("ready", None, 2)
     assert exports.too_large(grown).view().chunks == 0

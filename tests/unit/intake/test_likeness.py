@@ -5,7 +5,7 @@ import pytest
 from contracts.vocabulary import Point
 from services.distance import distance_m, square
 from services.intake.case.case import Case
-from services.intake.case.search.similarity import LATELY, Sketch, likely
+from services.intake.case.search.similarity import LATELY, DraftReport, best_matches
 from services.intake.case.search.terms import pairs_of
 from tests.unit.intake.builders import LAMP_POST, NOW, a_case, an_id
 
@@ -18,28 +18,28 @@ def beside(metres: float) -> Point:
     )
 
 
-def numbers(cases: list[Case], sketch: Sketch) -> list[str]:
-    return [each.case.number for each in likely(cases, sketch, now=NOW, most=5)]
+def numbers(cases: list[Case], sketch: DraftReport) -> list[str]:
+    return [each.case.number for each in best_matches(cases, sketch, now=NOW, most=5)]
 
 
 @pytest.mark.parametrize(
     ("sketch", "may_be"),
     [
-        (Sketch("0202", beside(40)), True),
-        (Sketch("0202", beside(299)), True),
-        (Sketch("0202", beside(301)), False),
-        (Sketch("0202", None, "c01-g01"), True),
-        (Sketch("0202", None, "c01-g02"), False),
-        (Sketch("0202"), False),
-        (Sketch("0101", beside(40)), False),
-        (Sketch("0101", beside(40), None, SAME_WORDS), True),
-        (Sketch("0101", beside(40), None, pairs_of("楼道口堆了很多垃圾")), False),
-        (Sketch(None, beside(40), None, SAME_WORDS), True),
-        (Sketch(None, beside(40)), True),
+        (DraftReport("0202", beside(40)), True),
+        (DraftReport("0202", beside(299)), True),
+        (DraftReport("0202", beside(301)), False),
+        (DraftReport("0202", None, "c01-g01"), True),
+        (DraftReport("0202", None, "c01-g02"), False),
+        (DraftReport("0202"), False),
+        (DraftReport("0101", beside(40)), False),
+        (DraftReport("0101", beside(40), None, SAME_WORDS), True),
+        (DraftReport("0101", beside(40), None, pairs_of("楼道口堆了很多垃圾")), False),
+        (DraftReport(None, beside(40), None, SAME_WORDS), True),
+        (DraftReport(None, beside(40)), True),
     ],
 )
 def test_the_same_is_near_and_of_the_same_category_or_in_similar_words(
-    sketch: Sketch,
+    sketch: DraftReport,
     may_be: bool,  # noqa: FBT001
 ) -> None:
     assert numbers([a_case()], sketch) == ([a_case().number] if may_be else [])
@@ -50,7 +50,7 @@ def test_the_likeliest_comes_first_and_five_are_enough() -> None:
     near = a_case(number="near", point=beside(10))
     old = a_case(number="old", point=beside(10), reported_at=NOW - LATELY + timedelta(days=1))
     other_words = a_case(number="other words", point=beside(10), text="小区南门的井盖坏了")
-    found = numbers([*others, other_words, old, near], Sketch("0202", beside(0), None, SAME_WORDS))
+    found = numbers([*others, other_words, old, near], DraftReport("0202", beside(0), None, SAME_WORDS))
     assert found[:3] == ["near", "old", "other words"]
     assert len(found) == 5
 

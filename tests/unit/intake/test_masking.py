@@ -5,7 +5,7 @@ import re
 import pytest
 
 from services.intake.case.masking import INDEXED_NUMBER, masked
-from services.intake.case.search.terms import plain
+from services.intake.case.search.terms import normalise
 
 NUMBERS = [
     "13800000000",
@@ -42,7 +42,7 @@ NUMBERS = [
 def test_a_number_is_masked_in_a_text_and_cannot_be_searched_for(number: str) -> None:
     text = f"请联系{number}，谢谢"
     assert masked(text) == "请联系****，谢谢"
-    assert re.sub(INDEXED_NUMBER, "", plain(text)).split() == ["请联系", "谢谢"]
+    assert re.sub(INDEXED_NUMBER, "", normalise(text)).split() == ["请联系", "谢谢"]
 
 
 @pytest.mark.parametrize(

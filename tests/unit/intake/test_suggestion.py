@@ -1,44 +1,44 @@
 import pytest
 
-from services.intake.suggestion.bayes import Knowledge, Learned, parts_of
-from services.intake.suggestion.suggesting import begin_with, sample_words
+from services.intake.suggestion.bayes import BayesModel, CategoryCounts, ngrams_of
+from services.intake.suggestion.suggesting import initial_counts, sample_words
 
-LAMPS = Learned(category="0202").with_texts(["路灯不亮了", "街口的路灯坏了", "路灯一直闪"])
-RUBBISH = Learned(category="0101").with_texts(["垃圾没人清运", "楼下的垃圾堆成山"])
+LAMPS = CategoryCounts(category="0202").with_texts(["路灯不亮了", "街口的路灯坏了", "路灯一直闪"])
+RUBBISH = CategoryCounts(category="0101").with_texts(["垃圾没人清运", "楼下的垃圾堆成山"])
 
 
-def best(knowledge: Knowledge, text: str) -> str:
+def best(knowledge: BayesModel, text: str) -> str:
     return knowledge.guesses(text, most=3)[0].category
 
 
 def test_the_words_of_earlier_cases_speak_for_their_category() -> None:
-    begun = [begin_with(code, "") for code in sample_words()]
-    parrots = Learned(category="0503").with_texts(["一只小鹦鹉飞走了", "树上有一只鹦鹉"])
+    begun = [initial_counts(code, "") for code in sample_words()]
+    parrots = CategoryCounts(category="0503").with_texts(["一只小鹦鹉飞走了", "树上有一只鹦鹉"])
     said = "阳台上来了一只鹦鹉"
-    assert best(Knowledge(begun), said) != "0503"
-    assert best(Knowledge([*begun, parrots]), said) == "0503"
+    assert best(BayesModel(begun), said) != "0503"
+    assert best(BayesModel([*begun, parrots]), said) == "0503"
 
 
 def test_the_shares_of_all_categories_are_one() -> None:
-    guesses = Knowledge([LAMPS, RUBBISH]).guesses("路灯下面有垃圾", most=3)
+    guesses = BayesModel([LAMPS, RUBBISH]).guesses("路灯下面有垃圾", most=3)
     assert sum(each.share for each in guesses) == pytest.approx(1)
     assert [each.share for each in guesses] == sorted((each.share for each in guesses), reverse=True)
 
 
 def test_a_text_that_says_nothing_gets_the_most_frequent_category() -> None:
-    assert best(Knowledge([LAMPS, RUBBISH]), "1234 ……") == "0202"
+    assert best(BayesModel([LAMPS, RUBBISH]), "1234 ……") == "0202"
 
 
 def test_without_any_category_nothing_is_suggested() -> None:
-    assert Knowledge([]).guesses("路灯不亮", most=3) == ()
+    assert BayesModel([]).guesses("路灯不亮", most=3) == ()
 
 
 def test_parts_are_one_to_three_characters_without_digits_and_marks() -> None:
-    assert parts_of("3号楼, Wi-Fi") == {"号", "楼", "号楼", "w", "i", "wi", "f", "fi"}
+    assert ngrams_of("3号楼, Wi-Fi") == {"号", "楼", "号楼", "w", "i", "wi", "f", "fi"}
 
 
 def test_what_is_kept_of_a_category_does_not_grow_with_its_cases() -> None:
-    learned = Learned(category="0202")
+    learned = CategoryCounts(category="0202")
     for number in range(300):
         others = "".join(chr(0x4E00 + (number * 60 + each) % 20_000) for each in range(60))
         learned = learned.with_texts([f"路灯不亮，{others}"])
@@ -48,7 +48,7 @@ def test_what_is_kept_of_a_category_does_not_grow_with_its_cases() -> None:
 
 
 def test_a_district_without_cases_begins_with_names_and_sample_words() -> None:
-    knowledge = Knowledge(begin_with(code, "") for code in sample_words())
+    knowledge = BayesModel(initial_counts(code, "") for code in sample_words())
     said = {
         "我家暖气片冰凉，屋里只有十二度": "0303",
         "下水道堵了，污水流得满院子都是": "0205",
@@ -59,5 +59,5 @@ def test_a_district_without_cases_begins_with_names_and_sample_words() -> None:
 
 
 def test_a_new_category_is_known_by_its_name() -> None:
-    knowledge = Knowledge([begin_with("0202", "路灯故障"), begin_with("0107", "共享单车乱停")])
+    knowledge = BayesModel([initial_counts("0202", "路灯故障"), initial_counts("0107", "共享单车乱停")])
     assert best(knowledge, "门口停了一堆共享单车") == "0107"

@@ -1,1 +1,1 @@
-"""Lists of cases: their filters, their SQL and their counts."""
+"""Case lists: filters, SQL and counts."""

@@ -1,4 +1,4 @@
-"""The conditions of a list in SQL: on the case `c`, and on the words `w` that lead to it."""
+"""SQL conditions and parameters for case lists; `c` is the case and `w` its search index row."""
 
 from collections.abc import Iterator
 from datetime import datetime
@@ -8,13 +8,19 @@ import msgspec
 
 from contracts.intake.views.cases import PageOrder
 from services.intake.case import guards
-from services.intake.case.authority import Visibility, own_part
+from services.intake.case.authority import Visibility, own_cases_only
 from services.intake.case.case import WRONGDOING
 from services.intake.case.lifecycle import STILL_OPEN, State
 from services.intake.case.lists.filters import Cursor, Filters
 from services.intake.case.masking import INDEXED_NUMBER
 from services.intake.case.search.tags import tag
-from services.intake.case.search.terms import CONFIDENTIAL, SET_ASIDE, Sought, in_numbers, place_key
+from services.intake.case.search.terms import (
+    CONFIDENTIAL,
+    SET_ASIDE,
+    SearchTerms,
+    may_be_case_number,
+    place_key,
+)
 
 # What is due first, as `waiting.due_of` says it; `wait` is the limit of the case's present state.
 BY_DUE = """(
@@ -56,8 +62,8 @@ _WHOSE = {"community": "community", "reporter_id": "reporter_id", "department": 
 _SUPPORTED = "ARRAY(SELECT case_id FROM case_supporter WHERE account_id = %(visibility_reporter_id)s)"
 
 
-class _Named(NamedTuple):
-    """A relation that gives visibility: its parameter, its column and the value."""
+class _VisibilityRule(NamedTuple):
+    """One reason why a case is visible: the SQL parameter's name, the column and its value."""
 
     name: str
     column: str
@@ -65,7 +71,7 @@ class _Named(NamedTuple):
 
 
 class Listing(msgspec.Struct, frozen=True, kw_only=True):
-    """A list: whose cases, which of them, from which end; `places`: whose addresses are searched too."""
+    """The specification of a case list; `places` selects the cases whose address may be searched."""
 
     visibility: Visibility
     places: Visibility
@@ -74,49 +80,49 @@ class Listing(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def seen(self) -> Visibility:
-        """Whose cases are listed: of what is seen only one's own, where that is asked."""
-        return own_part(self.visibility) if self.filters.mine else self.visibility
+        """The visibility to apply, narrowed to the caller's own cases by the `mine` filter."""
+        return own_cases_only(self.visibility) if self.filters.mine else self.visibility
 
     @property
     def narrow(self) -> bool:
-        """Whether it is the list of a grid or of one reporter, of which even common words find few."""
+        """Whether the list covers only a grid or a reporter, so that even common words match few cases."""
         seen = self.seen
         wide = seen.district or seen.community is not None or seen.department is not None
         return self.filters.grid is not None or not wide
 
     @property
     def short(self) -> bool:
-        """Whether it is a list of open or of lately closed cases, of which only the nearest are many."""
+        """Whether the list has only open or recently closed cases, of which few are old."""
         state = self.filters.state
         return self.filters.unfinished or state in STILL_OPEN or state is State.CLOSED
 
     @property
-    def sought(self) -> Sought:
-        """What is looked for, in a search."""
+    def sought(self) -> SearchTerms:
+        """The search terms. Only a search has them."""
         assert self.filters.sought is not None, "only a search looks for words"
         return self.filters.sought
 
 
-def whose(listing: Listing) -> list[str]:
-    """Return the relations of which any gives visibility of a case."""
+def visibility_conditions(listing: Listing) -> list[str]:
+    """Return SQL conditions, any one of which makes a case visible."""
     visibility = listing.seen
-    relations = _relations(visibility, "visibility")
+    relations = _conditions_of(visibility, "visibility")
     if not visibility.district and visibility.reporter_id is not None:
         relations.append(f"c.case_id = ANY({_SUPPORTED})")
     return relations
 
 
-def passing(listing: Listing, behind: Cursor | None) -> str:
-    """Return what a case must be like, and that it lies behind a place in the list."""
-    terms = [f"c.{name} = %(filter_{name})s" for name in _filled(listing.filters)]
+def filter_condition(listing: Listing, behind: Cursor | None) -> str:
+    """Return the SQL condition for the list's filters and cursor."""
+    terms = [f"c.{name} = %(filter_{name})s" for name in _active_filters(listing.filters)]
     terms += [f"c.reported_at {_PERIOD[name]} %(filter_{name})s" for name in _period(listing.filters)]
     if (state := listing.filters.state) is not None:
-        terms.append(_index_of(state))
+        terms.append(_index_hint(state))
     # What was handed over is never much, and its new owner has it until it is archived.
     if listing.filters.unfinished or (listing.order is PageOrder.DUE and listing.filters.handed_to is None):
         terms.append(_UNFINISHED)
     if listing.filters.archivable:
-        terms += ["c.state = 'closed'", _index_of(State.CLOSED), _ARCHIVABLE]
+        terms += ["c.state = 'closed'", _index_hint(State.CLOSED), _ARCHIVABLE]
     if listing.filters.handed_to is not None:
         terms.append(_HANDED)
     if listing.filters.ever_in is not None:
@@ -126,34 +132,34 @@ def passing(listing: Listing, behind: Cursor | None) -> str:
     if listing.filters.to_redact:
         terms.append(_TO_REDACT)
     if behind is not None:
-        terms.append(beyond("c", listing))
+        terms.append(after_cursor("c", listing))
     return " AND ".join(terms) or "true"
 
 
-def beyond(table: str, listing: Listing) -> str:
-    """Return that something lies behind a place in the list."""
+def after_cursor(table: str, listing: Listing) -> str:
+    """Return the SQL condition that a row of `table` comes after the cursor."""
     if listing.order is PageOrder.DUE:
         return f"{BY_DUE} > {_BEHIND_DUE}"
     further = ">" if listing.order is PageOrder.OLDEST else "<"
     return f"({table}.reported_at, {table}.case_id) {further} (%(behind_at)s, %(behind_id)s)"
 
 
-def held(listing: Listing) -> str:
-    """Return that every word stands in the case: in its text, its number, or an address that may be known."""
+def words_condition(listing: Listing) -> str:
+    """Return the SQL condition that each search word occurs in the text, number or visible address."""
     known = "true" if listing.places.district else "w.keys && %(places)s"
-    text = _readable(listing.visibility, "text", redacted="w.redacted")
-    address = _readable(listing.visibility, "address", redacted="''")
+    text = _readable_column(listing.visibility, "text", redacted="w.redacted")
+    address = _readable_column(listing.visibility, "address", redacted="''")
     terms = []
     for number, word in enumerate(listing.sought.words):
         where = [f"strpos({text}, %(word_{number})s) > 0"]
-        if in_numbers(word):
+        if may_be_case_number(word):
             where.append(f"strpos(w.number, %(word_{number})s) > 0")
         where.append(f"(strpos({address}, %(word_{number})s) > 0 AND {known})")
         terms.append(f"({' OR '.join(where)})")
     return " AND ".join(terms)
 
 
-def _readable(visibility: Visibility, column: str, *, redacted: str) -> str:
+def _readable_column(visibility: Visibility, column: str, *, redacted: str) -> str:
     if visibility.confidential:
         return f"w.{column}"
     # A department's own search has its cases alone, also those that it co-handles.
@@ -166,9 +172,11 @@ def _readable(visibility: Visibility, column: str, *, redacted: str) -> str:
     )
 
 
-def _readable_given(visibility: Visibility) -> dict[str, Any]:
+def _readable_parameters(visibility: Visibility) -> dict[str, Any]:
     def tags(*columns: str) -> list[str]:
-        return [tag(each.column, each.value) for each in _named(visibility) if each.column in columns]
+        return [
+            tag(each.column, each.value) for each in _visibility_rules(visibility) if each.column in columns
+        ]
 
     return {
         "own_tags": tags("reporter_id"),
@@ -179,25 +187,25 @@ def _readable_given(visibility: Visibility) -> dict[str, Any]:
     }
 
 
-def keyed(listing: Listing, *, within: bool) -> str:
-    """Return which keys lead to the cases: those of their text, or of an address that may be known.
+def keys_condition(listing: Listing, *, within: bool) -> str:
+    """Return the SQL condition on the index keys of a case's text or visible address.
 
-    `within` a stretch of the list, or from end to end.
+    With `within`, it is limited to one time range of the list.
     """
     always = [
         *(["w.keys && %(stretch)s"] if within else []),
         *(["w.keys @> %(tags)s"] if _tags_of(listing.filters) else []),
     ]
-    said = [*always, "w.keys @> %(keys)s"]
-    there = [*always, *(f"w.keys && %(key_{number})s" for number in range(len(listing.sought.keys)))]
+    in_text = [*always, "w.keys @> %(keys)s"]
+    in_address = [*always, *(f"w.keys && %(key_{number})s" for number in range(len(listing.sought.keys)))]
     if not listing.places.district:
-        there.append("w.keys && %(places)s")
-    ways = [there, *([*said, *whose] for whose in _beside_known_places(listing))]
-    return " OR ".join(f"({' AND '.join(way)})" for way in ways)
+        in_address.append("w.keys && %(places)s")
+    alternatives = [in_address, *([*in_text, *whose] for whose in _text_only_conditions(listing))]
+    return " OR ".join(f"({' AND '.join(alternative)})" for alternative in alternatives)
 
 
-def place(behind: Cursor | None) -> dict[str, Any]:
-    """Return the parameters of a place in the list."""
+def cursor_parameters(behind: Cursor | None) -> dict[str, Any]:
+    """Return the SQL parameters of a cursor."""
     if behind is None:
         return {}
     return {
@@ -208,8 +216,8 @@ def place(behind: Cursor | None) -> dict[str, Any]:
     }
 
 
-def _beside_known_places(listing: Listing) -> Iterator[list[str]]:
-    """Yield whose texts are searched beside those of which the place is known."""
+def _text_only_conditions(listing: Listing) -> Iterator[list[str]]:
+    """Yield conditions for the cases whose text the caller may search, but not their address."""
     if listing.seen.district:
         if not listing.places.district:
             yield []
@@ -220,13 +228,13 @@ def _beside_known_places(listing: Listing) -> Iterator[list[str]]:
         yield ["w.keys && %(visibility)s"]
 
 
-def given(listing: Listing) -> dict[str, Any]:
-    """Return the parameters of everything else."""
+def sql_parameters(listing: Listing) -> dict[str, Any]:
+    """Return all SQL parameters of a list, except those of the cursor."""
     filters, visibility = listing.filters, listing.seen
-    parameters: dict[str, Any] = {f"filter_{name}": value for name, value in _filled(filters).items()}
+    parameters: dict[str, Any] = {f"filter_{name}": value for name, value in _active_filters(filters).items()}
     parameters |= {f"filter_{name}": value for name, value in _period(filters).items()}
-    parameters |= {f"visibility_{each.name}": each.value for each in _named(visibility)}
-    parameters |= {f"place_{each.name}": each.value for each in _named(listing.places)}
+    parameters |= {f"visibility_{each.name}": each.value for each in _visibility_rules(visibility)}
+    parameters |= {f"place_{each.name}": each.value for each in _visibility_rules(listing.places)}
     if filters.archivable:
         parameters |= {"settled": sorted(guards.NOTHING_TO_ADD), "resting": guards.REOPENING_PERIOD}
     if filters.handed_to is not None:
@@ -238,12 +246,12 @@ def given(listing: Listing) -> dict[str, Any]:
         parameters |= {f"key_{number}": [key, place_key(key)] for number, key in enumerate(sought.keys)}
         parameters |= {"keys": list(sought.keys), "tags": _tags_of(filters)}
         parameters |= {"visibility": _tags(visibility), "places": _tags(listing.places)}
-        parameters |= _readable_given(listing.visibility)
+        parameters |= _readable_parameters(listing.visibility)
     return parameters
 
 
-def _index_of(state: State) -> str:
-    """Return what says nothing new, but lets the index of a state's few cases be used."""
+def _index_hint(state: State) -> str:
+    """Return a redundant condition that lets PostgreSQL use the partial index for a state."""
     if state in STILL_OPEN:
         return _UNFINISHED
     if state in SET_ASIDE:
@@ -251,25 +259,30 @@ def _index_of(state: State) -> str:
     return f"c.closed_at IS NOT NULL AND c.archived_at IS {'NULL' if state is State.CLOSED else 'NOT NULL'}"
 
 
-def _relations(visibility: Visibility, prefix: str) -> list[str]:
+def _conditions_of(visibility: Visibility, prefix: str) -> list[str]:
     if visibility.district:
         return ["true"]
-    return [f"c.{each.column} = %({prefix}_{each.name})s" for each in _named(visibility)] or ["false"]
+    return [f"c.{each.column} = %({prefix}_{each.name})s" for each in _visibility_rules(visibility)] or [
+        "false"
+    ]
 
 
-def _named(visibility: Visibility) -> list[_Named]:
-    """Return whose cases are seen; each grid is a relation of its own, with its own stretch of the index."""
-    named = [_Named(name, column, getattr(visibility, name)) for name, column in _WHOSE.items()]
-    grids = [_Named(f"grid_{number}", "grid", code) for number, code in enumerate(visibility.grids)]
-    ended = [_Named(f"ended_{number}", "community", code) for number, code in enumerate(visibility.inherited)]
+def _visibility_rules(visibility: Visibility) -> list[_VisibilityRule]:
+    """Split a visibility into rules; each grid gets its own, so that it scans its own index range."""
+    named = [_VisibilityRule(name, column, getattr(visibility, name)) for name, column in _WHOSE.items()]
+    grids = [_VisibilityRule(f"grid_{number}", "grid", code) for number, code in enumerate(visibility.grids)]
+    ended = [
+        _VisibilityRule(f"ended_{number}", "community", code)
+        for number, code in enumerate(visibility.inherited)
+    ]
     return [each for each in (*named, *grids, *ended) if each.value is not None]
 
 
 def _tags(visibility: Visibility) -> list[str]:
-    return [tag(each.column, each.value) for each in _named(visibility)]
+    return [tag(each.column, each.value) for each in _visibility_rules(visibility)]
 
 
-def _filled(filters: Filters) -> dict[str, Any]:
+def _active_filters(filters: Filters) -> dict[str, Any]:
     filled = {name: getattr(filters, name) for name in _FILTERED}
     return {name: value for name, value in filled.items() if value is not None}
 
@@ -280,6 +293,6 @@ def _period(filters: Filters) -> dict[str, datetime]:
 
 
 def _tags_of(filters: Filters) -> list[str]:
-    filled = _filled(filters)
+    filled = _active_filters(filters)
     tagged = [tag(name, value) for name, value in filled.items() if name in _TAGGED]
     return [*tagged, tag("state", filters.state)] if filters.state in SET_ASIDE else tagged

@@ -1,4 +1,4 @@
-"""Finding a department's cases by words, for its list of work orders."""
+"""Text search over a department's cases, for its list of work orders."""
 
 from uuid import UUID
 
@@ -12,11 +12,10 @@ from chassis.refusal import Forbidden
 from contracts.intake.queries import FindHandledCases
 from contracts.intake.views.cases import HandledCases, PageOrder
 from services.intake.case.authority import Visibility, department_of
-from services.intake.case.lists import conditions as terms
-from services.intake.case.lists import reads
+from services.intake.case.lists import conditions, reads
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.filters import Filters
-from services.intake.case.search import terms as search
+from services.intake.case.search import terms
 
 MOST = 1_000
 
@@ -29,26 +28,28 @@ ORDER BY c.reported_at DESC, c.case_id DESC LIMIT %(limit)s
 
 
 def handled_cases(database: Database, principal: Principal, query: FindHandledCases) -> HandledCases:
-    """Return the newest cases with these words that a department leads, and those that it co-handles.
+    """Return the newest matching cases that the caller's department leads or co-handles.
 
-    Raises: Forbidden for others than departments, Invalid for what is no search.
+    Raises: Forbidden unless the caller is a department; Invalid for a malformed search.
     """
     department = department_of(principal)
     if department is None:
         raise Forbidden
     own = Visibility(district=False, community=None, grids=(), reporter_id=None, department=department)
-    filters = Filters(sought=search.sought(query.q), unfinished=query.unfinished)
+    filters = Filters(sought=terms.parse_search(query.q), unfinished=query.unfinished)
     # Who handles a case may know its address.
-    led = Listing(visibility=own, places=own, filters=filters, order=PageOrder.NEWEST)
+    lead_listing = Listing(visibility=own, places=own, filters=filters, order=PageOrder.NEWEST)
     with database.reading() as connection:
-        lines = reads.lines(connection, led, behind=None, limit=MOST)
-        co_handled = _co_handled(connection, led, department)
+        lines = reads.read_page(connection, lead_listing, behind=None, limit=MOST)
+        co_handled = _co_handled_ids(connection, lead_listing, department)
     return HandledCases(case_ids=(*(line.summary.case_id for line in lines), *co_handled))
 
 
-def _co_handled(connection: Connection, led: Listing, department: str) -> list[UUID]:
-    everywhere = msgspec.structs.replace(led.places, district=True, department=None)
-    listing = msgspec.structs.replace(led, places=everywhere)
-    sql = _CO_HANDLED.format(passing=terms.passing(listing, None), held=terms.held(listing))
-    given = {**terms.given(listing), "department": department, "limit": MOST}
-    return [row[0] for row in direct.rows(connection, sql, given, prepare=False)]
+def _co_handled_ids(connection: Connection, lead_listing: Listing, department: str) -> list[UUID]:
+    everywhere = msgspec.structs.replace(lead_listing.places, district=True, department=None)
+    listing = msgspec.structs.replace(lead_listing, places=everywhere)
+    sql = _CO_HANDLED.format(
+        passing=conditions.filter_condition(listing, None), held=conditions.words_condition(listing)
+    )
+    params = {**conditions.sql_parameters(listing), "department": department, "limit": MOST}
+    return [row[0] for row in direct.rows(connection, sql, params, prepare=False)]

@@ -1,4 +1,4 @@
-"""How many cases wait at the caller's desks."""
+"""Counts of the cases that are waiting at the caller's desks."""
 
 from typing import Any, NamedTuple
 
@@ -14,7 +14,7 @@ from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import Role
 from services.intake.case.authority import Visibility, visibility_of
 from services.intake.case.lifecycle import State
-from services.intake.case.lists import conditions as terms
+from services.intake.case.lists import conditions
 from services.intake.case.lists.filters import Filters
 
 _COUNT = """
@@ -24,27 +24,29 @@ WHERE ({whose}) AND {passing}
 """
 
 
-class _Waiting(NamedTuple):
-    """The cases that wait at a desk, and whose desk it is."""
+class _DeskSpec(NamedTuple):
+    """The role that owns a desk, and the filters that select its cases."""
 
     role: Role
     filters: Filters
 
 
 _DESKS = {
-    Desk.TRIAGE: _Waiting(Role.DISPATCHER, Filters(state=State.REPORTED)),
-    Desk.CONFERENCE: _Waiting(Role.DISPATCHER, Filters(state=State.AWAITING_CONFERENCE)),
-    Desk.CHECKS: _Waiting(Role.GRID_WORKER, Filters(state=State.ANSWERED)),
-    Desk.VISITS: _Waiting(Role.CLERK, Filters(state=State.CHECKED, confidential=False)),
-    Desk.ARCHIVE: _Waiting(Role.ARCHIVIST, Filters(archivable=True)),
+    Desk.TRIAGE: _DeskSpec(Role.DISPATCHER, Filters(state=State.REPORTED)),
+    Desk.CONFERENCE: _DeskSpec(Role.DISPATCHER, Filters(state=State.AWAITING_CONFERENCE)),
+    Desk.CHECKS: _DeskSpec(Role.GRID_WORKER, Filters(state=State.ANSWERED)),
+    Desk.VISITS: _DeskSpec(Role.CLERK, Filters(state=State.CHECKED, confidential=False)),
+    Desk.ARCHIVE: _DeskSpec(Role.ARCHIVIST, Filters(archivable=True)),
 }
 # Whoever can get a case from a colleague.
 _COLLEAGUES = tuple(role for role in Role if role not in (Role.RESIDENT, Role.DEPARTMENT, Role.HOTLINE))
 
 
 def desk_counts(database: Database, principal: Principal, _query: CountDesks) -> DeskCounts:
-    """Return what waits at each of the caller's desks."""
-    own = {desk: _of_role(each, principal) for desk, each in _DESKS.items() if principal.has(each.role)}
+    """Return the number of cases waiting at each of the caller's desks."""
+    own = {
+        desk: _desk_statement(each, principal) for desk, each in _DESKS.items() if principal.has(each.role)
+    }
     if principal.has(*_COLLEAGUES):
         own[Desk.HANDED_OVER] = _statement(visibility_of(principal), Filters(handed_to=principal.account))
     with database.reading() as connection:
@@ -58,18 +60,22 @@ def desk_counts(database: Database, principal: Principal, _query: CountDesks) ->
     )
 
 
-def _of_role(waiting: _Waiting, principal: Principal) -> tuple[str, dict[str, Any]]:
-    return _statement(_seen_as(waiting.role, visibility_of(principal)), waiting.filters)
+def _desk_statement(spec: _DeskSpec, principal: Principal) -> tuple[str, dict[str, Any]]:
+    return _statement(_visibility_in_role(spec.role, visibility_of(principal)), spec.filters)
 
 
-def _statement(seen: Visibility, filters: Filters) -> tuple[str, dict[str, Any]]:
-    listing = terms.Listing(visibility=seen, places=seen, filters=filters, order=PageOrder.OLDEST)
-    whose = " OR ".join(terms.whose(listing))
-    return _COUNT.format(whose=whose, passing=terms.passing(listing, None)), terms.given(listing)
+def _statement(visibility: Visibility, filters: Filters) -> tuple[str, dict[str, Any]]:
+    listing = conditions.Listing(
+        visibility=visibility, places=visibility, filters=filters, order=PageOrder.OLDEST
+    )
+    whose = " OR ".join(conditions.visibility_conditions(listing))
+    return _COUNT.format(
+        whose=whose, passing=conditions.filter_condition(listing, None)
+    ), conditions.sql_parameters(listing)
 
 
-def _seen_as(role: Role, visibility: Visibility) -> Visibility:
-    """Return what somebody sees in one role alone: not the own reports, nor what a further role shows."""
+def _visibility_in_role(role: Role, visibility: Visibility) -> Visibility:
+    """Narrow a visibility to one role, leaving out the caller's own reports and other roles."""
     own = msgspec.structs.replace(visibility, district=False, reporter_id=None, department=None)
     if role is Role.GRID_WORKER:
         return msgspec.structs.replace(own, community=None)

@@ -1,4 +1,4 @@
-"""The filters and cursors of case lists, within what the caller may see. Pure."""
+"""Filters and cursors of case lists. Pure."""
 
 from datetime import datetime
 from typing import NamedTuple
@@ -15,17 +15,17 @@ from contracts.intake.queries import ListCases
 from contracts.intake.views.cases import CaseSummary, PageOrder
 from services.intake.case.lifecycle import State
 from services.intake.case.search import terms
-from services.intake.case.search.terms import Sought
+from services.intake.case.search.terms import SearchTerms
 from services.intake.reference.values import is_code
 
 
 class Filters(msgspec.Struct, frozen=True, kw_only=True):
-    """What a case must be like; `mine` for the caller's own, `sought` for what it says.
+    """The filters of a case list; `mine` selects the caller's own cases and `sought` is a text search.
 
-    It was reported from the day `since` up to, not including, `until`. If `unfinished`, it is neither closed
-    nor set aside; if `archivable`, the archivist can archive it now. `handed_to` is the colleague to whom it
-    was handed over last. `ever_in` is a community or a grid where it is, or was before a reorganisation.
-    A case `to_redact` is confidential, with a department, and has no redaction.
+    The report time is from `since` up to, not including, `until`. `unfinished`: neither closed nor set aside.
+    `archivable`: the archivist can archive the case now. `handed_to`: the colleague who last received the
+    case. `ever_in`: a current or former community or grid. `to_redact`: confidential and assigned to a
+    department, but not yet redacted.
     """
 
     state: State | None = None
@@ -34,7 +34,7 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     category: str | None = None
     lead: str | None = None
     mine: bool = False
-    sought: Sought | None = None
+    sought: SearchTerms | None = None
     since: datetime | None = None
     until: datetime | None = None
     unfinished: bool = False
@@ -45,36 +45,36 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     to_redact: bool = False
 
 
-def asked_for(principal: Principal, asked: ListCases | ExportFilters, *, mine: bool = False) -> Filters:
-    """Return the filters that a caller has named.
+def parse_filters(principal: Principal, request: ListCases | ExportFilters, *, mine: bool = False) -> Filters:
+    """Validate the filters of a request and convert them.
 
-    Raises: Invalid for one that makes no sense; Forbidden where nobody's own cases are asked for.
+    Raises: Invalid for a malformed filter; Forbidden if `mine` is set and the caller has no account.
     """
     if mine:
         own_account(principal)
-    is_handed = isinstance(asked, ListCases) and asked.handed_over
-    since, until = asked.since or None, asked.until or None
+    is_handed = isinstance(request, ListCases) and request.handed_over
+    since, until = request.since or None, request.until or None
     if since is not None and until is not None and since >= until:
         raise Invalid(field="until")
     return Filters(
-        state=_state(asked.state),
-        community=_code(asked.community, "community"),
-        grid=_code(asked.grid, "grid"),
-        category=_code(asked.category, "category"),
-        lead=_code(asked.lead, "lead"),
+        state=_parse_state(request.state),
+        community=_parse_code(request.community, "community"),
+        grid=_parse_code(request.grid, "grid"),
+        category=_parse_code(request.category, "category"),
+        lead=_parse_code(request.lead, "lead"),
         mine=mine,
-        sought=None if asked.q is None else terms.sought(asked.q),
+        sought=None if request.q is None else terms.parse_search(request.q),
         since=None if since is None else first_moment(since),
         until=None if until is None else first_moment(until),
-        archivable=isinstance(asked, ListCases) and asked.archivable,
+        archivable=isinstance(request, ListCases) and request.archivable,
         handed_to=own_account(principal) if is_handed else None,
-        ever_in=_code(asked.ever_in, "ever_in") if isinstance(asked, ListCases) else None,
-        confidential=asked.confidential if isinstance(asked, ListCases) else None,
-        to_redact=isinstance(asked, ListCases) and asked.to_redact,
+        ever_in=_parse_code(request.ever_in, "ever_in") if isinstance(request, ListCases) else None,
+        confidential=request.confidential if isinstance(request, ListCases) else None,
+        to_redact=isinstance(request, ListCases) and request.to_redact,
     )
 
 
-def _state(value: str | None) -> State | None:
+def _parse_state(value: str | None) -> State | None:
     if value is None:
         return None
     try:
@@ -83,16 +83,16 @@ def _state(value: str | None) -> State | None:
         raise Invalid(field="state") from error
 
 
-def _code(value: str | None, field: str) -> str | None:
+def _parse_code(value: str | None, field: str) -> str | None:
     if value is not None and not is_code(value):
         raise Invalid(field=field)
     return value
 
 
 class Cursor(NamedTuple):
-    """The last case of a page; the next page begins after it, in the same order.
+    """The sort key of a page's last case, after which the next page starts.
 
-    `danger` and `due_at` are those of a list by due time.
+    `danger` and `due_at` are set only when the list is ordered by due time.
     """
 
     reported_at: datetime
@@ -103,7 +103,7 @@ class Cursor(NamedTuple):
 
     @classmethod
     def of(cls, last: CaseSummary, order: PageOrder) -> "Cursor":
-        """Return the cursor of a page by its last case."""
+        """Return the cursor that points at the last case of a page."""
         if order is PageOrder.DUE:
             return cls(last.reported_at, last.case_id, order, last.danger, last.due_at)
         return cls(last.reported_at, last.case_id, order)

@@ -1,4 +1,4 @@
-"""What somebody has reported and joined, for that person."""
+"""The query for the cases that the caller has reported or supports."""
 
 from datetime import datetime
 from typing import NamedTuple
@@ -41,9 +41,9 @@ def own_reports(database: Database, principal: Principal, query: ListOwnReports)
     """Return a page of the caller's reports. Raises: Forbidden, MalformedCursor."""
     account, behind = own_account(principal), _CURSORS.decode(query.cursor)
     reported_at, case_id = behind or (None, None)
-    given = {"account": account, "reported_at": reported_at, "case_id": case_id, "limit": _PAGE + 1}
+    params = {"account": account, "reported_at": reported_at, "case_id": case_id, "limit": _PAGE + 1}
     with database.reading() as connection:
-        found = CaseStore.read(connection, _REPORTED, given)
+        found = CaseStore.read(connection, _REPORTED, params)
         joined = (
             direct.values(connection, JoinedReport, _JOINED, {"account": account}) if behind is None else ()
         )

@@ -1,10 +1,10 @@
-"""The SQL of lists and searches.
+"""SQL for case lists and searches.
 
-A list reads an index from one end and stops when the page is full. A search looks up the keys of its
-words, in the nearest months first: a frequent word fills the page there, and a rare word has few cases
-in the rest. So it is fast whatever the statistics and the planner's estimates are.
+A list scans an index from one end and stops when the page is full. A search looks up the keys of its words,
+nearest months first: a frequent word fills the page there, and a rare word matches few cases in the remaining
+months. Both are fast regardless of the planner's statistics.
 
-Statements are planned anew for each request: a plan for any community would be wrong for the largest.
+Statements are not prepared, because a generic plan would be wrong for the largest community.
 """
 
 from collections.abc import Callable, Iterator
@@ -18,11 +18,11 @@ from sqlalchemy import Connection
 from chassis.data import direct
 from contracts.intake.views.cases import CaseSummary, PageOrder
 from services.intake.case.lifecycle import SIX_STEPS, State
-from services.intake.case.lists import conditions as terms
+from services.intake.case.lists import conditions
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.filters import Cursor
-from services.intake.case.search.tags import Stretch, stretches
-from services.intake.case.time_limits import DUE_BY_DEPARTMENT, Wait, due_of
+from services.intake.case.search.tags import TimeRange, time_ranges
+from services.intake.case.time_limits import DUE_BY_DEPARTMENT, Wait, current_deadline
 
 _SUMMARY = (
     "case_id",
@@ -68,125 +68,127 @@ ORDER BY w.reported_at {way}, w.case_id {way} LIMIT %(limit)s
 _BY_DUE = f"""
 SELECT {{shown}} FROM cases AS c {{words}}
 LEFT JOIN case_wait AS wait ON wait.case_id = c.case_id AND wait.state = c.state
-WHERE ({{whose}}) AND {{passing}} AND {{held}} ORDER BY {terms.BY_DUE} LIMIT %(limit)s
+WHERE ({{whose}}) AND {{passing}} AND {{held}} ORDER BY {conditions.BY_DUE} LIMIT %(limit)s
 """  # noqa: S608 - our own words
 _WORDS = "JOIN case_words AS w ON w.case_id = c.case_id"
 _ENDS = "SELECT min(reported_at), max(reported_at) FROM cases"
 
 
-class Line(NamedTuple):
-    """One case of a list, with the further columns that were asked for."""
+class ListRow(NamedTuple):
+    """One case in a list, with the extra columns that were requested."""
 
     summary: CaseSummary
     further: tuple[Any, ...]
 
 
-def lines(
+def read_page(
     connection: Connection,
     listing: Listing,
     *,
     behind: Cursor | None,
     limit: int,
     further: tuple[str, ...] = (),
-) -> list[Line]:
-    """Return at most `limit` cases of a list behind a place in it, in its order."""
-    asked = _Page(connection, listing, behind, further)
+) -> list[ListRow]:
+    """Return up to `limit` cases of a list, starting after the cursor `behind`."""
+    page = _PageReader(connection, listing, behind, further)
     if listing.order is PageOrder.DUE:
-        return [asked.line(row) for row in asked.by_due(limit)]
+        return [page.to_list_row(row) for row in page.by_due(limit)]
     if listing.filters.sought is None:
-        return [asked.line(row) for row in asked.along(limit)]
+        return [page.to_list_row(row) for row in page.in_order(limit)]
     found: list[tuple[Any, ...]] = []
-    for rows_of in asked.ways():
+    for rows_of in page.search_queries():
         found += rows_of(limit - len(found))
         if len(found) == limit:
             break
-    return [asked.line(row) for row in found]
+    return [page.to_list_row(row) for row in found]
 
 
-class _Page:
-    """One page of a list or search, from a cursor on."""
+class _PageReader:
+    """Builds and runs the SQL for one page of a list or search."""
 
     def __init__(
         self, connection: Connection, listing: Listing, behind: Cursor | None, further: tuple[str, ...]
     ) -> None:
-        self._forth = listing.order is PageOrder.OLDEST
+        self._ascending = listing.order is PageOrder.OLDEST
         self._connection = connection
         self._listing = listing
-        self._behind = behind
+        self._cursor = behind
         self._further = further
-        self._parts = {"way": "ASC" if self._forth else "DESC"}
-        self._given = terms.given(listing)
+        self._parts = {"way": "ASC" if self._ascending else "DESC"}
+        self._parameters = conditions.sql_parameters(listing)
 
-    def ways(self) -> Iterator[Callable[[int], list[tuple[Any, ...]]]]:
-        """Yield the queries of a search, to be run until the page is full; each continues the one before."""
+    def search_queries(self) -> Iterator[Callable[[int], list[tuple[Any, ...]]]]:
+        """Yield the queries of a search; each continues where the last ended, until the page is full."""
         if self._listing.narrow:
             yield self.by_keys
             return
-        for stretch in self._stretches():
-            yield partial(self.by_keys, stretch=stretch)
+        for time_range in self._time_ranges():
+            yield partial(self.by_keys, time_range=time_range)
             if self._listing.short:
-                self._behind = Cursor(stretch.ends, _LEAST, self._listing.order)
-                yield self.along
+                self._cursor = Cursor(time_range.ends, _LEAST, self._listing.order)
+                yield self.in_order
                 return
 
-    def along(self, limit: int) -> list[tuple[Any, ...]]:
-        """Return the next cases in the order of the list."""
+    def in_order(self, limit: int) -> list[tuple[Any, ...]]:
+        """Return the next cases by scanning the list in order."""
         columns = ", ".join(f"c.{name}" for name in (*_SUMMARY, *_DUE, "attempts", *self._further))
         parts = {"columns": columns, **self._conditions(), **self._parts}
-        branches = [_BRANCH.format(whose=whose, **parts) for whose in terms.whose(self._listing)]
+        branches = [
+            _BRANCH.format(whose=whose, **parts) for whose in conditions.visibility_conditions(self._listing)
+        ]
         listed = {"columns": columns, "branches": " UNION ALL ".join(branches)}
         return self._run(_LIST, listed, {"limit": limit})
 
     def by_due(self, limit: int) -> list[tuple[Any, ...]]:
-        """Return the next open cases, what is due first."""
-        parts = {"whose": " OR ".join(terms.whose(self._listing)), **self._conditions()}
+        """Return the next open cases, earliest due time first."""
+        parts = {"whose": " OR ".join(conditions.visibility_conditions(self._listing)), **self._conditions()}
         return self._run(_BY_DUE, parts, {"limit": limit, "due_by_department": list(DUE_BY_DEPARTMENT)})
 
     def _conditions(self) -> dict[str, str]:
         searching = self._listing.filters.sought is not None
         return {
             "words": _WORDS if searching else "",
-            "held": terms.held(self._listing) if searching else "true",
-            "passing": terms.passing(self._listing, self._behind),
+            "held": conditions.words_condition(self._listing) if searching else "true",
+            "passing": conditions.filter_condition(self._listing, self._cursor),
         }
 
-    def by_keys(self, limit: int, stretch: Stretch | None = None) -> list[tuple[Any, ...]]:
-        """Return the nearest cases of a stretch of the list, or of all of it, going by the keys."""
+    def by_keys(self, limit: int, time_range: TimeRange | None = None) -> list[tuple[Any, ...]]:
+        """Return the next matches from the search index, within one time range or all of them."""
         parts = {
-            "whose": " OR ".join(terms.whose(self._listing)),
-            "passing": terms.passing(self._listing, self._behind),
-            "keyed": terms.keyed(self._listing, within=stretch is not None),
-            "held": terms.held(self._listing),
-            "beyond": "true" if self._behind is None else terms.beyond("w", self._listing),
+            "whose": " OR ".join(conditions.visibility_conditions(self._listing)),
+            "passing": conditions.filter_condition(self._listing, self._cursor),
+            "keyed": conditions.keys_condition(self._listing, within=time_range is not None),
+            "held": conditions.words_condition(self._listing),
+            "beyond": "true" if self._cursor is None else conditions.after_cursor("w", self._listing),
         }
-        tags = [] if stretch is None else stretch.tags
+        tags = [] if time_range is None else time_range.tags
         return self._run(_SEARCH, parts, {"stretch": tags, "limit": limit})
 
-    def _stretches(self) -> list[Stretch]:
+    def _time_ranges(self) -> list[TimeRange]:
         ((first, last),) = direct.rows(self._connection, _ENDS, {})
         if first is None:
             return []
-        here, end = (first, last) if self._forth else (last, first)
-        if self._behind is not None:
-            here = self._behind.reported_at
-        return stretches(here, end, forth=self._forth)
+        here, end = (first, last) if self._ascending else (last, first)
+        if self._cursor is not None:
+            here = self._cursor.reported_at
+        return time_ranges(here, end, forth=self._ascending)
 
-    def line(self, row: tuple[Any, ...]) -> Line:
-        """Read a row of a list."""
-        given = dict(zip(_SUMMARY, row, strict=False))
+    def to_list_row(self, row: tuple[Any, ...]) -> ListRow:
+        """Convert a database row to a list row."""
+        params = dict(zip(_SUMMARY, row, strict=False))
         due_at, provisional, attempts, *rest = row[len(_SUMMARY) :]
-        state = State(given["state"])
+        state = State(params["state"])
         limits = dict(zip(_WAIT, rest, strict=False))
         wait = None if limits["case_id"] is None else msgspec.convert(limits, Wait)
-        due = due_of(state, wait, due_at=due_at, provisional=provisional)
-        summary = CaseSummary(**given, step=SIX_STEPS[state], attempts=attempts, **due._asdict())
-        return Line(summary, tuple(rest[len(_WAIT) :]))
+        due = current_deadline(state, wait, due_at=due_at, provisional=provisional)
+        summary = CaseSummary(**params, step=SIX_STEPS[state], attempts=attempts, **due._asdict())
+        return ListRow(summary, tuple(rest[len(_WAIT) :]))
 
-    def _run(self, statement: str, parts: dict[str, str], given: dict[str, Any]) -> list[tuple[Any, ...]]:
+    def _run(self, statement: str, parts: dict[str, str], params: dict[str, Any]) -> list[tuple[Any, ...]]:
         of_case = [f"c.{name}" for name in (*_SUMMARY, *_DUE)]
         of_wait = [f"wait.{name}" for name in _WAIT]
         further = [f"c.{name}" for name in self._further]
         shown = ", ".join((*of_case, "jsonb_array_length(c.attempts)", *of_wait, *further))
         sql = statement.format(shown=shown, **parts, **self._parts)
-        place = terms.place(self._behind)
-        return direct.rows(self._connection, sql, {**self._given, **place, **given}, prepare=False)
+        place = conditions.cursor_parameters(self._cursor)
+        return direct.rows(self._connection, sql, {**self._parameters, **place, **params}, prepare=False)

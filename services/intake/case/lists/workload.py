@@ -1,4 +1,4 @@
-"""Cases reported, closed, open and overdue in a period, and the weekly summary of them."""
+"""Workload: the cases reported, closed, open and overdue in a period, and its weekly summary."""
 
 from collections.abc import Iterable
 from datetime import date, datetime, timedelta
@@ -49,8 +49,8 @@ _MORNING = timedelta(hours=8)
 _FIRST = sa.text("INSERT INTO summed_week (monday) VALUES (:monday) ON CONFLICT DO NOTHING RETURNING monday")
 
 
-class _Counted(NamedTuple):
-    """The cases of one community and one lead that are with a department, or are not."""
+class _CaseCounts(NamedTuple):
+    """Case counts for one community and lead; `handled` means that a department has the cases."""
 
     community: str
     lead: str | None
@@ -62,7 +62,7 @@ class _Counted(NamedTuple):
 
 
 def workload(database: Database, principal: Principal, query: GetWorkload) -> Workload:
-    """Return the work of every community and department. Raises: Forbidden, Invalid."""
+    """Return the workload of every community and department. Raises: Forbidden, Invalid."""
     if not visibility_of(principal).district:
         raise Forbidden
     with database.reading() as connection:
@@ -72,20 +72,22 @@ def workload(database: Database, principal: Principal, query: GetWorkload) -> Wo
 
 
 def workload_in(connection: Connection, *, since: date, until: date, now: datetime) -> Workload:
-    """Return the work of the days from `since` up to, not including, `until`."""
-    given = {
+    """Return the workload for the days from `since` up to, not including, `until`."""
+    params = {
         "since": first_moment(since),
         "until": first_moment(until),
         "now": now,
         "handled": [state.value for state in _WITH_A_DEPARTMENT],
     }
-    found = [_Counted(*row) for row in direct.rows(connection, _COUNTED, given, prepare=False)]
+    found = [_CaseCounts(*row) for row in direct.rows(connection, _COUNTED, params, prepare=False)]
     return Workload(
         since=since,
         until=until,
         at=now,
-        communities=_grouped((each.community, each) for each in found),
-        departments=_grouped((each.lead, _of_department(each)) for each in found if each.lead is not None),
+        communities=_sum_by_group((each.community, each) for each in found),
+        departments=_sum_by_group(
+            (each.lead, _department_counts(each)) for each in found if each.lead is not None
+        ),
     )
 
 
@@ -97,14 +99,14 @@ def _period(query: GetWorkload, *, today: date) -> tuple[date, date]:
     return since, until
 
 
-def _of_department(counted: _Counted) -> _Counted:
-    """Return what counts for the lead: what it has answered waits for others."""
-    return counted if counted.handled else counted._replace(open=0, late=0)
+def _department_counts(counts: _CaseCounts) -> _CaseCounts:
+    """Return the counts for the lead department; cases that it has answered are not open for it."""
+    return counts if counts.handled else counts._replace(open=0, late=0)
 
 
-def _grouped(counted: Iterable[tuple[str, _Counted]]) -> tuple[GroupWork, ...]:
+def _sum_by_group(counts: Iterable[tuple[str, _CaseCounts]]) -> tuple[GroupWork, ...]:
     sums: dict[str, list[int]] = {}
-    for group, each in counted:
+    for group, each in counts:
         numbers = (each.reported, each.closed, each.open, each.late)
         sums[group] = [one + other for one, other in zip(sums.get(group, [0] * 4), numbers, strict=True)]
     return tuple(
@@ -116,8 +118,8 @@ def _grouped(counted: Iterable[tuple[str, _Counted]]) -> tuple[GroupWork, ...]:
 QUERIES = (answer(GetWorkload, workload),)
 
 
-def sum_up(database: Database) -> None:
-    """Publish the figures of last week from Monday morning on, unless nothing happened in it."""
+def publish_weekly_summary(database: Database) -> None:
+    """Publish last week's summary once, from Monday morning on, unless the week had no activity."""
     with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
         day = local_day(uow.now - _MORNING)
         monday = day - timedelta(days=day.weekday()) - A_WEEK

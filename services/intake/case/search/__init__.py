@@ -1,1 +1,1 @@
-"""Search in Chinese: the terms and tags of a case, and the similarity of two reports. Pure."""
+"""Chinese text search: the index keys of a case, and the similarity of two reports. Pure."""

@@ -1,4 +1,4 @@
-"""Which open cases may be the same as what somebody is about to report. Pure."""
+"""Finds open cases that may duplicate a new report. Pure."""
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
@@ -14,8 +14,8 @@ LATELY = timedelta(days=30)
 _ALIKE = 0.25
 
 
-class Reported(Protocol):
-    """What is compared of a case."""
+class Comparable(Protocol):
+    """The fields of a case that are compared with a new report."""
 
     @property
     def category(self) -> str | None:
@@ -27,22 +27,22 @@ class Reported(Protocol):
 
     @property
     def point(self) -> Point | None:
-        """Where it is."""
+        """Its coordinates."""
 
     @property
     def text(self) -> str:
-        """What its reporter says."""
+        """The text of its report."""
 
     @property
     def reported_at(self) -> datetime:
         """When it was reported."""
 
 
-C = TypeVar("C", bound=Reported)
+C = TypeVar("C", bound=Comparable)
 
 
-class Sketch(NamedTuple):
-    """What is known of a report that is still being written; `suggested` are categories by its words."""
+class DraftReport(NamedTuple):
+    """The fields of a report that is still being written; `suggested` are its likely categories."""
 
     category: str | None = None
     point: Point | None = None
@@ -51,40 +51,40 @@ class Sketch(NamedTuple):
     suggested: frozenset[str] = frozenset()
 
 
-class Likely(NamedTuple, Generic[C]):
-    """A case that may be the same; `distance_m` is None if either place is not known."""
+class Match(NamedTuple, Generic[C]):
+    """A possible duplicate with its score; `distance_m` is None if either position is unknown."""
 
     case: C
     likeness: float
     distance_m: float | None
 
 
-def likely(cases: Iterable[C], sketch: Sketch, *, now: datetime, most: int) -> list[Likely[C]]:
-    """Return the cases that may be the same, the likeliest first."""
-    found = [each for case in cases if (each := _compared(case, sketch, now)) is not None]
+def best_matches(cases: Iterable[C], draft: DraftReport, *, now: datetime, most: int) -> list[Match[C]]:
+    """Return the possible duplicates of a draft report, best match first."""
+    found = [each for case in cases if (each := _match(case, draft, now)) is not None]
     return sorted(found, key=lambda each: each.likeness, reverse=True)[:most]
 
 
-def _compared(case: C, sketch: Sketch, now: datetime) -> Likely[C] | None:
-    """Compare place, category, words and time; None where place or matter is another."""
-    away = None if case.point is None or sketch.point is None else distance_m(case.point, sketch.point)
-    is_near = case.grid == sketch.grid if away is None else away <= NEAR_M
+def _match(case: C, draft: DraftReport, now: datetime) -> Match[C] | None:
+    """Score a case by place, category, text and age; None if it is too far away or unrelated."""
+    away = None if case.point is None or draft.point is None else distance_m(case.point, draft.point)
+    is_near = case.grid == draft.grid if away is None else away <= NEAR_M
     if not is_near:
         return None
-    words, same_category = _shared(sketch.pairs, pairs_of(case.text)), _same_category(case, sketch)
-    if case.category in sketch.suggested:
+    words, same_category = _overlap(draft.pairs, pairs_of(case.text)), _same_category(case, draft)
+    if case.category in draft.suggested:
         words = max(words, _ALIKE)
-    if (sketch.category is not None or sketch.pairs) and not same_category and words < _ALIKE:
+    if (draft.category is not None or draft.pairs) and not same_category and words < _ALIKE:
         return None
     closeness = 0.5 if away is None else 1 - away / NEAR_M
     # Of two that are much alike, the newer one.
     age = (now - case.reported_at) / LATELY / 4
-    return Likely(case, same_category + words + closeness - age, away)
+    return Match(case, same_category + words + closeness - age, away)
 
 
-def _same_category(case: Reported, sketch: Sketch) -> bool:
-    return sketch.category is not None and case.category == sketch.category
+def _same_category(case: Comparable, draft: DraftReport) -> bool:
+    return draft.category is not None and case.category == draft.category
 
 
-def _shared(one: frozenset[str], other: frozenset[str]) -> float:
+def _overlap(one: frozenset[str], other: frozenset[str]) -> float:
     return len(one & other) / min(len(one), len(other)) if one and other else 0.0

@@ -1,4 +1,4 @@
-"""Search keys made of a case's fields, not of its text: place, category, month and so on. Pure."""
+"""Search keys derived from a case's fields rather than its text: place, category, month. Pure."""
 
 from collections.abc import Iterator
 from datetime import UTC, datetime
@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 
 def tag(name: str, code: object) -> str:
-    """Return a search key; its colon keeps it apart from words of the text."""
+    """Return the search key for a field's value; the colon distinguishes it from keys of the text."""
     return f"{name}:{code}"
 
 
@@ -17,18 +17,18 @@ def tags_of_time(at: datetime) -> Iterator[str]:
     yield tag("year", month // 12)
 
 
-class Stretch(NamedTuple):
-    """A part of a list: a case of it has one of `tags`; it lies before the instant `ends`, as one goes."""
+class TimeRange(NamedTuple):
+    """A time range of a list: its cases have one of `tags`, and it `ends` in the list's direction."""
 
     tags: list[str]
     ends: datetime
 
 
-def stretches(here: datetime, end: datetime, *, forth: bool) -> list[Stretch]:
-    """Return a list in parts: two months; the rest of their year and another; all the other years.
+def time_ranges(here: datetime, end: datetime, *, forth: bool) -> list[TimeRange]:
+    """Split a list into three ranges: two months; the rest of their year and the next; all other years.
 
-    Each part is searched only if those before it have not filled the page. A frequent word fills it from
-    the first part; a word too rare for the first two has few cases in the third.
+    A range is searched only if the earlier ones have not filled the page. A frequent word fills it from the
+    first range; a word too rare for the first two matches few cases in the third.
     """
     way = 1 if forth else -1
     first, last = _month(here), _month(end)
@@ -42,7 +42,7 @@ def stretches(here: datetime, end: datetime, *, forth: bool) -> list[Stretch]:
         ([*(tag("month", month) for month in same_year), tag("year", third - way)], third * 12 + begins),
         ([tag("year", year) for year in range(third, last // 12 + way, way)], last + way),
     ]
-    return [Stretch(tags, _edge(beyond, forth=forth)) for tags, beyond in parts if tags]
+    return [TimeRange(tags, _boundary(beyond, forth=forth)) for tags, beyond in parts if tags]
 
 
 def _month(at: datetime) -> int:
@@ -50,7 +50,7 @@ def _month(at: datetime) -> int:
     return utc.year * 12 + utc.month - 1
 
 
-def _edge(beyond: int, *, forth: bool) -> datetime:
-    """Return the instant between the months before and the month `beyond`, as one goes."""
+def _boundary(beyond: int, *, forth: bool) -> datetime:
+    """Return the instant at which the month `beyond` is entered, in the list's direction."""
     begins = beyond if forth else beyond + 1
     return datetime(begins // 12, begins % 12 + 1, 1, tzinfo=UTC)

@@ -1,8 +1,8 @@
-"""Searching in Chinese: what a case is found by, and what somebody looks for. Pure.
+"""Chinese text search: the index entry of a case, and the terms of a query. Pure.
 
-Chinese is written without blanks and most of its words have two characters, so a text is found by
-every two characters that stand side by side in it, its bigrams. A database index leads from a few
-bigrams to few cases; whether a longer word really stands there is then looked at in the text.
+Chinese has no spaces and most words have two characters, so a text is indexed by its bigrams: all pairs of
+adjacent characters. The index narrows a search to a few cases, whose text is then checked for each whole
+word.
 """
 
 from collections.abc import Iterable, Iterator
@@ -29,8 +29,8 @@ CONFIDENTIAL = tag("report", "confidential")
 SET_ASIDE = frozenset({State.MERGED, State.REFUSED, State.CANCELLED})
 
 
-class Told(NamedTuple):
-    """The fields of a case that the search index is made from."""
+class IndexedFields(NamedTuple):
+    """The fields of a case from which its index entry is built."""
 
     text: str
     address: str
@@ -44,11 +44,11 @@ class Told(NamedTuple):
     state: str
 
 
-class Findable(msgspec.Struct, frozen=True, kw_only=True):
-    """What a case is found by: `keys` lead to it; the plain text, number and address are looked at.
+class IndexEntry(msgspec.Struct, frozen=True, kw_only=True):
+    """A case in the search index: `keys` select candidates, then text, number and address are matched.
 
-    A key that the address alone holds is marked: it counts for those who may know the place. `redacted`
-    is the redaction of a confidential report.
+    Keys that occur only in the address are prefixed, so that they match only for callers who may see it.
+    `redacted` is the redaction of a confidential report.
     """
 
     keys: tuple[str, ...]
@@ -58,79 +58,79 @@ class Findable(msgspec.Struct, frozen=True, kw_only=True):
     redacted: str = ""
 
 
-class Sought(msgspec.Struct, frozen=True, kw_only=True):
-    """What somebody looks for: a case must hold all of `words`, and so it has all of `keys`."""
+class SearchTerms(msgspec.Struct, frozen=True, kw_only=True):
+    """A parsed search: a matching case contains all `words`, and therefore has all `keys`."""
 
     words: tuple[str, ...]
     keys: tuple[str, ...]
 
 
-def plain(text: str) -> str:
-    """Return a text's runs of letters and digits, normalised (NFKC, lower case), a blank between them."""
+def normalise(text: str) -> str:
+    """Return a text's runs of letters and digits in NFKC and lower case, separated by spaces."""
     return " ".join(_RUN.findall(normalize("NFKC", normalize("NFKC", text).lower())))
 
 
-def told_of(case: object) -> Told:
-    """Return the indexed fields of a case, which may be a value or a database row."""
-    return Told(*(getattr(case, name) for name in Told._fields))
+def indexed_fields(case: object) -> IndexedFields:
+    """Return the indexed fields of a case, given as a value or as a database row."""
+    return IndexedFields(*(getattr(case, name) for name in IndexedFields._fields))
 
 
-def findable(case: Told) -> Findable:
-    """Return what a case is found by."""
-    text, address = plain(case.text), plain(case.address)
-    said = {*_pairs(text), *_triples(text), *_triples(case.number)}
-    there = {*_pairs(address), *_triples(address)} - said
-    keys = sorted({*said, *map(place_key, there), *_tags(case)})
-    return Findable(keys=tuple(keys), text=text, number=case.number, address=address)
+def index_entry(case: IndexedFields) -> IndexEntry:
+    """Build the search index entry of a case."""
+    text, address = normalise(case.text), normalise(case.address)
+    text_keys = {*_pairs(text), *_triples(text), *_triples(case.number)}
+    address_keys = {*_pairs(address), *_triples(address)} - text_keys
+    keys = sorted({*text_keys, *map(place_key, address_keys), *_tags(case)})
+    return IndexEntry(keys=tuple(keys), text=text, number=case.number, address=address)
 
 
-def as_confidential(found: Findable, redaction: str) -> Findable:
-    """Return what a case is found by once it is confidential: by the words of its redaction too."""
-    redacted = plain(redaction)
-    keys = sorted({*found.keys, *_pairs(redacted), *_triples(redacted), CONFIDENTIAL})
-    return msgspec.structs.replace(found, keys=tuple(keys), redacted=redacted)
+def as_confidential(entry: IndexEntry, redaction: str) -> IndexEntry:
+    """Mark an index entry as confidential, and add the keys of its redaction."""
+    redacted = normalise(redaction)
+    keys = sorted({*entry.keys, *_pairs(redacted), *_triples(redacted), CONFIDENTIAL})
+    return msgspec.structs.replace(entry, keys=tuple(keys), redacted=redacted)
 
 
-def sought(typed: str) -> Sought:
-    """Return what a search of 2 to 40 characters looks for: every word of it. Raises: Invalid.
+def parse_search(typed: str) -> SearchTerms:
+    """Parse a search of 2 to 40 characters into words and index keys. Raises: Invalid.
 
-    Punctuation counts as a blank. A single character is looked for beside a longer word only.
+    Punctuation separates words. A single character is accepted only together with a longer word.
     """
-    text = plain(typed[: _LONGEST_TYPED + 1])
+    text = normalise(typed[: _LONGEST_TYPED + 1])
     if len(typed) > _LONGEST_TYPED or len(text) > LONGEST:
-        raise _not_a_search("too_long")
+        raise _invalid_search("too_long")
     words = tuple(dict.fromkeys(text.split()))
-    keys = tuple(dict.fromkeys(key for word in words for key in _covering(word)))
+    keys = tuple(dict.fromkeys(key for word in words for key in _covering_keys(word)))
     if not keys:
-        raise _not_a_search("too_short" if words else "no_word")
-    return Sought(words=words, keys=keys)
+        raise _invalid_search("too_short" if words else "no_word")
+    return SearchTerms(words=words, keys=keys)
 
 
-def _not_a_search(reason: str) -> Invalid:
+def _invalid_search(reason: str) -> Invalid:
     return Invalid("search for 2 to 40 letters, digits or characters", field="q", reason=reason)
 
 
 def pairs_of(text: str) -> frozenset[str]:
-    """Return every two characters that stand side by side in a text."""
-    return frozenset(_pairs(plain(text)))
+    """Return the bigrams of a text: all pairs of adjacent characters."""
+    return frozenset(_pairs(normalise(text)))
 
 
 def place_key(key: str) -> str:
-    """Return the key under which what only the address holds is found."""
+    """Return the variant of a key that marks it as occurring only in the address."""
     return _OF_THE_PLACE + key
 
 
-def in_numbers(word: str) -> bool:
-    """Return whether a word is looked for in case numbers too: three digits or more."""
+def may_be_case_number(word: str) -> bool:
+    """Return whether a word is also matched against case numbers: three or more digits."""
     return _DIGITS.fullmatch(word) is not None
 
 
-def found_alike(one: Told, other: Told) -> bool:
-    """Return whether two versions of a case have the same search index."""
+def same_index_entry(one: IndexedFields, other: IndexedFields) -> bool:
+    """Return whether two versions of a case have the same index entry."""
     return (one.text, one.address, *_tags(one)) == (other.text, other.address, *_tags(other))
 
 
-def _tags(case: Told) -> Iterator[str]:
+def _tags(case: IndexedFields) -> Iterator[str]:
     yield from tags_of_time(case.reported_at)
     yield tag("community", case.community)
     yield tag("grid", case.grid)
@@ -143,29 +143,29 @@ def _tags(case: Told) -> Iterator[str]:
 
 
 def _pairs(text: str) -> Iterator[str]:
-    return (part for run in text.split() for part in _parts(run, _PAIR))
+    return (part for run in text.split() for part in _ngrams(run, _PAIR))
 
 
 def _triples(text: str) -> Iterator[str]:
     # Of two digits in a row there are a hundred, and every case number has a dozen of them.
-    return (part for digits in _DIGITS.findall(text) for part in _parts(digits, _TRIPLE))
+    return (part for digits in _DIGITS.findall(text) for part in _ngrams(digits, _TRIPLE))
 
 
-def _parts(run: str, length: int) -> Iterator[str]:
+def _ngrams(run: str, length: int) -> Iterator[str]:
     return (run[start : start + length] for start in range(len(run) - length + 1))
 
 
-def _covering(word: str) -> Iterator[str]:
-    """Yield as few keys as cover a word: of its digits the triples, of the rest every second pair."""
+def _covering_keys(word: str) -> Iterator[str]:
+    """Yield the fewest keys that cover a word: trigrams for digits, every second bigram otherwise."""
     end = 0
     for digits in _DIGITS.finditer(word):
-        yield from _every(word[max(0, end - 1) : digits.start() + 1], _PAIR)
-        yield from _every(digits[0], _TRIPLE)
+        yield from _covering_ngrams(word[max(0, end - 1) : digits.start() + 1], _PAIR)
+        yield from _covering_ngrams(digits[0], _TRIPLE)
         end = digits.end()
-    yield from _every(word[max(0, end - 1) :], _PAIR)
+    yield from _covering_ngrams(word[max(0, end - 1) :], _PAIR)
 
 
-def _every(run: str, length: int) -> Iterable[str]:
+def _covering_ngrams(run: str, length: int) -> Iterable[str]:
     if len(run) < length:
         return
     starts = [*range(0, len(run) - length, length), len(run) - length]

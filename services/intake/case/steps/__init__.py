@@ -1,1 +1,1 @@
-"""The steps of a case. Each returns the new case and its events. Pure."""
+"""The steps of a case, as pure functions that return the new case and its events."""

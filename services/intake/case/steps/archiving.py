@@ -4,10 +4,10 @@ from datetime import datetime
 
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
-from services.intake.case.case import Case, Decided, Entry, Mover, advance, mover_of
-from services.intake.case.guards import Facts
+from services.intake.case.case import Actor, Case, Entry, Outcome, actor_for, advance
+from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import By, Row, Step, transition
-from services.intake.case.seal import sealed
+from services.intake.case.seal import compute_seal
 
 Entries = tuple[Entry, ...]
 
@@ -20,47 +20,47 @@ def archive(
     expected_version: int | None,
     salt: bytes,
     now: datetime,
-) -> Decided:
-    """Seal and archive a case for the archivist."""
-    mover = mover_of(case, Step.ARCHIVE, principal, expected_version, now=now)
-    row = transition(case.state, Step.ARCHIVE, _facts(case, entries, mover))
-    return _archived(case, row, mover, entries=entries, salt=salt)
+) -> Outcome:
+    """Seal and archive a case on the archivist's command."""
+    actor = actor_for(case, Step.ARCHIVE, principal, expected_version, now=now)
+    row = transition(case.state, Step.ARCHIVE, _guard_input(case, entries, actor))
+    return _seal_and_archive(case, row, actor, entries=entries, salt=salt)
 
 
-def archive_rested(case: Case, entries: Entries, *, salt: bytes, now: datetime) -> Decided | None:
-    """Seal and archive a case fifteen days after it was closed; None before that."""
-    mover = Mover(By.SYSTEM, now)
-    row = transition(case.state, Step.ARCHIVE, _facts(case, entries, mover), kind=Trigger.TIMER)
-    return None if row is None else _archived(case, row, mover, entries=entries, salt=salt)
+def archive_if_due(case: Case, entries: Entries, *, salt: bytes, now: datetime) -> Outcome | None:
+    """Seal and archive a case that has been closed for fifteen days; otherwise return None."""
+    actor = Actor(By.SYSTEM, now)
+    row = transition(case.state, Step.ARCHIVE, _guard_input(case, entries, actor), kind=Trigger.TIMER)
+    return None if row is None else _seal_and_archive(case, row, actor, entries=entries, salt=salt)
 
 
-def _facts(case: Case, entries: Entries, mover: Mover) -> Facts:
+def _guard_input(case: Case, entries: Entries, actor: Actor) -> GuardInput:
     positions = [entry.position for entry in entries]
-    return Facts(
-        by=mover.by,
-        now=mover.now,
+    return GuardInput(
+        by=actor.by,
+        now=actor.now,
         closure=case.closure,
         closed_at=case.closed_at,
         documents_present=positions == list(range(1, case.version + 1)),
     )
 
 
-def _archived(case: Case, row: Row, mover: Mover, *, entries: Entries, salt: bytes) -> Decided:
-    seal = sealed(
+def _seal_and_archive(case: Case, row: Row, actor: Actor, *, entries: Entries, salt: bytes) -> Outcome:
+    seal = compute_seal(
         case_id=case.case_id,
         number=case.number,
         text=case.text,
         evidence=case.documents,
         entries=(entry.shown() for entry in entries),
         salt=salt,
-        now=mover.now,
+        now=actor.now,
     )
-    decided = advance(
+    outcome = advance(
         case,
         row,
-        mover,
-        changes={"seal": seal.seal, "archived_at": mover.now},
+        actor,
+        changes={"seal": seal.seal, "archived_at": actor.now},
         detail={"seal": seal.seal},
         event_fields={"seal": seal.seal},
     )
-    return decided._replace(seal=seal)
+    return outcome._replace(seal=seal)

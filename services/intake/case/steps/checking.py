@@ -10,55 +10,57 @@ from contracts.vocabulary import Evidence
 from services.distance import distance_m
 from services.intake.case import validation
 from services.intake.case.case import (
+    Actor,
     Case,
-    Decided,
-    Mover,
+    Outcome,
     Stage,
+    actor_for,
     advance,
-    mover_of,
+    new_evidence,
     next_cycle,
-    not_yet_in,
     with_documents,
 )
-from services.intake.case.guards import Facts, from_afar
+from services.intake.case.guards import GuardInput, from_afar
 from services.intake.case.lifecycle import Row, State, Step, transition
 
 
-class Checked(NamedTuple):
-    """A permitted check: its row, who made it, the new evidence and the details for the timeline."""
+class ValidatedCheck(NamedTuple):
+    """A check that passed its guards: its table row, actor, new evidence and timeline details."""
 
     row: Row
-    mover: Mover
+    actor: Actor
     evidence: tuple[Evidence, ...]
     detail: dict[str, str]
 
 
-def pass_check(case: Case, command: PassCheck, principal: Principal, *, now: datetime) -> Decided:
-    """核查通过: the return visit is next, or the end where the reporter is unknown."""
-    row, mover, evidence, detail = _checked(case, command, principal, Step.PASS_CHECK, now=now)
+def pass_check(case: Case, command: PassCheck, principal: Principal, *, now: datetime) -> Outcome:
+    """核查通过: pass the check. The return visit follows; an anonymous case closes at once."""
+    row, actor, evidence, detail = _validate_check(case, command, principal, Step.PASS_CHECK, now=now)
     changes: dict[str, object] = {"documents": with_documents(case, evidence, Stage.CHECK)}
-    event_fields: dict[str, object] = {"checked_by": mover.account}
+    event_fields: dict[str, object] = {"checked_by": actor.account}
     if row.target is State.CLOSED:
-        changes |= {"closure": Closure.ANONYMOUS, "closed_at": mover.now}
+        changes |= {"closure": Closure.ANONYMOUS, "closed_at": actor.now}
         event_fields = {"closure": Closure.ANONYMOUS}
-    return advance(case, row, mover, changes=changes, detail=detail, event_fields=event_fields)
+    return advance(case, row, actor, changes=changes, detail=detail, event_fields=event_fields)
 
 
-def fail_check(case: Case, command: FailCheck, principal: Principal, *, now: datetime) -> Decided:
-    """核查不通过: another cycle, with the same lead."""
+def fail_check(case: Case, command: FailCheck, principal: Principal, *, now: datetime) -> Outcome:
+    """核查不通过: fail the check, which starts another cycle with the same lead."""
     reason = validation.cleaned(command.reason, "reason")
-    row, mover, evidence, detail = _checked(case, command, principal, Step.FAIL_CHECK, reason=reason, now=now)
+    row, actor, evidence, detail = _validate_check(
+        case, command, principal, Step.FAIL_CHECK, reason=reason, now=now
+    )
     return advance(
         case,
         row,
-        mover,
+        actor,
         changes=next_cycle(case) | {"documents": with_documents(case, evidence, Stage.CHECK)},
         detail=detail | {"reason": reason},
-        event_fields={"lead": case.lead, "checked_by": mover.account},
+        event_fields={"lead": case.lead, "checked_by": actor.account},
     )
 
 
-def _checked(
+def _validate_check(
     case: Case,
     command: PassCheck | FailCheck,
     principal: Principal,
@@ -66,15 +68,15 @@ def _checked(
     *,
     reason: str = "",
     now: datetime,
-) -> Checked:
-    mover = mover_of(case, step, principal, command.expected_version, now=now, done_at=command.done_at)
+) -> ValidatedCheck:
+    actor = actor_for(case, step, principal, command.expected_version, now=now, done_at=command.done_at)
     account = own_account(principal)
     own_point = validation.checked_point(command.point)
     afar_reason = validation.cleaned(command.afar_reason or "", "afar_reason")
-    evidence = not_yet_in(case, validation.checked_evidence(command.evidence))
-    facts = Facts(
-        by=mover.by,
-        now=mover.now,
+    evidence = new_evidence(case, validation.checked_evidence(command.evidence))
+    facts = GuardInput(
+        by=actor.by,
+        now=actor.now,
         account=account,
         handler_id=case.handler_id,
         kind=case.kind,
@@ -91,4 +93,4 @@ def _checked(
         detail["distance_m"] = str(round(distance_m(case.point, own_point)))
     if from_afar(facts):
         detail |= {"afar": "true", "afar_reason": afar_reason}
-    return Checked(row, mover, evidence, detail)
+    return ValidatedCheck(row, actor, evidence, detail)

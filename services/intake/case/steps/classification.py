@@ -5,27 +5,27 @@ from datetime import datetime
 from chassis.refusal import Invalid
 from contracts.intake.events import Classifier
 from contracts.vocabulary import Urgency
-from services.intake.case.case import Case, Decided, Mover, advance
-from services.intake.case.guards import Facts
+from services.intake.case.case import Actor, Case, Outcome, advance
+from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import By, Step, transition
 from services.intake.reference.values import Category
 
 
 def waits_for_dispatcher(case: Case) -> bool:
-    """Return whether a dispatcher reads a report although it names a category: never an urgent one."""
+    """Return whether a categorised report still needs a dispatcher: non-urgent danger or confidential."""
     return (case.danger or case.confidential) and case.urgency not in {None, Urgency.URGENT}
 
 
-def classify_by_rule(case: Case, category: Category | None, *, now: datetime) -> Decided:
-    """分类 by the category that was named: its department takes the lead."""
-    facts = Facts(by=By.RULE, now=now, category=category, danger=case.danger)
-    return classified(case, facts, Mover(By.RULE, now), lead=None, co_handlers=())
+def classify_by_rule(case: Case, category: Category | None, *, now: datetime) -> Outcome:
+    """分类 by rule: the department responsible for the category takes the lead."""
+    facts = GuardInput(by=By.RULE, now=now, category=category, danger=case.danger)
+    return apply_classification(case, facts, Actor(By.RULE, now), lead=None, co_handlers=())
 
 
-def classified(
-    case: Case, facts: Facts, mover: Mover, *, lead: str | None, co_handlers: tuple[str, ...]
-) -> Decided:
-    """Return a case that is classified as `facts.category`; without a `lead`, its department leads."""
+def apply_classification(
+    case: Case, facts: GuardInput, actor: Actor, *, lead: str | None, co_handlers: tuple[str, ...]
+) -> Outcome:
+    """Classify a case as `facts.category`; `lead` defaults to the category's department."""
     row = transition(case.state, Step.CLASSIFY, facts)
     category = facts.category
     assert category is not None, "a classification without a known category is refused"
@@ -36,7 +36,7 @@ def classified(
     return advance(
         case,
         row,
-        mover,
+        actor,
         changes={
             "category": category.code,
             "kind": category.kind,

@@ -1,7 +1,7 @@
 """保密: marking a report confidential, lifting the mark, and the dispatcher's redaction. Pure.
 
-These steps change no state and are possible in every one, so they have no rows in the life cycle's table:
-a report that was refused or archived can still be read.
+These steps have no rows in the life-cycle table. They change no state and are allowed in all of them, because
+a refused or archived report can still be read.
 """
 
 from collections.abc import Iterator
@@ -16,8 +16,8 @@ from contracts.intake.commands.cases import LiftConfidentiality, MarkConfidentia
 from contracts.intake.events import CaseConfidentialityChanged, CaseEvent, CaseRedacted
 from contracts.intake.views.cases import CaseAction, Redaction
 from services.intake.case import guards, validation
-from services.intake.case.authority import acting
-from services.intake.case.case import WRONGDOING, Case, Decided, Mover, Stage, tell
+from services.intake.case.authority import authorize
+from services.intake.case.case import WRONGDOING, Actor, Case, Outcome, Stage, record_event
 from services.intake.case.lifecycle import By, Step
 from services.intake.case.masking import masked
 
@@ -25,42 +25,42 @@ _MARKING_STAFF = frozenset({By.GRID_WORKER, By.CLERK, By.DISPATCHER, By.INSPECTO
 _DISPATCHER = frozenset({By.DISPATCHER})
 
 
-def mark(case: Case, command: MarkConfidential, principal: Principal, *, now: datetime) -> Decided:
-    """设为保密. A mark of the reporter replaces one of the staff; otherwise a second one changes nothing.
+def mark(case: Case, command: MarkConfidential, principal: Principal, *, now: datetime) -> Outcome:
+    """设为保密: mark a case as confidential. Only the reporter's mark replaces an existing one.
 
     Raises: Forbidden, ForeignGrid, StaleVersion.
     """
-    by = _marker(case, principal)
+    by = _authorize_mark(case, principal)
     _check_version(case, command.expected_version)
-    return marked(case, Mover(by, now, principal.account))
+    return apply_mark(case, Actor(by, now, principal.account))
 
 
-def marked(case: Case, mover: Mover) -> Decided:
-    """Return a case that is confidential from now on."""
-    if case.confidential_by is not None and (mover.by is not By.REPORTER or case.confidential_by is mover.by):
-        return Decided(case, (), ())
-    changed = msgspec.structs.replace(case, confidential_by=mover.by)
-    return _recorded(changed, mover, Step.MARK_CONFIDENTIAL, CaseConfidentialityChanged, {})
+def apply_mark(case: Case, actor: Actor) -> Outcome:
+    """Mark a case as confidential, without checking permissions."""
+    if case.confidential_by is not None and (actor.by is not By.REPORTER or case.confidential_by is actor.by):
+        return Outcome(case, (), ())
+    changed = msgspec.structs.replace(case, confidential_by=actor.by)
+    return _record_step(changed, actor, Step.MARK_CONFIDENTIAL, CaseConfidentialityChanged, {})
 
 
-def lift(case: Case, command: LiftConfidentiality, principal: Principal, *, now: datetime) -> Decided:
-    """取消保密: by the reporter, or by a dispatcher if the staff have set the mark.
+def lift(case: Case, command: LiftConfidentiality, principal: Principal, *, now: datetime) -> Outcome:
+    """取消保密: lift the mark. The reporter may lift any mark, a dispatcher only one set by staff.
 
     Raises: Forbidden, Invalid, StaleVersion.
     """
-    by = _lifter(case, principal)
+    by = _authorize_lift(case, principal)
     _check_version(case, command.expected_version)
     changed = msgspec.structs.replace(case, confidential_by=None, redaction=None)
-    mover = Mover(by, now, principal.account)
-    return _recorded(changed, mover, Step.LIFT_CONFIDENTIALITY, CaseConfidentialityChanged, {})
+    actor = Actor(by, now, principal.account)
+    return _record_step(changed, actor, Step.LIFT_CONFIDENTIALITY, CaseConfidentialityChanged, {})
 
 
-def redact(case: Case, command: RedactCase, principal: Principal, *, now: datetime) -> Decided:
-    """写转办稿, or correct it; the timeline keeps every version.
+def redact(case: Case, command: RedactCase, principal: Principal, *, now: datetime) -> Outcome:
+    """写转办稿: write or correct the redaction; the timeline records every version.
 
     Raises: Forbidden, Invalid, StaleVersion, TextTooShort, TextTooLong.
     """
-    by = _redactor(case, principal)
+    by = _authorize_redact(case, principal)
     _check_version(case, command.expected_version)
     text = validation.cleaned(command.text, "text")
     guards.check_length(text)
@@ -72,15 +72,15 @@ def redact(case: Case, command: RedactCase, principal: Principal, *, now: dateti
         "files": str(len(redaction.files)),
     }
     changed = msgspec.structs.replace(case, redaction=redaction)
-    return _recorded(changed, Mover(by, now, principal.account), Step.REDACT, CaseRedacted, detail)
+    return _record_step(changed, Actor(by, now, principal.account), Step.REDACT, CaseRedacted, detail)
 
 
 def actions_of(case: Case, principal: Principal) -> Iterator[CaseAction]:
-    """Yield which of these steps somebody may take now."""
+    """Yield the confidentiality steps that the caller may take now."""
     offered = (
-        [(Step.REDACT, _redactor, ("text",)), (Step.LIFT_CONFIDENTIALITY, _lifter, ())]
+        [(Step.REDACT, _authorize_redact, ("text",)), (Step.LIFT_CONFIDENTIALITY, _authorize_lift, ())]
         if case.confidential
-        else [(Step.MARK_CONFIDENTIAL, _marker, ())]
+        else [(Step.MARK_CONFIDENTIAL, _authorize_mark, ())]
     )
     for step, role_of, needs in offered:
         try:
@@ -90,15 +90,15 @@ def actions_of(case: Case, principal: Principal) -> Iterator[CaseAction]:
         yield CaseAction(step=step, needs=needs)
 
 
-def _marker(case: Case, principal: Principal) -> By:
+def _authorize_mark(case: Case, principal: Principal) -> By:
     if case.is_reported_by(principal.account):
         return By.REPORTER
-    return acting(principal, _MARKING_STAFF, case.access_scope)
+    return authorize(principal, _MARKING_STAFF, case.access_scope)
 
 
-def _lifter(case: Case, principal: Principal) -> By:
+def _authorize_lift(case: Case, principal: Principal) -> By:
     is_reporter = case.is_reported_by(principal.account)
-    by = By.REPORTER if is_reporter else acting(principal, _DISPATCHER, case.access_scope)
+    by = By.REPORTER if is_reporter else authorize(principal, _DISPATCHER, case.access_scope)
     _check_confidential(case)
     if case.category == WRONGDOING:
         raise Forbidden("a report of wrongdoing is always confidential")
@@ -107,8 +107,8 @@ def _lifter(case: Case, principal: Principal) -> By:
     return by
 
 
-def _redactor(case: Case, principal: Principal) -> By:
-    by = acting(principal, _DISPATCHER, case.access_scope)
+def _authorize_redact(case: Case, principal: Principal) -> By:
+    by = authorize(principal, _DISPATCHER, case.access_scope)
     _check_confidential(case)
     return by
 
@@ -123,8 +123,10 @@ def _check_version(case: Case, expected: int | None) -> None:
         raise StaleVersion(expected=expected, actual=case.version)
 
 
-def _recorded(
-    case: Case, mover: Mover, step: Step, emits: type[CaseEvent], detail: dict[str, str]
-) -> Decided:
+def _record_step(
+    case: Case, actor: Actor, step: Step, emits: type[CaseEvent], detail: dict[str, str]
+) -> Outcome:
     fields = {"lead": case.lead, "co_handlers": case.co_handlers}
-    return tell(case, mover, step=step, emits=emits, detail=detail, event_fields=fields, kind=Trigger.COMMAND)
+    return record_event(
+        case, actor, step=step, emits=emits, detail=detail, event_fields=fields, kind=Trigger.COMMAND
+    )

@@ -1,4 +1,4 @@
-"""A danger to life 生命危险: how it is raised, confirmed and dismissed, and where it goes. Pure."""
+"""Danger to life 生命危险: raising, confirming and dismissing it, and routing the case. Pure."""
 
 from datetime import datetime, timedelta
 from typing import NamedTuple
@@ -10,8 +10,8 @@ from chassis.principal import Principal
 from contracts.intake.commands.danger import ConfirmDanger, DismissDanger
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import Urgency
-from services.intake.case.case import Case, Decided, Mover, advance, followed_by, mover_of
-from services.intake.case.guards import Facts
+from services.intake.case.case import Actor, Case, Outcome, actor_for, advance, followed_by
+from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import CASE, By, Row, State, Step, transition
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
 from services.intake.reference.values import Category
@@ -21,8 +21,8 @@ ANSWER_WITHIN = timedelta(minutes=5)
 _IN_FORCE = frozenset({DangerStatus.ALERTED, DangerStatus.CONFIRMED})
 
 
-class Destinations(NamedTuple):
-    """The categories that a confirmed danger can go to; None where there is none in force."""
+class DangerCategories(NamedTuple):
+    """The candidate categories for a confirmed danger; each is None unless it is in force."""
 
     of_rule: Category | None = None
     named: Category | None = None
@@ -30,12 +30,12 @@ class Destinations(NamedTuple):
 
     @property
     def first(self) -> Category | None:
-        """The kind of emergency counts before what the reporter chose."""
+        """The category to use: the matching rule's, else the reporter's, else the fallback."""
         return self.of_rule or self.named or self.other
 
 
-def of_report(case: Case, *, ticked: bool, recognised: bool, now: datetime) -> Case:
-    """Return a new case with its danger. An urgent category bears out what the words suggest."""
+def flag_report(case: Case, *, ticked: bool, recognised: bool, now: datetime) -> Case:
+    """Flag a new case as a danger if it was ticked or recognised; an urgent category alerts at once."""
     if not (ticked or recognised):
         return case
     is_urgent = case.urgency is Urgency.URGENT
@@ -47,8 +47,8 @@ def of_report(case: Case, *, ticked: bool, recognised: bool, now: datetime) -> C
     )
 
 
-def of_answer(case: Case, *, recognised: bool, now: datetime) -> dict[str, object]:
-    """Return the changes by which a reporter's answer puts a danger before the dispatcher."""
+def changes_for_answer(case: Case, *, recognised: bool, now: datetime) -> dict[str, object]:
+    """Return the field changes that send a danger in the reporter's answer to the dispatcher."""
     if not (case.danger or recognised):
         return {}
     if case.danger and case.lead is not None:
@@ -58,65 +58,69 @@ def of_answer(case: Case, *, recognised: bool, now: datetime) -> dict[str, objec
 
 
 def confirm(
-    case: Case, command: ConfirmDanger, principal: Principal, to: Destinations, *, now: datetime
-) -> Decided:
-    """确认危险 by a dispatcher."""
-    mover = mover_of(case, Step.CONFIRM_DANGER, principal, command.expected_version, now=now)
-    row = transition(case.state, Step.CONFIRM_DANGER, _facts(case, mover))
-    return _dispatched(_confirmed(case, row, mover, DangerStatus.CONFIRMED), to.first, now=now)
+    case: Case, command: ConfirmDanger, principal: Principal, categories: DangerCategories, *, now: datetime
+) -> Outcome:
+    """确认危险: a dispatcher confirms the danger, and the case is classified by rule."""
+    actor = actor_for(case, Step.CONFIRM_DANGER, principal, command.expected_version, now=now)
+    row = transition(case.state, Step.CONFIRM_DANGER, _guard_input(case, actor))
+    return _dispatch_if_possible(
+        _apply_confirmation(case, row, actor, DangerStatus.CONFIRMED), categories.first, now=now
+    )
 
 
-def time_out(case: Case, to: Destinations, *, now: datetime) -> Decided:
-    """Count a danger as confirmed that nobody has answered in time; it stays on the dispatcher's desk."""
-    mover = Mover(By.SYSTEM, now)
-    row = transition(case.state, Step.CONFIRM_DANGER, _facts(case, mover), kind=Trigger.TIMER)
+def time_out(case: Case, categories: DangerCategories, *, now: datetime) -> Outcome:
+    """Treat an unanswered danger as confirmed after its timeout; it stays on the dispatcher's desk."""
+    actor = Actor(By.SYSTEM, now)
+    row = transition(case.state, Step.CONFIRM_DANGER, _guard_input(case, actor), kind=Trigger.TIMER)
     if row is None:
-        return Decided(msgspec.structs.replace(case, danger_due_at=None), (), ())
+        return Outcome(msgspec.structs.replace(case, danger_due_at=None), (), ())
     status = DangerStatus.CONFIRMED if case.danger_status is DangerStatus.CONFIRMED else DangerStatus.ALERTED
-    return _dispatched(_confirmed(case, row, mover, status), to.first, now=now)
+    return _dispatch_if_possible(_apply_confirmation(case, row, actor, status), categories.first, now=now)
 
 
-def confirmed_by_step(case: Case, mover: Mover) -> Decided | None:
-    """Confirm a danger because a dispatcher has acted on it; None if it is confirmed already."""
-    facts = _facts(case, mover)
+def confirm_implicitly(case: Case, actor: Actor) -> Outcome | None:
+    """Confirm a danger because a dispatcher has acted on the case; None if already confirmed."""
+    facts = _guard_input(case, actor)
     if CASE.refusals(case.state, Step.CONFIRM_DANGER, facts) is None:
         return None
-    return _confirmed(case, transition(case.state, Step.CONFIRM_DANGER, facts), mover, DangerStatus.CONFIRMED)
+    return _apply_confirmation(
+        case, transition(case.state, Step.CONFIRM_DANGER, facts), actor, DangerStatus.CONFIRMED
+    )
 
 
 def dismiss(
     case: Case, command: DismissDanger, principal: Principal, named: Category | None, *, now: datetime
-) -> Decided:
-    """排除危险: the report goes the way that it would have gone without the alarm."""
-    mover = mover_of(case, Step.DISMISS_DANGER, principal, command.expected_version, now=now)
-    row = transition(case.state, Step.DISMISS_DANGER, _facts(case, mover))
+) -> Outcome:
+    """排除危险: dismiss the danger, so that the case continues as an ordinary report."""
+    actor = actor_for(case, Step.DISMISS_DANGER, principal, command.expected_version, now=now)
+    row = transition(case.state, Step.DISMISS_DANGER, _guard_input(case, actor))
     changes = {"danger": False, "danger_status": DangerStatus.DISMISSED, "danger_due_at": None}
     fields = {"lead": case.lead, "alerted": case.danger_status in _IN_FORCE}
-    decided = advance(case, row, mover, changes=changes, detail={}, event_fields=fields)
-    return decided if waits_for_dispatcher(decided.case) else _dispatched(decided, named, now=now)
+    outcome = advance(case, row, actor, changes=changes, detail={}, event_fields=fields)
+    return outcome if waits_for_dispatcher(outcome.case) else _dispatch_if_possible(outcome, named, now=now)
 
 
 def can_be_dispatched(case: Case) -> bool:
-    """Return whether a case waits to be classified; a danger does so even while a question is open."""
+    """Return whether a case can be classified now; a danger can even while a question is open."""
     return case.state is State.REPORTED or (case.danger and case.state is State.AWAITING_REPORTER)
 
 
-def _confirmed(case: Case, row: Row, mover: Mover, status: DangerStatus) -> Decided:
+def _apply_confirmation(case: Case, row: Row, actor: Actor, status: DangerStatus) -> Outcome:
     changes = {"danger": True, "danger_status": status, "danger_due_at": None}
     fields = {"lead": case.lead, "alerted": case.danger_status in _IN_FORCE}
-    return advance(case, row, mover, changes=changes, detail={}, event_fields=fields)
+    return advance(case, row, actor, changes=changes, detail={}, event_fields=fields)
 
 
-def _dispatched(decided: Decided, category: Category | None, *, now: datetime) -> Decided:
-    if category is None or not can_be_dispatched(decided.case):
-        return decided
-    return followed_by(decided, lambda case: classify_by_rule(case, category, now=now))
+def _dispatch_if_possible(outcome: Outcome, category: Category | None, *, now: datetime) -> Outcome:
+    if category is None or not can_be_dispatched(outcome.case):
+        return outcome
+    return followed_by(outcome, lambda case: classify_by_rule(case, category, now=now))
 
 
-def _facts(case: Case, mover: Mover) -> Facts:
-    return Facts(
-        by=mover.by,
-        now=mover.now,
+def _guard_input(case: Case, actor: Actor) -> GuardInput:
+    return GuardInput(
+        by=actor.by,
+        now=actor.now,
         danger=case.danger,
         danger_confirmed=case.danger_status is DangerStatus.CONFIRMED,
         due_at=case.danger_due_at,

@@ -1,4 +1,4 @@
-"""The effects of events of dispatch and governance on a case. Pure; nothing here raises."""
+"""Applies events from dispatch and governance to a case. Pure; never raises."""
 
 from datetime import datetime
 from typing import NamedTuple
@@ -18,17 +18,17 @@ from contracts.dispatch.events import (
 from contracts.governance.events import ResolutionAdopted, ResolutionCertified, ResolutionDeclined
 from contracts.intake.events import Closure, ReopenCause
 from services.intake.case.case import (
+    Actor,
     Case,
-    Decided,
-    Mover,
+    Outcome,
     Stage,
     Values,
     advance,
     next_cycle,
-    note_late,
+    record_late_fact,
     with_documents,
 )
-from services.intake.case.guards import Facts
+from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import By, Step, transition
 
 ORDER_STEPS: dict[type[WorkOrderEvent], Step] = {
@@ -45,24 +45,24 @@ _NO_DEADLINE: dict[str, object] = {"due_at": None, "due_provisional": False}
 
 
 class Effect(NamedTuple):
-    """The changes of a fact to the case, and what it adds to the timeline and to the event."""
+    """The effect of an event on a case: field changes, timeline details and outgoing event fields."""
 
     changes: Values
     detail: dict[str, str]
     event_fields: Values
 
 
-def order_moved(case: Case, fact: WorkOrderEvent, *, now: datetime) -> Decided:
-    """Take an event about a work order."""
+def apply_order_event(case: Case, fact: WorkOrderEvent, *, now: datetime) -> Outcome:
+    """Apply an event about the case's work order."""
     effect = _effect_of(case, fact)
-    mover = Mover(By.DISPATCH, now)
+    actor = Actor(By.DISPATCH, now)
     if isinstance(fact, WorkOrderSigned | WorkOrderCompleted):
-        mover = mover.since(fact.done_at, case)
-    return _taken(case, ORDER_STEPS[type(fact)], mover, effect, counts=_counts(case, fact))
+        actor = actor.since(fact.done_at, case)
+    return _apply_or_record_late(case, ORDER_STEPS[type(fact)], actor, effect, counts=_is_current(case, fact))
 
 
-def resolution_adopted(case: Case, fact: ResolutionAdopted, *, now: datetime) -> Decided:
-    """Take the joint conference's resolution: it names the lead and the date of the next cycle."""
+def resolution_adopted(case: Case, fact: ResolutionAdopted, *, now: datetime) -> Outcome:
+    """Apply the joint conference's resolution, which sets the lead and due date of the next cycle."""
     effect = Effect(
         changes=next_cycle(case) | {"lead": fact.lead, "co_handlers": ()},
         detail={
@@ -77,38 +77,42 @@ def resolution_adopted(case: Case, fact: ResolutionAdopted, *, now: datetime) ->
             "due_on": fact.due_on,
         },
     )
-    return _taken(case, Step.RESOLUTION_ADOPTED, Mover(By.GOVERNANCE, now), effect)
+    return _apply_or_record_late(case, Step.RESOLUTION_ADOPTED, Actor(By.GOVERNANCE, now), effect)
 
 
-def resolution_declined(case: Case, fact: ResolutionDeclined, *, now: datetime) -> Decided:
-    """Take the joint conference's decision to end the case."""
+def resolution_declined(case: Case, fact: ResolutionDeclined, *, now: datetime) -> Outcome:
+    """Close the case because the joint conference has declined further work."""
     effect = Effect(
         changes={"closure": Closure.CONFERENCE, "closed_at": now},
         detail={"resolution_id": str(fact.resolution_id)},
         event_fields={"closure": Closure.CONFERENCE},
     )
-    return _taken(case, Step.RESOLUTION_DECLINED, Mover(By.GOVERNANCE, now), effect)
+    return _apply_or_record_late(case, Step.RESOLUTION_DECLINED, Actor(By.GOVERNANCE, now), effect)
 
 
-def certified_again(case: Case, fact: ResolutionCertified, *, now: datetime) -> Decided:
-    """Record a repeated event of a resolution that has its case already."""
+def certified_again(case: Case, fact: ResolutionCertified, *, now: datetime) -> Outcome:
+    """Record a duplicate event for a resolution whose case already exists."""
     detail = {"resolution_id": str(fact.resolution_id), "meeting_id": str(fact.meeting_id)}
-    return _taken(case, Step.RESOLUTION_CERTIFIED, Mover(By.GOVERNANCE, now), Effect({}, detail, {}))
-
-
-def _taken(case: Case, step: Step, mover: Mover, effect: Effect, *, counts: bool = True) -> Decided:
-    row = None
-    if counts:
-        row = transition(case.state, step, Facts(by=mover.by, now=mover.now), kind=Trigger.FACT)
-    if row is None:
-        return note_late(case, mover, kind=Trigger.FACT, step=step, detail=effect.detail)
-    return advance(
-        case, row, mover, changes=effect.changes, detail=effect.detail, event_fields=effect.event_fields
+    return _apply_or_record_late(
+        case, Step.RESOLUTION_CERTIFIED, Actor(By.GOVERNANCE, now), Effect({}, detail, {})
     )
 
 
-def _counts(case: Case, fact: WorkOrderEvent) -> bool:
-    """Whether a fact is about this cycle and its order; an offer makes its order the current one."""
+def _apply_or_record_late(
+    case: Case, step: Step, actor: Actor, effect: Effect, *, counts: bool = True
+) -> Outcome:
+    row = None
+    if counts:
+        row = transition(case.state, step, GuardInput(by=actor.by, now=actor.now), kind=Trigger.FACT)
+    if row is None:
+        return record_late_fact(case, actor, kind=Trigger.FACT, step=step, detail=effect.detail)
+    return advance(
+        case, row, actor, changes=effect.changes, detail=effect.detail, event_fields=effect.event_fields
+    )
+
+
+def _is_current(case: Case, fact: WorkOrderEvent) -> bool:
+    """Return whether an event concerns the current cycle and order; an offer sets a new current order."""
     return fact.cycle == case.cycle and (isinstance(fact, WorkOrderOffered) or fact.order_id == case.order_id)
 
 
@@ -122,32 +126,34 @@ def _effect_of(case: Case, fact: WorkOrderEvent) -> Effect:
                 "lead": fact.department,
                 "co_handlers": fact.co_handlers,
             }
-            return Effect(offered | _due(fact), detail | _due_text(fact.due_at), event_fields)
+            return Effect(
+                offered | _deadline_changes(fact), detail | _deadline_detail(fact.due_at), event_fields
+            )
         case WorkOrderReturned() | WorkOrderRecalled():
             return Effect({"order_id": None} | _NO_DEADLINE, detail, event_fields)
         case WorkOrderExtended() | WorkOrderResumed():
-            return Effect(_due(fact), detail | _due_text(fact.due_at), event_fields)
+            return Effect(_deadline_changes(fact), detail | _deadline_detail(fact.due_at), event_fields)
         case WorkOrderSuspended():
             review = {"review_on": fact.review_on}
             return Effect(
                 _NO_DEADLINE, detail | {"review_on": fact.review_on.isoformat()}, event_fields | review
             )
         case WorkOrderCompleted():
-            return _completed(case, fact, detail, event_fields)
+            return _completion_effect(case, fact, detail, event_fields)
         case _:
             return Effect({}, detail, event_fields)
 
 
-def _due(fact: WorkOrderOffered | WorkOrderExtended | WorkOrderResumed) -> dict[str, object]:
-    """Return the department's due time, as dispatch has it."""
+def _deadline_changes(fact: WorkOrderOffered | WorkOrderExtended | WorkOrderResumed) -> dict[str, object]:
+    """Return the field changes that copy the department's deadline from dispatch."""
     return {"due_at": fact.due_at, "due_provisional": fact.provisional}
 
 
-def _due_text(due_at: datetime | None) -> dict[str, str]:
+def _deadline_detail(due_at: datetime | None) -> dict[str, str]:
     return {} if due_at is None else {"due_at": due_at.isoformat()}
 
 
-def _completed(
+def _completion_effect(
     case: Case, fact: WorkOrderCompleted, detail: dict[str, str], event_fields: dict[str, object]
 ) -> Effect:
     changes = {

@@ -9,15 +9,15 @@ import msgspec
 
 from chassis.principal import Principal, own_account
 from contracts.intake.commands.cases import MergeCase, SupportCase
-from services.intake.case.case import Case, Decided, advance, mover_of
-from services.intake.case.guards import Facts
+from services.intake.case.case import Case, Outcome, actor_for, advance
+from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import STILL_OPEN, UNRESOLVED, Step, transition
 
 
 class Supporter(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody who follows a case that another reported.
+    """A person who follows a case reported by somebody else.
 
-    `from_case` is their own case that was merged into it, or the case itself if they joined it.
+    `from_case` is their own case that was merged into it, or the case itself if they joined directly.
     """
 
     account_id: UUID
@@ -31,12 +31,12 @@ Supporters = tuple[Supporter, ...]
 class MergeOutcome(NamedTuple):
     """The merged case, and all supporters of its main case."""
 
-    decided: Decided
+    decided: Outcome
     supporters: Supporters
 
 
 class SupportedCase(NamedTuple):
-    """One of the two cases, with those who support it already."""
+    """A case with its current supporters."""
 
     case: Case
     supporters: Supporters
@@ -50,11 +50,11 @@ def merge(
     *,
     now: datetime,
 ) -> MergeOutcome:
-    """并案 by the dispatcher; the supporters of the merged case support the main case."""
+    """并案: merge a case into a main case, which gains its reporter and supporters as supporters."""
     case = merged.case
-    mover = mover_of(case, Step.MERGE, principal, command.expected_version, now=now)
-    facts = Facts(
-        by=mover.by,
+    actor = actor_for(case, Step.MERGE, principal, command.expected_version, now=now)
+    facts = GuardInput(
+        by=actor.by,
         now=now,
         same_case=command.master_id == case.case_id,
         master_open=master is not None and master.case.state in STILL_OPEN,
@@ -63,15 +63,15 @@ def merge(
     )
     row = transition(case.state, Step.MERGE, facts)
     assert master is not None, "a case is merged into an open main case only"
-    decided = advance(
+    outcome = advance(
         case,
         row,
-        mover,
+        actor,
         changes={"master_id": command.master_id, "aside_at": now},
         detail={"master_id": str(command.master_id), "master": master.case.number},
         event_fields={"master_id": command.master_id},
     )
-    return MergeOutcome(decided, _with(master, _new_supporters(merged, now), now=now))
+    return MergeOutcome(outcome, _combined_supporters(master, _new_supporters(merged, now), now=now))
 
 
 def _new_supporters(merged: SupportedCase, now: datetime) -> Supporters:
@@ -82,26 +82,26 @@ def _new_supporters(merged: SupportedCase, now: datetime) -> Supporters:
     return (own, *merged.supporters)
 
 
-def _with(master: SupportedCase, coming: Iterable[Supporter], *, now: datetime) -> Supporters:
-    """Return all supporters, each account once, without the reporter of the main case."""
-    known = {each.account_id: each for each in master.supporters}
-    for each in coming:
+def _combined_supporters(master: SupportedCase, added: Iterable[Supporter], *, now: datetime) -> Supporters:
+    """Add supporters to those of the main case, skipping duplicates and its reporter."""
+    by_account = {each.account_id: each for each in master.supporters}
+    for each in added:
         if each.account_id != master.case.reporter_id:
-            known.setdefault(each.account_id, msgspec.structs.replace(each, since=now))
-    return tuple(known.values())
+            by_account.setdefault(each.account_id, msgspec.structs.replace(each, since=now))
+    return tuple(by_account.values())
 
 
 def support(
     joined: SupportedCase, command: SupportCase, principal: Principal, *, now: datetime
 ) -> MergeOutcome | None:
-    """附议: the state stays; None for its reporter and for who supports the case already."""
+    """附议: add the caller as a supporter; None if they are the reporter or already a supporter."""
     case = joined.case
-    mover = mover_of(case, Step.SUPPORT, principal, command.expected_version, now=now)
-    facts = Facts(by=mover.by, now=now, kind=case.kind, confidential=case.confidential)
+    actor = actor_for(case, Step.SUPPORT, principal, command.expected_version, now=now)
+    facts = GuardInput(by=actor.by, now=now, kind=case.kind, confidential=case.confidential)
     row = transition(case.state, Step.SUPPORT, facts)
     account = own_account(principal)
     if account in {case.reporter_id, *(each.account_id for each in joined.supporters)}:
         return None
     new = Supporter(account_id=account, since=now, from_case=case.case_id)
-    decided = advance(case, row, mover, changes={}, detail={}, event_fields={"supporter_id": account})
-    return MergeOutcome(decided, (*joined.supporters, new))
+    outcome = advance(case, row, actor, changes={}, detail={}, event_fields={"supporter_id": account})
+    return MergeOutcome(outcome, (*joined.supporters, new))

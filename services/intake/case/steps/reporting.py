@@ -1,4 +1,4 @@
-"""上报: new cases. Pure: time, reference data and numbers are passed in."""
+"""上报: creating cases. Pure: the time, reference data and case number are passed in."""
 
 from datetime import datetime
 from typing import NamedTuple
@@ -17,18 +17,18 @@ from contracts.intake.views.danger import DangerStatus
 from contracts.registry.events import WatchEscalated
 from contracts.vocabulary import Evidence
 from services.intake.case import validation
-from services.intake.case.authority import AccessScope, acting
+from services.intake.case.authority import AccessScope, authorize
 from services.intake.case.case import (
     WRONGDOING,
+    Actor,
     Case,
-    Decided,
-    Mover,
+    Outcome,
     Stage,
     advance,
     followed_by,
     with_documents,
 )
-from services.intake.case.guards import Facts
+from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import By, Row, State, Step, roles_of, transition
 from services.intake.case.steps import danger
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
@@ -50,9 +50,9 @@ _NO_SIGN = (
 
 
 class ReportContext(NamedTuple):
-    """The number of a new case, and the grid and category that its report names.
+    """The data looked up for a new case: its number, grid and category.
 
-    If `recognised`, the words of the report speak of a danger to life.
+    `recognised` is true if the danger rules match the report's text.
     """
 
     number: str = ""
@@ -61,46 +61,46 @@ class ReportContext(NamedTuple):
     recognised: bool = False
 
 
-def report(command: ReportCase, principal: Principal, named: ReportContext, *, now: datetime) -> Decided:
-    """上报, and 分类 by rule where the reporter names the category.
+def report(command: ReportCase, principal: Principal, context: ReportContext, *, now: datetime) -> Outcome:
+    """上报: create a case, and classify it by rule if the reporter chose a category.
 
-    A danger to life or a confidential report is first read by a dispatcher, unless the category is urgent.
+    A danger to life or a confidential report goes to a dispatcher first, unless the category is urgent.
     """
     is_confidential = command.confidential is True or command.category == WRONGDOING
-    by = acting(principal, roles_of(Step.REPORT, None), _place_of(named.grid))
+    by = authorize(principal, roles_of(Step.REPORT, None), _access_scope(context.grid))
     if command.channel is Channel.MEETING:
         raise Invalid(field="channel")
     evidence = validation.checked_evidence(command.evidence)
-    category = named.category
-    facts = Facts(
+    category = context.category
+    facts = GuardInput(
         by=by,
         now=now,
-        grid=named.grid,
+        grid=context.grid,
         place_named=bool(command.grid_code or command.building),
         occurred_at=validation.checked_instant(command.occurred_at, "occurred_at", now=now),
         text=validation.cleaned(command.text, _TEXT),
-        danger=command.danger is True or named.recognised,
+        danger=command.danger is True or context.recognised,
         evidence=evidence,
         kind=None if category is None else category.kind,
         urgency=None if category is None else category.urgency,
     )
     row = transition(None, Step.REPORT, facts)
-    reporter_id = None if command.anonymous else _reporter(command, principal, by)
-    case = _new_case(command, named, channel=command.channel, by=by, reporter_id=reporter_id, now=now)
+    reporter_id = None if command.anonymous else _reporter_id(command, principal, by)
+    case = _new_case(command, context, channel=command.channel, by=by, reporter_id=reporter_id, now=now)
     if is_confidential:
         case = msgspec.structs.replace(case, confidential_by=By.REPORTER)
-    case = danger.of_report(case, ticked=command.danger is True, recognised=named.recognised, now=now)
+    case = danger.flag_report(case, ticked=command.danger is True, recognised=context.recognised, now=now)
     named_by_reporter = {} if category is None else {"category": category.code}
     detail = {"channel": case.channel, **named_by_reporter}
     account = None if command.anonymous else own_account(principal)
-    decided = begun(case, row, account=account, evidence=evidence, detail=detail, now=now)
+    outcome = record_report(case, row, account=account, evidence=evidence, detail=detail, now=now)
     if command.category is None or waits_for_dispatcher(case) or (case.danger and category is None):
-        return decided
-    return followed_by(decided, lambda reported: classify_by_rule(reported, category, now=now))
+        return outcome
+    return followed_by(outcome, lambda reported: classify_by_rule(reported, category, now=now))
 
 
-def _reporter(command: ReportCase, principal: Principal, by: By) -> UUID:
-    """Return the caller for whom the hotline or a clerk reports, else whoever reports. Raises: Invalid."""
+def _reporter_id(command: ReportCase, principal: Principal, by: By) -> UUID:
+    """Return the reporter's account; hotline staff and clerks may name a phone caller. Raises: Invalid."""
     account = own_account(principal)
     if not command.caller:
         return account
@@ -110,33 +110,33 @@ def _reporter(command: ReportCase, principal: Principal, by: By) -> UUID:
 
 
 def settle_on_spot(
-    command: SettleOnSpot, principal: Principal, named: ReportContext, *, now: datetime
-) -> Decided:
-    """当场解决: reported and closed in one step by the grid worker, as the resident confirms."""
-    by = acting(principal, roles_of(Step.SETTLE_ON_SPOT, None), _place_of(named.grid))
+    command: SettleOnSpot, principal: Principal, context: ReportContext, *, now: datetime
+) -> Outcome:
+    """当场解决: a grid worker reports and closes a case in one step, with the resident's confirmation."""
+    by = authorize(principal, roles_of(Step.SETTLE_ON_SPOT, None), _access_scope(context.grid))
     before, after = validation.checked_evidence(command.before), validation.checked_evidence(command.after)
     evidence = validation.checked_evidence((*before, *after))
-    facts = Facts(
+    facts = GuardInput(
         by=by,
         now=now,
-        grid=named.grid,
-        category=named.category,
+        grid=context.grid,
+        category=context.category,
         occurred_at=validation.checked_instant(command.occurred_at, "occurred_at", now=now),
         text=validation.cleaned(command.text, _TEXT),
-        kind=None if named.category is None else named.category.kind,
+        kind=None if context.category is None else context.category.kind,
         before=before,
         evidence=after,
         confirmed=command.confirmed,
     )
     row = transition(None, Step.SETTLE_ON_SPOT, facts)
     account = own_account(principal)
-    case = _new_case(command, named, channel=Channel.APP, by=by, reporter_id=account, now=now)
-    shown = with_documents(case, before, Stage.REPORT) + with_documents(case, after, Stage.RESULT)
+    case = _new_case(command, context, channel=Channel.APP, by=by, reporter_id=account, now=now)
+    documents = with_documents(case, before, Stage.REPORT) + with_documents(case, after, Stage.RESULT)
     return advance(
         case,
         row,
-        Mover(by, now, account),
-        changes={"documents": shown, "closure": Closure.SELF, "closed_at": now},
+        Actor(by, now, account),
+        changes={"documents": documents, "closure": Closure.SELF, "closed_at": now},
         detail={"category": command.category, "channel": case.channel},
         event_fields={
             "closure": Closure.SELF,
@@ -148,9 +148,11 @@ def settle_on_spot(
     )
 
 
-def certified(fact: ResolutionCertified, named: ReportContext, *, now: datetime) -> Decided:
-    """Make a case of what a meeting's resolution names, and classify it by rule."""
-    row = transition(None, Step.RESOLUTION_CERTIFIED, Facts(by=By.GOVERNANCE, now=now), kind=Trigger.FACT)
+def from_resolution(fact: ResolutionCertified, context: ReportContext, *, now: datetime) -> Outcome:
+    """Create a case from a meeting's certified resolution, and classify it by rule."""
+    row = transition(
+        None, Step.RESOLUTION_CERTIFIED, GuardInput(by=By.GOVERNANCE, now=now), kind=Trigger.FACT
+    )
     assert row is not None, "the case does not exist yet"
     command = ReportCase(
         command_id=fact.resolution_id,
@@ -161,19 +163,19 @@ def certified(fact: ResolutionCertified, named: ReportContext, *, now: datetime)
         channel=Channel.MEETING,
     )
     case = _new_case(
-        command, named, channel=command.channel, by=By.GOVERNANCE, reporter_id=fact.owner_id, now=now
+        command, context, channel=command.channel, by=By.GOVERNANCE, reporter_id=fact.owner_id, now=now
     )
     detail = {
         "resolution_id": str(fact.resolution_id),
         "meeting_id": str(fact.meeting_id),
         "category": fact.category,
     }
-    decided = begun(case, row, account=fact.owner_id, evidence=(), detail=detail, now=now)
-    return followed_by(decided, lambda reported: classify_by_rule(reported, named.category, now=now))
+    outcome = record_report(case, row, account=fact.owner_id, evidence=(), detail=detail, now=now)
+    return followed_by(outcome, lambda reported: classify_by_rule(reported, context.category, now=now))
 
 
-def of_watch(fact: WatchEscalated, named: ReportContext, *, now: datetime) -> Decided:
-    """Make a case of a watch without a sign. If its category was closed, a dispatcher reads it."""
+def from_watch(fact: WatchEscalated, context: ReportContext, *, now: datetime) -> Outcome:
+    """Create a case from an escalated watch; a dispatcher classifies it if its category has expired."""
     command = ReportCase(
         command_id=fact.case_id,
         case_id=fact.case_id,
@@ -181,25 +183,25 @@ def of_watch(fact: WatchEscalated, named: ReportContext, *, now: datetime) -> De
         occurred_at=min(fact.at, now),
         channel=Channel.DOOR,
     )
-    facts = Facts(
+    facts = GuardInput(
         by=By.SYSTEM,
         now=now,
-        grid=named.grid,
+        grid=context.grid,
         place_named=True,
         occurred_at=command.occurred_at,
         text=command.text,
     )
     row = transition(None, Step.REPORT, facts)
-    case = _new_case(command, named, channel=command.channel, by=By.SYSTEM, reporter_id=None, now=now)
+    case = _new_case(command, context, channel=command.channel, by=By.SYSTEM, reporter_id=None, now=now)
     detail = {"channel": case.channel, **({} if case.category is None else {"category": case.category})}
     alerted = msgspec.structs.replace(case, danger=True, danger_status=DangerStatus.ALERTED)
-    decided = begun(alerted, row, account=None, evidence=(), detail=detail, now=now)
-    if named.category is None:
-        return decided
-    return followed_by(decided, lambda reported: classify_by_rule(reported, named.category, now=now))
+    outcome = record_report(alerted, row, account=None, evidence=(), detail=detail, now=now)
+    if context.category is None:
+        return outcome
+    return followed_by(outcome, lambda reported: classify_by_rule(reported, context.category, now=now))
 
 
-def _place_of(grid: Grid | None) -> AccessScope:
+def _access_scope(grid: Grid | None) -> AccessScope:
     if grid is None:
         return AccessScope(grid=None, community=None)
     return AccessScope(grid=grid.code, community=grid.community)
@@ -207,21 +209,21 @@ def _place_of(grid: Grid | None) -> AccessScope:
 
 def _new_case(
     command: ReportCase | SettleOnSpot,
-    named: ReportContext,
+    context: ReportContext,
     *,
     channel: Channel,
     by: By,
     reporter_id: UUID | None,
     now: datetime,
 ) -> Case:
-    grid, category = named.grid, named.category
+    grid, category = context.grid, context.category
     assert grid is not None, "a report without a known grid is refused"
     # Fields of the report that the case has as well are stored unchanged.
     same = {
         name: getattr(command, name) for name in command.__struct_fields__ if name in Case.__struct_fields__
     }
     checked = {
-        "number": named.number,
+        "number": context.number,
         "state": State.REPORTED,
         "grid": grid.code,
         "community": grid.community,
@@ -243,7 +245,7 @@ def _new_case(
     return Case(**same | checked)
 
 
-def begun(
+def record_report(
     case: Case,
     row: Row,
     *,
@@ -251,12 +253,12 @@ def begun(
     evidence: tuple[Evidence, ...],
     detail: dict[str, str],
     now: datetime,
-) -> Decided:
-    """Return a new case with its report."""
+) -> Outcome:
+    """Apply the report step to a newly built case."""
     return advance(
         case,
         row,
-        Mover(case.reported_by, now, account),
+        Actor(case.reported_by, now, account),
         changes={"documents": with_documents(case, evidence, Stage.REPORT)},
         detail=detail,
         event_fields={

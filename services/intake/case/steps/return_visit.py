@@ -1,4 +1,4 @@
-"""回访: the reporter is asked for their opinion, and may have a closed case reopened. Pure."""
+"""回访: recording the reporter's feedback, and reopening a closed case. Pure."""
 
 from datetime import datetime
 
@@ -15,43 +15,43 @@ from contracts.intake.commands.cases import (
 from contracts.intake.events import Closure, ReopenCause
 from contracts.intake.views.cases import Attempt
 from services.intake.case import validation
-from services.intake.case.case import Case, Decided, Mover, Values, advance, mover_of, next_cycle
-from services.intake.case.guards import Facts
+from services.intake.case.case import Actor, Case, Outcome, Values, actor_for, advance, next_cycle
+from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import Row, State, Step, transition
 
 # Fields that closing sets and reopening clears.
 _NOT_CLOSED: Values = {"closure": None, "score": None, "resolved": None, "closed_at": None}
 
 
-def record_attempt(case: Case, command: RecordAttempt, principal: Principal, *, now: datetime) -> Decided:
-    """未接通: one more attempt of this cycle, without an event."""
-    mover = mover_of(case, Step.RECORD_ATTEMPT, principal, command.expected_version, now=now)
+def record_attempt(case: Case, command: RecordAttempt, principal: Principal, *, now: datetime) -> Outcome:
+    """未接通: record a failed attempt to reach the reporter. No event is emitted."""
+    actor = actor_for(case, Step.RECORD_ATTEMPT, principal, command.expected_version, now=now)
     at = validation.checked_instant(command.at, "at", now=now)
-    facts = Facts(by=mover.by, now=now, occurred_at=at, waits_since=case.state_since)
+    facts = GuardInput(by=actor.by, now=now, occurred_at=at, waits_since=case.state_since)
     row = transition(case.state, Step.RECORD_ATTEMPT, facts)
     return advance(
         case,
         row,
-        mover,
+        actor,
         changes={"attempts": (*case.attempts, Attempt(channel=command.channel, at=at))},
         detail={"channel": command.channel, "at": at.isoformat()},
         event_fields={},
     )
 
 
-def record_satisfied(case: Case, command: RecordSatisfied, principal: Principal, *, now: datetime) -> Decided:
-    """回访满意: 结案."""
-    mover = mover_of(
+def record_satisfied(case: Case, command: RecordSatisfied, principal: Principal, *, now: datetime) -> Outcome:
+    """回访满意: close the case because the reporter is satisfied."""
+    actor = actor_for(
         case, Step.RECORD_SATISFIED, principal, command.expected_version, now=now, done_at=command.done_at
     )
-    facts = Facts(by=mover.by, now=now, score=command.score)
+    facts = GuardInput(by=actor.by, now=now, score=command.score)
     row = transition(case.state, Step.RECORD_SATISFIED, facts)
     answer = {"closure": Closure.SATISFIED, "resolved": command.resolved, "score": command.score}
     return advance(
         case,
         row,
-        mover,
-        changes={**answer, "closed_at": mover.now},
+        actor,
+        changes={**answer, "closed_at": actor.now},
         detail={
             "resolved": str(command.resolved).lower(),
             "score": str(command.score),
@@ -63,15 +63,15 @@ def record_satisfied(case: Case, command: RecordSatisfied, principal: Principal,
 
 def record_unreachable(
     case: Case, command: RecordUnreachable, principal: Principal, *, now: datetime
-) -> Decided:
-    """三次未联系上: 结案 without a satisfaction score."""
-    mover = mover_of(case, Step.RECORD_UNREACHABLE, principal, command.expected_version, now=now)
-    facts = Facts(by=mover.by, now=now, attempts=tuple(each.at for each in case.attempts))
+) -> Outcome:
+    """三次未联系上: close the case without a score after three failed attempts."""
+    actor = actor_for(case, Step.RECORD_UNREACHABLE, principal, command.expected_version, now=now)
+    facts = GuardInput(by=actor.by, now=now, attempts=tuple(each.at for each in case.attempts))
     row = transition(case.state, Step.RECORD_UNREACHABLE, facts)
     return advance(
         case,
         row,
-        mover,
+        actor,
         changes={"closure": Closure.UNREACHABLE, "closed_at": now},
         detail={"attempts": str(len(case.attempts))},
         event_fields={"closure": Closure.UNREACHABLE},
@@ -80,29 +80,33 @@ def record_unreachable(
 
 def record_dissatisfied(
     case: Case, command: RecordDissatisfied, principal: Principal, *, now: datetime
-) -> Decided:
-    """回访不满意: another cycle; the third time, the joint conference decides."""
-    mover = mover_of(
+) -> Outcome:
+    """回访不满意: start another cycle or, the third time, refer the case to the joint conference."""
+    actor = actor_for(
         case, Step.RECORD_DISSATISFIED, principal, command.expected_version, now=now, done_at=command.done_at
     )
     reason = validation.cleaned(command.reason, "reason")
-    facts = Facts(by=mover.by, now=now, text=reason, escalation=case.escalation)
+    facts = GuardInput(by=actor.by, now=now, text=reason, escalation=case.escalation)
     row = transition(case.state, Step.RECORD_DISSATISFIED, facts)
     detail = {"reason": reason, "channel": str(command.channel)}
-    return _next_round(case, row, mover, cause=ReopenCause.DISSATISFIED, detail=detail)
+    return _reopen_or_escalate(case, row, actor, cause=ReopenCause.DISSATISFIED, detail=detail)
 
 
-def reopen(case: Case, command: ReopenCase, principal: Principal, *, now: datetime) -> Decided:
-    """重新办理: a new fact leads a closed case into another cycle, or to the joint conference."""
-    mover = mover_of(case, Step.REOPEN, principal, command.expected_version, now=now)
+def reopen(case: Case, command: ReopenCase, principal: Principal, *, now: datetime) -> Outcome:
+    """重新办理: reopen a closed case for a new fact, or refer it to the joint conference."""
+    actor = actor_for(case, Step.REOPEN, principal, command.expected_version, now=now)
     reason = validation.cleaned(command.reason, "reason")
-    facts = Facts(by=mover.by, now=now, text=reason, escalation=case.escalation, closed_at=case.closed_at)
+    facts = GuardInput(
+        by=actor.by, now=now, text=reason, escalation=case.escalation, closed_at=case.closed_at
+    )
     row = transition(case.state, Step.REOPEN, facts)
     open_again = msgspec.structs.replace(case, **_NOT_CLOSED)
-    return _next_round(open_again, row, mover, cause=ReopenCause.NEW_FACT, detail={"reason": reason})
+    return _reopen_or_escalate(open_again, row, actor, cause=ReopenCause.NEW_FACT, detail={"reason": reason})
 
 
-def _next_round(case: Case, row: Row, mover: Mover, *, cause: ReopenCause, detail: dict[str, str]) -> Decided:
+def _reopen_or_escalate(
+    case: Case, row: Row, actor: Actor, *, cause: ReopenCause, detail: dict[str, str]
+) -> Outcome:
     if row.target is State.CLASSIFIED:
         escalation = case.escalation + 1
         changes = next_cycle(case) | {"escalation": escalation}
@@ -112,4 +116,4 @@ def _next_round(case: Case, row: Row, mover: Mover, *, cause: ReopenCause, detai
         conferences = case.conferences + 1
         changes = {"conferences": conferences}
         event_fields = {"escalation": case.escalation, "conference": conferences}
-    return advance(case, row, mover, changes=changes, detail=detail, event_fields=event_fields)
+    return advance(case, row, actor, changes=changes, detail=detail, event_fields=event_fields)

@@ -1,4 +1,4 @@
-"""分件: a report that names two matters becomes two cases, which know of each other. Pure."""
+"""分件: splitting a report about two matters into two linked cases. Pure."""
 
 from datetime import datetime
 from typing import NamedTuple
@@ -7,11 +7,11 @@ from chassis.principal import Principal
 from contracts.intake.commands.cases import SplitCase
 from contracts.vocabulary import Evidence
 from services.intake.case import validation
-from services.intake.case.case import Case, CaseId, Decided, Stage, advance, mover_of
-from services.intake.case.guards import Facts
+from services.intake.case.case import Case, CaseId, Outcome, Stage, actor_for, advance
+from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import By, State, Step, transition
 from services.intake.case.steps import danger
-from services.intake.case.steps.reporting import begun
+from services.intake.case.steps.reporting import record_report
 from services.intake.reference.values import Grid
 
 # What both cases have from the one report.
@@ -29,10 +29,10 @@ _SAME = (
 
 
 class SplitOutcome(NamedTuple):
-    """The case that was there, and the second one."""
+    """The outcomes for the original case and for the new one."""
 
-    first: Decided
-    second: Decided
+    first: Outcome
+    second: Outcome
 
 
 def split(
@@ -45,31 +45,31 @@ def split(
     recognised: bool = False,
     now: datetime,
 ) -> SplitOutcome:
-    """分件 by the dispatcher; the second case waits to be classified, as if it had been reported apart.
+    """分件: split off a second case, which awaits classification like a separate report.
 
-    A danger stays with the first case. The second has one of its own if its words are `recognised`.
+    A danger stays with the first case. The second is flagged only if its own text is `recognised` as one.
     """
-    mover = mover_of(case, Step.SPLIT, principal, command.expected_version, now=now)
+    actor = actor_for(case, Step.SPLIT, principal, command.expected_version, now=now)
     text = validation.cleaned(command.text, "text")
-    row = transition(case.state, Step.SPLIT, Facts(by=mover.by, now=now, text=text))
+    row = transition(case.state, Step.SPLIT, GuardInput(by=actor.by, now=now, text=text))
     first = advance(
         case,
         row,
-        mover,
+        actor,
         changes={"split_with": (*case.split_with, command.second_id)},
         detail={"other_id": str(command.second_id), "other": number},
         event_fields={"other_id": command.second_id},
     )
     return SplitOutcome(
-        first, _reported_apart(case, command, text, grid, number, recognised=recognised, now=now)
+        first, _second_case(case, command, text, grid, number, recognised=recognised, now=now)
     )
 
 
-def _reported_apart(
+def _second_case(
     case: Case, command: SplitCase, text: str, grid: Grid, number: str, *, recognised: bool, now: datetime
-) -> Decided:
-    """Return the second case as its reporter would have reported it."""
-    facts = Facts(by=case.reported_by, now=now, grid=grid, occurred_at=case.occurred_at, text=text)
+) -> Outcome:
+    """Create the second case as if its reporter had reported it separately."""
+    facts = GuardInput(by=case.reported_by, now=now, grid=grid, occurred_at=case.occurred_at, text=text)
     row = transition(None, Step.REPORT, facts)
     new = Case(
         case_id=CaseId(command.second_id),
@@ -82,8 +82,10 @@ def _reported_apart(
         confidential_by=case.confidential_by or (By.DISPATCHER if case.confidential else None),
         **{name: getattr(case, name) for name in _SAME},
     )
-    new = danger.of_report(new, ticked=False, recognised=recognised, now=now)
-    shown = (each for each in case.documents if each.stage is Stage.REPORT)
-    evidence = tuple(Evidence(media_id=each.media_id, sha256=each.sha256, kind=each.kind) for each in shown)
+    new = danger.flag_report(new, ticked=False, recognised=recognised, now=now)
+    report_files = (each for each in case.documents if each.stage is Stage.REPORT)
+    evidence = tuple(
+        Evidence(media_id=each.media_id, sha256=each.sha256, kind=each.kind) for each in report_files
+    )
     detail = {"channel": case.channel.value, "other_id": str(case.case_id), "other": case.number}
-    return begun(new, row, account=None, evidence=evidence, detail=detail, now=case.reported_at)
+    return record_report(new, row, account=None, evidence=evidence, detail=detail, now=case.reported_at)

@@ -32,7 +32,7 @@ CREATE INDEX cases_open_of_lead ON cases (lead, reported_at, case_id)
     WHERE closed_at IS NULL AND aside_at IS NULL;
 CREATE INDEX cases_aside ON cases (reported_at, case_id) WHERE aside_at IS NOT NULL
 """
-_CASES = sa.text(f"SELECT case_id, {', '.join(terms.Told._fields)} FROM cases ORDER BY reported_at")  # noqa: S608
+_CASES = sa.text(f"SELECT case_id, {', '.join(terms.IndexedFields._fields)} FROM cases ORDER BY reported_at")  # noqa: S608
 _ADD = sa.text(
     "INSERT INTO case_words (case_id, reported_at, keys, text, number, address) "
     "VALUES (:case_id, :reported_at, :keys, :text, :number, :address)"
@@ -50,7 +50,7 @@ def upgrade() -> None:
 def write_words(connection: sa.Connection) -> None:
     """Write the words of the cases that are there."""
     for some in connection.execute(_CASES).partitions(_TOGETHER):
-        found = [(case, terms.findable(terms.told_of(case))) for case in some]
+        found = [(case, terms.index_entry(terms.indexed_fields(case))) for case in some]
         connection.execute(
             _ADD,
             [
