@@ -1,16 +1,17 @@
 import { nextTick, onScopeDispose, shallowRef, toValue, watch, type ShallowRef } from 'vue'
 import { fact, learn } from '../outbox/store'
 import { call, callerId, Problem, signedOut } from './call'
+import type { Answer, Route, Target } from './routes'
 
-interface Kept<Answer> {
-  answer: Answer
+interface Kept<Value> {
+  answer: Value
   at: number
 }
 
-export interface Reading<Answer> {
+export interface Reading<Value> {
   /** Show a newer answer that came by another way. */
-  take(answer: Answer): void
-  answer: ShallowRef<Answer | null>
+  take(answer: Value): void
+  answer: ShallowRef<Value | null>
   /** When this answer was given; 0 before there is one. */
   at: ShallowRef<number>
   /** Why there is no newer one. */
@@ -25,14 +26,14 @@ const urgent = new Set<Promise<unknown>>()
 const PATIENCE_MS = 1000
 const DRAWING_MS = 100
 
-interface Ways<Answer> {
-  ask?: (address: string) => Promise<Answer>
+interface Ways<Address, Value> {
+  ask?: (address: Address) => Promise<Value>
   /** Newer answers come by themselves, so changes do not make it ask again. */
   isTold?: boolean
   /** The answer does not stay on the device. */
   isPrivate?: boolean
   /** The part of the answer that stays on the device; all of it by default. */
-  stored?: (answer: Answer) => Answer
+  stored?: (answer: Value) => Value
   /** It is asked once the page's other questions are answered, so that it does not delay them. */
   canWait?: boolean
 }
@@ -46,7 +47,7 @@ export async function afterTheUrgent(): Promise<void> {
   await pause(DRAWING_MS)
 }
 
-function urgently<Answer>(asking: Promise<Answer>): Promise<Answer> {
+function urgently<Value>(asking: Promise<Value>): Promise<Value> {
   urgent.add(asking)
   return asking.finally(() => urgent.delete(asking))
 }
@@ -55,13 +56,15 @@ function urgently<Answer>(asking: Promise<Answer>): Promise<Answer> {
 export const refreshAll = (): void => readings.forEach(refresh => void refresh())
 
 /** Read an address of the API; without a connection, what was answered last. Changes make it ask again. */
-export function read<Answer>(address: () => string, { ask = call, isTold, isPrivate, stored, canWait }: Ways<Answer> = {}): Reading<Answer> {
-  const answer = shallowRef<Answer | null>(null)
+export const read: <T extends Target<'get'>>(address: () => T, ways?: NoInfer<Ways<T, Answer<T>>>) => Reading<Answer<T>> = readAddress
+
+function readAddress<Address extends string, Value>(address: () => Address, { ask = call, isTold, isPrivate, stored, canWait }: Ways<Address, Value> = {}): Reading<Value> {
+  const answer = shallowRef<Value | null>(null)
   const at = shallowRef(0)
   const problem = shallowRef<Error | null>(null)
   let isLeft = false
 
-  function take(found: Answer): void {
+  function take(found: Value): void {
     answer.value = found
     at.value = Date.now()
     problem.value = null
@@ -78,7 +81,7 @@ export function read<Answer>(address: () => string, { ask = call, isTold, isPriv
       take(found)
       if (!isPrivate && !signedOut.value) await learn(name, { answer: stored?.(found) ?? found, at: at.value })
     } catch (error) {
-      const kept = at.value ? null : await fact<Kept<Answer>>(name)
+      const kept = at.value ? null : await fact<Kept<Value>>(name)
       if (kept && !at.value) {
         answer.value = kept.answer
         at.value = kept.at
@@ -110,8 +113,13 @@ interface Paged {
   names?: object
 }
 
+/** The lists that are answered page by page. */
+type PagedTarget = Target<'get', { [R in Route]: Answer<R> extends Paged ? R : never }[Route]>
+
 /** Read a list whose address ends with `limit=`, page by page if that is more than the system gives at a time. */
-export async function readPages<Page extends object>(address: string): Promise<Page> {
+export const readPages: <T extends PagedTarget>(address: T) => Promise<Answer<T>> = joinPages
+
+async function joinPages<Page>(address: string): Promise<Page> {
   const [list, wanted] = address.split('limit=') as [string, string]
   let all: Paged | undefined
   do {
@@ -128,15 +136,19 @@ export interface List<Page> extends Reading<Page> {
   more: () => void
 }
 
+type ListWays<Page> = Pick<Ways<string, Page>, 'isPrivate' | 'stored'> & { first?: number }
+
 /** Read a list of `step` rows. The `first` ones fill the screen, and the rest follows by itself. */
-export function readList<Page extends { next_cursor: string | null }>(
+export const readList = readGrowing as <T extends PagedTarget>(address: T | (() => T), step?: number, ways?: NoInfer<ListWays<Answer<T>>>) => List<Answer<T>>
+
+function readGrowing<Page extends Paged>(
   address: string | (() => string),
   step = PAGE,
-  { first = Math.min(step, PAGE), ...ways }: Pick<Ways<Page>, 'isPrivate' | 'stored'> & { first?: number } = {},
+  { first = Math.min(step, PAGE), ...ways }: ListWays<Page> = {},
 ): List<Page> {
   const limit = shallowRef(first)
   const asked = (): string => toValue(address)
-  const reading = read<Page>(() => `${asked()}${asked().includes('?') ? '&' : '?'}limit=${limit.value}`, { ask: readPages, ...ways })
+  const reading = readAddress<string, Page>(() => `${asked()}${asked().includes('?') ? '&' : '?'}limit=${limit.value}`, { ask: joinPages, ...ways })
   let timer: ReturnType<typeof setTimeout> | undefined
   function startOver(): void {
     clearTimeout(timer)

@@ -46,7 +46,10 @@ export interface Options {
   timeoutS?: number
 }
 
-/** Send a request to the API and return its answer. Throws: Problem, Unreachable. */
+/**
+ * Send a request and return its answer, with no check of the path or the body. Pages use `api` of `client.ts`; this is
+ * for requests that are built from stored or generated data. Throws: Problem, Unreachable.
+ */
 export async function call<Answer>(path: string, options: Options = {}): Promise<Answer> {
   const response = await send(path, options)
   if (!response.ok) throw await problemOf(response)

@@ -1,5 +1,7 @@
 import { refreshAll } from './answers'
-import { call, signedOut } from './call'
+import { signedOut } from './call'
+import { api } from './client'
+import { href, url } from './routes'
 import type { Overview } from './types'
 
 /** Several steps of one case come together; one look is enough for them. */
@@ -61,7 +63,7 @@ function listen(): void {
   clearTimeout(again)
   const wanted = document.visibilityState === 'visible'
   if (wanted && (!source || source.readyState === EventSource.CLOSED)) {
-    const opened = (source = new EventSource(`/api/v1/changes${takeOverview ? '?overview=true' : ''}`))
+    const opened = (source = new EventSource(href(takeOverview ? url('/changes', { overview: true }) : '/changes')))
     opened.addEventListener('overview', ({ data }) => takeOverview?.(JSON.parse(data)))
     opened.addEventListener('decision', decided)
     opened.addEventListener('told', () => setTimeout(changed, Math.random() * MEANWHILE_MS))
@@ -76,7 +78,7 @@ function listen(): void {
     opened.onerror = () => {
       if (opened.readyState !== EventSource.CLOSED || opened !== source) return
       // The browser does not say why. If the session has ended, this answer does.
-      if (!signedOut.value) void call('/me').catch(() => {})
+      if (!signedOut.value) void api.get('/me').catch(() => {})
       again = setTimeout(listen, AGAIN_AFTER_MS)
     }
   } else if (!wanted) {

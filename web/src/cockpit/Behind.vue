@@ -22,10 +22,13 @@ interface Item {
   day?: string
   numerator?: number
 }
-const cases = readList<{ items: Item[]; next_cursor: string | null; numerator_of?: string[]; denominator_of?: string[] }>(() => props.question.path)
+const cases = readList(() => props.question.path)
 /** All of a number's cases count; of those behind a rate, some do not. */
-const isRate = computed(() => String(cases.answer.value?.numerator_of) !== String(cases.answer.value?.denominator_of))
-const items = computed(() => cases.answer.value?.items ?? [])
+const isRate = computed(() => {
+  const page = cases.answer.value
+  return !!page && 'numerator_of' in page && String(page.numerator_of) !== String(page.denominator_of)
+})
+const items = computed<Item[]>(() => cases.answer.value?.items ?? [])
 
 const further = (each: Item): string =>
   [

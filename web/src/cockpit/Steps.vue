@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, inject } from 'vue'
+import { url } from '../api/routes'
 import type { StepCount } from '../api/types'
 import { casesNow, WITHOUT_CONTROLS } from './asked'
 import Figure from './Figure.vue'
@@ -16,7 +17,7 @@ const scale = computed(() => scaleOf(props.steps))
 const howOf = ({ step, reached }: { step: number; reached: number }) =>
   [!isFixed && said.stepIs(step), step < 6 && said.reached(number(reached))].filter(Boolean).join(' · ')
 /** Archived cases are listed as all others: they are no work any more. */
-const pathOf = (step: number) => (step === 6 ? '/cases?state=archived' : casesNow({ step }))
+const pathOf = (step: number) => (step === 6 ? url('/cases', { state: 'archived' }) : casesNow({ step }))
 </script>
 
 <template>

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { call } from '../api/call'
-import type { AccountEntry, AccountHistory, StaffAccount } from '../api/types'
+import { api } from '../api/client'
+import { url } from '../api/routes'
+import type { AccountEntry, StaffAccount } from '../api/types'
 import Sheet from '../ui/Sheet.vue'
 import { moment } from '../words/time'
 import { words } from '../words/words'
@@ -25,7 +26,7 @@ const nameOf = (id: string | null | undefined) =>
 watch(
   () => props.account,
   async ({ account_id: id }) => {
-    const history = await call<AccountHistory>(`/accounts/${id}/history`).catch(() => null)
+    const history = await api.get(url('/accounts/{account_id}/history', { account_id: id })).catch(() => null)
     if (history) entries.value = history.items
   },
   { immediate: true },

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { call } from '../api/call'
-import { ChangeAccountLimits, type AppointmentGiven, type StaffAccount } from '../api/types'
+import { api } from '../api/client'
+import { ChangeAccountLimits } from '../api/lengths'
+import { url } from '../api/routes'
+import type { AppointmentGiven, StaffAccount } from '../api/types'
 import { uuid } from '../outbox/ids'
 import AppointmentFields from './AppointmentFields.vue'
 import { said } from './words'
@@ -20,7 +22,7 @@ async function save() {
   fault.value = ''
   const body = { display_name: name.value.trim(), appointments: rows.value.map(({ held }) => held) }
   try {
-    await call(`/accounts/${props.account.account_id}/change`, { key: uuid(), body })
+    await api.post(url('/accounts/{account_id}/change', props.account), { key: uuid(), body })
     emit('done')
   } catch (error) {
     fault.value = (error as Error).message

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { call } from '../api/call'
+import { api } from '../api/client'
+import { url } from '../api/routes'
 import type { StaffAccount } from '../api/types'
 import { uuid } from '../outbox/ids'
 import { placeOf, rolesOf, staff } from './staff'
@@ -26,7 +27,7 @@ async function close() {
   fault.value = ''
   const body = successor.value === 'nobody' ? { unattended: true } : { successor: successor.value }
   try {
-    await call(`/accounts/${props.account.account_id}/close`, { key: uuid(), body })
+    await api.post(url('/accounts/{account_id}/close', props.account), { key: uuid(), body })
     emit('done')
   } catch (error) {
     fault.value = (error as Error).message

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { defineAsyncComponent } from 'vue'
-import { call } from '../api/call'
-import type { DeskCounts } from '../api/types'
+import { api } from '../api/client'
 import Home from '../phone/Home.vue'
 import { go, path } from '../shell/router'
 import { desksOfMine, pageAt } from './desks'
@@ -14,7 +13,7 @@ const mine = desksOfMine()
 const PATIENCE_S = 2
 
 async function goToWork() {
-  const counted = await call<DeskCounts>('/desks', { timeoutS: PATIENCE_S }).catch(() => null)
+  const counted = await api.get('/desks', { timeoutS: PATIENCE_S }).catch(() => null)
   const busy = new Set<string>(counted?.items.filter(({ waiting }) => waiting).map(({ desk }) => desk))
   go((mine.find(({ name }) => busy.has(name)) ?? mine[0]!).to, 'replaceState')
 }

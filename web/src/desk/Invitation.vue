@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { call } from '../api/call'
+import { api } from '../api/client'
 import type { InvitationAccepted } from '../api/types'
 import { go } from '../shell/router'
 import { account, signIn } from '../shell/session'
@@ -19,7 +19,7 @@ async function accept() {
   busy.value = true
   fault.value = ''
   try {
-    accepted.value ??= await call<InvitationAccepted>('/invitations/accept', { body: { token, password: password.value } })
+    accepted.value ??= await api.post('/invitations/accept', { body: { token, password: password.value } })
     localStorage.login = accepted.value.login
     localStorage.signedInAs = 'staff'
     await signIn(accepted.value.login, password.value)

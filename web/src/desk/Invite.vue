@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { call } from '../api/call'
-import { NewAccountLimits, type AccountInvited, type AppointmentGiven } from '../api/types'
+import { api } from '../api/client'
+import { NewAccountLimits } from '../api/lengths'
+import type { AccountInvited, AppointmentGiven } from '../api/types'
 import { uuid } from '../outbox/ids'
 import AppointmentFields from './AppointmentFields.vue'
 import Issued from './Issued.vue'
@@ -23,7 +24,7 @@ async function invite() {
   fault.value = ''
   const body = { display_name: name.value.trim(), login: login.value.trim().toLowerCase(), appointments: [appointment.value], ...(email.value && { email: email.value.trim() }) }
   try {
-    issued.value = await call<AccountInvited>('/accounts', { key, body })
+    issued.value = await api.post('/accounts', { key, body })
     emit('invited')
   } catch (error) {
     fault.value = (error as Error).message

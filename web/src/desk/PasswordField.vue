@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, useId } from 'vue'
-import { CredentialsLimits, NewPasswordLimits } from '../api/types'
+import { CredentialsLimits, NewPasswordLimits } from '../api/lengths'
 import { said } from './words'
 
 /** A password that can be looked at while it is typed. */

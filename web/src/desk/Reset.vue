@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { call } from '../api/call'
+import { api } from '../api/client'
+import { url } from '../api/routes'
 import type { InvitationIssued, StaffAccount } from '../api/types'
 import Issued from './Issued.vue'
 import { said } from './words'
@@ -21,7 +22,7 @@ async function reset() {
   fault.value = ''
   const body = { ...(email.value && { email: email.value.trim() }), ...(lostAll.value && { remove_second_factor: true }) }
   try {
-    issued.value = await call<InvitationIssued>(`/accounts/${props.account.account_id}/invitations`, { body })
+    issued.value = await api.post(url('/accounts/{account_id}/invitations', props.account), { body })
     emit('changed')
   } catch (error) {
     fault.value = (error as Error).message

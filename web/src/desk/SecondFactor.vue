@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { call, Problem } from '../api/call'
-import { OwnCredentialsLimits, SecondFactorCodeLimits, type RecoveryCodes, type SecondFactorOffered } from '../api/types'
+import { Problem } from '../api/call'
+import { api } from '../api/client'
+import { OwnCredentialsLimits, SecondFactorCodeLimits } from '../api/lengths'
+import type { SecondFactorOffered } from '../api/types'
 import { go } from '../shell/router'
 import { account, unfinished } from '../shell/session'
 import Alone from './Alone.vue'
@@ -38,12 +40,12 @@ const credentials = () => ({ login: login.value.trim(), password: password.value
 const offer = () =>
   during(async () => {
     const body = { ...credentials(), ...(present.value && { code: present.value }) }
-    offered.value = await call<SecondFactorOffered>('/second-factor', { body })
+    offered.value = await api.post('/second-factor', { body })
   })
 const accept = () =>
   during(async () => {
     const body = { ...credentials(), code: code.value }
-    kept.value = (await call<RecoveryCodes>('/second-factor/accept', { body })).codes
+    kept.value = (await api.post('/second-factor/accept', { body })).codes
     unfinished.value = null
   })
 if (unfinished.value) void offer()

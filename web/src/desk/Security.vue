@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { call } from '../api/call'
+import { api } from '../api/client'
 import { words } from '../words/words'
 import Alone from './Alone.vue'
 import PasswordField from './PasswordField.vue'
@@ -18,7 +18,7 @@ async function change() {
   fault.value = ''
   changed.value = false
   try {
-    await call('/me/password', { body: { current: current.value, new: next.value } })
+    await api.post('/me/password', { body: { current: current.value, new: next.value } })
     changed.value = true
     current.value = next.value = ''
   } catch (error) {

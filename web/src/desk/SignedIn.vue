@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { Problem } from '../api/call'
-import { ProviderAnswerLimits } from '../api/types'
+import { ProviderAnswerLimits } from '../api/lengths'
 import { go, path } from '../shell/router'
 import { signInByProvider } from '../shell/session'
 import { words } from '../words/words'

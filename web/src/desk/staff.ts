@@ -1,6 +1,7 @@
 import { computed, shallowRef } from 'vue'
-import { call } from '../api/call'
-import type { AppointmentGiven, Departments, Places, PlaceView, DepartmentView, StaffAccount, StaffPage } from '../api/types'
+import { api } from '../api/client'
+import { url } from '../api/routes'
+import type { AppointmentGiven, DepartmentView, PlaceView, StaffAccount, StaffPage } from '../api/types'
 import { dayOf } from '../words/time'
 import { inChinese, nameOf } from '../words/words'
 import { said } from './words'
@@ -16,7 +17,7 @@ export const departments = shallowRef<DepartmentView[]>([])
 export async function readStaff(): Promise<void> {
   const found: StaffAccount[] = []
   for (let cursor: string | null = ''; cursor !== null; ) {
-    const page: StaffPage = await call(`/accounts?closed=true&limit=${PAGE}${cursor && `&cursor=${encodeURIComponent(cursor)}`}`)
+    const page: StaffPage = await api.get(url('/accounts', { closed: true, limit: PAGE, cursor: cursor || null }))
     found.push(...page.items)
     cursor = page.next_cursor
   }
@@ -36,9 +37,9 @@ export const FILTERS: Record<Filter, (account: StaffAccount) => boolean> = {
 export async function readPlaces(): Promise<void> {
   if (departments.value.length) return
   const [first, second, third] = await Promise.all([
-    call<Places>('/reference/places?tier=community'),
-    call<Places>('/reference/places?tier=grid'),
-    call<Departments>('/reference/departments'),
+    api.get(url('/reference/places', { tier: 'community' })),
+    api.get(url('/reference/places', { tier: 'grid' })),
+    api.get('/reference/departments'),
   ])
   communities.value = first.items
   grids.value = second.items

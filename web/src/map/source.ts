@@ -1,4 +1,4 @@
-import { call } from '../api/call'
+import { api } from '../api/client'
 import type { MapView, Outlines, Point } from '../api/types'
 
 /** Longitude and latitude. */
@@ -17,7 +17,7 @@ const same: Convert = position => position
 
 /** Read what maps show. Throws: Unreachable. */
 export async function readSource(): Promise<MapSource> {
-  const [outlines, tiles] = await Promise.all([call<Outlines>('/reference/outlines'), call<MapView>('/reference/map')])
+  const [outlines, tiles] = await Promise.all([api.get('/reference/outlines'), api.get('/reference/map')])
   if (!tiles.tiles || tiles.coordinates === 'wgs-84') return { outlines, tiles, onMap: same, stored: same }
   const { default: gcoord } = await import('gcoord')
   const { WGS84, GCJ02 } = gcoord

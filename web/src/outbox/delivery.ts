@@ -1,6 +1,6 @@
-import { call, Problem, send } from '../api/call'
+import { call, Problem } from '../api/call'
+import { api, getResponse } from '../api/client'
 import { isTimeKnown, now, systemTime } from '../api/time'
-import type { MediaStored } from '../api/types'
 import { words } from '../words/words'
 import { resume } from './resumable'
 import * as store from './store'
@@ -64,7 +64,7 @@ async function prepare(key: string): Promise<Entry | undefined> {
     if (!entry) return undefined
   }
   // A phone sets its clock when it finds a network again.
-  if (entry && !entry.sent && !isTimeKnown()) await send('/healthz')
+  if (entry && !entry.sent && !isTimeKnown()) await getResponse('/healthz')
   return store.amend(key, kept => ({ sent: kept.sent ?? bodyOf(kept) }))
 }
 
@@ -101,6 +101,6 @@ export async function upload(file: Pick<Attachment, 'key' | 'type'>, atHand: Arr
   if (blob.size > LARGEST_AT_ONCE) return resume(file.key, blob)
   const form = new FormData()
   form.set('file', blob, 'file')
-  const stored = await call<MediaStored>('/media', { key: file.key, body: form, timeoutS: PHOTO_TIMEOUT_S })
+  const stored = await api.post('/media', { key: file.key, body: form, timeoutS: PHOTO_TIMEOUT_S })
   return stored.media_id
 }

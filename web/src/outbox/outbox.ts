@@ -1,5 +1,6 @@
 import { computed, shallowRef } from 'vue'
 import { signedOut } from '../api/call'
+import type { Body, Target, Url } from '../api/routes'
 import type { Draft } from './draft'
 import { uuid } from './ids'
 import { Lane, type Progress } from './lane'
@@ -16,8 +17,8 @@ const KEPT_DAYS = 30
 
 let owner: string | null = null
 
-/** What a form hands over to be sent. */
-export interface Made {
+/** A request that a form hands over to be sent. */
+interface Request {
   kind: Kind
   path: string
   title: string
@@ -32,8 +33,24 @@ export interface Made {
   /** The form that it was made with, which begins anew. */
   draft?: Pick<Draft<object>, 'key' | 'form' | 'clear'>
   /** What is said about the case that this makes: `{case_id}` in its path stands for it. */
-  next?: Made
+  next?: Request
 }
+
+/** The fields that are filled in when a request is sent, from its `times` and its `shots`. */
+type FilledLater = 'occurred_at' | 'done_at' | 'evidence' | 'before' | 'after'
+type WithoutFilled<B> = {
+  [Field in keyof B as Exclude<Field, FilledLater>]: Field extends 'contact' ? Omit<NonNullable<B[Field]>, 'at'> : B[Field]
+}
+
+/** A request whose path and body are checked against the API. */
+export interface Made<T> extends Omit<Request, 'path' | 'body' | 'next'> {
+  path: T
+  body: NoInfer<WithoutFilled<Body<T>>>
+  next?: Made<Url<'/cases/{case_id}/diary'>>
+}
+
+/** Return the URL of a step on a case that has no id yet. */
+export const pendingCaseUrl = <Step extends 'diary' | 'evidence'>(step: Step) => `/cases/{case_id}/${step}` as Url<`/cases/{case_id}/${Step}`>
 
 /** Two lanes send at the same time: requests, and files that take minutes. */
 const isFile = ({ kind }: Entry): boolean => kind === 'evidence'
@@ -65,7 +82,8 @@ export async function attend(account: string): Promise<void> {
 let keeping: Promise<unknown> = Promise.resolve()
 
 /** Keep something to be sent: once this is done, only its owner can delete it. */
-export function keep(made: Made): Promise<void> {
+export function keep<T extends Target<'post'>>(made: Made<T>): Promise<void>
+export function keep(made: Request): Promise<void> {
   const [key, form] = [made.draft?.key() ?? uuid(), made.draft?.form() ?? null]
   // One after the other: the second tap of a double tap finds what the first one has kept.
   const kept = keeping.then(() => keepNow(made, key, form))
@@ -73,7 +91,7 @@ export function keep(made: Made): Promise<void> {
   return kept
 }
 
-async function keepNow(made: Made, key: string, form: Form | null): Promise<void> {
+async function keepNow(made: Request, key: string, form: Form | null): Promise<void> {
   if (!owner) throw new Error('nobody is signed in')
   const earlier = form ? await store.find(key) : waiting.value.find(({ path, body }) => path === made.path && body.household === made.body.household)
   const corrected = earlier?.state === 'refused' ? earlier : undefined
@@ -115,7 +133,7 @@ const attachmentOf = (field: string, { key, type, preview, size }: Shot, old?: E
   key, field, type, preview, bytes: size, mediaId: old?.attachments.find(each => each.key === key)?.mediaId ?? null,
 })
 
-function entryOf(made: Made, account: string, key: string, form: Form | null): Entry {
+function entryOf(made: Request, account: string, key: string, form: Form | null): Entry {
   return {
     key,
     owner: account,
@@ -146,7 +164,7 @@ function formOf(form: Form, key: string): Form {
 }
 
 const laterOf = (first: Entry, shot: Shot): Entry => ({
-  ...entryOf({ kind: 'evidence', path: '/cases/{case_id}/evidence', title: first.title, body: {} }, first.owner, uuid(), null),
+  ...entryOf({ kind: 'evidence', path: pendingCaseUrl('evidence'), title: first.title, body: {} }, first.owner, uuid(), null),
   after: first.key,
   caseId: first.caseId,
   attachments: [attachmentOf('evidence', shot)],

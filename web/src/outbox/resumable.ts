@@ -1,4 +1,5 @@
 import { problemOf, send, Unreachable } from '../api/call'
+import { url } from '../api/routes'
 import type { UploadState } from '../api/types'
 
 const TUS = { 'Tus-Resumable': '1.0.0' }
@@ -20,7 +21,7 @@ export async function resume(key: string, file: Blob): Promise<string> {
   let [mediaId, offset] = [media?.media_id ?? null, offset_bytes]
   while (!mediaId) {
     const piece = file.slice(offset, offset + PIECE, 'application/offset+octet-stream')
-    const answer = await send(`/uploads/${id}`, {
+    const answer = await send(url('/uploads/{upload_id}', { upload_id: id }), {
       method: 'PATCH',
       headers: { ...TUS, 'Upload-Offset': String(offset), 'Content-Type': 'application/offset+octet-stream' },
       body: piece,

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { url } from '../api/routes'
 import type { CaseView } from '../api/types'
 import { draft } from '../outbox/draft'
 import { keep } from '../outbox/outbox'
@@ -16,7 +17,7 @@ const shots = computed({ get: () => form.shots.value.evidence!, set: taken => (f
 const send = () =>
   keep({
     kind: 'evidence',
-    path: `/cases/${props.case.case_id}/evidence`,
+    path: url('/cases/{case_id}/evidence', props.case),
     title: caseTitle(props.case.text, props.case.category),
     body: {},
     caseId: props.case.case_id,

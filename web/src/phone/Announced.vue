@@ -1,12 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../api/answers'
-import type { Announcements } from '../api/types'
 import { since } from '../words/time'
 import { words } from '../words/words'
 
 /** On the first page: what was announced for where one lives, until it is over. */
-const { answer } = read<Announcements>(() => '/announcements')
+const { answer } = read(() => '/announcements')
 const running = computed(() => answer.value?.items.filter(each => !each.ended_at) ?? [])
 </script>
 

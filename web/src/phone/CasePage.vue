@@ -2,8 +2,8 @@
 import { computed, defineAsyncComponent } from 'vue'
 import { allows } from '../api/actions'
 import { read } from '../api/answers'
+import { url } from '../api/routes'
 import { now } from '../api/time'
-import type { CaseView, EvidenceFiles, OrderPage, Timeline } from '../api/types'
 import { entries } from '../outbox/outbox'
 import { id } from '../shell/router'
 import { categories, may, places } from '../shell/session'
@@ -28,10 +28,10 @@ import { markSeen } from './seen'
 /** One case in plain words: where it stands, what happens next, what I can do now. */
 const of = id.value
 const Dangers = defineAsyncComponent(() => import('../desk/danger/Dangers.vue'))
-const found = read<CaseView>(() => `/cases/${of}`)
-const course = read<Timeline>(() => `/cases/${of}/timeline`)
-const files = read<EvidenceFiles>(() => `/cases/${of}/evidence`)
-const orders = read<OrderPage>(() => `/cases/${of}/orders`)
+const found = read(() => url('/cases/{case_id}', { case_id: of }))
+const course = read(() => url('/cases/{case_id}/timeline', { case_id: of }))
+const files = read(() => url('/cases/{case_id}/evidence', { case_id: of }))
+const orders = read(() => url('/cases/{case_id}/orders', { case_id: of }))
 
 const view = found.answer
 markSeen(of, course.answer, () => view.value?.mine)

@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { ref } from 'vue'
 import { readList } from '../api/answers'
-import type { CasePage } from '../api/types'
+import { url } from '../api/routes'
 import Listing from '../ui/Listing.vue'
 import SearchField from '../ui/SearchField.vue'
 import { words } from '../words/words'
@@ -11,11 +11,7 @@ import Frame from './Frame.vue'
 /** Every case that somebody of the staff may see, by stage and by words. */
 const stage = ref('')
 const wanted = ref('')
-const address = computed(() => {
-  const asked = new URLSearchParams({ ...(stage.value && { state: stage.value }), ...(wanted.value && { q: wanted.value }) })
-  return `/cases?${asked}`
-})
-const cases = readList<CasePage>(() => address.value)
+const cases = readList(() => url('/cases', { state: stage.value || null, q: wanted.value || null }))
 </script>
 
 <template>

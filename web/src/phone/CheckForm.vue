@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed, onMounted, ref } from 'vue'
-import { FailCheckLimits, PassCheckLimits, type CaseView, type Point } from '../api/types'
+import { FailCheckLimits, PassCheckLimits } from '../api/lengths'
+import { url } from '../api/routes'
+import type { CaseView, Point } from '../api/types'
 import { draft } from '../outbox/draft'
 import { keep } from '../outbox/outbox'
 import { unready } from '../outbox/photo'
@@ -34,7 +36,7 @@ async function submit() {
   here.value ??= await whereAmI()
   await keep({
     kind: passes ? 'check' : 'failCheck',
-    path: `/cases/${props.case.case_id}/checks${passes ? '' : '/failed'}`,
+    path: url(passes ? '/cases/{case_id}/checks' : '/cases/{case_id}/checks/failed', props.case),
     title: caseTitle(props.case.text, props.case.category),
     caseId: props.case.case_id,
     body: {

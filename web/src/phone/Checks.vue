@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { readList } from '../api/answers'
-import type { CasePage } from '../api/types'
+import { url } from '../api/routes'
 import Listing from '../ui/Listing.vue'
 import { words } from '../words/words'
 import CheckRows from './CheckRows.vue'
 import Frame from './Frame.vue'
 
-const cases = readList<CasePage>('/desks/checks?order=due')
+const cases = readList(url('/desks/checks', { order: 'due' }))
 </script>
 
 <template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { allows } from '../api/actions'
+import { url } from '../api/routes'
 import type { CaseView } from '../api/types'
 import { entries, keep } from '../outbox/outbox'
 import { caseTitle } from '../words/title'
@@ -16,9 +17,9 @@ const note = computed(() => {
   return confidential ? words.isConfidential : ''
 })
 
-function send(step: string, question: string) {
+function send(step: 'confidentiality' | 'confidentiality/lifting', question: string) {
   const { case_id: caseId, text, category } = props.case
-  if (confirm(question)) void keep({ kind: 'confidentiality', path: `/cases/${caseId}/${step}`, title: caseTitle(text, category), body: {}, caseId })
+  if (confirm(question)) void keep({ kind: 'confidentiality', path: url(`/cases/{case_id}/${step}`, props.case), title: caseTitle(text, category), body: {}, caseId })
 }
 </script>
 

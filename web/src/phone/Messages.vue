@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { read, readList } from '../api/answers'
-import { call, callerId } from '../api/call'
-import type { Announcements, MessagePage, MessageView, OrderPage } from '../api/types'
+import { callerId } from '../api/call'
+import { api } from '../api/client'
+import { url } from '../api/routes'
+import type { MessageView } from '../api/types'
 import { factsOf } from '../outbox/store'
 import { go } from '../shell/router'
 import { may } from '../shell/session'
@@ -10,8 +12,8 @@ import { since } from '../words/time'
 import { inChinese, words } from '../words/words'
 import Frame from './Frame.vue'
 
-const messages = readList<MessagePage>('/messages?everything=true')
-const announcements = may('resident') ? read<Announcements>(() => '/announcements').answer : null
+const messages = readList(url('/messages', { everything: true }))
+const announcements = may('resident') ? read(() => '/announcements').answer : null
 
 /** What was announced, in the dispatcher's own words. */
 function announced({ case_id, template }: MessageView): string | null | undefined {
@@ -21,7 +23,7 @@ function announced({ case_id, template }: MessageView): string | null | undefine
 
 /** Reading a message leads to what it is about: a case, a department's order for it, or a vote's result. */
 async function open(message: MessageView) {
-  const marked = message.read ? null : call(`/messages/${message.message_id}/read`, { method: 'POST' }).catch(() => {})
+  const marked = message.read ? null : api.post(url('/messages/{message_id}/read', message), { body: {} }).catch(() => {})
   if (message.template === 'vote.result_published') {
     // Whoever has voted here looks for their ballot first.
     const receipts = await factsOf(`ballot ${callerId()} ${message.vote_id}`)
@@ -32,7 +34,7 @@ async function open(message: MessageView) {
   if (message.template.startsWith('watch.')) return go('/watches')
   if (!message.number) return void marked?.then(messages.refresh)
   if (!may('department')) return go(`/cases/${message.case_id}`)
-  const orders = await call<OrderPage>(`/department/orders?limit=1&case_id=${message.case_id}`).catch(() => null)
+  const orders = await api.get(url('/department/orders', { limit: 1, case_id: message.case_id })).catch(() => null)
   go(orders?.items[0] ? `/orders/${orders.items[0].order_id}` : '/')
 }
 </script>

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
-import { call } from '../api/call'
-import { NearbyCasesQueryLimits, type NearbyCase, type NearbyCases, type Point } from '../api/types'
+import { api } from '../api/client'
+import { NearbyCasesQueryLimits } from '../api/lengths'
+import { url } from '../api/routes'
+import type { NearbyCase, Point } from '../api/types'
 import { keep } from '../outbox/outbox'
 import { go } from '../shell/router'
 import { may, places } from '../shell/session'
@@ -31,14 +33,14 @@ watch(
 async function look(): Promise<void> {
   const { category, point, grid, text } = props
   if (!category && !text.trim()) return void (found.value = [])
-  const asked = new URLSearchParams({
+  const nearby = url('/cases/nearby', {
     ...(category && { category }),
     ...(grid && { grid }),
     ...(text.trim() && { text: text.trim().slice(0, NearbyCasesQueryLimits.text.maxlength) }),
-    ...(point && { longitude_deg: String(point.longitude_deg), latitude_deg: String(point.latitude_deg) }),
+    ...(point && { longitude_deg: point.longitude_deg, latitude_deg: point.latitude_deg }),
   })
   // Without a network nothing is offered, and the report is made as usual.
-  const answer = await call<NearbyCases>(`/cases/nearby?${asked}`).catch(() => null)
+  const answer = await api.get(nearby).catch(() => null)
   found.value = (answer?.items ?? []).filter(({ mine }) => !mine).slice(0, MOST)
 }
 
@@ -46,7 +48,7 @@ const whereOf = ({ grid, distance_m: metres }: NearbyCase): string =>
   metres === null ? nameOf(places.value.find(({ code }) => code === grid)) : words.metres(metres)
 
 async function join({ case_id: caseId, excerpt, category }: NearbyCase): Promise<void> {
-  await keep({ kind: 'support', path: `/cases/${caseId}/support`, title: caseTitle(excerpt, category), body: {}, caseId })
+  await keep({ kind: 'support', path: url('/cases/{case_id}/support', { case_id: caseId }), title: caseTitle(excerpt, category), body: {}, caseId })
   emit('joined')
   go('/records')
 }

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../api/answers'
-import { CompletionLimits, type DepartmentOrder, type EvidenceFiles } from '../api/types'
+import { CompletionLimits } from '../api/lengths'
+import { url } from '../api/routes'
 import { draft } from '../outbox/draft'
 import { entries, keep } from '../outbox/outbox'
 import { unready } from '../outbox/photo'
@@ -18,8 +19,8 @@ import Frame from './Frame.vue'
 
 /** One order of a department: sign it, do it, say and show what was done. */
 const of = id.value
-const found = read<DepartmentOrder>(() => `/department/orders/${of}`)
-const files = read<EvidenceFiles>(() => `/department/orders/${of}/evidence`)
+const found = read(() => url('/department/orders/{order_id}', { order_id: of }))
+const files = read(() => url('/department/orders/{order_id}/evidence', { order_id: of }))
 const order = found.answer
 
 const form = draft(`order ${of}`, { text: '', contact: '' }, ['evidence'])
@@ -35,7 +36,7 @@ const place = computed(() => [nameOf(places.value.find(({ code }) => code === or
 const title = computed(() => caseTitle(order.value?.case?.text, order.value?.category))
 
 const sign = () =>
-  keep({ kind: 'sign', path: `/department/orders/${of}/signature`, title: title.value, body: {}, times: { done_at: Date.now() } })
+  keep({ kind: 'sign', path: url('/department/orders/{order_id}/signature', { order_id: of }), title: title.value, body: {}, times: { done_at: Date.now() } })
 
 async function complete() {
   fault.value = said.value.text.trim() ? '' : words.needsWords
@@ -43,7 +44,7 @@ async function complete() {
   const { contact } = said.value
   await keep({
     kind: 'complete',
-    path: `/department/orders/${of}/completion`,
+    path: url('/department/orders/{order_id}/completion', { order_id: of }),
     title: title.value,
     body: { text: said.value.text.trim(), ...(contact && { contact: { channel: contact } }) },
     times: { done_at: Date.now(), ...(contact && { 'contact.at': Date.now() }) },

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { readList } from '../api/answers'
+import { url } from '../api/routes'
 import { now } from '../api/time'
 import type { OrderPage } from '../api/types'
 import { entries } from '../outbox/outbox'
@@ -14,10 +15,9 @@ import Row from './Row.vue'
 
 /** The orders of a department that somebody has to do something about; words find those of the past too. */
 const wanted = ref('')
-const first = readList<OrderPage>(() =>
-  wanted.value ? `/department/orders?${new URLSearchParams({ q: wanted.value })}` : '/department/orders?state=offered&order=due',
-)
-const signed = readList<OrderPage>('/department/orders?state=signed&order=due')
+const first = readList(() =>
+  url('/department/orders', wanted.value ? { q: wanted.value } : { state: 'offered', order: 'due' }))
+const signed = readList(url('/department/orders', { state: 'signed', order: 'due' }))
 const pages = computed(() => [first.answer.value, wanted.value ? null : signed.answer.value])
 const orders = computed(() => pages.value.flatMap(page => page?.items ?? []))
 const names = computed(() => Object.assign({}, ...pages.value.map(page => page?.names)))

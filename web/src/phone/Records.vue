@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { readList } from '../api/answers'
-import type { CasePage } from '../api/types'
+import { url } from '../api/routes'
 import { connection, entries } from '../outbox/outbox'
 import Emergency from '../ui/Emergency.vue'
 import Listing from '../ui/Listing.vue'
@@ -11,7 +11,7 @@ import { isLiveDanger } from './danger'
 import Frame from './Frame.vue'
 import Kept from './Kept.vue'
 
-const cases = readList<CasePage>('/cases?mine=true')
+const cases = readList(url('/cases', { mine: true }))
 /** What the list of the system does not have yet, or never will: an anonymous report is nobody's. */
 const kept = computed(() => {
   const known = new Set(cases.answer.value?.items.map(each => each.case_id))

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, onMounted, ref, watch } from 'vue'
-import { ReportCaseLimits, type PlaceView, type Point } from '../api/types'
+import { ReportCaseLimits } from '../api/lengths'
+import type { PlaceView, Point } from '../api/types'
 import { draft } from '../outbox/draft'
-import { entries, keep, type Made } from '../outbox/outbox'
+import { entries, keep } from '../outbox/outbox'
 import { unready } from '../outbox/photo'
 import { prefilled } from '../shell/prefill'
 import { go, id } from '../shell/router'
@@ -140,10 +141,9 @@ async function submit() {
   }
   const { evidence, after } = shots.value
   const secrecy = said.value.anonymous ? { anonymous: true, confidential: true } : said.value.confidential && { confidential: true }
-  const made: Pick<Made, 'kind' | 'path' | 'body' | 'shots'> = isSettled.value
-    ? { kind: 'settle', path: '/cases/on-the-spot', body: { ...common, confirmed: true }, shots: { before: evidence!, after: after! } }
-    : { kind: 'report', path: '/cases', body: { ...common, ...(danger && { danger }), ...secrecy, channel: 'app' }, shots: { evidence: evidence! } }
-  await keep({ ...made, title: caseTitle(common.text, common.category), times: { occurred_at: Date.now() }, draft: form })
+  const made = { title: caseTitle(common.text, common.category), times: { occurred_at: Date.now() }, draft: form }
+  if (isSettled.value) await keep({ ...made, kind: 'settle', path: '/cases/on-the-spot', body: { ...common, grid: grid.value!, category: common.category!, confirmed: true }, shots: { before: evidence!, after: after! } })
+  else await keep({ ...made, kind: 'report', path: '/cases', body: { ...common, ...(danger && { danger }), ...secrecy, channel: 'app' }, shots: { evidence: evidence! } })
   go('/records')
 }
 </script>

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { allows } from '../api/actions'
-import { AnswerQuestionLimits, type CaseView } from '../api/types'
+import { AnswerQuestionLimits } from '../api/lengths'
+import { url, type Target } from '../api/routes'
+import type { CaseView } from '../api/types'
 import { draft } from '../outbox/draft'
 import { entries, keep, type Made } from '../outbox/outbox'
 import { unready } from '../outbox/photo'
@@ -26,10 +28,10 @@ const mode = computed(() => {
   return allows(props.case, 'withdraw') ? 'withdraw' : null
 })
 
-const send = (made: Pick<Made, 'kind' | 'body'>, step: string) =>
-  keep({
+const send = <T extends Target<'post'>>(path: T, made: Pick<Made<NoInfer<T>>, 'kind' | 'body'>) =>
+  keep<T>({
     ...made,
-    path: `/cases/${props.case.case_id}/${step}`,
+    path,
     title: caseTitle(props.case.text, props.case.category),
     caseId: props.case.case_id,
     ...(made.kind === 'answer' && { shots: shots.value }),
@@ -42,15 +44,15 @@ function submit() {
   const reason = text.trim()
   fault.value = ''
   if (mode.value === 'answer') {
-    if (reason || shots.value.evidence!.length) return send({ kind: 'answer', body: { text: reason } }, 'answer')
+    if (reason || shots.value.evidence!.length) return send(url('/cases/{case_id}/answer', props.case), { kind: 'answer', body: { text: reason } })
   } else if (mode.value === 'reopen') {
-    if (reason) return send({ kind: 'reopen', body: { reason } }, 'reopening')
-  } else if (solved) return send({ kind: 'satisfied', body: { resolved: true, score, channel: 'app' } }, 'visits/satisfied')
-  else if (reason) return send({ kind: 'dissatisfied', body: { reason, channel: 'app' } }, 'visits/dissatisfied')
+    if (reason) return send(url('/cases/{case_id}/reopening', props.case), { kind: 'reopen', body: { reason } })
+  } else if (solved) return send(url('/cases/{case_id}/visits/satisfied', props.case), { kind: 'satisfied', body: { resolved: true, score, channel: 'app' } })
+  else if (reason) return send(url('/cases/{case_id}/visits/dissatisfied', props.case), { kind: 'dissatisfied', body: { reason, channel: 'app' } })
   fault.value = mode.value === 'answer' ? words.needsWordsOrPhoto : words.needsWords
 }
 
-const withdraw = () => confirm(words.reallyWithdraw) && send({ kind: 'withdraw', body: {} }, 'withdrawal')
+const withdraw = () => confirm(words.reallyWithdraw) && send(url('/cases/{case_id}/withdrawal', props.case), { kind: 'withdraw', body: {} })
 </script>
 
 <template>

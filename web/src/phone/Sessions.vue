@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { read } from '../api/answers'
-import { call } from '../api/call'
-import type { DeviceSessions } from '../api/types'
+import { api } from '../api/client'
+import { url } from '../api/routes'
 import { since } from '../words/time'
 import { words } from '../words/words'
 
 /** Where I am signed in: a lost phone is signed out here. */
-const sessions = read<DeviceSessions>(() => '/me/sessions')
+const sessions = read(() => '/me/sessions')
 
 async function end(id = '') {
-  await call(`/me/sessions${id && `/${id}`}`, { method: 'DELETE' }).catch(() => {})
+  await api.delete(id ? url('/me/sessions/{session_id}', { session_id: id }) : '/me/sessions').catch(() => {})
   await sessions.refresh()
 }
 </script>

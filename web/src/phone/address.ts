@@ -1,4 +1,5 @@
-import { ReportCaseLimits, type PlaceView } from '../api/types'
+import { ReportCaseLimits } from '../api/lengths'
+import type { PlaceView } from '../api/types'
 
 /** Return an address with the building that was chosen in front: a case keeps only its grid. Crews read Chinese. */
 export function addressIn(place: PlaceView | undefined, typed: string): string {

@@ -1,6 +1,6 @@
 import { onScopeDispose, watch, type WatchSource } from 'vue'
-import { call } from '../api/call'
-import type { MessagePage } from '../api/types'
+import { api } from '../api/client'
+import { url } from '../api/routes'
 
 /** Longer than a message takes to arrive, and shorter than the minute after which it is sent to the phone. */
 const AFTER_MS = 10_000
@@ -10,9 +10,9 @@ export function markSeen(caseId: string, changes: WatchSource, isMine: () => boo
   let timer = 0
   const mark = async () => {
     if (document.visibilityState !== 'visible' || !isMine()) return
-    const unread = await call<MessagePage>('/messages?unread_only=true&limit=100').catch(() => null)
+    const unread = await api.get(url('/messages', { unread_only: true, limit: 100 })).catch(() => null)
     for (const { message_id, case_id } of unread?.items ?? [])
-      if (case_id === caseId) void call(`/messages/${message_id}/read`, { method: 'POST' }).catch(() => {})
+      if (case_id === caseId) void api.post(url('/messages/{message_id}/read', { message_id }), { body: {} }).catch(() => {})
   }
   watch(changes, () => {
     clearTimeout(timer)

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, ref, shallowRef } from 'vue'
-import { call, Problem } from '../api/call'
-import { CodeSignInLimits, CredentialsLimits, type CodeRequested, type DemoLogin, type DemoLogins, type IdentityProviderView, type PhoneHolder, type PhoneHolders } from '../api/types'
+import { Problem } from '../api/call'
+import { api } from '../api/client'
+import { CodeSignInLimits, CredentialsLimits } from '../api/lengths'
+import type { DemoLogin, PhoneHolder } from '../api/types'
 import { isFinal } from '../outbox/delivery'
 import { words } from '../words/words'
 import { account, leaveForProvider, signIn, signInByCode, TRIED_AGAIN_AFTER_MS, type Farewell } from './session'
@@ -25,15 +27,15 @@ const needsFactor = ref(false)
 const busy = ref(false)
 /** Whom a demo offers; a real district offers nobody. */
 const people = shallowRef<DemoLogin[]>([])
-ask<DemoLogins>('/sessions/demo', ({ items }) => (people.value = items))
+ask(() => api.get('/sessions/demo'), ({ items }) => (people.value = items))
 /** The district's own identity provider, where there is one. */
 const provider = ref<string | null>(null)
-ask<IdentityProviderView>('/sessions/provider', ({ name }) => (provider.value = name))
+ask(() => api.get('/sessions/provider'), ({ name }) => (provider.value = name))
 const action = computed(() => (asStaff.value || requested.value ? words.signIn : words.sendCode))
 
 /** Ask until the system answers. */
-function ask<Answer>(path: string, use: (answer: Answer) => void) {
-  call<Answer>(path).then(use, error => isFinal(error) || setTimeout(() => isOpen && ask(path, use), TRIED_AGAIN_AFTER_MS))
+function ask<Answer>(request: () => Promise<Answer>, use: (answer: Answer) => void) {
+  request().then(use, error => isFinal(error) || setTimeout(() => isOpen && ask(request, use), TRIED_AGAIN_AFTER_MS))
 }
 
 const enterAs = (person: DemoLogin) => attempt(() => signIn(person.login, person.password))
@@ -44,7 +46,7 @@ async function byCode() {
     await signInByCode(sent, who.value, idNumberEnd.value.trim())
   } catch (error) {
     if (!(error instanceof Problem && error.code === 'several_persons')) throw error
-    holders.value = (await call<PhoneHolders>('/sessions/residents/persons', { body: sent })).items
+    holders.value = (await api.post('/sessions/residents/persons', { body: sent })).items
   }
 }
 
@@ -57,7 +59,7 @@ const submit = () =>
   attempt(async () => {
     if (asStaff.value) await signIn(login.value.trim(), password.value, factor.value)
     else if (requested.value) await byCode()
-    else requested.value = (await call<CodeRequested>('/sessions/codes', { body: { phone: phone.value.replace(/[\s-]/g, '') } })).request_id
+    else requested.value = (await api.post('/sessions/codes', { body: { phone: phone.value.replace(/[\s-]/g, '') } })).request_id
     localStorage.signedInAs = asStaff.value ? 'staff' : 'resident'
     if (asStaff.value) localStorage.login = login.value.trim()
   })

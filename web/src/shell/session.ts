@@ -1,9 +1,11 @@
 import { shallowRef, watch } from 'vue'
 import { afterTheUrgent, refreshAll } from '../api/answers'
-import { call, callAs, callerId, endReason, Problem, signedOut } from '../api/call'
+import { callAs, callerId, endReason, Problem, signedOut } from '../api/call'
+import { api } from '../api/client'
 import { follow } from '../api/live'
+import { url } from '../api/routes'
 import { now } from '../api/time'
-import type { Account, Categories, CategoryView, Me, Places, PlaceView, SessionOpened, SignInBegun } from '../api/types'
+import type { Account, CategoryView, PlaceView } from '../api/types'
 import { isFinal } from '../outbox/delivery'
 import { attend } from '../outbox/outbox'
 import { fact, learn } from '../outbox/store'
@@ -29,7 +31,7 @@ export const may = (role: string): boolean => account.value?.roles.includes(role
 export async function recall(): Promise<void> {
   const remembered = await fact<Account>('account')
   if (remembered) await enter(remembered)
-  else await call<Me>('/me').then(me => enter(me.account), error => isAnswered(error) || setTimeout(recallAgain, TRIED_AGAIN_AFTER_MS))
+  else await api.get('/me').then(me => enter(me.account), error => isAnswered(error) || setTimeout(recallAgain, TRIED_AGAIN_AFTER_MS))
 }
 
 /** Nobody is signed in, or the system does not say who. */
@@ -39,7 +41,7 @@ const recallAgain = (): void => void (account.value || recall())
 
 export async function signIn(login: string, password: string, code = ''): Promise<void> {
   try {
-    await enter((await call<SessionOpened>('/sessions', { body: { login, password, device: deviceName(), ...(code && { code }) } })).account)
+    await enter((await api.post('/sessions', { body: { login, password, device: deviceName(), ...(code && { code }) } })).account)
   } catch (error) {
     if (!(error instanceof Problem && error.code === 'second_factor_needed')) throw error
     unfinished.value = { login, password }
@@ -50,7 +52,7 @@ export async function signIn(login: string, password: string, code = ''): Promis
 /** Go to the district's identity provider, which sends the browser back to `/signed-in`. */
 export async function leaveForProvider(): Promise<void> {
   localStorage.signedInAs = 'staff'
-  location.assign((await call<SignInBegun>('/sessions/provider', { method: 'POST' })).url)
+  location.assign((await api.post('/sessions/provider')).url)
 }
 
 /** What the identity provider has added to the address. */
@@ -61,7 +63,7 @@ export interface ProviderAnswer {
 
 export async function signInByProvider(answer: ProviderAnswer, code = ''): Promise<void> {
   const body = { ...answer, code: code || null, device: deviceName() }
-  await enter((await call<SessionOpened>('/sessions/provider/accept', { body })).account)
+  await enter((await api.post('/sessions/provider/accept', { body })).account)
 }
 
 export interface SentCode {
@@ -72,12 +74,12 @@ export interface SentCode {
 /** Sign a resident in; `who` is needed where several people share the phone, and the end of an identity number to vote. */
 export async function signInByCode(sent: SentCode, who?: string, idNumberEnd?: string): Promise<void> {
   const body = { ...sent, person_id: who || null, id_number_end: idNumberEnd || null, device: deviceName() }
-  await enter((await call<SessionOpened>('/sessions/residents', { body })).account)
+  await enter((await api.post('/sessions/residents', { body })).account)
 }
 
 /** End the session. Throws: Unreachable, since only the system can end it. */
 export async function signOut(): Promise<void> {
-  await call('/sessions/current', { method: 'DELETE' }).catch(error => {
+  await api.delete('/sessions/current').catch(error => {
     if (!(error instanceof Problem && error.status === 401)) throw error
   })
   await learn('account', undefined)
@@ -114,7 +116,7 @@ watch(endReason, async reason => {
   sessionStorage.farewell = JSON.stringify(farewell)
   if (reason === 'closed') localStorage.removeItem('login')
   // The answer has the browser clear its cache of photos.
-  await call('/sessions/current', { method: 'DELETE', timeoutS: 5 }).catch(() => {})
+  await api.delete('/sessions/current', { timeoutS: 5 }).catch(() => {})
   // A new page also drops what is in memory.
   location.replace('/')
 })
@@ -144,7 +146,7 @@ async function enter(who: Account): Promise<void> {
 
 /** A move changes the community of an account while its page is open. */
 async function refreshAccount(): Promise<void> {
-  const me = await call<Me>('/me').catch(() => null)
+  const me = await api.get('/me').catch(() => null)
   if (!me || !account.value || JSON.stringify(me.account) === JSON.stringify(account.value)) return
   account.value = me.account
   await learn('account', me.account)
@@ -165,9 +167,9 @@ async function refreshFacts(): Promise<void> {
   if (places.value.length && age >= 0 && age < REMEMBERED_MS) return
   try {
     const [me, kinds, ...units] = await Promise.all([
-      call<Me>('/me'),
-      call<Categories>('/reference/categories'),
-      ...['building', 'grid'].map(tier => call<Places>(`/reference/places?tier=${tier}&ended=true`)),
+      api.get('/me'),
+      api.get('/reference/categories'),
+      ...(['building', 'grid'] as const).map(tier => api.get(url('/reference/places', { tier, ended: true }))),
     ])
     account.value = me.account
     categories.value = kinds.items

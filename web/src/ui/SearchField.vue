@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { onScopeDispose, ref, watch } from 'vue'
-import { ListCasesQueryLimits } from '../api/types'
+import { ListCasesQueryLimits } from '../api/lengths'
 
 /** A field for words to search for; the model is empty while it is no search. */
 defineProps<{ label: string }>()

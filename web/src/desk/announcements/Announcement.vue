@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { attempt } from '../../api/attempt'
-import { EndAnnouncementLimits, type AnnouncementView } from '../../api/types'
+import { EndAnnouncementLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { AnnouncementView } from '../../api/types'
 import { moment } from '../../words/time'
 import { inWords } from '../../words/words'
 import { take } from '../queue/step'
@@ -12,7 +14,7 @@ const { shown } = defineProps<{ shown: AnnouncementView }>()
 const emit = defineEmits<{ ended: [] }>()
 const text = ref('')
 const ending = attempt()
-const end = () => ending.run(() => take(`/announcements/${shown.announcement_id}/end`, { text: text.value }).then(() => emit('ended')))
+const end = () => ending.run(() => take(url('/announcements/{announcement_id}/end', shown), { text: text.value }).then(() => emit('ended')))
 </script>
 
 <template>

@@ -2,8 +2,9 @@
 import { computed, ref, watch } from 'vue'
 import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
-import { call } from '../../api/call'
-import { AnnounceLimits, type AnnouncementPreview, type AnnouncementReceipt, type Announcements } from '../../api/types'
+import { api } from '../../api/client'
+import { AnnounceLimits } from '../../api/lengths'
+import type { AnnouncementPreview } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { isOffered, places } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
@@ -20,7 +21,7 @@ import { said } from './words'
 const TYPING_MS = 300
 const form = draft('announcement', { places: [] as string[], text: '', danger: false }, [])
 const given = form.said
-const earlier = read<Announcements>(() => '/announcements')
+const earlier = read(() => '/announcements')
 const preview = ref<AnnouncementPreview | null>(null)
 const told = ref(0)
 const sending = attempt()
@@ -33,7 +34,7 @@ watch(given, (body, _, onCleanup) => {
   if (!body.places.length) return
   let isCurrent = true
   const timer = setTimeout(() => {
-    call<AnnouncementPreview>('/announcements/preview', { body }).then(
+    api.post('/announcements/preview', { body }).then(
       found => isCurrent && (preview.value = found),
       (error: Error) => (sending.fault = error.message),
     )
@@ -45,7 +46,7 @@ watch(given, (body, _, onCleanup) => {
 }, { deep: true })
 
 const send = () => sending.run(async () => {
-  told.value = (await take<AnnouncementReceipt>('/announcements', given.value)).persons
+  told.value = (await take('/announcements', given.value)).persons
   form.clear()
   await earlier.refresh()
 })

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { read } from '../../api/answers'
-import type { OrderView } from '../../api/types'
+import { url, type Body, type Target } from '../../api/routes'
 import Listing from '../../ui/Listing.vue'
 import { moment } from '../../words/time'
 import { words } from '../../words/words'
@@ -21,7 +21,7 @@ import { said } from './words'
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [told: string] }>()
 
-const found = read<OrderView>(() => `/orders/${props.id}`)
+const found = read(() => url('/orders/{order_id}', { order_id: props.id }))
 const order = found.answer
 
 const step = ref('')
@@ -41,12 +41,12 @@ const why = computed(() => {
   return [asked?.reason && said.reasons[asked.reason], asked?.text, ending?.text].filter(Boolean).join('\n')
 })
 
-async function decide(path: string, body: object, told: string) {
+async function decide<T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, told: string) {
   if (busy.value) return
   busy.value = true
   fault.value = ''
   try {
-    await take(`/orders/${props.id}/${path}`, body, order.value!.version)
+    await take<T>(path, body, order.value!.version)
     emit('done', told)
   } catch (error) {
     fault.value = (error as Error).message
@@ -57,9 +57,9 @@ async function decide(path: string, body: object, told: string) {
 
 /** Grant what is asked for as it is asked for; or give the order to the department that was suggested. */
 function agree() {
-  if (steps.value.has('grant_extension')) void decide('extension/grant', {}, said.granted)
-  else if (steps.value.has('grant_suspension')) void decide('suspension/grant', { review_on: order.value!.asked!.review_on }, said.granted)
-  else if (steps.value.has('redirect') && suggested.value) void decide('redirection', { department: suggested.value }, said.redirected)
+  if (steps.value.has('grant_extension')) void decide(url('/orders/{order_id}/extension/grant', { order_id: props.id }), {}, said.granted)
+  else if (steps.value.has('grant_suspension')) void decide(url('/orders/{order_id}/suspension/grant', { order_id: props.id }), { review_on: order.value!.asked!.review_on! }, said.granted)
+  else if (steps.value.has('redirect') && suggested.value) void decide(url('/orders/{order_id}/redirection', { order_id: props.id }), { department: suggested.value }, said.redirected)
 }
 const open = (...wanted: string[]) => (step.value = wanted.find(each => steps.value.has(each)) ?? '')
 const deny = () => open('deny_extension', 'deny_suspension')

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { readList } from '../../api/answers'
+import { filteredUrl } from '../../api/routes'
 import type { OrderPage } from '../../api/types'
 import { since } from '../../words/time'
 import { named } from '../../words/words'
@@ -18,7 +19,7 @@ const VIEWS = Object.fromEntries(
   Object.entries(said.views).map(([key, name]) => [key, { name, parameters: (key === 'all' ? {} : { waiting: key }) as Record<string, string> }]),
 )
 const filter = ref<Record<string, string>>({})
-const readings = KINDS.map(waiting => readList<OrderPage>(() => `/orders?${new URLSearchParams({ ...filter.value, waiting, order: 'due' })}`, 50, { first: ON_SCREEN }))
+const readings = KINDS.map(waiting => readList(() => filteredUrl('/orders', { ...filter.value, waiting, order: 'due' }), 50, { first: ON_SCREEN }))
 const [first] = readings as [(typeof readings)[number]]
 const reading = {
   ...first,

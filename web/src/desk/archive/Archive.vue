@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { readList } from '../../api/answers'
-import type { BulkDone, CasePage } from '../../api/types'
+import { filteredUrl, type Filter } from '../../api/routes'
 import Cap from '../Cap.vue'
 import { linesOf } from '../queue/cases'
 import CaseWork from '../queue/CaseWork.vue'
@@ -13,10 +13,10 @@ import { take } from '../queue/step'
 import { said } from './words'
 
 /** 归档: what is closed and can be sealed, any number at once. */
-const ASKED = { archivable: 'true', order: 'oldest' }
+const ASKED = { archivable: 'true', order: 'oldest' } satisfies Filter<'/cases'>
 const VIEWS = { all: { name: said.all, parameters: ASKED } }
 const filter = ref<Record<string, string>>(ASKED)
-const cases = readList<CasePage>(() => `/cases?${new URLSearchParams(filter.value)}`, 100)
+const cases = readList(() => filteredUrl('/cases', filter.value), 100)
 const lines = computed(() => linesOf(cases.answer.value))
 const busy = ref(false)
 const queue = useQueue(() => lines.value, [{ keys: ['a'], name: () => said.archiveIt, does: () => void archive() }], true)
@@ -28,7 +28,7 @@ async function archive() {
   busy.value = true
   try {
     const items = asked.value.map(id => ({ case_id: id }))
-    const { items: outcomes } = await take<BulkDone>('/cases/bulk', { step: 'archive', items })
+    const { items: outcomes } = await take('/cases/bulk', { step: 'archive', items })
     const refused = outcomes.filter(each => each.problem)
     const done = outcomes.length - refused.length
     told.value = [done && said.archived(done), refused[0] && said.refused(refused.length, refused[0].problem!.title)].filter(Boolean).join(' ')

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, nextTick, ref } from 'vue'
-import { call } from '../../api/call'
+import { api } from '../../api/client'
 import { now } from '../../api/time'
-import { NoteCallerLimits, PhoneNumberLimits, ReportCaseLimits, type CaseReceipt } from '../../api/types'
+import { NoteCallerLimits, PhoneNumberLimits, ReportCaseLimits } from '../../api/lengths'
+import type { CaseReceipt, ReportCase } from '../../api/types'
 import { isFinal } from '../../outbox/delivery'
 import { uuid } from '../../outbox/ids'
 import { addressIn } from '../../phone/address'
@@ -16,7 +17,7 @@ import { callerOf, holderOf, type Holder } from './caller'
 import { said } from './words'
 
 /** A report for somebody who calls the hotline, or comes to the counter. Their phone is never kept on this device. */
-const channels = may('clerk') ? ['phone', 'counter'] : ['hotline']
+const channels: ReportCase['channel'][] = may('clerk') ? ['phone', 'counter'] : ['hotline']
 const empty = () => ({ phone: '', name: '', isOther: false, text: '', danger: false, confidential: false, anonymous: false, place: [] as string[], address: '', category: [] as string[], channel: channels[0]! })
 
 /** What was sent without an answer: it is sent again as it was, so that it is carried out once. */
@@ -83,7 +84,7 @@ async function report(grid: string) {
   const caller = anonymous ? null : await callerOf(isOther ? null : holder.value, phone, name.trim(), tried.note)
   const secrecy = anonymous ? { anonymous, confidential: true } : given.value.confidential && { confidential: true }
   const body = { ...secrecy, grid, caller, channel, text: text.trim(), address: addressIn(places.value.find(({ code }) => code === given.value.place[0]), address), category: category[0] ?? null, occurred_at: tried.at, ...(danger && { danger }) }
-  reported.value = await call<CaseReceipt>('/cases', { key: tried.report, body })
+  reported.value = await api.post('/cases', { key: tried.report, body })
   given.value = { ...empty(), channel }
   holder.value = tried = null
   void nextTick(() => document.getElementById('phone')?.focus())

@@ -1,5 +1,6 @@
-import { call, Problem } from '../../api/call'
-import type { CallerFound, CallerNoted } from '../../api/types'
+import { Problem } from '../../api/call'
+import { api } from '../../api/client'
+import type { CallerFound } from '../../api/types'
 
 /** Whose phone it is, as far as is on record. */
 export type Holder = CallerFound | 'several' | null
@@ -7,7 +8,7 @@ export type Holder = CallerFound | 'several' | null
 /** Find out who has a phone; their name tells residents apart who share it. */
 export async function holderOf(phone: string, name = ''): Promise<Holder> {
   try {
-    return await call<CallerFound>('/people/callers', { body: { phone, ...(name && { name }) } })
+    return await api.post('/people/callers', { body: { phone, ...(name && { name }) } })
   } catch (error) {
     if (!(error instanceof Problem)) throw error
     if (error.code === 'several_persons') return 'several'
@@ -20,5 +21,5 @@ export async function holderOf(phone: string, name = ''): Promise<Holder> {
 export async function callerOf(holder: Holder, phone: string, name: string, key: string): Promise<string> {
   const found = holder === 'several' && name ? await holderOf(phone, name) : holder
   if (found && found !== 'several') return found.account_id
-  return (await call<CallerNoted>('/people/callers/notes', { key, body: { phone, ...(name && { name }) } })).caller
+  return (await api.post('/people/callers/notes', { key, body: { phone, ...(name && { name }) } })).caller
 }

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read, refreshAll } from '../../api/answers'
+import { url } from '../../api/routes'
 import { now } from '../../api/time'
-import type { CaseView, EvidenceFiles, Ledger, OrderPage, Timeline, TimelineEntry } from '../../api/types'
+import type { TimelineEntry } from '../../api/types'
 import { id } from '../../shell/router'
 import { categories, may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
@@ -34,11 +35,11 @@ import { said } from './words'
 
 /** 案件: everything about one case on one page, which can be sent as a link and printed. */
 const of = id.value
-const found = read<CaseView>(() => `/cases/${of}`)
-const course = read<Timeline>(() => `/cases/${of}/timeline`).answer
-const ledger = read<Ledger>(() => `/cases/${of}/deadlines`).answer
-const orders = read<OrderPage>(() => `/cases/${of}/orders`).answer
-const files = read<EvidenceFiles>(() => `/cases/${of}/evidence`).answer
+const found = read(() => url('/cases/{case_id}', { case_id: of }))
+const course = read(() => url('/cases/{case_id}/timeline', { case_id: of })).answer
+const ledger = read(() => url('/cases/{case_id}/deadlines', { case_id: of })).answer
+const orders = read(() => url('/cases/{case_id}/orders', { case_id: of })).answer
+const files = read(() => url('/cases/{case_id}/evidence', { case_id: of })).answer
 
 const { departmentOf, placeOf } = useNames()
 /** The step whose form is open, which stays in the address. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../../api/answers'
-import type { EarlierCases } from '../../api/types'
+import { url } from '../../api/routes'
 import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
 import { date } from '../times'
@@ -10,7 +10,7 @@ import { said } from './words'
 /** What was reported here before and, for those who may know who reports, what the same person reported. */
 const props = defineProps<{ of: string }>()
 
-const found = read<EarlierCases>(() => `/cases/${props.of}/earlier`).answer
+const found = read(() => url('/cases/{case_id}/earlier', { case_id: props.of })).answer
 const lists = computed(() => {
   const { place = [], reporter } = found.value ?? {}
   return [{ title: said.earlierHere, cases: place }, { title: said.earlierOfReporter, cases: reporter ?? [] }].filter(({ cases }) => cases.length)

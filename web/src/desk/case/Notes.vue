@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
-import { call } from '../../api/call'
-import { AddNoteLimits, type Colleagues, type Notes } from '../../api/types'
+import { api } from '../../api/client'
+import { AddNoteLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
 import { draft } from '../../outbox/draft'
 import PickField from '../forms/PickField.vue'
 import Replies from '../forms/Replies.vue'
@@ -12,8 +13,8 @@ import { said } from './words'
 /** 内部备注: what the staff of a case write for each other. With a colleague's name, the case is handed over. */
 const props = defineProps<{ of: string }>()
 
-const notes = read<Notes>(() => `/cases/${props.of}/notes`)
-const colleagues = read<Colleagues>(() => `/cases/${props.of}/colleagues`).answer
+const notes = read(() => url('/cases/{case_id}/notes', { case_id: props.of }))
+const colleagues = read(() => url('/cases/{case_id}/colleagues', { case_id: props.of })).answer
 const kept = draft(`note ${props.of}`, { text: '', to: [] as string[] }, [])
 const note = kept.said
 const fault = ref('')
@@ -30,7 +31,7 @@ async function add() {
   if (!text) return void (fault.value = said.writeFirst)
   busy.value = true
   try {
-    await call(`/cases/${props.of}/notes`, { key: kept.key(), body: { text, ...(note.value.to[0] && { to: note.value.to[0] }) } })
+    await api.post(url('/cases/{case_id}/notes', { case_id: props.of }), { key: kept.key(), body: { text, ...(note.value.to[0] && { to: note.value.to[0] }) } })
     kept.clear()
     await notes.refresh()
   } catch (error) {

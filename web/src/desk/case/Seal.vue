@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import { read } from '../../api/answers'
-import type { SealView } from '../../api/types'
+import { url } from '../../api/routes'
 import { date } from '../times'
 import { said } from './words'
 
 /** The seal of an archived case, computed again here, and how anybody else can check it. */
 const props = defineProps<{ of: string }>()
 
-const seal = read<SealView>(() => `/cases/${props.of}/seal`).answer
+const seal = read(() => url('/cases/{case_id}/seal', { case_id: props.of })).answer
 /** Null where the browser computes no hashes, as without TLS. */
 const holds = ref<boolean | null>(null)
 

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
 import { read } from '../../api/answers'
+import { url } from '../../api/routes'
 import { localDay } from '../../api/time'
-import type { CommunityFigure, CommunityLife, Directory, Listing as Entry } from '../../api/types'
+import type { CommunityFigure, Listing as Entry } from '../../api/types'
 import { PlaceMap } from '../../map/placeMap'
 import { described } from '../../phone/care/listings'
 import { said as care } from '../../phone/care/words'
@@ -24,8 +25,8 @@ const WARNED_DAYS = 90
 void readNames()
 const chosen = ref(account.value?.community)
 const code = computed({ get: () => chosen.value ?? communities.value.find(isOffered)?.code ?? '', set: each => (chosen.value = each) })
-const reading = read<CommunityLife>(() => `/communities/${code.value}`, { isTold: true })
-const directory = read<Directory>(() => '/directory', { isTold: true })
+const reading = read(() => url('/communities/{code}', { code: code.value }), { isTold: true })
+const directory = read(() => '/directory', { isTold: true })
 const found = reading.answer
 const kind = ref('shop')
 const edited = shallowRef<{ sort: (typeof SORTS)[number]; entry: Entry | null } | null>(null)

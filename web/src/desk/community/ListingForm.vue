@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
 import { attempt } from '../../api/attempt'
-import { FacilityGivenLimits, ProviderGivenLimits, RemoveListingLimits, SaveListingLimits, type Listing } from '../../api/types'
+import { FacilityGivenLimits, ProviderGivenLimits, RemoveListingLimits, SaveListingLimits } from '../../api/lengths'
+import { url, type Body, type Target } from '../../api/routes'
+import type { FacilityKind, Listing, PremisesUse, Tenure } from '../../api/types'
 import { PlaceMap } from '../../map/placeMap'
 import { said as care } from '../../phone/care/words'
 import { words } from '../../words/words'
@@ -12,17 +14,17 @@ import { said } from './words'
 const { sort, entry } = defineProps<{ sort: 'facility' | 'premises' | 'provider'; entry: Listing | null; community: string }>()
 const emit = defineEmits<{ saved: [] }>()
 const name = ref(entry?.name ?? '')
-const facility = reactive({ kind: 'shop', hours: '', step_free: false, ...entry?.facility })
-const premises = reactive({ use: 'activity', tenure: 'owned', step_free: false, planned: false, ...entry?.premises })
+const facility = reactive({ kind: 'shop' as FacilityKind, hours: '', step_free: false, ...entry?.facility })
+const premises = reactive({ use: 'activity' as PremisesUse, tenure: 'owned' as Tenure, step_free: false, planned: false, ...entry?.premises })
 const provider = reactive({ credit_code: '', services: '', phone: '', ...entry?.provider })
 const area = ref(entry?.premises ? entry.premises.area_hundredths_m2 / 100 : '')
 const reason = ref('')
 const sending = attempt()
-const send = (path: string, body: object) => sending.run(() => take(path, body).then(() => emit('saved')))
+const send = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) => sending.run(() => take<T>(path, body).then(() => emit('saved')))
 
 function save() {
   const rooms = { ...premises, until: premises.until || null, area_hundredths_m2: Math.round(100 * Number(area.value)) }
-  return send('/directory', { name: name.value, replaces: entry?.listing_id, [sort]: { facility, premises: rooms, provider }[sort] })
+  return send('/directory', { name: name.value, replaces: entry?.listing_id ?? null, ...{ facility: { facility: { ...facility, point: facility.point! } }, premises: { premises: rooms }, provider: { provider } }[sort] })
 }
 </script>
 
@@ -55,7 +57,7 @@ function save() {
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <button class="button main" :disabled="sending.busy">{{ care.save }}</button>
     </form>
-    <form v-if="entry" class="choice" @submit.prevent="send(`/directory/${entry.listing_id}/removal`, { reason })">
+    <form v-if="entry" class="choice" @submit.prevent="send(url('/directory/{listing_id}/removal', entry), { reason })">
       <input v-model="reason" class="input" v-bind="RemoveListingLimits.reason" required :aria-label="said.why" :placeholder="said.why">
       <button class="button">{{ said.remove }}</button>
     </form>

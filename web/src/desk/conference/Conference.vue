@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../../api/answers'
-import type { Agenda, MeetingView } from '../../api/types'
+import type { MeetingView } from '../../api/types'
 import Listing from '../../ui/Listing.vue'
 import { useChoice } from '../choice'
 import Panes from '../Panes.vue'
@@ -15,7 +15,7 @@ import { said } from './words'
 /** 联席会议: the cases that three return visits could not close, and the meetings that decide on them. */
 const WAITING = 'waiting'
 const { chosen, choose } = useChoice()
-const found = read<Agenda>(() => '/conference/agenda')
+const found = read(() => '/conference/agenda')
 const agenda = found.answer
 void readNames()
 

@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { allows } from '../../api/actions'
 import { refreshAll } from '../../api/answers'
+import { url } from '../../api/routes'
 import type { CaseReceipt, CaseView } from '../../api/types'
 import Sheet from '../../ui/Sheet.vue'
 import Cap from '../Cap.vue'
@@ -29,7 +30,7 @@ function written({ version }: CaseReceipt) {
   refreshAll()
 }
 
-const mark = () => take(`/cases/${props.id}/confidentiality`).then(refreshAll, (error: Error) => (fault.value = error.message))
+const mark = () => take(url('/cases/{case_id}/confidentiality', { case_id: props.id }), {}).then(refreshAll, (error: Error) => (fault.value = error.message))
 defineExpose({ write })
 </script>
 

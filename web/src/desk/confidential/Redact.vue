@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { read } from '../../api/answers'
-import type { CaseReceipt, CaseView } from '../../api/types'
+import { url } from '../../api/routes'
+import type { CaseReceipt } from '../../api/types'
 import Listing from '../../ui/Listing.vue'
 import ActionForm from '../forms/ActionForm.vue'
 import { said as ofForms } from '../forms/words'
@@ -9,7 +10,7 @@ import { withRedaction } from './redaction'
 /** A confidential report, and the form for what others read in its place. */
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [receipt: CaseReceipt] }>()
-const found = read<CaseView>(() => `/cases/${props.id}`)
+const found = read(() => url('/cases/{case_id}', { case_id: props.id }))
 const view = found.answer
 </script>
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { read, refreshAll } from '../../api/answers'
-import type { CasePage } from '../../api/types'
+import { url } from '../../api/routes'
 import Sheet from '../../ui/Sheet.vue'
 import { caseTitle } from '../../words/title'
 import { readNames } from '../queue/names'
@@ -10,8 +10,8 @@ import { said } from './words'
 
 /** Confidential cases that have left the triage desk and still need the dispatcher. */
 const Visit = defineAsyncComponent(() => import('../visits/Visit.vue'))
-const toRedact = read<CasePage>(() => '/cases?to_redact=true&order=due', { canWait: true }).answer
-const toVisit = read<CasePage>(() => '/cases?confidential=true&state=checked&order=due', { canWait: true }).answer
+const toRedact = read(() => url('/cases', { to_redact: true, order: 'due' }), { canWait: true }).answer
+const toVisit = read(() => url('/cases', { confidential: true, state: 'checked', order: 'due' }), { canWait: true }).answer
 
 const items = computed(() => [
   ...(toRedact.value?.items ?? []).map(each => ({ ...each, isVisit: false })),

@@ -2,9 +2,10 @@
 import { computed, onScopeDispose, ref, shallowReactive, shallowRef, watch } from 'vue'
 import { read, refreshAll } from '../../api/answers'
 import { attempt } from '../../api/attempt'
-import { call } from '../../api/call'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
 import { now } from '../../api/time'
-import type { OpenDanger, OpenDangers } from '../../api/types'
+import type { OpenDanger } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { since } from '../../words/time'
 import { named } from '../../words/words'
@@ -21,7 +22,7 @@ const READING_MS = 700
 const TOLD_MS = 15_000
 const UNCLASSIFIED = ['reported', 'awaiting_reporter']
 
-const reading = read<OpenDangers>(() => '/desks/dangers', { isPrivate: true })
+const reading = read(() => '/desks/dangers', { isPrivate: true })
 const answered = shallowReactive(new Map<string, number>())
 const open = computed(() =>
   (reading.answer.value?.items ?? []).filter(each => each.version > (answered.get(each.case_id) ?? 0) && (props.only ?? each.case_id) === each.case_id),
@@ -61,7 +62,7 @@ watch(told, (_now, _before, onCleanup) => {
 function answer(danger: OpenDanger, isConfirmed: boolean, isChange = false) {
   void sending.run(async () => {
     try {
-      await call(`/cases/${danger.case_id}/danger/${isConfirmed ? 'confirmation' : 'dismissal'}`, { key: uuid(), body: {} })
+      await api.post(url(`/cases/{case_id}/danger/${isConfirmed ? 'confirmation' : 'dismissal'}`, danger), { key: uuid(), body: {} })
       answered.set(danger.case_id, danger.version)
       emit('answered', danger.case_id)
       told.value = { danger, isConfirmed, isChange }

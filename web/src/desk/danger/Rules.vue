@@ -2,8 +2,9 @@
 import { computed, ref, shallowRef, watch } from 'vue'
 import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
-import { call } from '../../api/call'
-import type { DangerRulesView, DangerTrial } from '../../api/types'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { DangerTrial } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { uuid } from '../../outbox/ids'
 import { categories, isOffered, may } from '../../shell/session'
@@ -20,7 +21,7 @@ import { t } from './words'
 const SECTIONS = ['lists', 'misspellings', 'context', 'settings'] as const
 
 const { chosen, choose } = useChoice()
-const saved = read<DangerRulesView>(() => '/danger-rules', { isPrivate: true })
+const saved = read(() => '/danger-rules', { isPrivate: true })
 /** Changes that are not saved yet, and the version that they began with. */
 const form = draft<{ typed: Typed | null; version: number }>('danger-rules', { typed: null, version: 0 }, [])
 const edit = form.said
@@ -64,14 +65,14 @@ function checked() {
 const sentence = ref('')
 const trial = shallowRef<DangerTrial>()
 const trying = attempt()
-const tryIt = () => trying.run(async () => (trial.value = await call<DangerTrial>('/danger-rules/trial', { body: { text: sentence.value, rules: checked() } })))
+const tryIt = () => trying.run(async () => (trial.value = await api.post('/danger-rules/trial', { body: { text: sentence.value, rules: checked() } })))
 
 const saving = attempt()
 const isSaved = ref(false)
 watch([sentence, typed], () => ([trial.value, trying.fault, saving.fault] = [undefined, '', '']), { deep: true })
 const save = () =>
   saving.run(async () => {
-    await call('/danger-rules', { key: uuid(), body: { rules: checked() }, headers: { 'If-Match': `"v${edit.value.version}"` } })
+    await api.post('/danger-rules', { key: uuid(), body: { rules: checked() }, headers: { 'If-Match': `"v${edit.value.version}"` } })
     await saved.refresh()
     form.clear()
     isSaved.value = true
@@ -90,7 +91,7 @@ function discard() {
 const earlier = ref(1)
 const load = () =>
   saving.run(async () => {
-    const { rules } = await call<DangerRulesView>(`/danger-rules?number=${earlier.value}`)
+    const { rules } = await api.get(url('/danger-rules', { number: earlier.value }))
     edit.value = { typed: typedOf(rules), version: saved.answer.value!.version }
   })
 </script>

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, ref, watchEffect } from 'vue'
 import { readList } from '../../api/answers'
+import { url } from '../../api/routes'
 import { now } from '../../api/time'
-import type { HearingPage, HearingReceipt, TopicPage, TopicView, VotePage, VoteReceipt } from '../../api/types'
+import type { HearingReceipt, TopicView, VoteReceipt } from '../../api/types'
 import { account, may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import SearchField from '../../ui/SearchField.vue'
@@ -21,11 +22,10 @@ import { said } from './words'
 const NEW = 'new'
 const { chosen, choose } = useChoice()
 const own = account.value?.community
-const place = own ? `?community=${own}` : ''
-const votes = readList<VotePage>(`/votes${place}`)
-const hearings = readList<HearingPage>(`/hearings${place}`)
-const drafts = readList<HearingPage>('/hearings/drafts')
-const topics = readList<TopicPage>(`/topics/raised${place}`)
+const votes = readList(url('/votes', { community: own }))
+const hearings = readList(url('/hearings', { community: own }))
+const drafts = readList('/hearings/drafts')
+const topics = readList(url('/topics/raised', { community: own! }))
 const all = [votes, hearings, drafts, topics]
 const hasMore = (): boolean => all.some(each => each.hasMore())
 const more = (): void => all.forEach(each => each.hasMore() && each.more())

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
-import type { HearingActions, HearingView, Registrations } from '../../api/types'
+import { url } from '../../api/routes'
 import { moment } from '../../words/time'
 import Listing from '../../ui/Listing.vue'
 import Actions from '../forms/Actions.vue'
@@ -21,13 +21,13 @@ import { said } from './words'
 const props = defineProps<{ hearingId: string }>()
 const emit = defineEmits<{ changed: [] }>()
 
-const found = read<HearingActions>(() => `/hearings/${props.hearingId}/actions`)
+const found = read(() => url('/hearings/{hearing_id}/actions', { hearing_id: props.hearingId }))
 const offered = found.answer
 /** A draft is not public yet. */
-const published = read<HearingView>(() => `/hearings/${props.hearingId}`)
+const published = read(() => url('/hearings/{hearing_id}', { hearing_id: props.hearingId }))
 const hearing = published.answer
 /** Only those who run a hearing see who takes part. */
-const registered = read<Registrations>(() => `/hearings/${props.hearingId}/registrations`)
+const registered = read(() => url('/hearings/{hearing_id}/registrations', { hearing_id: props.hearingId }))
 const people = computed(() => registered.answer.value?.items ?? [])
 const other = ref('')
 

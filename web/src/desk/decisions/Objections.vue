@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { read } from '../../api/answers'
-import type { Objections, VoteView } from '../../api/types'
+import { url } from '../../api/routes'
+import type { VoteView } from '../../api/types'
 import { moment } from '../../words/time'
 import ActionForm from '../forms/ActionForm.vue'
 import { said as ofForms } from '../forms/words'
@@ -11,7 +12,7 @@ import { said } from './words'
 /** The objections to a vote's roll or result, each with its answer or the form for one. */
 const props = defineProps<{ vote: VoteView; version: number | undefined }>()
 const emit = defineEmits<{ answered: [] }>()
-const objections = read<Objections>(() => `/votes/${props.vote.vote_id}/objections`)
+const objections = read(() => url('/votes/{vote_id}/objections', props.vote))
 const open = ref('')
 
 async function finish() {

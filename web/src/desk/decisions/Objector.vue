@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { read } from '../../api/answers'
-import type { PersonView } from '../../api/types'
+import { url } from '../../api/routes'
 
 /** Whoever has objected, behind a mask; the page of residents says more. */
 const props = defineProps<{ id: string }>()
-const person = read<PersonView>(() => `/people/${props.id}`).answer
+const person = read(() => url('/people/{person_id}', { person_id: props.id })).answer
 </script>
 
 <template>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { read } from '../../api/answers'
-import type { Slips } from '../../api/types'
+import { url } from '../../api/routes'
 import Counts from '../papers/Counts.vue'
 import { said } from './words'
 
 /** The paper ballots of a vote, if there are any. */
 const props = defineProps<{ voteId: string }>()
-const slips = read<Slips>(() => `/votes/${props.voteId}/slips`).answer
+const slips = read(() => url('/votes/{vote_id}/slips', { vote_id: props.voteId })).answer
 </script>
 
 <template>

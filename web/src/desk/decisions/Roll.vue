@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { read } from '../../api/answers'
-import { HomeSearchLimits, type Mandates, type VoteView } from '../../api/types'
+import { HomeSearchLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { VoteView } from '../../api/types'
 import { may, places } from '../../shell/session'
 import { nameOf, words } from '../../words/words'
 import { date } from '../times'
@@ -18,7 +20,7 @@ const fault = ref('')
 const busy = ref(false)
 
 const rollId = computed(() => props.vote.roll!.roll_id)
-const mandates = props.vote.candidates.length ? read<Mandates>(() => `/votes/${props.vote.vote_id}/mandates`).answer : null
+const mandates = props.vote.candidates.length ? read(() => url('/votes/{vote_id}/mandates', props.vote)).answer : null
 const buildings = computed(() => places.value.filter(({ tier, code }) => tier === 'building' && isWithin(code, props.vote.place)))
 
 async function attempt(does: () => Promise<void>) {

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
-import type { TopicActions, TopicView } from '../../api/types'
+import { url } from '../../api/routes'
+import type { TopicView } from '../../api/types'
 import { moment } from '../../words/time'
 import ActionForm from '../forms/ActionForm.vue'
 import Actions from '../forms/Actions.vue'
@@ -12,7 +13,7 @@ import { said } from './words'
 const props = defineProps<{ topic: TopicView }>()
 const emit = defineEmits<{ changed: []; drafted: [receipt: unknown] }>()
 const chosen = ref('')
-const offered = read<TopicActions>(() => `/topics/${props.topic.topic_id}/actions`)
+const offered = read(() => url('/topics/{topic_id}/actions', props.topic))
 const steps = computed(() => offered.answer.value?.actions.map(({ step }) => step) ?? [])
 const isToBeHeard = computed(() => steps.value.includes('hear'))
 const answers = computed(() => steps.value.filter(step => step !== 'hear').map(step => ({ step: `topic.${step}` })))

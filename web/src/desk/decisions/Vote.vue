@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, ref } from 'vue'
 import { read } from '../../api/answers'
-import type { DecisionAction, VoteActions, VoteView } from '../../api/types'
+import { url } from '../../api/routes'
+import type { DecisionAction } from '../../api/types'
 import { moment } from '../../words/time'
 import Listing from '../../ui/Listing.vue'
 import Actions from '../forms/Actions.vue'
@@ -21,8 +22,8 @@ import { said } from './words'
 const props = defineProps<{ voteId: string }>()
 const emit = defineEmits<{ changed: [] }>()
 
-const found = read<VoteView>(() => `/votes/${props.voteId}`)
-const offered = read<VoteActions>(() => `/votes/${props.voteId}/actions`)
+const found = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
+const offered = read(() => url('/votes/{vote_id}/actions', { vote_id: props.voteId }))
 const vote = found.answer
 const other = ref('')
 const isOver = computed(() => ['voided', 'failed_quorum'].includes(vote.value!.state))

@@ -1,5 +1,6 @@
-import { call } from '../../api/call'
-import type { Homes, HomeView, PersonPage, RollEntryPage, RollEntryView, VoteView } from '../../api/types'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { Homes, HomeView, RollEntryPage, RollEntryView, VoteView } from '../../api/types'
 import { account, isOffered, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
 import { buildingOf } from '../people/found'
@@ -22,7 +23,7 @@ const AT_ONCE = 100
 const MOST_HOMES = 12
 const NUMBER = /^[\d\s\-#]+$/
 
-const homesAt = (place: string): Promise<Homes> => call(`/homes?place=${encodeURIComponent(place)}`)
+const homesAt = (place: string): Promise<Homes> => api.get(url('/homes', { place }))
 
 /** Return an entry with the names of its places; a place whose name is not known keeps its code. */
 function row({ entitlement_id, places, electors, organisations }: RollEntryView, homes: ReadonlyMap<string, HomeView>): OnRoll {
@@ -37,7 +38,7 @@ export async function inBuilding(rollId: string, building: string): Promise<OnRo
   const found: RollEntryView[] = []
   let cursor: string | null = ''
   while (cursor !== null) {
-    const page: RollEntryPage = await call(`/rolls/${rollId}/entries?place=${encodeURIComponent(building)}&limit=${AT_ONCE}${cursor && `&cursor=${encodeURIComponent(cursor)}`}`)
+    const page: RollEntryPage = await api.get(url('/rolls/{roll_id}/entries', { roll_id: rollId }, { place: building, limit: AT_ONCE, cursor: cursor || null }))
     found.push(...page.items)
     cursor = page.next_cursor
   }
@@ -55,14 +56,14 @@ export function isWithin(code: string, held: string): boolean {
 export async function find({ place, roll }: Pick<VoteView, 'place' | 'roll'>, text: string): Promise<Matches> {
   const isName = text.length > 1 && !NUMBER.test(text)
   const [homes, people] = await Promise.all([
-    call<Homes>('/homes/search', { body: { address: text } }),
-    isName ? call<PersonPage>('/people/search', { body: { name: text } }) : null,
+    api.post('/homes/search', { body: { address: text } }),
+    isName ? api.post('/people/search', { body: { name: text } }) : null,
   ])
   const known = named(homes.items.filter(({ code }) => isWithin(code, place)))
   const others = [...new Set((people?.items ?? []).flatMap(({ household }) => (household && !known.has(household) ? [household] : [])))]
   for (const { items } of await Promise.all(others.slice(0, MOST_HOMES).map(homesAt))) for (const home of items) known.set(home.code, home)
   const codes = [...known.keys()]
-  const pages = await Promise.all(codes.slice(0, MOST_HOMES).map(home => call<RollEntryPage>(`/rolls/${roll!.roll_id}/entries?place=${encodeURIComponent(home)}`)))
+  const pages = await Promise.all(codes.slice(0, MOST_HOMES).map(home => api.get(url('/rolls/{roll_id}/entries', { roll_id: roll!.roll_id }, { place: home }))))
   const found = new Map(pages.flatMap(({ items }) => items).map(each => [each.entitlement_id, row(each, known)]))
   return { items: [...found.values()], hasMore: homes.more || codes.length > MOST_HOMES || others.length > MOST_HOMES }
 }

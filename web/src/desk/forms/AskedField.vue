@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../../api/answers'
-import type { DecisionRules, Departments, Point, Subjects, TopicPage, WorkItem } from '../../api/types'
+import { url } from '../../api/routes'
+import type { Point, WorkItem } from '../../api/types'
 import type { Shot } from '../../outbox/photo'
 import { account, categories, isOffered, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
@@ -31,12 +32,12 @@ const codes = computed({
 const point = computed({ get: () => answer.value as Point | null, set: chosen => (answer.value = chosen) })
 
 const isOfDepartments = props.field.kind.startsWith('department')
-const departments = isOfDepartments ? read<Departments>(() => '/reference/departments').answer : null
+const departments = isOfDepartments ? read(() => '/reference/departments').answer : null
 const work = computed({ get: () => answer.value as WorkItem[], set: items => (answer.value = items) })
-const rules = props.field.kind === 'rule' ? read<DecisionRules>(() => '/decision-rules').answer : null
-const subjects = props.field.kind === 'subject' ? read<Subjects>(() => '/topics/subjects').answer : null
+const rules = props.field.kind === 'rule' ? read(() => '/decision-rules').answer : null
+const subjects = props.field.kind === 'subject' ? read(() => '/topics/subjects').answer : null
 const own = account.value?.community
-const topics = props.field.kind === 'topic' ? read<TopicPage>(() => `/topics?community=${own}&limit=100`).answer : null
+const topics = props.field.kind === 'topic' ? read(() => url('/topics', { community: own, limit: 100 })).answer : null
 /** Only a co-handler that is still at work can be excused. */
 const excusable = computed(() => props.view.parts?.filter(({ part, state }) => part !== 'lead' && state === 'open').map(({ department }) => department))
 

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { call } from '../../api/call'
-import { ListCasesQueryLimits, type CasePage } from '../../api/types'
+import { api } from '../../api/client'
+import { ListCasesQueryLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { CasePage } from '../../api/types'
 import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
 import { said } from './words'
@@ -23,7 +25,7 @@ watch(wanted, text => {
   clearTimeout(timer)
   if (text.trim().length < ListCasesQueryLimits.q.minlength) return void (found.value = null)
   timer = setTimeout(async () => {
-    const page = await call<CasePage>(`/cases?limit=20&q=${encodeURIComponent(text.trim())}`).catch(() => null)
+    const page = await api.get(url('/cases', { limit: 20, q: text.trim() })).catch(() => null)
     if (text === wanted.value) found.value = page?.items ?? []
   }, PAUSE_MS)
 })

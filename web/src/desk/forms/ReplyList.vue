@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
-import { call } from '../../api/call'
-import type { ReadyReplies } from '../../api/types'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
 import { uuid } from '../../outbox/ids'
 import { may } from '../../shell/session'
 import { said } from './words'
@@ -13,17 +13,17 @@ const emit = defineEmits<{ chosen: [reply: string] }>()
 
 const shared = ref(may('operator'))
 const fault = ref('')
-const replies = read<ReadyReplies>(() => '/replies')
+const replies = read(() => '/replies')
 const items = computed(() => replies.answer.value?.items ?? [])
 const isNew = computed(() => !!props.text.trim() && !items.value.some(each => each.text === props.text.trim()))
 
-async function change(path: string, body: object) {
+async function change(request: Promise<unknown>) {
   fault.value = ''
-  await call(path, { key: uuid(), body }).catch((error: Error) => (fault.value = error.message))
+  await request.catch((error: Error) => (fault.value = error.message))
   await replies.refresh()
 }
-const keep = () => change('/replies', { text: props.text.trim(), shared: shared.value })
-const drop = (id: string) => change(`/replies/${id}/removal`, {})
+const keep = () => change(api.post('/replies', { key: uuid(), body: { text: props.text.trim(), shared: shared.value } }))
+const drop = (id: string) => change(api.post(url('/replies/{reply_id}/removal', { reply_id: id }), { key: uuid(), body: {} }))
 </script>
 
 <template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
-import type { Grids, GridView, InCharge } from '../../api/types'
+import type { GridView, InCharge } from '../../api/types'
 import { account, may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
@@ -14,7 +14,7 @@ import StandIn from './StandIn.vue'
 import { said } from './words'
 
 /** 网格: who is in charge of each, from when to when, and who looks after it while they are away. */
-const grids = read<Grids>(() => '/grids')
+const grids = read(() => '/grids')
 const all = computed(() => grids.answer.value?.items ?? [])
 void readNames()
 

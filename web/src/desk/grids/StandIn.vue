@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { call } from '../../api/call'
-import type { GridView, StaffAccount } from '../../api/types'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { AppointmentGiven, GridView } from '../../api/types'
 import { nameOf } from '../../words/words'
 import { nameOfCode } from '../queue/names'
 import { take } from '../queue/step'
@@ -33,9 +34,9 @@ async function arrange() {
   busy.value = true
   fault.value = ''
   try {
-    const { appointments } = await call<StaffAccount>(`/accounts/${who.value}`)
-    const cover = { roles: ['grid_worker'], community: props.grid.community, grid: props.grid.code, first_day: first.value, last_day: last.value }
-    await take(`/accounts/${who.value}/change`, { appointments: [...appointments, cover] })
+    const { appointments } = await api.get(url('/accounts/{account_id}', { account_id: who.value }))
+    const cover: AppointmentGiven = { roles: ['grid_worker'], community: props.grid.community, grid: props.grid.code, first_day: first.value, last_day: last.value }
+    await take(url('/accounts/{account_id}/change', { account_id: who.value }), { appointments: [...appointments, cover] })
     emit('done', said.arranged(nameOfWho(), nameOf(props.grid)))
   } catch (error) {
     const { message, detail } = error as { message: string; detail?: string }

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { read } from '../../api/answers'
-import { call } from '../../api/call'
-import type { Registrations, SpeechView } from '../../api/types'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { MoveHearing, SpeechView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import ActionForm from '../forms/ActionForm.vue'
 import { minutesAndSeconds } from './floor'
@@ -13,17 +14,17 @@ import { said } from './words'
 const props = defineProps<{ hearingId: string }>()
 const emit = defineEmits<{ changed: [] }>()
 const { reading, floor, left } = followHearing(() => props.hearingId)
-const people = read<Registrations>(() => `/hearings/${props.hearingId}/registrations`)
+const people = read(() => url('/hearings/{hearing_id}/registrations', { hearing_id: props.hearingId }))
 const seat = ref('')
 const fault = ref('')
 const busy = ref(false)
 
-const path = computed(() => `/hearings/${props.hearingId}`)
+const ids = computed(() => ({ hearing_id: props.hearingId }))
 const speaking = computed(() => floor.value.speaking)
 const next = computed(() => floor.value.waiting[0])
 const nameOf = ({ seat: number, side }: SpeechView) => `${said.seat(number)} · ${said.sides[side]}`
 
-async function attempt(does: () => Promise<void>) {
+async function attempt(does: () => Promise<unknown>) {
   if (busy.value) return
   busy.value = true
   fault.value = ''
@@ -33,8 +34,8 @@ async function attempt(does: () => Promise<void>) {
   emit('changed')
 }
 
-const send = (to: string, body: object): Promise<void> => call(`${path.value}${to}`, { key: uuid(), body })
-const step = (name: string) => attempt(() => send('/steps', { step: name }))
+const move = (step: MoveHearing['step']) => api.post(url('/hearings/{hearing_id}/steps', ids.value), { key: uuid(), body: { step } })
+const step = (name: MoveHearing['step']) => attempt(() => move(name))
 const personOn = (number: number) => {
   const found = people.answer.value?.items.find(each => each.seat === number && each.present)
   if (!found) throw new Error(said.noSeat)
@@ -43,13 +44,13 @@ const personOn = (number: number) => {
 
 const give = ({ seat: number }: SpeechView) =>
   attempt(async () => {
-    if (speaking.value) await send('/steps', { step: 'end_speech' })
-    await send('/floor', personOn(number))
+    if (speaking.value) await move('end_speech')
+    await api.post(url('/hearings/{hearing_id}/floor', ids.value), { key: uuid(), body: personOn(number) })
   })
 const ask = () =>
   attempt(async () => {
     await people.refresh()
-    await send('/floor/requests', personOn(Number(seat.value)))
+    await api.post(url('/hearings/{hearing_id}/floor/requests', ids.value), { key: uuid(), body: personOn(Number(seat.value)) })
     seat.value = ''
   })
 async function arrived() {

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { call } from '../../api/call'
-import { SignMinutesLimits, type RegistrationView } from '../../api/types'
+import { api } from '../../api/client'
+import { SignMinutesLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { RegistrationView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { said } from './words'
 
@@ -18,7 +20,7 @@ async function sign({ registration_id }: RegistrationView, signs: boolean) {
   busy.value = true
   fault.value = ''
   try {
-    await call(`/hearings/${props.hearingId}/signatures`, { key: uuid(), body: { registration_id, signs, ...(!signs && { reason: reason.value }) } })
+    await api.post(url('/hearings/{hearing_id}/signatures', { hearing_id: props.hearingId }), { key: uuid(), body: { registration_id, signs, ...(!signs && { reason: reason.value }) } })
     refusing.value = reason.value = ''
     emit('signed')
   } catch (error) {

@@ -1,6 +1,7 @@
 import { computed, onScopeDispose, ref, type ComputedRef, type Ref } from 'vue'
 import { read, type Reading } from '../../api/answers'
-import { call } from '../../api/call'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
 import { now } from '../../api/time'
 import type { HearingView } from '../../api/types'
 import { floorOf, leftMs, type Floor } from './floor'
@@ -19,7 +20,7 @@ export interface Following {
 
 /** Follow a hearing while it is held. */
 export function followHearing(id: () => string): Following {
-  const reading = read<HearingView>(() => `/hearings/${id()}`, { ask: address => call(address, { timeoutS: PATIENCE_S }) })
+  const reading = read(() => url('/hearings/{hearing_id}', { hearing_id: id() }), { ask: address => api.get(address, { timeoutS: PATIENCE_S }) })
   const at = ref(now())
   const timers = [setInterval(() => void reading.refresh(), POLL_MS), setInterval(() => (at.value = now()), TICK_MS)]
   onScopeDispose(() => timers.forEach(clearInterval))

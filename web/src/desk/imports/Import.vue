@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { onUnmounted, ref } from 'vue'
+import { href, url } from '../../api/routes'
 import { words } from '../../words/words'
 import { begin, checked, doing, follow, isLost, job, leave, recall, type Chosen } from './job'
 import Result from './Result.vue'
@@ -83,7 +84,7 @@ function another() {
         <label for="file">{{ said.file }}</label>
         <input id="file" class="input" type="file" required aria-describedby="file-how" @change="choose">
         <p id="file-how" class="soft">{{ said.fileHow }} {{ said.needed[kind] }}</p>
-        <p><a :href="`/api/v1/people/import-samples/${kind}`" download>{{ said.sample }}</a></p>
+        <p><a :href="href(url('/people/import-samples/{kind}', { kind }))" download>{{ said.sample }}</a></p>
       </div>
       <label v-if="kind === 'persons'" class="tick"><input v-model="correct" type="checkbox"><span>{{ said.correct }}<small class="soft">{{ said.correctHow }}</small></span></label>
       <p v-if="fault" class="fault" role="alert">{{ fault }}</p>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { href, url } from '../../api/routes'
 import type { ImportView } from '../../api/types'
 import { inChinese } from '../../words/words'
 import { said } from './words'
@@ -40,7 +41,7 @@ const passedOver = computed(() => props.job.passed_over.join(inChinese() ? '、'
 
     <template v-if="job.faulty">
       <div class="save">
-        <a class="button" :href="`/api/v1/people/import-jobs/${job.import_id}/file`" download>{{ said.download }}</a>
+        <a class="button" :href="href(url('/people/import-jobs/{import_id}/file', job))" download>{{ said.download }}</a>
         <p class="soft">{{ said.downloadHow }}</p>
       </div>
       <table>

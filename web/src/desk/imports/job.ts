@@ -1,6 +1,8 @@
 import { computed, shallowRef } from 'vue'
-import { call, callerId, Problem, Unreachable } from '../../api/call'
-import type { ImportReceipt, ImportView } from '../../api/types'
+import { callerId, Problem, Unreachable } from '../../api/call'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { ImportView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { fact, learn } from '../../outbox/store'
 import { inChinese } from '../../words/words'
@@ -58,7 +60,7 @@ export async function begin(chosen: Chosen, how: { dry_run: boolean; skip_faulty
   const key = unanswered.asked === asked ? unanswered.key : uuid()
   unanswered = { asked, key }
   try {
-    const receipt = await call<ImportReceipt>('/people/import-jobs', { key, body, timeoutS: UPLOAD_S })
+    const receipt = await api.post('/people/import-jobs', { key, body, timeoutS: UPLOAD_S })
     checked.value = how.dry_run ? chosen : undefined
     await remember(receipt.import_id)
   } catch (error) {
@@ -79,7 +81,7 @@ export async function follow(isWatched: () => boolean): Promise<void> {
 
 async function ask(id: string): Promise<void> {
   try {
-    const found = await call<ImportView>(`/people/import-jobs/${id}`)
+    const found = await api.get(url('/people/import-jobs/{import_id}', { import_id: id }))
     if (id === importId.value) job.value = found
     isLost.value = false
   } catch (error) {

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
-import { call, Problem } from '../../api/call'
+import { Problem } from '../../api/call'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
 import type { CaseMessages, Handling, Operations, TracedMessage } from '../../api/types'
 import { named, words } from '../../words/words'
 import { exactly } from '../times'
@@ -18,7 +20,7 @@ async function look() {
   found.value = undefined
   problem.value = words.loading
   try {
-    found.value = await call<CaseMessages>(`/operations/cases/${encodeURIComponent(number.value.trim())}/messages`)
+    found.value = await api.get(url('/operations/cases/{number}/messages', { number: number.value.trim() }))
     problem.value = found.value.items.length ? '' : said.noMessages
   } catch (error) {
     problem.value = error instanceof Problem && error.status === 404 ? said.unknownCase : (error as Error).message

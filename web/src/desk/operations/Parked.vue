@@ -1,8 +1,10 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, ref } from 'vue'
 import { read } from '../../api/answers'
-import { call } from '../../api/call'
-import { ReplayParkedLimits, type Operations, type ParkedView, type ParkedViews } from '../../api/types'
+import { api } from '../../api/client'
+import { ReplayParkedLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { Operations, ParkedView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
@@ -13,7 +15,7 @@ import { said, spoken } from './words'
 /** 搁置的消息: what no process could handle, and a way to have it handled again. */
 const { state } = defineProps<{ state: Operations }>()
 const EVERY_MS = 5000
-const reading = read<ParkedViews>(() => '/operations/parked')
+const reading = read(() => '/operations/parked')
 const silent = computed(() => (reading.answer.value?.silent ?? []).map(service => named(state.names, service)))
 const timer = setInterval(() => void reading.refresh(), EVERY_MS)
 onScopeDispose(() => clearInterval(timer))
@@ -34,7 +36,7 @@ async function replay() {
   const { service, key: message } = chosen.value!
   sending.value = true
   try {
-    await call(`/operations/parked/${service}/${encodeURIComponent(message)}/replay`, { key, body: { because: because.value.trim() } })
+    await api.post(url('/operations/parked/{service}/{key}/replay', { service, key: message }), { key, body: { because: because.value.trim() } })
     chosen.value = undefined
     told.value = said.asked
     void reading.refresh()

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, shallowRef, watch } from 'vue'
-import { send } from '../../api/call'
+import { getResponse } from '../../api/client'
+import { url } from '../../api/routes'
 import { words } from '../../words/words'
 import { blocksOf } from './runbook'
 
@@ -13,7 +14,7 @@ const blocks = computed(() => blocksOf(text.value))
 watch(
   page,
   async name => {
-    const answer = await send(`/operations/runbook/${name}`).catch(() => null)
+    const answer = await getResponse(url('/operations/runbook/{page}', { page: name })).catch(() => null)
     failed.value = !answer?.ok
     if (answer?.ok) text.value = await answer.text()
   },

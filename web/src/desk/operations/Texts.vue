@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { attempt } from '../../api/attempt'
-import { call } from '../../api/call'
+import { api } from '../../api/client'
 import type { TextPreviews } from '../../api/types'
 import { said } from './words'
 
 /** Every text as people get it, with the key under which its template is named in the settings. */
 const texts = ref<TextPreviews | null>(null)
 const reading = attempt()
-const load = () => reading.run(async () => (texts.value ??= await call<TextPreviews>('/operations/texts')))
+const load = () => reading.run(async () => (texts.value ??= await api.get('/operations/texts')))
 </script>
 
 <template>

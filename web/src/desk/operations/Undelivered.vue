@@ -1,11 +1,10 @@
 <script setup lang="ts">
 import { read } from '../../api/answers'
-import type { UndeliveredList } from '../../api/types'
 import { moment } from '../../words/time'
 import { said } from './words'
 
 /** Notifications that did not arrive, with the vendor's own code: it is what their support asks for. */
-const reading = read<UndeliveredList>(() => '/operations/undelivered')
+const reading = read(() => '/operations/undelivered')
 </script>
 
 <template>

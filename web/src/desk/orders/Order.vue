@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../../api/answers'
-import type { DepartmentOrder, EvidenceFiles, OrderReceipt } from '../../api/types'
+import { url } from '../../api/routes'
+import type { OrderReceipt } from '../../api/types'
 import { Origin } from '../../phone/care/origin'
 import Listing from '../../ui/Listing.vue'
 import DangerNotice from '../../ui/DangerNotice.vue'
@@ -25,8 +26,8 @@ const props = defineProps<{ id: string }>()
 const step = defineModel<string>('step', { required: true })
 const emit = defineEmits<{ sign: []; done: [told: string] }>()
 
-const found = read<DepartmentOrder>(() => `/department/orders/${props.id}`)
-const files = read<EvidenceFiles>(() => `/department/orders/${props.id}/evidence`).answer
+const found = read(() => url('/department/orders/{order_id}', { order_id: props.id }))
+const files = read(() => url('/department/orders/{order_id}/evidence', { order_id: props.id })).answer
 const order = found.answer
 
 const place = computed(() => [nameOfCode(order.value?.community), nameOfCode(order.value?.grid), order.value?.case?.address].filter(Boolean).join(' '))

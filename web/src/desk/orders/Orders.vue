@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { readList } from '../../api/answers'
-import type { OrderPage } from '../../api/types'
+import { filteredUrl, url, type Filter } from '../../api/routes'
 import SearchField from '../../ui/SearchField.vue'
 import { since } from '../../words/time'
 import { named, words } from '../../words/words'
@@ -15,7 +15,7 @@ import OrderWork from './Order.vue'
 import { said } from './words'
 
 /** 工单: what a department has to do, by its due time; any number is signed at once. */
-const ASKED: Record<string, Record<string, string>> = {
+const ASKED: Record<string, Filter<'/department/orders'> & Record<string, string>> = {
   open: { order: 'due' },
   late: { overdue: 'true', order: 'due' },
   offered: { state: 'offered', order: 'due' },
@@ -29,7 +29,7 @@ const views = Object.fromEntries(Object.entries(ASKED).map(([key, parameters]) =
 const filter = ref(ASKED.open!)
 const wanted = ref('')
 const field = ref<InstanceType<typeof SearchField>>()
-const orders = readList<OrderPage>(() => `/department/orders?${new URLSearchParams(wanted.value ? { q: wanted.value } : filter.value)}`, 50)
+const orders = readList(() => filteredUrl('/department/orders', wanted.value ? { q: wanted.value } : filter.value), 50)
 const page = orders.answer
 const items = computed(() => page.value?.items ?? [])
 const isToSign = (key: string) => items.value.some(({ order_id, state }) => order_id === key && state === 'offered')
@@ -63,7 +63,7 @@ const print = () => window.print()
 async function sign() {
   const asked = toSign.value
   if (!asked.length) return
-  const failed = await each(asked, id => take(`/department/orders/${id}/signature`))
+  const failed = await each(asked, id => take(url('/department/orders/{order_id}/signature', { order_id: id }), {}))
   const [why] = failed.values()
   told.value = [asked.length - failed.size && said.signed(asked.length - failed.size), why && said.notSigned(failed.size, why.message)].filter(Boolean).join(' ')
   picked.value = [...failed.keys()]

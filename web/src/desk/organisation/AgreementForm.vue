@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { attempt } from '../../api/attempt'
 import { localDay } from '../../api/time'
-import { DraftAgreementLimits, PledgeLimits, type AgreementView } from '../../api/types'
+import { DraftAgreementLimits, PledgeLimits } from '../../api/lengths'
+import type { AgreementView } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { take } from '../queue/step'
 import { said } from './words'
@@ -21,7 +22,7 @@ const terms = form.said
 const sending = attempt()
 
 const save = () => sending.run(async () => {
-  await take('/agreements', { ...terms.value, renews: renews?.agreement_id })
+  await take('/agreements', { ...terms.value, ...(renews && { renews: renews.agreement_id }) })
   form.clear()
   emit('saved')
 })

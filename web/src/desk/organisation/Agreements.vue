@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
 import { read } from '../../api/answers'
-import type { Agreements, AgreementView, PledgeView } from '../../api/types'
+import { url, type Url } from '../../api/routes'
+import type { AgreementView, PledgeView } from '../../api/types'
 import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
@@ -12,12 +13,12 @@ import { useAsking } from './asking'
 import { said } from './words'
 
 /** 共驻共建: the agreements of one's community, by the names of the units. */
-const reading = read<Agreements>(() => '/agreements')
+const reading = read(() => '/agreements')
 const found = reading.answer
 const drafting = shallowRef<{ renews: AgreementView | null } | null>(null)
 const { ask, act } = useAsking()
-const pathOf = ({ agreement_id }: AgreementView, pledge?: PledgeView): string => `/agreements/${agreement_id}${pledge ? `/pledges/${pledge.commitment_id}` : ''}`
-const withReason = (title: string, path: string) => ask({ title, path, fields: [{ name: 'reason', label: said.publicReason }] })
+const pledgeUrl = ({ agreement_id }: AgreementView, { commitment_id }: PledgeView) => url('/agreements/{agreement_id}/pledges/{commitment_id}', { agreement_id, commitment_id })
+const withReason = (title: string, path: Url<'/agreements/{agreement_id}/end' | '/agreements/{agreement_id}/pledges/{commitment_id}'>) => ask({ title, path, fields: [{ name: 'reason', label: said.publicReason }] })
 
 function saved() {
   drafting.value = null
@@ -40,8 +41,8 @@ function saved() {
               <p class="soft">{{ [daysOf(each.starts_on, each.ends_on), each.contact, each.part_time_seat && said.partTime, each.reason].filter(Boolean).join(' · ') }}</p>
             </div>
             <div v-if="may('clerk') && ['draft', 'running'].includes(each.state)" class="wrap">
-              <button type="button" class="button plain" @click="withReason(`${said.end} · ${each.unit}`, `${pathOf(each)}/end`)">{{ said.end }}</button>
-              <button v-if="each.state === 'draft'" type="button" class="button main" @click="act(`${pathOf(each)}/signatures`)">{{ said.sign }}</button>
+              <button type="button" class="button plain" @click="withReason(`${said.end} · ${each.unit}`, url('/agreements/{agreement_id}/end', each))">{{ said.end }}</button>
+              <button v-if="each.state === 'draft'" type="button" class="button main" @click="act(url('/agreements/{agreement_id}/signatures', each), {})">{{ said.sign }}</button>
               <button v-else type="button" class="button" @click="drafting = { renews: each }">{{ said.renew }}</button>
             </div>
           </header>
@@ -52,8 +53,8 @@ function saved() {
               <span v-if="pledge.state === 'kept'" class="tag good">✓ {{ said.kept }}</span>
               <span v-else-if="pledge.reason" class="soft">{{ pledge.reason }}</span>
               <div v-else-if="may('clerk') && each.state !== 'draft'" class="wrap">
-                <button type="button" class="button plain" @click="withReason(pledge.about, pathOf(each, pledge))">{{ said.drop }}</button>
-                <button type="button" class="button" @click="act(pathOf(each, pledge))">{{ said.kept }}</button>
+                <button type="button" class="button plain" @click="withReason(pledge.about, pledgeUrl(each, pledge))">{{ said.drop }}</button>
+                <button type="button" class="button" @click="act(pledgeUrl(each, pledge), {})">{{ said.kept }}</button>
               </div>
             </li>
           </ul>

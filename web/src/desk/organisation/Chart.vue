@@ -1,8 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
-import { call } from '../../api/call'
-import type { Chart, StaffList } from '../../api/types'
+import { api } from '../../api/client'
 import { account, may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import { dayOf } from '../../words/time'
@@ -14,7 +13,7 @@ import { said } from './words'
 
 /** 一委一居一中心: every community with its bodies, one's own first. */
 const LEAST_CENTRE = 100 * 100
-const reading = read<Chart>(() => '/organisation')
+const reading = read(() => '/organisation')
 const sought = ref('')
 const shown = computed(() => {
   const isOwn = (code: string): number => Number(code === account.value?.community)
@@ -24,7 +23,7 @@ const shown = computed(() => {
 const { ask, sending } = useAsking()
 
 const nameSecretary = () => sending.run(async () => {
-  const { items } = await call<StaffList>('/organisation/staff')
+  const { items } = await api.get('/organisation/staff')
   const options = items.filter(({ grid }) => !grid).map(each => ({ value: each.account_id, label: `${nameOfCode(each.community ?? each.department)} · ${each.name}` }))
   options.sort((a, b) => a.label.localeCompare(b.label))
   ask({ title: said.nameSecretary, path: '/party/secretaries', fields: [{ name: 'account_id', label: said.who, kind: 'one', options }] })

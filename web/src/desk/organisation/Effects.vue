@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../../api/answers'
-import type { Effects, ReorganisationFile, ReorganisationPreview, UnitSize } from '../../api/types'
+import { url } from '../../api/routes'
+import type { Effects, ReorganisationFile, UnitSize } from '../../api/types'
 import { said as care } from '../../phone/care/words'
 import { inWords } from '../../words/words'
 import { squareMetres, yuan } from './asking'
@@ -11,7 +12,7 @@ import { said } from './words'
 const { file, effects, nameOf } = defineProps<{ file: ReorganisationFile; effects: Effects; nameOf: (code: string) => string }>()
 type When = 'before' | 'after'
 // Only the district sees the plan, and the cases and money behind it.
-const preview = file.plan ? read<ReorganisationPreview>(() => `/reorganisations/${file.public.reorganisation_id}/preview`).answer : null
+const preview = file.plan ? read(() => url('/reorganisations/{reorganisation_id}/preview', file.public)).answer : null
 
 function numbers(code: string, size: UnitSize, when: When): number[] {
   const held = preview?.value?.funds.find(({ community }) => community === code)?.[`${when}_fen`] ?? 0

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { readList } from '../../api/answers'
+import { url } from '../../api/routes'
 import { localDay } from '../../api/time'
-import type { Accounts, LedgerLine, TaskMoney } from '../../api/types'
+import type { LedgerLine, TaskMoney } from '../../api/types'
 import { account, isOffered, may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import { dayOf } from '../../words/time'
@@ -18,12 +19,12 @@ const year = ref(thisYear)
 const chosen = ref(account.value?.community)
 const code = computed({ get: () => chosen.value ?? communities.value.find(isOffered)?.code ?? '-', set: each => (chosen.value = each) })
 const keepsBooks = computed(() => may('committee') && code.value === account.value?.community)
-const reading = readList<Accounts>(() => `/communities/${code.value}/${keepsBooks.value || may('inspector') ? 'books' : 'accounts'}?year=${year.value}`, 50, { isPrivate: true })
+const reading = readList(() => url(`/communities/{code}/${keepsBooks.value || may('inspector') ? 'books' : 'accounts'}`, { code: code.value }, { year: year.value }), 50, { isPrivate: true })
 const found = reading.answer
 const { ask, act } = useAsking()
 
-const amount = (fen?: number): Asked => ({ name: 'amount_fen', label: said.amount, kind: 'yuan', value: fen && fen / 100 })
-const voucher = (): Asked => ({ name: 'document', label: said.document })
+const amount = (fen?: number): Asked<'amount_fen'> => ({ name: 'amount_fen', label: said.amount, kind: 'yuan', value: fen && fen / 100 })
+const voucher = (): Asked<'document'> => ({ name: 'document', label: said.document })
 const grant = () => ask({
   title: `${said.grant} · ${nameOfCode(code.value)}`,
   path: '/funds/budgets',
@@ -37,11 +38,11 @@ function pay() {
     title: said.pay,
     path: '/funds/payments',
     fields: [amount(), { name: 'fund', label: said.fund, kind: 'one', options, value: 'work' }, { name: 'purpose', label: said.purpose }, { name: 'payee', label: said.payee }, { name: 'to_person', label: said.toPerson, kind: 'flag' }, voucher()],
-    body: answers => (said.funds[answers.fund as string] ? answers : { ...answers, fund: 'task', task_id: answers.fund }),
+    body: answers => (said.funds[answers.fund] ? answers : { ...answers, fund: 'task' as const, task_id: answers.fund }),
   })
 }
-const arrive = (task: TaskMoney) => ask({ title: said.arrival, path: `/tasks/${task.task_id}/arrivals`, fields: [amount(task.funding_fen - task.arrived_fen), { name: 'day', label: said.day, kind: 'date', value: localDay() }, voucher()] })
-const giveBack = (task: TaskMoney) => ask({ title: said.giveBack, path: `/tasks/${task.task_id}/returns`, fields: [amount(task.left_fen), voucher()] })
+const arrive = (task: TaskMoney) => ask({ title: said.arrival, path: url('/tasks/{task_id}/arrivals', task), fields: [amount(task.funding_fen - task.arrived_fen), { name: 'day', label: said.day, kind: 'date', value: localDay() }, voucher()] })
+const giveBack = (task: TaskMoney) => ask({ title: said.giveBack, path: url('/tasks/{task_id}/returns', task), fields: [amount(task.left_fen), voucher()] })
 const reverse = (line: LedgerLine) => ask({ title: `${said.reverse} · ${yuan(line.amount_fen)}`, path: '/funds/reversals', fields: [{ name: 'reason', label: said.reason }], body: answers => ({ ...answers, reverses: line.entry_id }) })
 const mayReverse = ({ kind, reverses, is_reversed }: LedgerLine): boolean => !reverses && !is_reversed && (kind === 'budget' ? may('dispatcher') : keepsBooks.value && kind !== 'reorganisation')
 const about = (line: LedgerLine): string => [line.reverses && said.reverse, line.purpose ?? said.entries[line.kind], nameOfCode(line.other), line.payee ?? (line.to_person && said.aPerson)].filter(Boolean).join(' · ')
@@ -82,7 +83,7 @@ const about = (line: LedgerLine): string => [line.reverses && said.reverse, line
                 <p class="soft">{{ nameOfCode(each.department) }} · {{ said.promised(yuan(each.funding_fen), dayOf(each.funding_on)) }} · {{ said.arrived(yuan(each.arrived_fen), yuan(each.left_fen)) }}</p>
               </div>
               <div v-if="keepsBooks" class="wrap unprinted">
-                <button v-if="each.late && !each.paused" type="button" class="button" @click="act(`/tasks/${each.task_id}/pause`)">{{ said.pause }}</button>
+                <button v-if="each.late && !each.paused" type="button" class="button" @click="act(url('/tasks/{task_id}/pause', each), {})">{{ said.pause }}</button>
                 <button v-if="each.left_fen" type="button" class="button" @click="giveBack(each)">{{ said.giveBack }}</button>
                 <button v-if="each.arrived_fen < each.funding_fen" type="button" class="button" @click="arrive(each)">{{ said.arrival }}</button>
               </div>

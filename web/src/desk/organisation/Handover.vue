@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { call } from '../../api/call'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
 import { localDay } from '../../api/time'
-import type { ElectionRecord, HandoverItem, ReorganisationFile, StaffList } from '../../api/types'
+import type { ElectionRecord, HandoverItem, ReorganisationFile } from '../../api/types'
 import { dayOf } from '../../words/time'
 import { useAsking, type Asked } from './asking'
 import { said } from './words'
 
 /** The elections that new communities need, and what those that have ended hand over. */
 const { file, nameOf } = defineProps<{ file: ReorganisationFile; nameOf: (code: string) => string }>()
-const path = `/reorganisations/${file.public.reorganisation_id}`
 const rowsOf = <Item,>(items: Item[], key: (item: Item) => string): Item[][] => [...new Set(items.map(key))].map(one => items.filter(each => key(each) === one))
 const elections = computed(() => rowsOf(file.public.elections, each => each.community))
 const handover = computed(() => rowsOf(file.handover, each => each.place))
@@ -17,23 +17,23 @@ const short = (day: string): string => day.slice(5)
 const { ask, sending } = useAsking()
 
 const elect = ({ community, body }: ElectionRecord) => sending.run(async () => {
-  const fields: Asked[] = [{ name: 'document', label: said.document }, { name: 'elected_on', label: said.electedOn, kind: 'date', value: localDay() }]
+  const fields: Asked<'document' | 'elected_on' | 'members'>[] = [{ name: 'document', label: said.document }, { name: 'elected_on', label: said.electedOn, kind: 'date', value: localDay() }]
   if (body === 'committee') {
     const units = file.public.effects!.units.map(({ code }) => code)
-    const { items } = await call<StaffList>('/organisation/staff')
+    const { items } = await api.get('/organisation/staff')
     const coming = file.staff.filter(({ after }) => after === community).map(({ account_id }) => account_id)
     const standing = items.filter(each => coming.includes(each.account_id) || (!each.grid && units.includes(each.community ?? '')))
     standing.sort((a, b) => Number(coming.includes(b.account_id)) - Number(coming.includes(a.account_id)))
     fields.push({ name: 'members', label: said.electedMembers, kind: 'many', options: standing.map(each => ({ value: each.account_id, label: each.name })) })
   }
-  ask({ title: `${nameOf(community)} · ${said.elected[body]}`, path: `${path}/elections`, fields, body: answers => ({ ...answers, community, body }) })
+  ask({ title: `${nameOf(community)} · ${said.elected[body]}`, path: url('/reorganisations/{reorganisation_id}/elections', file.public), fields, body: answers => ({ ...answers, community, body }) })
 })
 
 const sign = ({ place, kind }: HandoverItem, row: HandoverItem[]) => {
   const before = row.find(({ day }) => day)
   ask({
     title: `${nameOf(place)} · ${said.things[kind]}`,
-    path: `${path}/handover`,
+    path: url('/reorganisations/{reorganisation_id}/handover', file.public),
     fields: [{ name: 'giver', label: said.giver, value: before?.giver }, { name: 'taker', label: said.taker, value: before?.taker }, { name: 'day', label: said.day, kind: 'date', value: localDay() }],
     body: answers => ({ ...answers, place, kind }),
   })

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref, shallowRef, watch } from 'vue'
-import { call } from '../../api/call'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
 import type { PlaceHistory } from '../../api/types'
 import { places } from '../../shell/session'
 import { dayOf } from '../../words/time'
@@ -13,7 +14,7 @@ import { said } from './words'
 const code = ref('')
 const found = shallowRef<PlaceHistory | null>(null)
 const { sending } = useAsking()
-watch(code, () => sending.run(async () => (found.value = await call<PlaceHistory>(`/reference/places/${code.value}/history`))))
+watch(code, () => sending.run(async () => (found.value = await api.get(url('/reference/places/{code}/history', { code: code.value })))))
 </script>
 
 <template>

@@ -1,9 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../../api/answers'
-import { call, Problem } from '../../api/call'
+import { Problem } from '../../api/call'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
 import { localDay } from '../../api/time'
-import type { BranchView, OfferView, PartyWork, Places } from '../../api/types'
+import type { BranchView, OfferView } from '../../api/types'
 import Listing from '../../ui/Listing.vue'
 import { dayOf } from '../../words/time'
 import { nameOf } from '../../words/words'
@@ -12,14 +14,14 @@ import { useAsking } from './asking'
 import { said } from './words'
 
 /** For a Party secretary: branches, groups, and what members have offered. None of it is kept on the device. */
-const reading = read<PartyWork>(() => '/party', { isPrivate: true })
+const reading = read(() => '/party', { isPrivate: true })
 const found = reading.answer
 const isRefused = computed(() => reading.problem.value instanceof Problem && reading.problem.value.status === 403)
 const { ask, act, sending } = useAsking()
 const SORTS = ['branches', 'groups'] as const
 
 const save = (sort: (typeof SORTS)[number], unit?: BranchView) => sending.run(async () => {
-  const [grids, buildings] = await Promise.all([call<Places>(`/reference/places?parent=${found.value!.organisation}`), call<Places>('/reference/places?tier=building')])
+  const [grids, buildings] = await Promise.all([api.get(url('/reference/places', { parent: found.value!.organisation })), api.get(url('/reference/places', { tier: 'building' }))])
   const own = sort === 'branches' ? grids.items : buildings.items.filter(({ parent }) => grids.items.some(({ code }) => code === parent))
   ask({
     title: unit?.name ?? (sort === 'branches' ? said.addBranch : said.addGroup),
@@ -28,12 +30,12 @@ const save = (sort: (typeof SORTS)[number], unit?: BranchView) => sending.run(as
       { name: 'name', label: said.name, value: unit?.name },
       { name: 'places', label: sort === 'branches' ? said.onGrids : said.inBuildings, kind: 'many', value: unit?.places, options: own.map(each => ({ value: each.code, label: nameOf(each) })) },
     ],
-    body: answers => ({ ...answers, replaces: unit?.unit_id }),
+    body: answers => ({ ...answers, ...(unit && { replaces: unit.unit_id }) }),
   })
 })
 const record = ({ offer_id }: OfferView) => ask({
   title: said.service,
-  path: `/party/offers/${offer_id}/services`,
+  path: url('/party/offers/{offer_id}/services', { offer_id }),
   fields: [{ name: 'what', label: said.did }, { name: 'minutes', label: said.minutes, kind: 'number' }, { name: 'day', label: said.day, kind: 'date', value: localDay() }],
 })
 </script>
@@ -57,8 +59,8 @@ const record = ({ offer_id }: OfferView) => ask({
               <div v-if="found.is_community" class="wrap">
                 <button v-if="each.state === 'active'" type="button" class="button" @click="record(each)">{{ said.service }}</button>
                 <template v-else>
-                  <button type="button" class="button plain" @click="act(`/party/offers/${each.offer_id}/end`)">{{ said.decline }}</button>
-                  <button type="button" class="button main" @click="act(`/party/offers/${each.offer_id}/acceptance`)">{{ said.accept }}</button>
+                  <button type="button" class="button plain" @click="act(url('/party/offers/{offer_id}/end', each), {})">{{ said.decline }}</button>
+                  <button type="button" class="button main" @click="act(url('/party/offers/{offer_id}/acceptance', each), {})">{{ said.accept }}</button>
                 </template>
               </div>
             </li>

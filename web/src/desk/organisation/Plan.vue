@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
 import { attempt } from '../../api/attempt'
-import { call } from '../../api/call'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
 import { localDay } from '../../api/time'
-import type { Directory, Places, ReorganisationFile, StaffList } from '../../api/types'
 import { words } from '../../words/words'
 import { edited } from './plan'
 import PlanForm from './PlanForm.vue'
@@ -17,10 +17,10 @@ const DAYS_AHEAD = 60
 
 const load = () => loading.run(async () => {
   const [staff, directory, file, ...tiers] = await Promise.all([
-    call<StaffList>('/organisation/staff'),
-    call<Directory>('/directory'),
-    id ? call<ReorganisationFile>(`/reorganisations/${id}/file`) : null,
-    ...['community', 'grid', 'building'].map(tier => call<Places>(`/reference/places?tier=${tier}`)),
+    api.get('/organisation/staff'),
+    api.get('/directory'),
+    id ? api.get(url('/reorganisations/{reorganisation_id}/file', { reorganisation_id: id })) : null,
+    ...(['community', 'grid', 'building'] as const).map(tier => api.get(url('/reference/places', { tier }))),
   ])
   const places = tiers.flatMap(({ items }) => items)
   const named = [...(file?.plan?.moved ?? []), ...(file?.plan?.ended ?? []), ...(file?.plan?.renamed ?? [])].map(({ place }) => place)

@@ -1,8 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { attempt } from '../../api/attempt'
+import { url } from '../../api/routes'
 import { localDay } from '../../api/time'
-import { DefinePlaceLimits, DraftReorganisationLimits, type Listing, type MemberOfStaff, type PlaceView, type ReorganisationReceipt } from '../../api/types'
+import { DefinePlaceLimits, DraftReorganisationLimits } from '../../api/lengths'
+import type { Listing, MemberOfStaff, PlaceView } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { nameOf } from '../../words/words'
 import { take } from '../queue/step'
@@ -34,7 +36,7 @@ function add({ target }: Event) {
 
 const save = () => sending.run(async () => {
   const body = { title: plan.value.title, effective_on: plan.value.effective_on, plan: planOf(plan.value) }
-  const saved = await take<ReorganisationReceipt>(id ? `/reorganisations/${id}/plan` : '/reorganisations', body, version)
+  const saved = await (id ? take(url('/reorganisations/{reorganisation_id}/plan', { reorganisation_id: id }), body, version) : take('/reorganisations', body, version))
   form.clear()
   emit('left', saved.reorganisation_id)
 })

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
 import { read } from '../../api/answers'
+import { url } from '../../api/routes'
 import { localDay } from '../../api/time'
-import type { ReorganisationFile } from '../../api/types'
 import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import { dayOf } from '../../words/time'
 import { inWords } from '../../words/words'
 import { nameOfCode, readNames } from '../queue/names'
-import { useAsking, type Asked } from './asking'
+import { useAsking } from './asking'
 import Effects from './Effects.vue'
 import Handover from './Handover.vue'
 import { said } from './words'
@@ -18,8 +18,8 @@ const { id } = defineProps<{ id: string }>()
 const emit = defineEmits<{ edit: []; drafted: [id: string] }>()
 const COURSE = ['draft', 'consulted', 'approved', 'elected', 'in_force', 'settled']
 const ASKED_AGAIN_MS = 5000
-const path = `/reorganisations/${id}`
-const reading = read<ReorganisationFile>(() => `${path}/file`)
+const ids = { reorganisation_id: id }
+const reading = read(() => url('/reorganisations/{reorganisation_id}/file', ids))
 const file = reading.answer
 const shown = computed(() => file.value!.public)
 const can = (step: string): boolean => file.value!.steps.includes(step)
@@ -28,17 +28,16 @@ const nameOf = (code: string): string => {
   return inWords([...units, ...places].find(each => each.code === code)?.name) || nameOfCode(code)
 }
 const { ask, act } = useAsking()
-const step = (name: string, to: string, fields: Asked[]) => ask({ title: said.steps[name]!, path: `${path}/${to}`, fields, version: name === 'withdraw' ? 0 : file.value!.version })
 
-const consult = () => step('consult', 'consultation', [{ name: 'until', label: said.until, kind: 'date', value: [localDay(30), shown.value.effective_on].sort()[0] }])
-const approve = () => step('approve', 'approval', [{ name: 'document', label: said.document }, { name: 'opinions', label: said.opinions, kind: 'text' }])
-const withdraw = () => step('withdraw', 'withdrawal', [{ name: 'reason', label: said.publicReason }])
+const consult = () => ask({ title: said.steps.consult!, path: url('/reorganisations/{reorganisation_id}/consultation', ids), fields: [{ name: 'until', label: said.until, kind: 'date', value: [localDay(30), shown.value.effective_on].sort()[0] }], version: file.value!.version })
+const approve = () => ask({ title: said.steps.approve!, path: url('/reorganisations/{reorganisation_id}/approval', ids), fields: [{ name: 'document', label: said.document }, { name: 'opinions', label: said.opinions, kind: 'text' }], version: file.value!.version })
+const withdraw = () => ask({ title: said.steps.withdraw!, path: url('/reorganisations/{reorganisation_id}/withdrawal', ids), fields: [{ name: 'reason', label: said.publicReason }] })
 const undo = () => ask({
   title: said.steps.undo!,
   path: '/reorganisations',
   fields: [{ name: 'title', label: said.planTitle, value: said.undoing(shown.value.title) }, { name: 'effective_on', label: said.effectiveOn, kind: 'date' }],
   body: answers => ({ ...answers, undoes: id }),
-  then: receipt => emit('drafted', receipt.reorganisation_id!),
+  then: receipt => emit('drafted', receipt.reorganisation_id),
 })
 
 // Nobody presses anything when its day comes.
@@ -70,7 +69,7 @@ watch(file, (found, before, onCleanup) => {
             <button v-if="shown.in_force_on && may('dispatcher')" type="button" class="button plain" @click="undo">{{ said.steps.undo }}</button>
             <button v-if="can('consult')" type="button" class="button main" @click="consult">{{ said.steps.consult }}</button>
             <button v-if="can('approve')" type="button" class="button main" @click="approve">{{ said.steps.approve }}</button>
-            <button v-if="can('settle')" type="button" class="button main" @click="act(`${path}/settlement`)">{{ said.steps.settle }}</button>
+            <button v-if="can('settle')" type="button" class="button main" @click="act(url('/reorganisations/{reorganisation_id}/settlement', ids), {})">{{ said.steps.settle }}</button>
           </div>
         </div>
         <p v-if="shown.opinions" class="soft">{{ shown.opinions }}</p>

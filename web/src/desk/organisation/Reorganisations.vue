@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../../api/answers'
-import type { Reorganisations } from '../../api/types'
 import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import { dayOf } from '../../words/time'
@@ -13,7 +12,7 @@ import { said } from './words'
 const { chosen } = defineProps<{ chosen: string[] }>()
 const emit = defineEmits<{ choose: [what: string[]] }>()
 const NEW = 'new'
-const reading = read<Reorganisations>(() => '/reorganisations/files')
+const reading = read(() => '/reorganisations/files')
 const id = computed(() => chosen[0] ?? '')
 
 function show(one: string) {

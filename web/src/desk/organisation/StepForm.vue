@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { attempt } from '../../api/attempt'
 import { draft } from '../../outbox/draft'
-import { take } from '../queue/step'
+import { takeUnchecked } from '../queue/step'
 import type { Asked, Step } from './asking'
 import { said } from './words'
 
@@ -20,7 +20,7 @@ function sent({ name, kind }: Asked): unknown {
 
 const submit = () => sending.run(async () => {
   const given = Object.fromEntries(step.fields.map(each => [each.name, sent(each)]))
-  const receipt = await take<Record<string, string>>(step.path, step.body?.(given) ?? given, step.version)
+  const receipt = await takeUnchecked(step.path, step.body?.(given) ?? given, step.version)
   form.clear()
   step.then?.(receipt)
   emit('done')

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read, readList } from '../../api/answers'
+import { url } from '../../api/routes'
 import { localDay } from '../../api/time'
-import type { EntryList, TaskPage } from '../../api/types'
 import { account, isOffered } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import { dayOf } from '../../words/time'
@@ -13,8 +13,8 @@ import { said } from './words'
 
 /** 费随事转: the tasks that one's department has given to communities, each with its money. */
 const own = account.value?.department ?? ''
-const list = read<EntryList>(() => '/tasks/entry-list').answer
-const reading = readList<TaskPage>(`/tasks?department=${own}`)
+const list = read(() => '/tasks/entry-list').answer
+const reading = readList(url('/tasks', { department: own }))
 const allowed = computed(() => list.value?.items.filter(({ departments }) => departments.includes(own)) ?? [])
 const option = (each: { code: string; name_zh: string; name_en: string }) => ({ value: each.code, label: nameOf(each) })
 const { ask } = useAsking()

@@ -1,6 +1,7 @@
 import { inject, provide, shallowRef, type InjectionKey, type ShallowRef } from 'vue'
 import { refreshAll } from '../../api/answers'
 import { attempt } from '../../api/attempt'
+import type { Answer, Body, Target } from '../../api/routes'
 import { take } from '../queue/step'
 
 export interface Option {
@@ -9,8 +10,8 @@ export interface Option {
 }
 
 /** A field of a form. `yuan` is typed in yuan and sent in fen; `many` is several of `options`. */
-export interface Asked {
-  name: string
+export interface Asked<Name extends string = string> {
+  name: Name
   label: string
   kind?: 'text' | 'date' | 'yuan' | 'number' | 'flag' | 'one' | 'many'
   options?: Option[]
@@ -25,14 +26,22 @@ export interface Step {
   fields: Asked[]
   version?: number
   body?: (answers: Record<string, unknown>) => object
-  then?: (receipt: Record<string, string>) => void
+  then?: (receipt: unknown) => void
 }
+
+/** A step as a page describes it: its fields are those of the route's body, and `body` adds what they leave out. */
+type CheckedStep<T, Name extends keyof Body<T> & string> = Omit<Step, 'path' | 'fields' | 'body' | 'then'> & {
+  path: T
+  fields: Asked<Name>[]
+  body?: (answers: NoInfer<Pick<Body<T>, Name>>) => NoInfer<Body<T>>
+  then?: (receipt: NoInfer<Answer<T, 'post'>>) => void
+} & NoInfer<Pick<Body<T>, Name> extends Body<T> ? unknown : { body: unknown }>
 
 interface Asking {
   step: ShallowRef<Step | null>
-  ask: (step: Step) => void
+  ask: <T extends Target<'post'>, Name extends keyof Body<T> & string>(step: CheckedStep<T, Name>) => void
   /** Take a step that needs no form. */
-  act: (path: string) => Promise<void>
+  act: <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) => Promise<void>
   sending: ReturnType<typeof attempt>
 }
 
@@ -42,7 +51,12 @@ const KEY: InjectionKey<Asking> = Symbol()
 export function provideAsking(): Asking {
   const step = shallowRef<Step | null>(null)
   const sending = attempt()
-  const asking = { step, sending, ask: (one: Step) => void (step.value = one), act: (path: string) => sending.run(() => take(path).then(refreshAll)) }
+  const asking: Asking = {
+    step,
+    sending,
+    ask: (one: unknown) => void (step.value = one as Step),
+    act: (path, body) => sending.run(() => take<typeof path>(path, body).then(refreshAll)),
+  }
   provide(KEY, asking)
   return asking
 }

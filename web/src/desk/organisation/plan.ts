@@ -1,4 +1,4 @@
-import type { Founding, ReorganisationPlan } from '../../api/types'
+import type { Founding, PremisesUse, ReorganisationPlan, ReorganisationPlanGiven } from '../../api/types'
 
 /** A plan as it is edited. A choice is `move CODE`, `end CODE`, `department CODE`, or empty for none. */
 export interface Edited {
@@ -40,7 +40,7 @@ export function edited(title: string, effective_on: string, units: string[], pla
   }
 }
 
-export function planOf({ founded, fates, names, posts, secretaries, rooms, uses, pooled }: Edited): object {
+export function planOf({ founded, fates, names, posts, secretaries, rooms, uses, pooled }: Edited): ReorganisationPlanGiven {
   return {
     founded: founded.map(({ sort, ...named }) => ({ ...named, street_office: sort === OFFICE, community: sort === OFFICE || sort === COMMUNITY ? null : sort })),
     moved: chosen(fates, 'move').map(([place, to]) => ({ place, to })),
@@ -50,7 +50,7 @@ export function planOf({ founded, fates, names, posts, secretaries, rooms, uses,
       ...chosen(posts, 'move').map(([account_id, community]) => ({ account_id, community, secretary: secretaries.includes(account_id) })),
       ...chosen(posts, 'department').map(([account_id, department]) => ({ account_id, department })),
     ],
-    premises: chosen(rooms, 'move').map(([listing_id, community]) => ({ listing_id, community, use: uses[listing_id] || null })),
+    premises: chosen(rooms, 'move').map(([listing_id, community]) => ({ listing_id, community, use: (uses[listing_id] as PremisesUse) || null })),
     pooled,
   }
 }

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { call } from '../../api/call'
-import type { HandOutReceipt, Slips } from '../../api/types'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { Slips } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { may } from '../../shell/session'
 import { said } from './words'
@@ -22,7 +23,7 @@ const counts = computed(() => [
 async function record() {
   fault.value = ''
   try {
-    await call<HandOutReceipt>(`/votes/${props.slips.vote_id}/hand-outs`, { key: uuid(), body: { handed_out: typed.value } })
+    await api.post(url('/votes/{vote_id}/hand-outs', props.slips), { key: uuid(), body: { handed_out: Number(typed.value) } })
     isOpen.value = false
     emit('recorded')
   } catch (error) {

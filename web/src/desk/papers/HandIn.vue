@@ -1,7 +1,10 @@
 <script setup lang="ts">
 import { nextTick, ref } from 'vue'
-import { call, Problem } from '../../api/call'
-import { CorrectHandInLimits, HomeSearchLimits, type VoteView } from '../../api/types'
+import { Problem } from '../../api/call'
+import { api } from '../../api/client'
+import { CorrectHandInLimits, HomeSearchLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { VoteView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { find, type Matches, type OnRoll } from '../decisions/onRoll'
 import { said } from './words'
@@ -10,7 +13,7 @@ import { said } from './words'
 const props = defineProps<{ vote: VoteView }>()
 const emit = defineEmits<{ registered: [] }>()
 const address = ref('')
-const channel = ref('paper')
+const channel = ref<'paper' | 'counter'>('paper')
 const found = ref<Matches | null>(null)
 const told = ref('')
 const fault = ref('')
@@ -42,7 +45,7 @@ async function register(entry: OnRoll) {
     const { id, name } = entry
     if (tried.id !== id + channel.value) tried = { id: id + channel.value, key: uuid() }
     try {
-      await call(`/votes/${props.vote.vote_id}/hand-ins`, { key: tried.key, body: { entitlement_id: id, channel: channel.value } })
+      await api.post(url('/votes/{vote_id}/hand-ins', props.vote), { key: tried.key, body: { entitlement_id: id, channel: channel.value } })
     } catch (error) {
       last.value = error instanceof Problem && error.code === 'participated' ? entry : null
       throw error
@@ -58,7 +61,7 @@ async function register(entry: OnRoll) {
 const undo = () =>
   attempt(async () => {
     const { id, name } = last.value!
-    await call(`/votes/${props.vote.vote_id}/hand-ins/corrections`, { key: uuid(), body: { entitlement_id: id, reason: reason.value } })
+    await api.post(url('/votes/{vote_id}/hand-ins/corrections', props.vote), { key: uuid(), body: { entitlement_id: id, reason: reason.value } })
     ;[last.value, reason.value, told.value] = [null, '', said.undone(name)]
     emit('registered')
   })

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, onScopeDispose } from 'vue'
 import { read } from '../../api/answers'
-import type { Slips, VoteView } from '../../api/types'
+import { url } from '../../api/routes'
 import Listing from '../../ui/Listing.vue'
 import Counts from './Counts.vue'
 import Entry from './Entry.vue'
@@ -10,8 +10,8 @@ import { said } from './words'
 
 /** The paper ballots of one vote: envelopes are registered while it is open, slips are entered afterwards. */
 const props = defineProps<{ voteId: string }>()
-const found = read<VoteView>(() => `/votes/${props.voteId}`)
-const slips = read<Slips>(() => `/votes/${props.voteId}/slips`)
+const found = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
+const slips = read(() => url('/votes/{vote_id}/slips', { vote_id: props.voteId }))
 const vote = found.answer
 const isOpen = computed(() => ['open', 'extended'].includes(vote.value!.state))
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { readList } from '../../api/answers'
-import type { VotePage } from '../../api/types'
+import { url } from '../../api/routes'
 import { account } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import { useChoice } from '../choice'
@@ -13,7 +13,7 @@ import { said } from './words'
 
 /** 纸质选票: the votes of a community whose envelopes are handed in, or whose slips are entered. */
 const { chosen, choose } = useChoice()
-const votes = readList<VotePage>(`/votes?community=${account.value?.community}`, 100)
+const votes = readList(url('/votes', { community: account.value?.community }), 100)
 const rows = computed<Row[]>(() =>
   (votes.answer.value?.items ?? [])
     .filter(({ state }) => state in said.states)

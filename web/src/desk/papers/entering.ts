@@ -1,7 +1,8 @@
 import { computed, onScopeDispose, shallowReactive, shallowRef, type ComputedRef, type ShallowRef } from 'vue'
 import type { Reading } from '../../api/answers'
-import { call } from '../../api/call'
-import type { Entered, SlipReceipt, Slips } from '../../api/types'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { Entered, Slips } from '../../api/types'
 import { isFinal } from '../../outbox/delivery'
 import { uuid } from '../../outbox/ids'
 import { hashOf } from './scans'
@@ -80,7 +81,7 @@ export function useEntering(voteId: string, slips: Reading<Slips>): Entering {
   async function deliver(line: Line): Promise<void> {
     const { number, choice, key, resolves } = line
     try {
-      await call<SlipReceipt>(`/votes/${voteId}/slips${resolves ? '/resolutions' : ''}`, { key, body: { number, choice, scan_sha256: await hashOf(line.scan) } })
+      await api.post(url(resolves ? '/votes/{vote_id}/slips/resolutions' : '/votes/{vote_id}/slips', { vote_id: voteId }), { key, body: { number, choice, scan_sha256: await hashOf(line.scan) } })
       line.state = 'sent'
     } catch (error) {
       if (!isFinal(error)) throw error

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { call } from '../../api/call'
-import { AnswerDataRequestLimits, type DataRequestItem } from '../../api/types'
+import { api } from '../../api/client'
+import { AnswerDataRequestLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { DataRequestItem } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { account } from '../../shell/session'
 import { moment } from '../../words/time'
@@ -26,7 +28,7 @@ async function answer(agreed: boolean) {
   busy.value = true
   const { person_id: person, request_id: request } = props.request
   try {
-    const { state } = await call<{ state: string }>(`/people/${person}/data-requests/${request}/answer`, { key: uuid(), body: { agreed, answer: text.value.trim() } })
+    const { state } = await api.post(url('/people/{person_id}/data-requests/{request_id}/answer', { person_id: person, request_id: request }), { key: uuid(), body: { agreed, answer: text.value.trim() } })
     const isDeleted = isDeletion.value && state === 'done'
     emit('answered', isDeleted ? said.isDeleted : state === 'checked' ? said.isChecked : said.isAnswered, isDeleted)
   } catch (error) {

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { call } from '../../api/call'
-import { NoteDataRequestLimits, type DataWish, type PersonView } from '../../api/types'
+import { api } from '../../api/client'
+import { NoteDataRequestLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { DataWish, PersonView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { said } from './words'
 
@@ -19,7 +21,7 @@ async function note() {
   busy.value = true
   fault.value = ''
   try {
-    await call(`/people/${props.person.person_id}/data-requests`, { key, body: { kind: kind.value, text: text.value.trim() } })
+    await api.post(url('/people/{person_id}/data-requests', props.person), { key, body: { kind: kind.value, text: text.value.trim() } })
     emit('done', said.isNoted)
   } catch (error) {
     fault.value = (error as Error).message

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { call } from '../../api/call'
-import { CorrectPersonLimits, type PersonView } from '../../api/types'
+import { api } from '../../api/client'
+import { CorrectPersonLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { PersonView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import HomeField from './HomeField.vue'
 import { said } from './words'
@@ -14,7 +16,7 @@ const TEXTS = { name: 'text', birthday: 'date', phone: 'tel', id_number: 'text',
 const REMOVABLE = ['phone', 'id_number', 'address', 'died_on'] as const
 
 const given = ref({ name: '', birthday: '', phone: '', id_number: '', address: '', died_on: '', household: '', relation: '', since: '' })
-const removed = ref<string[]>([])
+const removed = ref<(typeof REMOVABLE)[number][]>([])
 const reason = ref('')
 const fault = ref('')
 const busy = ref(false)
@@ -28,7 +30,7 @@ async function correct() {
   busy.value = true
   try {
     const body = { ...changed, remove: removed.value, reason: reason.value.trim() }
-    await call(`/people/${props.person.person_id}/corrections`, { key: uuid(), body })
+    await api.post(url('/people/{person_id}/corrections', props.person), { key: uuid(), body })
     emit('done', said.saved)
   } catch (error) {
     const { message, detail } = error as { message: string; detail?: string }

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
-import { call } from '../../api/call'
-import { RevealLimits, type PersonRevealed, type PersonView } from '../../api/types'
+import { api } from '../../api/client'
+import { RevealLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { PersonRevealed, PersonView } from '../../api/types'
 import { dayOf } from '../staff'
 import { isKeeper } from './found'
 import { said } from './words'
@@ -45,7 +47,7 @@ async function reveal() {
   busy.value = true
   fault.value = ''
   try {
-    const found = await call<PersonRevealed>(`/people/${props.person.person_id}/reveal`, { body: { fields: [asked.value], reason: reason.value.trim() } })
+    const found = await api.post(url('/people/{person_id}/reveal', props.person), { body: { fields: [asked.value!], reason: reason.value.trim() } })
     plain.value = { ...plain.value, ...found }
     asked.value = undefined
     emit('revealed')

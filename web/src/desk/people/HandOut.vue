@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { save } from '../../api/save'
-import { HandOutLimits, type PersonView } from '../../api/types'
+import { download } from '../../api/client'
+import { HandOutLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { PersonView } from '../../api/types'
 import { said } from './words'
 
 /** Somebody at the window gets a file with everything that the system knows of them. */
@@ -16,7 +18,7 @@ async function handOut() {
   busy.value = true
   fault.value = ''
   try {
-    await save(`/people/${props.person.person_id}/data`, { body: { reason: reason.value.trim() } })
+    await download(url('/people/{person_id}/data', props.person), { body: { reason: reason.value.trim() } })
     emit('done', said.handedOut)
   } catch (error) {
     fault.value = (error as Error).message

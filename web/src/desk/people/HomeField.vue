@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, useId, watch } from 'vue'
-import { call } from '../../api/call'
-import type { Places, PlaceView } from '../../api/types'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { PlaceView } from '../../api/types'
 import { account, isOffered, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
 import { said } from './words'
@@ -21,7 +22,7 @@ const buildings = computed(() => {
   return places.value.filter(each => each.tier === 'building' && own.has(each.parent ?? '') && isOffered(each))
 })
 const partsOf = async (parent: string): Promise<PlaceView[]> =>
-  parent ? (await call<Places>(`/reference/places?parent=${encodeURIComponent(parent)}`).catch(() => ({ items: [] }))).items : []
+  parent ? (await api.get(url('/reference/places', { parent })).catch(() => ({ items: [] }))).items : []
 
 watch(building, async chosen => {
   doorway.value = household.value = ''

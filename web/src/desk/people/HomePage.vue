@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { readPages } from '../../api/answers'
-import { call } from '../../api/call'
-import type { Homes, HomeView, PersonPage, PersonView, UnitPage, UnitView } from '../../api/types'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { HomeView, PersonView, UnitView } from '../../api/types'
 import { nameOf, words } from '../../words/words'
 import Building from './Building.vue'
 import { buildingOf, isKeeper } from './found'
@@ -33,10 +34,10 @@ const about = computed(() => {
 
 // Persons are not kept on the device, so this does not use `read`.
 async function read() {
-  const list = `place=${encodeURIComponent(props.code)}&limit=${MOST}`
+  const query = { place: props.code, limit: MOST }
   try {
-    const [within, owned] = await Promise.all([call<Homes>(`/homes?place=${encodeURIComponent(props.code)}`), readPages<UnitPage>(`/units?${list}`)])
-    people.value = within.items[0]?.tier === 'household' ? (await readPages<PersonPage>(`/people?${list}`)).items : []
+    const [within, owned] = await Promise.all([api.get(url('/homes', { place: props.code })), readPages(url('/units', query))])
+    people.value = within.items[0]?.tier === 'household' ? (await readPages(url('/people', query))).items : []
     units.value = owned.items.filter(({ place }) => place === props.code)
     homes.value = within.items
     fault.value = ''

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import type { PersonView } from '../../api/types'
+import { url } from '../../api/routes'
+import type { PersonView, RegisterPerson } from '../../api/types'
 import { take } from '../queue/step'
 import HomeField from './HomeField.vue'
 import { said } from './words'
@@ -11,7 +12,7 @@ const emit = defineEmits<{ done: [what: string]; cancel: [] }>()
 
 const leaves = ref(false)
 const household = ref('')
-const relation = ref('other')
+const relation = ref<RegisterPerson['relation']>('other')
 const on = ref('')
 const fault = ref('')
 const busy = ref(false)
@@ -22,7 +23,7 @@ async function move() {
   fault.value = ''
   try {
     const home = leaves.value ? {} : { household: household.value, relation: relation.value }
-    await take(`/people/${props.person.person_id}/residence`, { ...home, on: on.value })
+    await take(url('/people/{person_id}/residence', props.person), { ...home, on: on.value })
     emit('done', said.moved)
   } catch (error) {
     const { message, detail } = error as { message: string; detail?: string }

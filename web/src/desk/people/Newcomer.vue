@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { RegisterPersonLimits } from '../../api/types'
+import { RegisterPersonLimits } from '../../api/lengths'
+import type { RegisterPerson } from '../../api/types'
 import { take } from '../queue/step'
 import { said } from './words'
 
@@ -9,7 +10,7 @@ const props = defineProps<{ household: string }>()
 const emit = defineEmits<{ added: []; cancel: [] }>()
 
 const OPTIONAL = { id_number: 'text', phone: 'tel', address: 'text' } as const
-const given = ref({ name: '', birthday: '', relation: 'other', since: '', id_number: '', phone: '', address: '' })
+const given = ref({ name: '', birthday: '', relation: 'other' as RegisterPerson['relation'], since: '', id_number: '', phone: '', address: '' })
 const fault = ref('')
 const busy = ref(false)
 
@@ -17,8 +18,9 @@ async function register() {
   busy.value = true
   fault.value = ''
   try {
-    const known = Object.fromEntries(Object.entries(given.value).flatMap(([field, text]) => (text.trim() ? [[field, text.trim()]] : [])))
-    await take('/people', { household: props.household, ...known })
+    const { name, birthday, relation, since, ...optional } = given.value
+    const known = Object.fromEntries(Object.entries(optional).flatMap(([field, text]) => (text.trim() ? [[field, text.trim()]] : [])))
+    await take('/people', { household: props.household, name: name.trim(), birthday, relation, since, ...known })
     emit('added')
   } catch (error) {
     const { message, detail } = error as { message: string; detail?: string }

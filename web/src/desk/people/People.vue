@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
-import { call } from '../../api/call'
-import { HomeSearchLimits, type DataRequestItem, type DataRequestList, type PersonView } from '../../api/types'
+import { api } from '../../api/client'
+import { HomeSearchLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { DataRequestItem, PersonView } from '../../api/types'
 import { account, isOffered, places } from '../../shell/session'
 import { moment } from '../../words/time'
 import { nameOf, words } from '../../words/words'
@@ -38,7 +40,7 @@ if (!ownCommunity) {
 /** What people ask about their data: whoever keeps the records answers. */
 const requests = ref<DataRequestItem[]>([])
 const readRequests = async () => {
-  if (keeps) requests.value = (await call<DataRequestList>('/data-requests').catch(() => null))?.items ?? requests.value
+  if (keeps) requests.value = (await api.get('/data-requests').catch(() => null))?.items ?? requests.value
 }
 void readRequests()
 const asking = computed<Row[]>(() =>
@@ -94,7 +96,7 @@ const search = () =>
     if (rows.value.length === 1) choose(rows.value[0]!.key)
   })
 
-const read = () => attempt(async () => void (person.value = await call<PersonView>(`/people/${chosen.value}`)))
+const read = () => attempt(async () => void (person.value = await api.get(url('/people/{person_id}', { person_id: chosen.value }))))
 const refresh = () => Promise.all([read(), readRequests()])
 function leave() {
   deleted.value = said.isDeleted

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
-import { call } from '../../api/call'
-import type { CorrectionPage, DataRequestItem, Homes, PersonView, RevealPage, SignOuts } from '../../api/types'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { CorrectionPage, DataRequestItem, PersonView, RevealPage, SignOuts } from '../../api/types'
 import { moment } from '../../words/time'
 import { inChinese, nameOf } from '../../words/words'
 import { dayOf } from '../staff'
@@ -32,7 +33,7 @@ const was = (field: string, value: string | null) =>
 const fieldsOf = (fields: string[]) => fields.map(each => said.fields[each] ?? each).join(inChinese() ? '、' : ', ')
 
 async function readReveals() {
-  reveals.value = (await call<RevealPage>(`/people/${props.person.person_id}/reveals`).catch(() => null))?.items ?? reveals.value
+  reveals.value = (await api.get(url('/people/{person_id}/reveals', props.person)).catch(() => null))?.items ?? reveals.value
 }
 
 watch(
@@ -41,9 +42,9 @@ watch(
     home.value = household ?? ''
     void readReveals()
     const [changed, ended, found] = await Promise.all([
-      call<CorrectionPage>(`/people/${id}/corrections`).catch(() => null),
-      call<SignOuts>(`/people/${id}/sign-outs`).catch(() => null),
-      household ? call<Homes>(`/homes?place=${encodeURIComponent(household)}`).catch(() => null) : null,
+      api.get(url('/people/{person_id}/corrections', { person_id: id })).catch(() => null),
+      api.get(url('/people/{person_id}/sign-outs', { person_id: id })).catch(() => null),
+      household ? api.get(url('/homes', { place: household })).catch(() => null) : null,
     ])
     corrections.value = changed?.items ?? []
     signOuts.value = ended?.items ?? []

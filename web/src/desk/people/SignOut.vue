@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { url } from '../../api/routes'
 import type { PersonView } from '../../api/types'
 import { take } from '../queue/step'
 import { said } from './words'
@@ -15,7 +16,7 @@ async function signOut() {
   busy.value = true
   fault.value = ''
   try {
-    await take(`/people/${props.person.person_id}/sign-outs`, {})
+    await take(url('/people/{person_id}/sign-outs', props.person), {})
     emit('done', said.isSignedOut)
   } catch (error) {
     fault.value = (error as Error).message

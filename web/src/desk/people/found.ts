@@ -1,4 +1,4 @@
-import { call } from '../../api/call'
+import { api } from '../../api/client'
 import type { Homes, PersonPage, PlaceView } from '../../api/types'
 import { may, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
@@ -42,8 +42,8 @@ export async function find(text: string): Promise<Found> {
   const kind = kindOf(text)
   const isName = kind === 'words' && text.length > 1
   const [homes, people] = await Promise.all([
-    ['address', 'words'].includes(kind) ? call<Homes>('/homes/search', { body: { address: text } }) : null,
-    isName || !['address', 'words'].includes(kind) ? call<PersonPage>('/people/search', { body: { [isName ? 'name' : kind]: text } }) : null,
+    ['address', 'words'].includes(kind) ? api.post('/homes/search', { body: { address: text } }) : null,
+    isName || !['address', 'words'].includes(kind) ? api.post('/people/search', { body: { [isName ? 'name' : kind]: text } }) : null,
   ])
   return { homes: homes ? homeRows(homes) : [], people: people ? personRows(people) : [], hasMore: !!homes?.more }
 }

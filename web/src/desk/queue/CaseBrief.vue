@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../../api/answers'
-import type { CaseView, EvidenceFiles } from '../../api/types'
+import { url } from '../../api/routes'
 import { moment } from '../../words/time'
 import { caseTitle } from '../../words/title'
 import Facts from './Facts.vue'
@@ -11,8 +11,8 @@ import { said } from './words'
 
 /** The case behind something else that is decided. */
 const props = defineProps<{ id: string; short?: boolean }>()
-const view = read<CaseView>(() => `/cases/${props.id}`).answer
-const files = read<EvidenceFiles>(() => `/cases/${props.id}/evidence`).answer
+const view = read(() => url('/cases/{case_id}', { case_id: props.id })).answer
+const files = read(() => url('/cases/{case_id}/evidence', { case_id: props.id })).answer
 const place = computed(() => [nameOfCode(view.value?.community), nameOfCode(view.value?.grid), view.value?.address].filter(Boolean).join(' '))
 </script>
 

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../../api/answers'
-import type { CaseView, EvidenceFiles, OrderPage } from '../../api/types'
+import { url } from '../../api/routes'
+import type { CaseView } from '../../api/types'
 import Listing from '../../ui/Listing.vue'
 import { moment } from '../../words/time'
 import { caseTitle } from '../../words/title'
@@ -18,10 +19,10 @@ import { said } from './words'
 const props = defineProps<{ id: string }>()
 defineSlots<{ now(given: { view: CaseView; refresh: () => Promise<void> }): unknown; default(given: { view: CaseView }): unknown }>()
 
-const found = read<CaseView>(() => `/cases/${props.id}`)
+const found = read(() => url('/cases/{case_id}', { case_id: props.id }))
 const view = found.answer
-const files = read<EvidenceFiles>(() => `/cases/${props.id}/evidence`).answer
-const orders = read<OrderPage>(() => `/cases/${props.id}/orders`).answer
+const files = read(() => url('/cases/{case_id}/evidence', { case_id: props.id })).answer
+const orders = read(() => url('/cases/{case_id}/orders', { case_id: props.id })).answer
 
 defineExpose({ view })
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { onScopeDispose, ref } from 'vue'
-import { call } from '../../api/call'
-import type { HoldView } from '../../api/types'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
 import { said } from './words'
 
 /** Say that somebody is at work on the open case, and name the colleague who is at it already. */
@@ -12,12 +12,12 @@ const LOOKED_AT_MS = 400
 /** A hold lasts for a minute. */
 const AGAIN_MS = 45_000
 const heldBy = ref<string | null>(null)
-const path = `/cases/${props.id}/hold`
+const path = url('/cases/{case_id}/hold', { case_id: props.id })
 let isSaid = false
 
 async function hold() {
   isSaid = true
-  const view = await call<HoldView>(path, { method: 'PUT' }).catch(() => null)
+  const view = await api.put(path).catch(() => null)
   heldBy.value = view?.held_by ?? null
 }
 const first = setTimeout(hold, LOOKED_AT_MS)
@@ -25,7 +25,7 @@ const timer = setInterval(() => document.hidden || void hold(), AGAIN_MS)
 onScopeDispose(() => {
   clearTimeout(first)
   clearInterval(timer)
-  if (isSaid) void call(path, { method: 'DELETE' }).catch(() => {})
+  if (isSaid) void api.delete(path).catch(() => {})
 })
 </script>
 

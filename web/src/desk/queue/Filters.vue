@@ -1,8 +1,10 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { afterTheUrgent } from '../../api/answers'
-import { call } from '../../api/call'
-import { SavedFilterLimits, type SavedFilter, type SavedFilters } from '../../api/types'
+import { api } from '../../api/client'
+import { SavedFilterLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { SavedFilter } from '../../api/types'
 import { account, categories, isOffered, places } from '../../shell/session'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
@@ -49,7 +51,7 @@ watch(chosen, wanted => {
 })
 
 const readSaved = async () => {
-  const found = await call<SavedFilters>('/me/filters').catch(() => null)
+  const found = await api.get('/me/filters').catch(() => null)
   if (found) saved.value = found.items.filter(({ list }) => list === props.list)
 }
 void readNames()
@@ -75,13 +77,13 @@ async function attempt(does: () => Promise<unknown>) {
   fault.value = ''
   await does().then(readSaved, (error: Error) => (fault.value = error.message))
 }
-const pathOf = (of: string): string => `/me/filters/${encodeURIComponent(of)}`
+const pathOf = (of: string) => url('/me/filters/{name}', { name: of })
 const save = () =>
   attempt(async () => {
-    await call(pathOf(name.value.trim()), { method: 'PUT', body: { list: props.list, parameters: chosen.value } })
+    await api.put(pathOf(name.value.trim()), { body: { list: props.list, parameters: chosen.value } })
     name.value = ''
   })
-const forget = (of: string) => attempt(() => call(pathOf(of), { method: 'DELETE' }))
+const forget = (of: string) => attempt(() => api.delete(pathOf(of)))
 
 function clear() {
   place.value = category.value = ''

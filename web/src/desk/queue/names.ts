@@ -1,6 +1,7 @@
 import { computed, shallowRef } from 'vue'
-import { call } from '../../api/call'
-import type { Departments, DepartmentView, Places, PlaceView } from '../../api/types'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { DepartmentView, PlaceView } from '../../api/types'
 import { categories, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
 
@@ -15,8 +16,8 @@ export async function readNames(anew = false): Promise<void> {
   isRead = true
   try {
     const [found, bodies] = await Promise.all([
-      call<Places>('/reference/places?tier=community&ended=true'),
-      call<Departments>('/reference/departments'),
+      api.get(url('/reference/places', { tier: 'community', ended: true })),
+      api.get('/reference/departments'),
     ])
     communities.value = found.items
     departments.value = bodies.items

@@ -1,4 +1,5 @@
 import { call, Problem } from '../../api/call'
+import type { Answer, Body, Target } from '../../api/routes'
 import { uuid } from '../../outbox/ids'
 
 const OUTCOME_UNKNOWN = [502, 503, 504]
@@ -8,12 +9,15 @@ const keys = new Map<string, string>()
  * Take a step. Asked for again after its answer was lost, it is still the same step.
  * Throws: Problem, Unreachable.
  */
-export async function take<Answer>(path: string, body: object = {}, version?: number): Promise<Answer> {
+export const take: <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, version?: number) => Promise<Answer<T, 'post'>> = takeUnchecked
+
+/** The same for a form whose path and fields were checked where it was described. */
+export async function takeUnchecked<Receipt>(path: string, body: unknown, version?: number): Promise<Receipt> {
   const name = `${path} ${JSON.stringify(body)}`
   const key = keys.get(name) ?? uuid()
   keys.set(name, key)
   try {
-    const answer = await call<Answer>(path, { key, body, ...(version && { headers: { 'If-Match': `"v${version}"` } }) })
+    const answer = await call<Receipt>(path, { key, body: body as object, ...(version && { headers: { 'If-Match': `"v${version}"` } }) })
     keys.delete(name)
     return answer
   } catch (error) {

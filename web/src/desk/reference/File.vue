@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { call } from '../../api/call'
+import { api } from '../../api/client'
+import { href, url } from '../../api/routes'
 import type { ReferenceChanges } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { dayOf } from '../staff'
@@ -38,7 +39,7 @@ async function send(isOnlyChecked: boolean) {
   if (isMap.value) body.append('coordinates', coordinates.value)
   body.append('file', file.value!)
   try {
-    const answer = await call<ReferenceChanges>('/reference/changes', { key: uuid(), body })
+    const answer = await api.post('/reference/changes', { key: uuid(), body })
     if (isOnlyChecked) return void (found.value = answer)
     done.value = said.applied(answer.items.length, dayOf(isMap.value ? today() : on.value))
     found.value = undefined
@@ -59,8 +60,8 @@ async function send(isOnlyChecked: boolean) {
     <form @submit.prevent="send(!found)">
       <p>
         {{ said.present }}
-        <a v-for="(name, table) in said.tables" :key="table" :href="`/api/v1/reference/tables/${table}`" download>{{ name }}</a>
-        <a href="/api/v1/reference/outlines" download="outlines.geojson">{{ said.outlines }}</a>
+        <a v-for="(name, table) in said.tables" :key="table" :href="href(url('/reference/tables/{table}', { table }))" download>{{ name }}</a>
+        <a :href="href('/reference/outlines')" download="outlines.geojson">{{ said.outlines }}</a>
       </p>
       <div class="field">
         <label for="file">{{ said.file }}</label>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { call } from '../../api/call'
+import { api } from '../../api/client'
 import { uuid } from '../../outbox/ids'
 import { dayOf } from '../staff'
 import Changes from './Changes.vue'
@@ -22,7 +22,7 @@ async function save() {
   busy.value = true
   fault.value = done.value = ''
   try {
-    await call('/reference/working-hours', { key: uuid(), body: { on: on.value, hours: hours.value.trim().replaceAll('，', ',') } })
+    await api.post('/reference/working-hours', { key: uuid(), body: { on: on.value, hours: hours.value.trim().replaceAll('，', ',') } })
     done.value = said.saved(dayOf(on.value))
     emit('saved')
   } catch (error) {

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { DefinePlaceLimits, type CategoryView, type DepartmentView, type PlaceView } from '../../api/types'
+import { DefinePlaceLimits } from '../../api/lengths'
+import type { CategoryView, DepartmentView, PlaceView } from '../../api/types'
 import { nameOf } from '../../words/words'
 import { items, valuesOf, type Kind } from './data'
 import type { Fields } from './form'

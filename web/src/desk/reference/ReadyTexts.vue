@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { WriteReplyLimits } from '../../api/types'
+import { WriteReplyLimits } from '../../api/lengths'
 import ReplyList from '../forms/ReplyList.vue'
 import { said } from './words'
 

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { call } from '../../api/call'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
 import type { CalendarView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { monthsOf, isWeekend } from './days'
@@ -45,7 +46,7 @@ const publish = () =>
   attempt(async () => {
     const days = [...unusual.value].sort()
     const body = { holidays: days.filter(day => !isWeekend(day)), working_weekends: days.filter(isWeekend) }
-    await call(`/calendar/${props.year.year}`, { key: uuid(), body })
+    await api.post(url('/calendar/{year}', props.year), { key: uuid(), body })
     done.value = said.publishedNow
     emit('saved')
   })
@@ -57,7 +58,7 @@ const readFile = (event: Event) =>
     body.append('dry_run', 'true')
     body.append('file', input.files![0]!)
     input.value = ''
-    const found = await call<CalendarView>('/calendar', { key: uuid(), body })
+    const found = await api.post('/calendar', { key: uuid(), body })
     if (found.year !== props.year.year) return void (fault.value = said.otherYear(found.year))
     unusual.value = new Set([...found.holidays, ...found.working_weekends])
   })

@@ -1,7 +1,8 @@
 import { computed, shallowRef } from 'vue'
-import { call } from '../../api/call'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
 import { now } from '../../api/time'
-import type { Appointment, CalendarView, Categories, CategoryView, Departments, DepartmentView, OpenCases, Places, PlaceView, ReferenceChange, ReferenceChanges } from '../../api/types'
+import type { Appointment, CalendarView, CategoryView, DepartmentView, OpenCases, PlaceView, ReferenceChange } from '../../api/types'
 import { isOffered } from '../../shell/session'
 import { nameOf } from '../../words/words'
 import { readStaff, staff } from '../staff'
@@ -27,14 +28,14 @@ const itemsOf = (kind: Kind, values: Value[]): Item[] =>
 
 /** Read all that these pages show, and what a change would touch. */
 export async function readReference(): Promise<void> {
-  const places = (tier: string) => call<Places>(`/reference/places?tier=${tier}&ended=true`)
+  const places = (tier: PlaceView['tier']) => api.get(url('/reference/places', { tier, ended: true }))
   const [categories, departments, communities, grids, changed, cases] = await Promise.all([
-    call<Categories>('/reference/categories'),
-    call<Departments>('/reference/departments'),
+    api.get('/reference/categories'),
+    api.get('/reference/departments'),
     places('community'),
     places('grid'),
-    call<ReferenceChanges>('/reference/changes'),
-    call<OpenCases>('/reference/open-cases'),
+    api.get('/reference/changes'),
+    api.get('/reference/open-cases'),
     readYears(),
     readStaff(),
   ])
@@ -49,7 +50,7 @@ export async function readReference(): Promise<void> {
 
 async function readYears(): Promise<void> {
   const first = Number(today().slice(0, 4))
-  years.value = await Promise.all(Array.from({ length: YEARS_AHEAD + 1 }, (_, ahead) => call<CalendarView>(`/calendar/${first + ahead}`)))
+  years.value = await Promise.all(Array.from({ length: YEARS_AHEAD + 1 }, (_, ahead) => api.get(url('/calendar/{year}', { year: first + ahead }))))
 }
 
 const byKey = computed(() => new Map((items.value ?? []).map(each => [each.key, each])))

@@ -1,5 +1,5 @@
+import { api } from '../../api/client'
 import type { CategoryView, PlaceView, ReferenceChange } from '../../api/types'
-import { call } from '../../api/call'
 import { uuid } from '../../outbox/ids'
 import type { Item, Kind } from './data'
 
@@ -20,7 +20,7 @@ export interface Fields {
   closed: boolean
 }
 
-const PATHS: Record<Kind, string> = { category: 'categories', department: 'departments', place: 'places' }
+const PATHS = { category: '/reference/categories', department: '/reference/departments', place: '/reference/places' } as const
 const SENT: Record<Kind, (keyof Fields)[]> = {
   category: ['name_zh', 'name_en', 'kind', 'department', 'urgency', 'limit', 'small', 'photos', 'closed'],
   department: ['name_zh', 'name_en'],
@@ -54,4 +54,4 @@ export function differences(kind: Kind, item: Item | undefined, fields: Fields):
 
 /** Send the change of one item. Throws: Problem, Unreachable. */
 export const send = (kind: Kind, code: string, on: string, changed: Partial<Fields>): Promise<ReferenceChange> =>
-  call<ReferenceChange>(`/reference/${PATHS[kind]}`, { key: uuid(), body: { ...changed, code, on } })
+  api.post(PATHS[kind], { key: uuid(), body: { ...changed, code, on } })

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
+import { url } from '../../api/routes'
 import { now } from '../../api/time'
-import type { Figures, GroupWork, OrderPage, Workload } from '../../api/types'
+import type { GroupWork, Workload } from '../../api/types'
 import Listing from '../../ui/Listing.vue'
 import { moment } from '../../words/time'
 import { named } from '../../words/words'
@@ -26,11 +27,11 @@ const today = dayAt(now() + DISTRICT_AHEAD_MS)
 const thisMonday = plus(today, -((new Date(today).getUTCDay() + 6) % WEEK_DAYS))
 
 const monday = ref(thisMonday)
-const periodOf = (first: string): string => `since=${first}&until=${plus(first, WEEK_DAYS)}`
-const found = read<Workload>(() => `/figures/workload?${periodOf(monday.value)}`)
-const before = read<Workload>(() => `/figures/workload?${periodOf(plus(monday.value, -WEEK_DAYS))}`, { canWait: true }).answer
-const figures = read<Figures>(() => '/figures', { canWait: true }).answer
-const late = read<OrderPage>(() => `/orders?overdue=true&order=due&limit=100`, { canWait: true }).answer
+const periodOf = (first: string) => ({ since: first, until: plus(first, WEEK_DAYS) })
+const found = read(() => url('/figures/workload', periodOf(monday.value)))
+const before = read(() => url('/figures/workload', periodOf(plus(monday.value, -WEEK_DAYS))), { canWait: true }).answer
+const figures = read(() => '/figures', { canWait: true }).answer
+const late = read(() => url('/orders', { overdue: true, order: 'due', limit: 100 }), { canWait: true }).answer
 void readNames()
 
 const work = found.answer

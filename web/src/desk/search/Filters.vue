@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
-import { call } from '../../api/call'
-import { SavedFilterLimits, type SavedFilters } from '../../api/types'
+import { api } from '../../api/client'
+import { SavedFilterLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
 import { categories } from '../../shell/session'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
@@ -14,7 +15,7 @@ import { source } from './found'
 import { said } from './words'
 
 /** What restricts the search, and the restrictions that somebody has saved. */
-const saved = read<SavedFilters>(() => '/me/filters', { canWait: true })
+const saved = read(() => '/me/filters', { canWait: true })
 const { list, states, hasPeriod } = source()
 const own = computed(() => saved.answer.value?.items.filter(each => each.list === list) ?? [])
 const saving = ref(false)
@@ -24,7 +25,7 @@ const fault = ref('')
 async function save() {
   fault.value = ''
   try {
-    await call(`/me/filters/${encodeURIComponent(name.value.trim())}`, { method: 'PUT', body: { list, parameters: savedOf() } })
+    await api.put(url('/me/filters/{name}', { name: name.value.trim() }), { body: { list, parameters: savedOf() } })
     saving.value = false
     name.value = ''
     await saved.refresh()
@@ -33,7 +34,7 @@ async function save() {
   }
 }
 
-const remove = (which: string) => call(`/me/filters/${encodeURIComponent(which)}`, { method: 'DELETE' }).then(saved.refresh, saved.refresh)
+const remove = (which: string) => api.delete(url('/me/filters/{name}', { name: which })).then(saved.refresh, saved.refresh)
 const open = (at: number) => own.value[at] && askFor(own.value[at].parameters as Partial<Asked>)
 useKeys([{ keys: ['1', '2', '3'], name: () => said.openSaved, does: key => open(Number(key) - 1) }])
 </script>

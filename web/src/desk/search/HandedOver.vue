@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { readList } from '../../api/answers'
-import type { CasePage } from '../../api/types'
+import { url } from '../../api/routes'
 import Notes from '../case/Notes.vue'
 import Actions from '../forms/Actions.vue'
 import { linesOf } from '../queue/cases'
@@ -11,7 +11,7 @@ import Queue from '../queue/Queue.vue'
 import { said } from './words'
 
 /** 交接: the cases that colleagues have handed over to somebody, with what they wrote. */
-const cases = readList<CasePage>('/cases?handed_over=true&order=due', 50)
+const cases = readList(url('/cases', { handed_over: true, order: 'due' }), 50)
 const lines = computed(() => linesOf(cases.answer.value))
 const step = ref('')
 const queue = useQueue(() => lines.value)

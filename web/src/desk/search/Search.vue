@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, onMounted, ref, watch } from 'vue'
 import { readList } from '../../api/answers'
-import type { CasePage, OrderPage } from '../../api/types'
+import { filteredUrl } from '../../api/routes'
 import { go } from '../../shell/router'
 import { isOffered } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
@@ -18,7 +18,7 @@ import { said } from './words'
 /** One search over everything that somebody may see. */
 void readNames()
 const hasEnded = (): boolean => communities.value.some(each => each.code === asked.community && !isOffered(each))
-const found = readList<CasePage | OrderPage>(() => `${source().path}?${queryOf(hasEnded() ? source().ended : 'community')}`)
+const found = readList(() => filteredUrl(source().path, queryOf(hasEnded() ? source().ended : 'community')))
 const items = computed(() => (found.answer.value ? source().foundIn(found.answer.value) : []))
 const at = ref(-1)
 const field = ref<HTMLElement>()

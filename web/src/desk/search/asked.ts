@@ -14,8 +14,8 @@ const given = (without: Parameter[]): Record<string, string> =>
   Object.fromEntries(Object.entries(asked).filter(([name, value]) => value && !without.includes(name as Parameter)))
 
 /** The query as the list takes it; `community` is the name of its parameter for one. */
-export const queryOf = (community = 'community'): string =>
-  new URLSearchParams({ ...given(['community']), ...(asked.community && { [community]: asked.community }) }).toString()
+export const queryOf = (community = 'community'): Record<string, string> =>
+  ({ ...given(['community']), ...(asked.community && { [community]: asked.community }) })
 
 /** What a saved filter keeps: not the words, which may name somebody. */
 export const savedOf = (): Record<string, string> => given(['q'])

@@ -19,7 +19,7 @@ export interface Found {
 interface Source {
   /** The name under which filters of this list are saved. */
   list: 'cases' | 'department_orders'
-  path: string
+  path: '/cases' | '/department/orders'
   /** The parameter for a community that has ended: its cases are found wherever they have gone. */
   ended: 'ever_in' | 'community'
   states: () => Record<string, string>

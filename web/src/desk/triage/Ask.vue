@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { AskReporterLimits } from '../../api/types'
+import { AskReporterLimits } from '../../api/lengths'
 import { draft } from '../../outbox/draft'
 import Cap from '../Cap.vue'
 import { said } from './words'

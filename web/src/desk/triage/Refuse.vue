@@ -1,22 +1,25 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import type { RefuseCase } from '../../api/types'
 import Cap from '../Cap.vue'
 import { said } from './words'
 
 /** 不予受理: why, and which office is responsible. A figure chooses the reason, and with it the office that it usually leads to. */
-const emit = defineEmits<{ refuse: [body: { reason: string; channel: string }] }>()
+const emit = defineEmits<{ refuse: [body: RefuseCase] }>()
 
-const USUAL: Record<string, string> = {
+type Reason = RefuseCase['reason']
+
+const USUAL: Record<Reason, RefuseCase['channel']> = {
   in_court: 'court', in_arbitration: 'arbitration', discipline: 'discipline_inspection', petition_under_way: 'petition_office',
   other_district: 'hotline_12345', not_public: 'legal_aid',
 }
-const reasons = Object.keys(USUAL)
+const reasons = Object.keys(USUAL) as Reason[]
 const reason = ref(reasons[0]!)
-const channel = ref(USUAL[reason.value]!)
+const channel = ref(USUAL[reason.value])
 
-function choose(chosen: string) {
+function choose(chosen: Reason) {
   reason.value = chosen
-  channel.value = USUAL[chosen]!
+  channel.value = USUAL[chosen]
 }
 
 function press(event: KeyboardEvent) {

@@ -2,7 +2,7 @@
 import { computed, onMounted, ref, shallowReactive, watch } from 'vue'
 import { allows } from '../../api/actions'
 import { read, refreshAll } from '../../api/answers'
-import type { Departments, TriageItem } from '../../api/types'
+import type { TriageItem } from '../../api/types'
 import { categories, isOffered } from '../../shell/session'
 import { go } from '../../shell/router'
 import Finder from '../../ui/Finder.vue'
@@ -18,7 +18,7 @@ import Frame from '../Frame.vue'
 import { useKeys } from '../keys'
 import Colleague from '../queue/Colleague.vue'
 import Ask from './Ask.vue'
-import { decide, refusals, resume, stuck, undo, waiting, type Step } from './decisions'
+import { decide, refusals, resume, stuck, undo, waiting, type Step, type StepBody } from './decisions'
 import List from './List.vue'
 import { opened } from './opened'
 import { useQueue } from './queue'
@@ -29,7 +29,7 @@ import Steps from './Steps.vue'
 import { said } from './words'
 
 const { reading, items, current, isGone, choose, move, after } = useQueue()
-const departments = read<Departments>(() => '/reference/departments')
+const departments = read(() => '/reference/departments')
 onMounted(resume)
 
 type Asking = 'category' | 'refusal' | 'question' | 'split'
@@ -83,7 +83,7 @@ watch(reading.answer, page => {
 const answered = ref('')
 watch([isGone, answered], () => isGone.value && current.value?.case_id === answered.value && choose(after(new Set([answered.value]))?.case_id))
 
-function take(step: Step, body: Record<string, unknown>, what: string, on: readonly TriageItem[] = targets.value) {
+function take<S extends Step>(step: S, body: StepBody<S>, what: string, on: readonly TriageItem[] = targets.value) {
   asking.value = null
   if (!on.length) return
   const leaving = new Set(on.map(each => each.case_id))

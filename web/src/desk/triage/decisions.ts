@@ -1,13 +1,15 @@
 import { shallowReactive, watch } from 'vue'
 import { refreshAll } from '../../api/answers'
-import { call, callerId, signedOut, type Problem } from '../../api/call'
-import type { CaseReceipt } from '../../api/types'
+import { callerId, signedOut, type Problem } from '../../api/call'
+import { api } from '../../api/client'
+import { url, type Body } from '../../api/routes'
 import { isFinal } from '../../outbox/delivery'
 import { uuid } from '../../outbox/ids'
 import { fact, factsOf, learn } from '../../outbox/store'
 
 /** What can be decided about a report, as the last part of its address. */
 export type Step = 'classification' | 'merge' | 'refusal' | 'question'
+export type StepBody<S extends Step = Step> = Body<`/cases/{case_id}/${S}`>
 
 /** One decision about one case. It is kept on this device until the system has answered. */
 export interface Decision {
@@ -19,7 +21,7 @@ export interface Decision {
   number: string
   version: number
   step: Step
-  body: Record<string, unknown>
+  body: StepBody
   /** By this device's clock. */
   madeAt: number
 }
@@ -98,7 +100,7 @@ async function deliver(decision: Decision): Promise<void> {
   const { key, caseId, version, step, body } = decision
   sending.add(key)
   try {
-    const receipt = await call<CaseReceipt>(`/cases/${caseId}/${step}`, { key, body, headers: { 'If-Match': `"v${version}"` } })
+    const receipt = await api.post(url(`/cases/{case_id}/${step}`, { case_id: caseId }), { key, body, headers: { 'If-Match': `"v${version}"` } })
     decided.set(caseId, receipt.version)
     forget(decision)
   } catch (problem) {

@@ -1,6 +1,7 @@
 import { shallowReactive } from 'vue'
-import { call } from '../../api/call'
-import type { CaseView, EvidenceFile, EvidenceFiles, TriageItem } from '../../api/types'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { CaseView, EvidenceFile, TriageItem } from '../../api/types'
 
 /** What is known of a report beyond the list. */
 export interface Opened {
@@ -30,8 +31,8 @@ export function fetchAhead(cases: readonly Known[]): void {
 
 async function open({ case_id: id, picture }: Known): Promise<Opened> {
   const [view, files] = await Promise.all([
-    call<CaseView>(`/cases/${id}`),
-    picture === null ? [] : call<EvidenceFiles>(`/cases/${id}/evidence`).then(({ items }) => items),
+    api.get(url('/cases/{case_id}', { case_id: id })),
+    picture === null ? [] : api.get(url('/cases/{case_id}/evidence', { case_id: id })).then(({ items }) => items),
   ])
   for (const { kind, url, poster_url: poster } of files) {
     const shown = kind === 'video' ? poster : url

@@ -1,6 +1,7 @@
 import { computed, onScopeDispose, shallowRef, watch, type ComputedRef, type ShallowRef } from 'vue'
 import { read, REST_MS, type Reading } from '../../api/answers'
-import { call } from '../../api/call'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
 import type { TriageItem, TriagePage } from '../../api/types'
 import { decided, refusals, waiting } from './decisions'
 import { fetchAhead } from './opened'
@@ -34,7 +35,7 @@ const LOOKED_AT_MS = 400
 export function useQueue(): Queue {
   // What was refused has to be found in the list, wherever it stands.
   let limit = refusals.size ? AT_ONCE : FIRST
-  const reading = read<TriagePage>(() => '/desks/triage?order=due', { ask: address => call(`${address}&limit=${limit}`) })
+  const reading = read(() => url('/desks/triage', { order: 'due' }), { ask: () => api.get(url('/desks/triage', { order: 'due', limit })) })
   limit = AT_ONCE
   const current = shallowRef<TriageItem>()
   /** Where it stands in the list, or stood. */

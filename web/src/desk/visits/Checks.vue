@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { readList } from '../../api/answers'
-import type { CasePage } from '../../api/types'
+import { url } from '../../api/routes'
 import Actions from '../forms/Actions.vue'
 import { linesOf } from '../queue/cases'
 import CaseWork from '../queue/CaseWork.vue'
@@ -10,7 +10,7 @@ import Queue from '../queue/Queue.vue'
 import { said } from './words'
 
 /** 核查: whether what a department has answered is so, for a grid worker who has been there. */
-const cases = readList<CasePage>('/desks/checks?order=due', 50)
+const cases = readList(url('/desks/checks', { order: 'due' }), 50)
 const lines = computed(() => linesOf(cases.answer.value))
 const step = ref('')
 const queue = useQueue(() => lines.value, [

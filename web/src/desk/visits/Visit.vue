@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { call } from '../../api/call'
+import { api } from '../../api/client'
+import { url, type Body, type Target } from '../../api/routes'
 import { now } from '../../api/time'
-import type { PersonRevealed } from '../../api/types'
+import type { PersonRevealed, RecordSatisfied } from '../../api/types'
 import { moment } from '../../words/time'
 import Cap from '../Cap.vue'
 import Actions from '../forms/Actions.vue'
@@ -17,7 +18,7 @@ const emit = defineEmits<{ done: [told: string] }>()
 const work = ref<InstanceType<typeof CaseWork>>()
 const view = computed(() => work.value?.view)
 const person = ref<PersonRevealed | null>(null)
-const channel = ref('phone')
+const channel = ref<RecordSatisfied['channel']>('phone')
 const step = ref('')
 const fault = ref('')
 const busy = ref(false)
@@ -34,19 +35,19 @@ async function attempt(does: () => Promise<void>) {
 
 const reveal = () =>
   attempt(async () => {
-    person.value ??= await call<PersonRevealed>(`/cases/${props.id}/contact`, { method: 'POST' })
+    person.value ??= await api.post(url('/cases/{case_id}/contact', { case_id: props.id }))
   })
 
-const record = (outcome: string, body: object, told: string) =>
+const record = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, told: string) =>
   attempt(async () => {
-    await take(`/cases/${props.id}/visits/${outcome}`, body, view.value!.version)
+    await take<T>(path, body, view.value!.version)
     emit('done', told)
   })
 
 const satisfied = (score: number) =>
-  record('satisfied', { resolved: true, score, channel: channel.value }, said.closed(said.scores[score - 1]!))
+  record(url('/cases/{case_id}/visits/satisfied', { case_id: props.id }), { resolved: true, score, channel: channel.value }, said.closed(said.scores[score - 1]!))
 const nobody = () =>
-  record('attempts', { channel: channel.value, at: new Date(now()).toISOString() }, said.noted((view.value!.attempts ?? 0) + 1))
+  record(url('/cases/{case_id}/visits/attempts', { case_id: props.id }), { channel: channel.value, at: new Date(now()).toISOString() }, said.noted((view.value!.attempts ?? 0) + 1))
 
 /** A key records what was heard, so it does nothing before the number to call was shown. */
 function press(key: string) {
@@ -82,7 +83,7 @@ defineExpose({ reveal, press })
         <div class="heard">
           <button type="button" class="button" :disabled="busy" @click="step = 'record_dissatisfied'">{{ said.notSolved }} <Cap of="n" /></button>
           <button type="button" class="button" :disabled="busy" @click="nobody">{{ said.nobody }} <Cap of="0" /></button>
-          <button v-if="steps.has('record_unreachable')" type="button" class="button" :disabled="busy" @click="record('unreachable', {}, said.unreachable)">{{ said.unreachable }}</button>
+          <button v-if="steps.has('record_unreachable')" type="button" class="button" :disabled="busy" @click="record(url('/cases/{case_id}/visits/unreachable', { case_id: props.id }), {}, said.unreachable)">{{ said.unreachable }}</button>
         </div>
       </template>
       <Actions v-if="step" v-model="step" :view="shown" @done="emit('done', said.reopened)" />

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { readList } from '../../api/answers'
-import type { CasePage } from '../../api/types'
+import { filteredUrl, type Filter } from '../../api/routes'
 import { account } from '../../shell/session'
 import { linesOf } from '../queue/cases'
 import Filters from '../queue/Filters.vue'
@@ -12,10 +12,10 @@ import Visit from './Visit.vue'
 
 /** 回访: whom the clerk asks about the result, call by call; each outcome is one key. */
 const own = account.value?.community
-const ASKED = { state: 'checked', order: 'due', confidential: 'false', ...(own && { community: own }) }
+const ASKED = { state: 'checked', order: 'due', confidential: 'false', ...(own && { community: own }) } satisfies Filter<'/cases'>
 const VIEWS = { all: { name: said.views.all, parameters: ASKED } }
 const filter = ref<Record<string, string>>(ASKED)
-const cases = readList<CasePage>(() => `/cases?${new URLSearchParams(filter.value)}`, 50)
+const cases = readList(() => filteredUrl('/cases', filter.value), 50)
 const lines = computed(() => linesOf(cases.answer.value, ({ attempts = 0 }) => (attempts ? said.tried(attempts) : '')))
 
 const visit = ref<InstanceType<typeof Visit>>()

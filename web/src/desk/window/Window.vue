@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
-import { ReportCaseLimits, type Doorsteps, type Round } from '../../api/types'
+import { ReportCaseLimits } from '../../api/lengths'
 import { draft } from '../../outbox/draft'
 import Person from '../../phone/care/Person.vue'
 import Watches from '../../phone/care/Watches.vue'
@@ -20,8 +20,8 @@ import { said } from './words'
 /** 前台一口受理: one form for whatever somebody comes with, and beside it what is open for their household. */
 const form = draft('window', blank(), [])
 const given = form.said
-const homes = read<Doorsteps>(() => '/round/homes', { isTold: true }).answer
-const round = read<Round>(() => '/round').answer
+const homes = read(() => '/round/homes', { isTold: true }).answer
+const round = read(() => '/round').answer
 const home = computed(() => homes.value?.items.find(({ code }) => code === given.value.household))
 const open = computed(() => round.value?.items.filter(each => home.value && each.household === home.value.code) ?? [])
 const taken = ref('')

@@ -1,6 +1,6 @@
-import { call } from '../../api/call'
+import { api } from '../../api/client'
 import { localDay, now } from '../../api/time'
-import type { CaseReceipt, Doorstep } from '../../api/types'
+import type { CaseReceipt, Doorstep, ReportCase } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { goWith } from '../../shell/prefill'
 
@@ -19,13 +19,13 @@ export async function takeMatter(matter: Matter, home: Doorstep): Promise<CaseRe
   const { household, person, kind, text, settled } = matter
   const { key, count, at } = tried
   let receipt: CaseReceipt | undefined
-  if (settled) await call('/diary', { key, body: { household, person_id: person, heard: text } })
-  else if (kind === 'help') await call('/volunteers/tasks', { key, body: { place: household, about: text, on: localDay(3) } })
+  if (settled) await api.post('/diary', { key, body: { household, person_id: person, heard: text } })
+  else if (kind === 'help') await api.post('/volunteers/tasks', { key, body: { place: household, about: text, on: localDay(3) } })
   else if (kind !== 'errand') {
-    const body = { grid: home.grid, caller: person, channel: 'counter', text, category: CATEGORIES[kind] ?? null, occurred_at: at, ...(matter.confidential && { confidential: true }) }
-    receipt = await call<CaseReceipt>('/cases', { key, body })
+    const body: ReportCase = { grid: home.grid, caller: person, channel: 'counter', text, category: CATEGORIES[kind] ?? null, occurred_at: at, ...(matter.confidential && { confidential: true }) }
+    receipt = await api.post('/cases', { key, body })
   }
-  await call('/window/contacts', { key: count, body: { settled } })
+  await api.post('/window/contacts', { key: count, body: { settled } })
   tried = null
   if (kind === 'errand' && !settled) goWith('/errands/new', { household, person, about: text })
   return receipt

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { AgreeWatchLimits } from '../../api/types'
+import { AgreeWatchLimits } from '../../api/lengths'
 import { draft } from '../../outbox/draft'
 import { keep } from '../../outbox/outbox'
 import { go } from '../../shell/router'
@@ -17,10 +17,10 @@ const fault = ref('')
 
 async function agree() {
   const { people: chosen, kin, ...terms } = given.value
-  const [elder, ...neighbours] = new Set(chosen.map(({ id }) => id).filter(Boolean))
+  const [elder, ...neighbours] = new Set(chosen.flatMap(({ id }) => id || []))
   fault.value = neighbours.length === 2 && terms.weekdays.length ? '' : said.needsAll
   if (fault.value) return
-  const body = { ...terms, weekdays: [...terms.weekdays], person_id: elder, neighbours, ...(kin.trim() && { kin_phone: kin }) }
+  const body = { ...terms, weekdays: [...terms.weekdays], person_id: elder!, neighbours, ...(kin.trim() && { kin_phone: kin }) }
   await keep({ kind: 'watch', path: '/watches', title: said.agree, body, draft: form })
   go('/today')
 }

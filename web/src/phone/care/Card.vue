@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { read } from '../../api/answers'
-import type { ServiceCard } from '../../api/types'
+import { url } from '../../api/routes'
 import { goWith } from '../../shell/prefill'
 import { id } from '../../shell/router'
 import Listing from '../../ui/Listing.vue'
@@ -10,7 +10,7 @@ import { said } from './words'
 
 /** Where the code at a doorway leads, for anybody. */
 const code = id.value
-const reading = read<ServiceCard>(() => `/cards/${code}`)
+const reading = read(() => url('/cards/{code}', { code }))
 const card = reading.answer
 </script>
 

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { read } from '../../api/answers'
-import type { ServiceCards } from '../../api/types'
 import Listing from '../../ui/Listing.vue'
 import QrCode from '../../ui/QrCode.vue'
 import { inWords } from '../../words/words'
@@ -8,7 +7,7 @@ import Frame from '../Frame.vue'
 import { said } from './words'
 
 /** 服务卡, to be printed and cut out. */
-const reading = read<ServiceCards>(() => '/round/cards')
+const reading = read(() => '/round/cards')
 const print = () => window.print()
 </script>
 

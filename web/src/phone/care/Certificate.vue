@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
 import { attempt } from '../../api/attempt'
-import { call } from '../../api/call'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
 import type { Certificate } from '../../api/types'
 import { id } from '../../shell/router'
 import { dayOf } from '../../words/time'
@@ -12,7 +13,7 @@ import { said } from './words'
 /** A volunteer's certificate, for paper. It has a full name, so it is not kept on the device. */
 const found = shallowRef<Certificate>()
 const reading = attempt()
-void reading.run(async () => (found.value = await call(`/volunteers/certificate${id.value === 'mine' ? '' : `?person_id=${id.value}`}`)))
+void reading.run(async () => (found.value = await api.get(url('/volunteers/certificate', { person_id: id.value === 'mine' ? null : id.value }))))
 const hours = (minutes: number): string => String(Math.round(minutes / 0.6) / 100)
 const print = () => window.print()
 </script>

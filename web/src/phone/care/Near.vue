@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
-import type { Directory, Listing as Entry, Point } from '../../api/types'
+import type { Listing as Entry, Point } from '../../api/types'
 import OnMap from '../../map/OnMap.vue'
 import { goWith } from '../../shell/prefill'
 import Listing from '../../ui/Listing.vue'
@@ -12,7 +12,7 @@ import { said } from './words'
 
 /** 便民服务, for anybody. The nearest comes first; where the phone is never leaves it. */
 const HOUSEHOLD_SERVICES = '1106'
-const reading = read<Directory>(() => '/directory')
+const reading = read(() => '/directory')
 const kind = ref('shop')
 const here = ref<Point | null>(null)
 void whereAmI().then(found => (here.value = found))

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { shallowRef, watchEffect } from 'vue'
-import { call } from '../../api/call'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
 import type { DiaryPage } from '../../api/types'
 import { may } from '../../shell/session'
 import Entries from '../round/Entries.vue'
@@ -10,7 +11,7 @@ import { said } from './words'
 /** What a case was made of, for those who may see it: a watch with its address, or an entry of the diary. */
 const { caseId } = defineProps<{ caseId: string; urgent: boolean }>()
 const diary = shallowRef<DiaryPage | null>(null)
-if (may('grid_worker') || may('clerk')) watchEffect(async () => (diary.value = await call<DiaryPage>(`/diary?case_id=${caseId}`).catch(() => null)))
+if (may('grid_worker') || may('clerk')) watchEffect(async () => (diary.value = await api.get(url('/diary', { case_id: caseId })).catch(() => null)))
 </script>
 
 <template>

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { attempt } from '../../api/attempt'
-import { OfferTaskLimits, type HelpView, type TeamView } from '../../api/types'
+import { OfferTaskLimits } from '../../api/lengths'
+import { url, type Body, type Target } from '../../api/routes'
+import type { HelpView, TeamView } from '../../api/types'
 import { take } from '../../desk/queue/step'
 import { may } from '../../shell/session'
 import { dayOf } from '../../words/time'
@@ -19,7 +21,7 @@ const hours = ref<Record<string, number | ''>>({})
 const isIn = computed(() => (isCarer ? shown.volunteers.some(each => each.person_id === person) : shown.joined))
 const unaccepted = computed(() => shown.volunteers.filter(each => shown.unaccepted?.includes(each.person_id)).map(nameOfDweller).join(' / '))
 const sending = attempt()
-const step = (name: string, body: object) => sending.run(() => take(`/volunteers/tasks/${shown.commitment_id}/${name}`, body).then(() => emit('changed')))
+const step = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) => sending.run(() => take<T>(path, body).then(() => emit('changed')))
 const given = computed(() => Object.entries(hours.value).flatMap(([person_id, each]) => (each === '' ? [] : [{ person_id, minutes: Math.round(60 * each) }])))
 </script>
 
@@ -31,15 +33,15 @@ const given = computed(() => Object.entries(hours.value).flatMap(([person_id, ea
       <p v-if="shown.joined && !shown.address" role="status">{{ said.addressLater }}</p>
       <p v-if="unaccepted && shown.state === 'offered'" class="soft">{{ said.unaccepted(unaccepted) }}</p>
     </div>
-    <form v-if="isCarer && shown.state === 'open'" class="stack" @submit.prevent="step('offer', offer)">
+    <form v-if="isCarer && shown.state === 'open'" class="stack" @submit.prevent="step(url('/volunteers/tasks/{commitment_id}/offer', shown), offer)">
       <label class="field">{{ said.team }}<select v-model="offer.team_id" class="input" required><option v-for="each in teams" :key="each.team_id" :value="each.team_id">{{ each.name }}</option></select></label>
       <label class="field">{{ said.task }}<input v-model="offer.task" class="input" v-bind="OfferTaskLimits.task" required></label>
       <button class="button main">{{ said.offer }}</button>
     </form>
-    <button v-if="shown.state === 'offered' && (isCarer ? person : !shown.own)" type="button" class="button" :class="{ main: !isIn }" @click="step('volunteers', { joins: !isIn, person_id: person })">{{ isIn ? said.withdraw : said.signUp }}</button>
+    <button v-if="shown.state === 'offered' && (isCarer ? person : !shown.own)" type="button" class="button" :class="{ main: !isIn }" @click="step(url('/volunteers/tasks/{commitment_id}/volunteers', shown), { joins: !isIn, person_id: person })">{{ isIn ? said.withdraw : said.signUp }}</button>
     <details v-if="shown.volunteers.length && shown.state !== 'ended'" class="fold" :open="shown.state === 'offered'">
       <summary>{{ said.record }}</summary>
-      <form class="stack" @submit.prevent="step('hours', { given })">
+      <form class="stack" @submit.prevent="step(url('/volunteers/tasks/{commitment_id}/hours', shown), { given })">
         <label v-for="each in shown.volunteers" :key="each.person_id" class="field">{{ said.hoursOf(said.person(each.name, each.age)) }}<input v-model="hours[each.person_id]" class="input" type="number" min="0" max="12" step="0.25"></label>
         <button class="button" :disabled="!given.length">{{ said.save }}</button>
       </form>

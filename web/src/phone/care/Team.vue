@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { attempt } from '../../api/attempt'
+import { url, type Body, type Target } from '../../api/routes'
 import type { MemberView, TeamView } from '../../api/types'
 import { take } from '../../desk/queue/step'
 import { may } from '../../shell/session'
@@ -16,10 +17,10 @@ const accepted = computed(() => team.roster?.filter(each => each.accepted) ?? []
 const leader = computed(() => (team.leads ? said.youLead : team.leader ? said.ledBy(nameOfDweller(team.leader)) : (team.joined || may('clerk')) && said.noLeader))
 const sending = attempt()
 
-const step = (name: string, body: object) => sending.run(() => take(`/volunteers/teams/${team.team_id}/${name}`, body).then(() => emit('changed')))
-const join = (joins: boolean) => step('members', { joins, person_id: person })
-const accept = (member: MemberView) => step('acceptance', { person_id: member.person.person_id })
-const remove = (member: MemberView) => confirm(said.reallyRemove(nameOfDweller(member.person))) && step('acceptance', { person_id: member.person.person_id, accepts: false })
+const step = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) => sending.run(() => take<T>(path, body).then(() => emit('changed')))
+const join = (joins: boolean) => step(url('/volunteers/teams/{team_id}/members', team), { joins, person_id: person })
+const accept = (member: MemberView) => step(url('/volunteers/teams/{team_id}/acceptance', team), { person_id: member.person.person_id })
+const remove = (member: MemberView) => confirm(said.reallyRemove(nameOfDweller(member.person))) && step(url('/volunteers/teams/{team_id}/acceptance', team), { person_id: member.person.person_id, accepts: false })
 </script>
 
 <template>
@@ -44,7 +45,7 @@ const remove = (member: MemberView) => confirm(said.reallyRemove(nameOfDweller(m
         <p class="name">{{ nameOfDweller(each.person) }}</p>
         <p v-if="each.person.person_id === team.leader?.person_id" class="soft">{{ said.leader }}</p>
         <template v-else>
-          <button v-if="may('clerk')" type="button" class="button plain" @click="step('leader', { person_id: each.person.person_id })">{{ said.makeLeader }}</button>
+          <button v-if="may('clerk')" type="button" class="button plain" @click="step(url('/volunteers/teams/{team_id}/leader', team), { person_id: each.person.person_id })">{{ said.makeLeader }}</button>
           <button type="button" class="button plain" @click="remove(each)">{{ said.remove }}</button>
         </template>
       </div>

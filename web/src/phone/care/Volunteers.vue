@@ -2,8 +2,9 @@
 import { ref } from 'vue'
 import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
+import type { Body, Target } from '../../api/routes'
 import { localDay } from '../../api/time'
-import { AskForHelpLimits, FoundTeamLimits, type Volunteering } from '../../api/types'
+import { AskForHelpLimits, FoundTeamLimits } from '../../api/lengths'
 import { take } from '../../desk/queue/step'
 import { draft } from '../../outbox/draft'
 import { account, may } from '../../shell/session'
@@ -16,7 +17,7 @@ import { said } from './words'
 
 /** 志愿服务: residents ask, join and sign up; staff organise, and do the same for whoever comes to them. */
 const isCarer = may('grid_worker') || may('clerk')
-const reading = read<Volunteering>(() => '/volunteers')
+const reading = read(() => '/volunteers')
 const found = reading.answer
 const form = draft('help', { about: '', on: localDay(1) }, [])
 const wish = form.said
@@ -26,14 +27,14 @@ const name = ref('')
 const isDone = ref(false)
 const sending = attempt()
 
-const send = (path: string, body: object, then?: () => void) => sending.run(async () => {
+const send = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, then?: () => void) => sending.run(async () => {
   isDone.value = false
-  await take(`/volunteers/${path}`, body)
+  await take<T>(path, body)
   then?.()
   await reading.refresh()
   isDone.value = true
 })
-const ask = () => send('tasks', { ...wish.value, ...(isCarer && { place: household.value ?? account.value?.grid }) }, form.clear)
+const ask = () => send('/volunteers/tasks', { ...wish.value, ...(isCarer && { place: household.value ?? account.value?.grid ?? null }) }, form.clear)
 </script>
 
 <template>
@@ -59,7 +60,7 @@ const ask = () => send('tasks', { ...wish.value, ...(isCarer && { place: househo
         <h2>{{ said.teams }}</h2>
         <ul class="stack"><Team v-for="each in found.teams" :key="each.team_id" :team="each" :person="person" @changed="reading.refresh" /></ul>
       </template>
-      <form v-if="may('clerk')" class="wrap" @submit.prevent="send('teams', { name }, () => (name = ''))">
+      <form v-if="may('clerk')" class="wrap" @submit.prevent="send('/volunteers/teams', { name }, () => (name = ''))">
         <input v-model="name" class="input team" v-bind="FoundTeamLimits.name" required :aria-label="said.newTeam" :placeholder="said.newTeam">
         <button class="button">{{ said.found }}</button>
       </form>

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
+import { url, type Target } from '../../api/routes'
 import { localDay } from '../../api/time'
 import type { WatchView } from '../../api/types'
-import { entries, keep } from '../../outbox/outbox'
+import { entries, keep, type Made } from '../../outbox/outbox'
 import { account, may, renewing } from '../../shell/session'
 import { dayOf, moment } from '../../words/time'
 import { inWords } from '../../words/words'
@@ -29,8 +30,8 @@ const unsent = computed(() => entries.value.filter(each => each.path.startsWith(
 const isWaiting = computed(() => unsent.value.some(({ state }) => state === 'waiting'))
 watch(isWaiting, waits => waits || emit('changed'))
 
-const tell = (step: string, body = {}, times: Record<string, number> = { done_at: Date.now() }) => keep({ kind: 'watch', path: `${path}/${step}`, title: inWords(shown.address), body, times })
-const leave = () => confirm(isOwn ? said.reallyWithdraw : shown.role === 'neighbour' ? said.reallyLeave : said.reallyLeaveKin) && tell('leave', {}, {})
+const tell = <T extends Target<'post'>>(step: T, body: Made<NoInfer<T>>['body'], times: Record<string, number> = { done_at: Date.now() }) => keep<T>({ kind: 'watch', path: step, title: inWords(shown.address), body, times })
+const leave = () => confirm(isOwn ? said.reallyWithdraw : shown.role === 'neighbour' ? said.reallyLeave : said.reallyLeaveKin) && tell(url('/watches/{commitment_id}/leave', shown), {}, {})
 </script>
 
 <template>
@@ -47,15 +48,15 @@ const leave = () => confirm(isOwn ? said.reallyWithdraw : shown.role === 'neighb
     </div>
     <div v-if="!isWaiting && (isCarer || may('resident'))">
       <div class="choice">
-        <button type="button" class="button" :class="{ main: isMissed || Date.parse(shown.expected_at) < Date.parse(`${localDay(1)}T00:00+08:00`) }" @click="tell('signs')">{{ isAway ? said.back : said.well }}</button>
-        <button v-if="!isAway" type="button" class="button" @click="tell('absence', { until: localDay() })">{{ said.away }}</button>
+        <button type="button" class="button" :class="{ main: isMissed || Date.parse(shown.expected_at) < Date.parse(`${localDay(1)}T00:00+08:00`) }" @click="tell(url('/watches/{commitment_id}/signs', shown), {})">{{ isAway ? said.back : said.well }}</button>
+        <button v-if="!isAway" type="button" class="button" @click="tell(url('/watches/{commitment_id}/absence', shown), { until: localDay() })">{{ said.away }}</button>
       </div>
       <details class="fold">
         <summary>{{ said.more }}</summary>
         <div class="stack">
           <label class="field">{{ said.awayLonger }}<input v-model="until" class="input" type="date" :min="localDay()" :max="localDay(90)"></label>
           <p v-if="isLong && !isUnproven && !may('grid_worker')" class="soft">{{ said.longAbsence }}</p>
-          <button type="button" class="button" :disabled="!until || (isLong && isUnproven)" @click="tell('absence', { until })">{{ said.save }}</button>
+          <button type="button" class="button" :disabled="!until || (isLong && isUnproven)" @click="tell(url('/watches/{commitment_id}/absence', shown), { until })">{{ said.save }}</button>
           <End v-if="isCarer" :id="shown.commitment_id" :title="inWords(shown.address)" />
           <template v-else-if="isUnproven">
             <p>{{ said.proofNeeded }}</p>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { read } from '../../api/answers'
-import type { Watches } from '../../api/types'
+import { url, type Query } from '../../api/routes'
 import EndedWatch from './EndedWatch.vue'
 import Watch from './Watch.vue'
 
 /** One's own watches, or those `of` a household or a case. The slot is shown if there are none. */
-const props = defineProps<{ of?: Record<string, string> }>()
-const { answer, refresh } = read<Watches>(() => `/watches?${new URLSearchParams(props.of)}`)
+const props = defineProps<{ of?: Query<'/watches'> }>()
+const { answer, refresh } = read(() => url('/watches', props.of ?? {}))
 </script>
 
 <template>

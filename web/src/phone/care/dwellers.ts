@@ -1,13 +1,14 @@
 import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue'
 import { read, type Reading } from '../../api/answers'
-import { call } from '../../api/call'
-import type { Dweller, GridLedger, HomeLedger } from '../../api/types'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { Dweller, GridLedger } from '../../api/types'
 import { may } from '../../shell/session'
 import { said } from './words'
 
 /** Read who lives in a grid worker's grids. The answer stays on the phone, for use without a network. */
 export const readGridLedger = (canWait = false): Reading<GridLedger> | null =>
-  may('grid_worker') ? read<GridLedger>(() => '/round/people', { isTold: true, canWait }) : null
+  may('grid_worker') ? read(() => '/round/people', { isTold: true, canWait }) : null
 
 /** Read who lives in a household: from the grid's ledger, or for a clerk from the system. */
 export function readDwellers(household: () => string | null): { people: ComputedRef<Dweller[]>; fault: Ref<string> } {
@@ -23,7 +24,7 @@ export function readDwellers(household: () => string | null): { people: Computed
   watch(household, async code => {
     people.value = []
     fault.value = ''
-    const found = code && (await call<HomeLedger>(`/round/homes/${code}`).catch((error: Error) => void (fault.value = error.message)))
+    const found = code && (await api.get(url('/round/homes/{household}', { household: code })).catch((error: Error) => void (fault.value = error.message)))
     if (found && code === household()) people.value = found.items
   }, { immediate: true })
   return { people: computed(() => people.value), fault }

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { call } from '../../api/call'
-import { save } from '../../api/save'
+import { api, download } from '../../api/client'
 import type { OwnData } from '../../api/types'
 import { dayOf, moment } from '../../words/time'
 import { inChinese, words } from '../../words/words'
@@ -28,13 +27,13 @@ const fieldsOf = (fields: string[]) => fields.map(each => said.fields[each] ?? e
 
 async function read() {
   fault.value = ''
-  data.value = (await call<OwnData>('/me/data').catch((error: Error) => void (fault.value = error.message))) ?? data.value
+  data.value = (await api.get('/me/data').catch((error: Error) => void (fault.value = error.message))) ?? data.value
 }
 
 async function saveAll() {
   state.value = 'saving'
   fault.value = ''
-  state.value = await save('/me/data/file').then(() => 'saved' as const, (error: Error) => ((fault.value = error.message), ''))
+  state.value = await download('/me/data/file').then(() => 'saved' as const, (error: Error) => ((fault.value = error.message), ''))
 }
 
 void read()

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { call } from '../../api/call'
-import { AskAboutOwnDataLimits, type DataRequestView, type DataWish } from '../../api/types'
+import { api } from '../../api/client'
+import { AskAboutOwnDataLimits } from '../../api/lengths'
+import type { DataRequestView, DataWish } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { moment } from '../../words/time'
 import { said } from './words'
@@ -29,7 +30,7 @@ async function ask() {
   busy.value = true
   fault.value = ''
   try {
-    await call('/me/data/requests', { key, body: { kind: kind.value, text: text.value.trim() } })
+    await api.post('/me/data/requests', { key, body: { kind: kind.value!, text: text.value.trim() } })
     begin()
     emit('asked')
   } catch (error) {

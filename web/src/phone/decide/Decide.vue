@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
 import { readList } from '../../api/answers'
-import type { HearingPage, TopicPage, TopicView, VoteSummary } from '../../api/types'
+import { url } from '../../api/routes'
+import type { TopicView, VoteSummary } from '../../api/types'
 import { entries } from '../../outbox/outbox'
 import { account, may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
@@ -17,9 +18,8 @@ import { said } from './words'
 /** What the community decides, and what one can do about it now. */
 const { votes, waiting } = votesOfMine()
 const community = account.value?.community
-const own = community ? `?community=${community}` : ''
-const hearings = readList<HearingPage>(`/hearings${own}`)
-const topics = readList<TopicPage>(community ? `/topics/raised${own}` : '/topics')
+const hearings = readList(url('/hearings', { community }))
+const topics = readList(community ? url('/topics/raised', { community }) : '/topics')
 
 const UNSEEN = ['draft', 'studied', 'rule_bound', 'roll_requested']
 const shown = computed(() => votes.answer.value?.items.filter(({ state }) => !UNSEEN.includes(state)) ?? [])

@@ -1,16 +1,17 @@
 <script setup lang="ts">
 import { read } from '../../api/answers'
-import type { Mandates, VoteView } from '../../api/types'
+import { url } from '../../api/routes'
+import type { VoteView } from '../../api/types'
 import { account } from '../../shell/session'
 import { acting } from '../topics/acting'
 import { said } from './words'
 
 /** 委托投票: who votes for whom. The list is public; whoever has given a mandate can take it back. */
 const props = defineProps<{ vote: VoteView }>()
-const path = `/votes/${props.vote.vote_id}/mandates`
-const found = read<Mandates>(() => path)
+const path = url('/votes/{vote_id}/mandates', props.vote)
+const found = read(() => path)
 const { act, fault, isBusy } = acting(() => void found.refresh())
-const retract = () => confirm(said.reallyRetract) && act(`${path}/revocations`, { giver: account.value?.account_id })
+const retract = () => confirm(said.reallyRetract) && act(url('/votes/{vote_id}/mandates/revocations', props.vote), { giver: account.value!.account_id })
 </script>
 
 <template>

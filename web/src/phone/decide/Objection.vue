@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../../api/answers'
-import { ObjectToVoteLimits, type Objections, type VoteView } from '../../api/types'
+import { ObjectToVoteLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { VoteView } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { moment } from '../../words/time'
 import { acting } from '../topics/acting'
@@ -9,8 +11,8 @@ import { said } from './words'
 
 /** 异议 to the roll or to the result, and what was answered to one's own. */
 const props = defineProps<{ vote: VoteView }>()
-const path = `/votes/${props.vote.vote_id}/objections`
-const found = read<Objections>(() => path)
+const path = url('/votes/{vote_id}/objections', props.vote)
+const found = read(() => path)
 const own = computed(() => found.answer.value?.items.filter(({ mine }) => mine) ?? [])
 const form = draft(`objection ${props.vote.vote_id}`, { text: '' }, [])
 const typed = form.said

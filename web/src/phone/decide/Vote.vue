@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, shallowRef } from 'vue'
 import { read } from '../../api/answers'
-import type { Entitlements, EntitlementView, VoteView } from '../../api/types'
+import { url } from '../../api/routes'
+import type { EntitlementView } from '../../api/types'
 import { id } from '../../shell/router'
 import { account, may, renewing } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
@@ -17,8 +18,8 @@ import { said } from './words'
 /** One vote: the ballot while it is open, then the receipt and the result. */
 const of = id.value
 const AGAIN_AFTER_MS = 5000
-const found = read<VoteView>(() => `/votes/${of}`)
-const mine = read<Entitlements>(() => `/votes/${of}/entitlements`)
+const found = read(() => url('/votes/{vote_id}', { vote_id: of }))
+const mine = read(() => url('/votes/{vote_id}/entitlements', { vote_id: of }))
 const kept = shallowRef<Kept[] | null>(null)
 /** After a ballot its receipt comes first, also if there is another one to cast. */
 const hasCast = shallowRef(false)

@@ -1,5 +1,7 @@
-import { call, callerId } from '../../api/call'
-import type { BallotReceipt, EntitlementView, Standing, VoteView } from '../../api/types'
+import { callerId } from '../../api/call'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { EntitlementView, Standing, VoteView } from '../../api/types'
 import { isFinal } from '../../outbox/delivery'
 import { uuid } from '../../outbox/ids'
 import { claim } from '../../outbox/storage'
@@ -68,7 +70,7 @@ function deliver(kept: Kept, isNew: boolean, isSecond = false): Promise<Kept> {
 async function post(kept: Kept, { ballot_id, choice, nonce }: Leaf): Promise<Standing> {
   // A key of its own each time: the system keeps nothing of a ballot by which it could answer a repeat.
   const body = { entitlement_id: kept.entitlement, ballot_id, choice, nonce }
-  return (await call<BallotReceipt>(`/votes/${kept.vote}/ballots`, { key: uuid(), body })).standing
+  return (await api.post(url('/votes/{vote_id}/ballots', { vote_id: kept.vote }), { key: uuid(), body })).standing
 }
 
 /** `isSecond`: a co-owner has voted, and there is no ballot if this one is refused. */

@@ -1,6 +1,7 @@
 import { computed, shallowRef, watch, type ComputedRef } from 'vue'
 import { readList, type List } from '../../api/answers'
-import { call } from '../../api/call'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
 import type { Entitlements, VotePage, VoteSummary } from '../../api/types'
 import { account, may } from '../../shell/session'
 import { keptBallots, sendKept } from './ballots'
@@ -10,14 +11,14 @@ export const isOpen = ({ state }: VoteSummary): boolean => ['open', 'extended'].
 /** The votes of one's own community and of the rolls that one is on, and those in which somebody can still cast a ballot. */
 export function votesOfMine(): { votes: List<VotePage>; waiting: ComputedRef<VoteSummary[]> } {
   const community = account.value?.community
-  const votes = readList<VotePage>(may('resident') ? '/me/votes' : `/votes${community ? `?community=${community}` : ''}`)
+  const votes = readList(may('resident') ? '/me/votes' : url('/votes', { community }))
   const entitled = shallowRef(new Set<string>())
   void sendKept()
   watch(votes.answer, async page => {
     const open = page?.items.filter(isOpen) ?? []
     const kept = await keptBallots()
     const found = await Promise.all(
-      open.map(({ vote_id: vote }) => call<Entitlements>(`/votes/${vote}/entitlements`).then(({ items }) => items, () => [])),
+      open.map(({ vote_id: vote }) => api.get(url('/votes/{vote_id}/entitlements', { vote_id: vote })).then(({ items }) => items, () => [])),
     )
     const isWaiting = ({ entitlement_id: id, participated, co_owner: other }: Entitlements['items'][number]): boolean =>
       other === 'disagrees' || (!participated && !kept.some(({ entitlement }) => entitlement === id))

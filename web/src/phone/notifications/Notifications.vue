@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
-import { call } from '../../api/call'
-import type { LinkBegun, NotificationSettings, OwnContacts } from '../../api/types'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { NotificationSettings } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { go, id } from '../../shell/router'
 import Switch from '../../ui/Switch.vue'
@@ -13,8 +14,8 @@ import { said } from './words'
 type Channel = NotificationSettings['channels'][number]
 
 /** How I am told while I do not look. Every change is stored at once. */
-const settings = read<NotificationSettings>(() => '/me/notifications')
-const contacts = read<OwnContacts>(() => '/me/contacts')
+const settings = read(() => '/me/notifications')
+const contacts = read(() => '/me/contacts')
 const now = computed(() => settings.answer.value)
 const fault = ref('')
 const isSaved = ref(false)
@@ -46,7 +47,7 @@ async function change(changed: Partial<NotificationSettings>) {
   settings.take({ ...before, ...changed })
   await trying(async () => {
     try {
-      settings.take(await call<NotificationSettings>('/me/notifications', { key: uuid(), body: { channels, optional, daily } }))
+      settings.take(await api.post('/me/notifications', { key: uuid(), body: { channels, optional, daily } }))
     } catch (error) {
       settings.take(before)
       throw error
@@ -58,17 +59,17 @@ const without = (channel: Channel) => now.value!.channels.filter(each => each !=
 const toggle = (channel: Channel, on: boolean) => change({ channels: on ? without(channel) : [...without(channel), channel] })
 const toFront = (channel: Channel) => change({ channels: [channel, ...without(channel)] })
 
-const link = (channel: Channel) => trying(async () => location.assign((await call<LinkBegun>(`/me/contacts/${channel}/link`, { method: 'POST' })).url))
-const unlink = (channel: Channel) => trying(async () => contacts.take(await call<OwnContacts>(`/me/contacts/${channel}`, { method: 'DELETE' })))
+const link = (channel: Channel) => trying(async () => location.assign((await api.post(url('/me/contacts/{channel}/link', { channel }))).url))
+const unlink = (channel: Channel) => trying(async () => contacts.take(await api.delete(url('/me/contacts/{channel}', { channel }))))
 
 /** WeChat has led back here with a code. */
 async function comeBack() {
   const given = new URLSearchParams(location.search)
   const authorization_code = given.get('code')
   if (!id.value || !authorization_code) return
-  const path = `/me/contacts/${id.value}/accept`
+  const path = url('/me/contacts/{channel}/accept', { channel: id.value })
   go('/notifications', 'replaceState')
-  await trying(async () => contacts.take(await call<OwnContacts>(path, { body: { authorization_code, state: given.get('state') ?? '' } })))
+  await trying(async () => contacts.take(await api.post(path, { body: { authorization_code, state: given.get('state') ?? '' } })))
 }
 
 void comeBack()

@@ -2,7 +2,8 @@
 import { ref } from 'vue'
 import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
-import { MakeOfferLimits, type Offers } from '../../api/types'
+import { MakeOfferLimits } from '../../api/lengths'
+import { url, type Body, type Target } from '../../api/routes'
 import { nameOfCode, readNames } from '../../desk/queue/names'
 import { take } from '../../desk/queue/step'
 import Listing from '../../ui/Listing.vue'
@@ -11,19 +12,19 @@ import Frame from '../Frame.vue'
 import { said } from './words'
 
 /** 在职党员社区报到. Others may use the phone, so neither answers nor drafts are kept on it. */
-const reading = read<Offers>(() => '/party/offers', { isPrivate: true })
+const reading = read(() => '/party/offers', { isPrivate: true })
 const found = reading.answer
 const blank = () => ({ offer: '', reach: '', home: '', certificate: '', as_volunteer: false })
 const terms = ref(blank())
 const sending = attempt()
 void readNames()
 
-const send = (path: string, body: object = {}) => sending.run(async () => {
-  await take(`/party/offers${path}`, body)
+const send = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) => sending.run(async () => {
+  await take<T>(path, body)
   terms.value = blank()
   await reading.refresh()
 })
-const offer = () => send('', { ...terms.value, home: terms.value.home || null, certificate: terms.value.certificate || null })
+const offer = () => send('/party/offers', { ...terms.value, home: terms.value.home || null, certificate: terms.value.certificate || null })
 </script>
 
 <template>
@@ -35,7 +36,7 @@ const offer = () => send('', { ...terms.value, home: terms.value.home || null, c
           <section v-for="each in found.items" :key="each.offer_id" class="card">
             <div><h2>{{ each.offer }}</h2><p class="soft">{{ [said.states[each.state], nameOfCode(each.community), nameOfCode(each.home)].filter(Boolean).join(' · ') }}</p></div>
             <p v-for="(done, index) in each.services" :key="index">{{ dayOf(done.day) }} · {{ done.what }} · {{ said.minutes(done.minutes) }}</p>
-            <button v-if="each.state !== 'ended'" type="button" class="button" @click="send(`/${each.offer_id}/end`)">{{ said.end }}</button>
+            <button v-if="each.state !== 'ended'" type="button" class="button" @click="send(url('/party/offers/{offer_id}/end', each), {})">{{ said.end }}</button>
           </section>
           <details class="fold" :open="!found.items.length">
             <summary>{{ found.items.length ? said.another : said.send }}</summary>

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
 import { attempt } from '../../api/attempt'
-import { CorrectEntryLimits, type DiaryEntryView } from '../../api/types'
+import { CorrectEntryLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { DiaryEntryView } from '../../api/types'
 import { take } from '../../desk/queue/step'
 import Speaker from './Speaker.vue'
 import { said } from './words'
@@ -15,7 +17,7 @@ const sending = attempt()
 
 const save = () => sending.run(async () => {
   const { heard, ...others } = form
-  await take(`/diary/${entry.entry_id}/corrections`, heard === entry.heard ? others : form)
+  await take(url('/diary/{entry_id}/corrections', entry), heard === entry.heard ? others : form)
   isOpen.value = false
   emit('corrected')
 })

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { readList } from '../../api/answers'
 import { attempt } from '../../api/attempt'
-import { save } from '../../api/save'
+import { download } from '../../api/client'
+import { url } from '../../api/routes'
 import { localDay } from '../../api/time'
-import type { DiaryPage } from '../../api/types'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 import { withoutConfidential } from './confidential'
@@ -11,14 +11,14 @@ import Correction from './Correction.vue'
 import Entries from './Entries.vue'
 import { said } from './words'
 
-const diary = readList<DiaryPage>('/diary', undefined, { stored: withoutConfidential })
+const diary = readList('/diary', undefined, { stored: withoutConfidential })
 const sending = attempt()
 </script>
 
 <template>
   <Frame back="/today">
     <h1>{{ said.diary }}</h1>
-    <button type="button" class="button plain" @click="sending.run(() => save(`/diary/file?since=${localDay(-90)}`))">{{ said.export }}</button>
+    <button type="button" class="button plain" @click="sending.run(() => download(url('/diary/file', { since: localDay(-90) })))">{{ said.export }}</button>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <Listing :reading="diary" :empty="!diary.answer.value?.items.length" :nothing="said.nothingWritten">
       <Entries v-slot="{ entry }" :items="diary.answer.value?.items ?? []" places>

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { isTooShort } from '../../api/limits'
-import { EndCommitmentLimits } from '../../api/types'
+import { EndCommitmentLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
 import { keep } from '../../outbox/outbox'
 import { go } from '../../shell/router'
 import { said } from './words'
@@ -11,7 +12,7 @@ const props = defineProps<{ id: string; title: string }>()
 const reason = ref<string | null>(null)
 
 async function end() {
-  await keep({ kind: 'visits', path: `/round/${props.id}/end`, title: [said.end, props.title].join(' · '), body: { reason: reason.value!.trim() } })
+  await keep({ kind: 'visits', path: url('/round/{commitment_id}/end', { commitment_id: props.id }), title: [said.end, props.title].join(' · '), body: { reason: reason.value!.trim() } })
   go('/today')
 }
 </script>

@@ -2,10 +2,12 @@
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { isTooShort } from '../../api/limits'
+import { url } from '../../api/routes'
 import { localDay } from '../../api/time'
-import { PlanVisitsLimits, WriteEntryLimits, type DiaryPage, type Doorsteps, type Round } from '../../api/types'
+import { PlanVisitsLimits, WriteEntryLimits } from '../../api/lengths'
+import type { WriteEntry } from '../../api/types'
 import { draft } from '../../outbox/draft'
-import { keep, type Made } from '../../outbox/outbox'
+import { keep, pendingCaseUrl, type Made } from '../../outbox/outbox'
 import { go, id } from '../../shell/router'
 import { account } from '../../shell/session'
 import { nameOf } from '../../words/words'
@@ -26,7 +28,7 @@ const household = id.value === 'new' ? null : id.value
 const promised = location.hash.slice(1) || null
 const form = draft(`diary ${id.value} ${promised ?? ''}`, {
   household,
-  met: null as string | null,
+  met: null as Required<WriteEntry>['met'],
   heard: '',
   person: null as string | null,
   confidential: false,
@@ -40,9 +42,9 @@ const form = draft(`diary ${id.value} ${promised ?? ''}`, {
 const { said } = form
 const fault = ref('')
 
-const homes = read<Doorsteps>(() => '/round/homes')
-const round = read<Round>(() => '/round')
-const earlier = read<DiaryPage>(() => (said.value.household ? `/diary?limit=3&household=${said.value.household}` : '/diary?limit=3'), { stored: withoutConfidential })
+const homes = read(() => '/round/homes')
+const round = read(() => '/round')
+const earlier = read(() => url('/diary', { limit: 3, household: said.value.household || null }), { stored: withoutConfidential })
 const home = computed(() => homes.answer.value?.items.find(({ code }) => code === said.value.household))
 const promise = computed(() => round.answer.value?.items.find(({ commitment_id: each }) => each === promised))
 /** What this page can end: the promise, or the regular visits. */
@@ -66,9 +68,8 @@ async function submit(reports: boolean) {
   const [visited, address] = [said.value.household, nameOf(home.value)]
   const confidential = isConfidential.value
   const title = heard.trim() || promise.value?.about || text.metHow[met!] || owed.trim()
-  const entry: Made = {
+  const entry: Omit<Made<'/diary'>, 'path' | 'next'> = {
     kind: 'diary',
-    path: reports ? '/cases/{case_id}/diary' : '/diary',
     title: confidential ? text.confidentialEntry : [address, title].filter(Boolean).join(' · '),
     body: {
       heard: heard.trim() || (isKept ? text.isKept : ''),
@@ -83,7 +84,7 @@ async function submit(reports: boolean) {
     isPrivate: confidential,
   }
   if (reports) {
-    const grid = home.value?.grid ?? account.value?.grid
+    const grid = home.value?.grid ?? account.value?.grid ?? null
     await keep({
       kind: 'report',
       path: '/cases',
@@ -92,11 +93,11 @@ async function submit(reports: boolean) {
       isPrivate: confidential,
       times: { occurred_at: Date.now() },
       draft: form,
-      next: entry,
+      next: { ...entry, path: pendingCaseUrl('diary') },
     })
-  } else await keep({ ...entry, draft: form })
+  } else await keep({ ...entry, path: '/diary', draft: form })
   if (everyDays) {
-    const asked = { household: visited, every_days: everyDays, about: why.trim() }
+    const asked = { household: visited!, every_days: everyDays, about: why.trim() }
     await keep({ kind: 'visits', path: '/round/visits', title: [address, why.trim()].join(' · '), body: asked })
   }
   go('/today')

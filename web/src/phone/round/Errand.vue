@@ -2,10 +2,11 @@
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { isTooShort } from '../../api/limits'
+import { url, type Target } from '../../api/routes'
 import { localDay } from '../../api/time'
-import { HandInErrandLimits, TakeErrandLimits, type Doorsteps, type Round } from '../../api/types'
+import { HandInErrandLimits, TakeErrandLimits } from '../../api/lengths'
 import { draft } from '../../outbox/draft'
-import { keep } from '../../outbox/outbox'
+import { keep, type Made } from '../../outbox/outbox'
 import { prefilled } from '../../shell/prefill'
 import { go, id } from '../../shell/router'
 import { account } from '../../shell/session'
@@ -32,8 +33,8 @@ const { said } = form
 Object.assign(said.value, begun)
 const fault = ref('')
 
-const round = read<Round>(() => '/round')
-const homes = read<Doorsteps>(() => '/round/homes')
+const round = read(() => '/round')
+const homes = read(() => '/round/homes')
 const errand = computed(() => round.answer.value?.items.find(({ commitment_id: each }) => each === id.value))
 const address = computed(() => {
   const given = errand.value?.address
@@ -47,13 +48,13 @@ async function take() {
   const isWhole = household && !isTooShort(about, TakeErrandLimits.about) && !isTooShort(scope, TakeErrandLimits.scope) && !isTooShort(deputy, TakeErrandLimits.deputy)
   fault.value = isWhole ? (signed ? '' : text.needsSignature) : text.needsAll
   if (fault.value) return
-  const body = { household, person_id: said.value.person, about: about.trim(), scope: scope.trim(), deputy: deputy.trim(), until, signed, originals: linesOf(originals), copies: linesOf(copies) }
+  const body = { household: household!, person_id: said.value.person, about: about.trim(), scope: scope.trim(), deputy: deputy.trim(), until, signed, originals: linesOf(originals), copies: linesOf(copies) }
   await keep({ kind: 'errand', path: '/round/errands', title: [address.value, about.trim()].join(' · '), body, draft: form })
   go('/today')
 }
 
-async function step(name: 'submission' | 'completion', body: Record<string, unknown>) {
-  await keep({ kind: 'errand', path: `/round/${id.value}/${name}`, title: errand.value!.about, body })
+async function step<T extends Target<'post'>>(path: T, body: Made<NoInfer<T>>['body']) {
+  await keep<T>({ kind: 'errand', path, title: errand.value!.about, body })
   go('/today')
 }
 const print = () => window.print()
@@ -106,12 +107,12 @@ const print = () => window.print()
         <div v-if="errand.errand.copies.length"><dt class="soft">{{ text.copies }}</dt><dd v-for="each in errand.errand.copies" :key="each">{{ each }}</dd></div>
       </dl>
       <p v-if="errand.lapsed" class="label">{{ text.lapsed }}</p>
-      <form v-else-if="errand.state === 'open'" class="card" @submit.prevent="step('submission', { office: said.office.trim() })">
+      <form v-else-if="errand.state === 'open'" class="card" @submit.prevent="step(url('/round/{commitment_id}/submission', errand), { office: said.office.trim() })">
         <label for="office" class="label">{{ text.office }}</label>
         <input id="office" v-model="said.office" class="input" v-bind="HandInErrandLimits.office">
         <button class="button" :disabled="isTooShort(said.office, HandInErrandLimits.office)">{{ text.handIn }}</button>
       </form>
-      <form class="card" @submit.prevent="step('completion', { signed: true })">
+      <form class="card" @submit.prevent="step(url('/round/{commitment_id}/completion', errand), { signed: true })">
         <label class="tick"><input v-model="said.signed" type="checkbox"><span>{{ text.returned }}</span></label>
         <button class="button main" :disabled="!said.signed">{{ text.finish }}</button>
       </form>

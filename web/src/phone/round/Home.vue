@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
-import type { Doorsteps } from '../../api/types'
 import Finder from '../../ui/Finder.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf, words } from '../../words/words'
@@ -11,7 +10,7 @@ import { said } from './words'
 const props = defineProps<{ none?: boolean; label?: string }>()
 const household = defineModel<string | null>({ required: true })
 
-const homes = read<Doorsteps>(() => '/round/homes')
+const homes = read(() => '/round/homes')
 const isChoosing = ref(false)
 const home = computed(() => homes.answer.value?.items.find(({ code }) => code === household.value))
 const items = computed(() => [

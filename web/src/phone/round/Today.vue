@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read, readList } from '../../api/answers'
-import type { CasePage, CommitmentView, Round, Volunteering } from '../../api/types'
+import { url } from '../../api/routes'
+import type { CommitmentView } from '../../api/types'
 import { entries } from '../../outbox/outbox'
 import { wide } from '../../shell/router'
 import { may } from '../../shell/session'
@@ -18,9 +19,9 @@ import Kept from '../Kept.vue'
 import { said } from './words'
 
 /** What a grid worker has to do today: places to check, households to visit, promises to keep. */
-const checks = may('grid_worker') ? readList<CasePage>('/desks/checks?order=due') : null
-const round = read<Round>(() => '/round')
-const help = read<Volunteering>(() => '/volunteers').answer
+const checks = may('grid_worker') ? readList(url('/desks/checks', { order: 'due' })) : null
+const round = read(() => '/round')
+const help = read(() => '/volunteers').answer
 const applicants = computed(() => help.value?.teams.flatMap(({ roster = [] }) => roster.filter(({ accepted }) => !accepted)).length ?? 0)
 const requests = computed(() => applicants.value + (help.value?.tasks.filter(({ state }) => state === 'open').length ?? 0))
 // Whoever spoke can then be named without a network.

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../../api/answers'
-import { call } from '../../api/call'
-import type { HearingView, Registrations } from '../../api/types'
+import { api } from '../../api/client'
+import { url, type Url } from '../../api/routes'
+import type { HearingView } from '../../api/types'
 import { id } from '../../shell/router'
 import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
@@ -14,14 +15,14 @@ import { said } from './words'
 
 /** One hearing: when and where, what I can do now, what was answered. */
 const of = id.value
-const people = read<Registrations>(() => `/hearings/${of}/registrations`, { isTold: true })
+const people = read(() => url('/hearings/{hearing_id}/registrations', { hearing_id: of }), { isTold: true })
 /** Read together with one's own registration, or whoever is drawn would first be told that they are not. */
-async function readBoth(address: string): Promise<HearingView> {
-  const answer = await call<HearingView>(address)
+async function readBoth(address: Url<'/hearings/{hearing_id}'>): Promise<HearingView> {
+  const answer = await api.get(address)
   await people.refresh()
   return answer
 }
-const found = read<HearingView>(() => `/hearings/${of}`, { ask: readBoth })
+const found = read(() => url('/hearings/{hearing_id}', { hearing_id: of }), { ask: readBoth })
 const hearing = found.answer
 const own = computed(() => people.answer.value?.items[0] ?? null)
 </script>

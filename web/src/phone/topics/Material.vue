@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { url } from '../../api/routes'
 import type { HearingView } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { entries, keep } from '../../outbox/outbox'
@@ -10,7 +11,7 @@ import { said } from './words'
 
 /** 提交材料: photos of a written statement or of documents. They are kept and sent like those of a report. */
 const props = defineProps<{ hearing: HearingView }>()
-const path = `/hearings/${props.hearing.hearing_id}/evidence`
+const path = url('/hearings/{hearing_id}/evidence', props.hearing)
 const form = draft(`statement ${props.hearing.hearing_id}`, {}, ['evidence'])
 const shots = computed({ get: () => form.shots.value.evidence!, set: taken => (form.shots.value.evidence = taken) })
 const sent = computed(() => entries.value.filter(entry => entry.path === path))

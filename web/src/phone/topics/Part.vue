@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { SignMinutesLimits, type HearingView, type RegistrationView } from '../../api/types'
+import { SignMinutesLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { HearingView, RegisterForHearing, RegistrationView } from '../../api/types'
 import { acting } from './acting'
 import Material from './Material.vue'
 import { said } from './words'
@@ -8,13 +10,12 @@ import { said } from './words'
 /** What a resident can do at a hearing now: sign up, come, speak, hand something in, sign. */
 const props = defineProps<{ hearing: HearingView; own: RegistrationView | null }>()
 const emit = defineEmits<{ acted: [] }>()
-const capacity = ref('')
-const side = ref('')
+const capacity = ref<RegisterForHearing['capacity']>()
+const side = ref<RegisterForHearing['side']>()
 const reason = ref('')
 const { act, fault, isBusy } = acting(() => emit('acted'))
 
-const path = computed(() => `/hearings/${props.hearing.hearing_id}`)
-const me = computed(() => ({ registration_id: props.own?.registration_id }))
+const me = computed(() => ({ registration_id: props.own!.registration_id }))
 const waiting = computed(() => props.hearing.speeches.filter(({ ended_at: ended, started_at: started }) => !ended && !started))
 const place = computed(() => waiting.value.findIndex(({ seat }) => seat === props.own?.seat))
 const speaks = computed(() => props.hearing.speeches.some(({ seat, started_at: started, ended_at: ended }) => seat === props.own?.seat && started && !ended))
@@ -22,7 +23,7 @@ const isDrawn = computed(() => props.hearing.panel > 0)
 </script>
 
 <template>
-  <form v-if="!own && hearing.state === 'registration'" class="card" @submit.prevent="act(`${path}/registrations`, { capacity, side })">
+  <form v-if="!own && hearing.state === 'registration'" class="card" @submit.prevent="act(url('/hearings/{hearing_id}/registrations', hearing), { capacity: capacity!, side: side! })">
     <h2>{{ said.register }}</h2>
     <p>{{ said.registerHow }}</p>
     <p class="soft">{{ said.registered(hearing.registered, hearing.seats) }}</p>
@@ -44,18 +45,18 @@ const isDrawn = computed(() => props.hearing.panel > 0)
   <section v-else-if="own" class="card" aria-live="polite">
     <h2>{{ own.seat ? said.seat(own.seat) : isDrawn ? said.notDrawn : said.isRegistered }}</h2>
     <p v-if="own.code && !own.present && (own.seat || !isDrawn)">{{ said.code }} <strong class="code">{{ own.code }}</strong> {{ said.codeHow }}</p>
-    <button v-if="hearing.state === 'registration'" type="button" class="button" :disabled="isBusy" @click="act(`${path}/registrations/${own.registration_id}/withdrawal`)">{{ said.withdraw }}</button>
+    <button v-if="hearing.state === 'registration'" type="button" class="button" :disabled="isBusy" @click="act(url('/hearings/{hearing_id}/registrations/{registration_id}/withdrawal', { hearing_id: hearing.hearing_id, registration_id: own.registration_id }), {})">{{ said.withdraw }}</button>
     <template v-if="own.present && hearing.state === 'open'">
       <p v-if="speaks"><strong>{{ said.speaks }}</strong></p>
       <p v-else-if="place >= 0">{{ said.waits(place) }}</p>
-      <button v-else type="button" class="button main" :disabled="isBusy" @click="act(`${path}/floor/requests`, me)">{{ said.askFloor }}</button>
+      <button v-else type="button" class="button main" :disabled="isBusy" @click="act(url('/hearings/{hearing_id}/floor/requests', hearing), me)">{{ said.askFloor }}</button>
       <Material :hearing="hearing" />
     </template>
     <p v-if="own.signed !== null">{{ own.signed ? said.signed : said.refused }}</p>
     <template v-else-if="own.present && hearing.state === 'closed'">
       <p>{{ said.signHow }}</p>
-      <button type="button" class="button main" :disabled="isBusy" @click="act(`${path}/signatures`, { ...me, signs: true })">{{ said.sign }}</button>
-      <form class="field" @submit.prevent="act(`${path}/signatures`, { ...me, signs: false, reason })">
+      <button type="button" class="button main" :disabled="isBusy" @click="act(url('/hearings/{hearing_id}/signatures', hearing), { ...me, signs: true })">{{ said.sign }}</button>
+      <form class="field" @submit.prevent="act(url('/hearings/{hearing_id}/signatures', hearing), { ...me, signs: false, reason })">
         <label for="reason">{{ said.refuse }}</label>
         <textarea id="reason" v-model="reason" class="input" required v-bind="SignMinutesLimits.reason" :placeholder="said.refuseHow" />
         <button class="button" :disabled="isBusy">{{ said.hand }}</button>

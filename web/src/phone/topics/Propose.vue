@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { isTooShort } from '../../api/limits'
-import { RaiseTopicLimits, type SubjectView } from '../../api/types'
+import { RaiseTopicLimits } from '../../api/lengths'
+import type { SubjectView } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { keep } from '../../outbox/outbox'
 import { go } from '../../shell/router'

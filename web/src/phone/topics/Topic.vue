@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { read } from '../../api/answers'
-import { call } from '../../api/call'
-import type { Subjects, TopicPage, TopicView } from '../../api/types'
+import { api } from '../../api/client'
+import { url, type Url } from '../../api/routes'
+import type { TopicView } from '../../api/types'
 import { id } from '../../shell/router'
 import { account, may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
@@ -19,26 +20,26 @@ const isNew = of === 'new'
 const MOST = 100
 
 /** What is not admitted yet is only in the list of its own community. */
-async function find(address: string): Promise<TopicView> {
+async function find(address: Url<'/topics/{topic_id}'>): Promise<TopicView> {
   const community = account.value?.community
-  const own = community ? await call<TopicPage>(`/topics/raised?community=${community}&limit=${MOST}`) : null
-  return own?.items.find(({ topic_id: topic }) => topic === of) ?? call<TopicView>(address)
+  const own = community ? await api.get(url('/topics/raised', { community, limit: MOST })) : null
+  return own?.items.find(({ topic_id: topic }) => topic === of) ?? api.get(address)
 }
 
-const found = isNew ? null : read<TopicView>(() => `/topics/${of}`, { ask: find })
-const subjects = read<Subjects>(() => '/topics/subjects')
+const found = isNew ? null : read(() => url('/topics/{topic_id}', { topic_id: of }), { ask: find })
+const subjects = read(() => '/topics/subjects')
 const topic = found?.answer
 const supports = ref<boolean | null>(null)
 const { act, fault, isBusy } = acting(() => void found?.refresh())
 
 async function support() {
-  const refusal = await act(`/topics/${of}/support`)
+  const refusal = await act(url('/topics/{topic_id}/support', { topic_id: of }), {})
   if (refusal === 'supported_before') fault.value = ''
   if (!refusal || refusal === 'supported_before') supports.value = true
 }
 
 async function retract() {
-  if (!(await act(`/topics/${of}/support/retraction`))) supports.value = false
+  if (!(await act(url('/topics/{topic_id}/support/retraction', { topic_id: of }), {}))) supports.value = false
 }
 
 const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: TopicView): string =>

@@ -1,5 +1,6 @@
 import { ref } from 'vue'
 import { call, Problem } from '../../api/call'
+import type { Body, Target } from '../../api/routes'
 import { uuid } from '../../outbox/ids'
 
 /** Take steps that count only now, one at a time, and say why one was refused. */
@@ -8,11 +9,11 @@ export function acting(after: () => void) {
   const fault = ref('')
 
   /** Return the code of a refusal, or nothing if the step was taken. */
-  async function act(path: string, body: object = {}): Promise<string | undefined> {
+  async function act<T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>): Promise<string | undefined> {
     isBusy.value = true
     fault.value = ''
     try {
-      await call(path, { body, key: uuid() })
+      await call(path, { body: body as object, key: uuid() })
     } catch (error) {
       fault.value = [(error as Error).message, error instanceof Problem && error.detail].filter(Boolean).join('。')
       return error instanceof Problem ? error.code : 'unreachable'
