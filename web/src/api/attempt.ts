@@ -1,21 +1,41 @@
 import { reactive } from 'vue'
+import { words } from '../words/words'
+import { Problem } from './call'
 
-/** The state of a form that is sent at once: whether it is under way, and why it has failed. */
-export function attempt() {
+/** Return what to tell a person about an error: for a refusal, the server's title and its explanation. */
+export function explain(error: unknown): string {
+  const title = (error instanceof Error && error.message) || words.unreachable
+  return error instanceof Problem && error.detail ? `${title} ${error.detail}` : title
+}
+
+/** The busy and error state of a form, or of anything else that a person waits for. */
+export interface Attempt {
+  readonly busy: boolean
+  /** Why the last action failed. A page may also set it, for input that it rejects itself. */
+  fault: string
+  /** Run an action; it never throws. `onError` is called once `fault` is set, and may change it. */
+  run(action: () => unknown, onError?: (error: unknown) => void): Promise<void>
+}
+
+/** An action that starts while another runs is ignored, like a double tap, unless actions may be `concurrent`. */
+export function attempt({ concurrent = false } = {}): Attempt {
+  let running = 0
   const state = reactive({
     busy: false,
     fault: '',
-    async run(act: () => Promise<unknown>): Promise<void> {
-      if (state.busy) return
+    async run(action: () => unknown, onError?: (error: unknown) => void): Promise<void> {
+      if (running && !concurrent) return
+      running += 1
       state.busy = true
       state.fault = ''
       try {
-        await act()
+        await action()
       } catch (error) {
-        const { message, detail } = error as Error & { detail?: string }
-        state.fault = [message, detail].filter(Boolean).join(' ')
+        state.fault = explain(error)
+        onError?.(error)
       } finally {
-        state.busy = false
+        running -= 1
+        state.busy = running > 0
       }
     },
   })

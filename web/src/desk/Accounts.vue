@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt } from '../api/attempt'
 import type { StaffAccount } from '../api/types'
 import Sheet from '../ui/Sheet.vue'
 import { words } from '../words/words'
@@ -15,7 +16,7 @@ const wanted = ref('')
 const withClosed = ref(false)
 const filter = ref<Filter>('everybody')
 const inviting = ref(false)
-const fault = ref('')
+const loading = attempt({ concurrent: true })
 const { chosen: chosenId, choose } = useChoice()
 
 const chosen = computed(() => staff.value?.find(each => each.account_id === chosenId.value))
@@ -43,12 +44,7 @@ function stateOf({ state, signed_in: hasSignedIn, mail }: StaffAccount): string 
 }
 
 async function load() {
-  fault.value = ''
-  try {
-    await Promise.all([readStaff(), readPlaces()])
-  } catch (error) {
-    fault.value = (error as Error).message || words.unreachable
-  }
+  await loading.run(() => Promise.all([readStaff(), readPlaces()]))
 }
 void load()
 </script>
@@ -67,7 +63,7 @@ void load()
           <label class="soft"><input v-model="withClosed" type="checkbox"> {{ said.showClosed }}</label>
         </div>
       </div>
-      <div v-if="fault" class="aside"><p class="fault" role="alert">{{ fault }}</p><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
+      <div v-if="loading.fault" class="aside"><p class="fault" role="alert">{{ loading.fault }}</p><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
       <p v-else-if="!staff" class="aside">{{ words.loading }}</p>
       <p v-else-if="!shown.length" class="aside">{{ said.nobodyFound }}</p>
       <Rows v-else :rows="rows" :chosen="chosenId" @choose="choose" />

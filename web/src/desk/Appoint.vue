@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { attempt } from '../api/attempt'
 import { api } from '../api/client'
 import { ChangeAccountLimits } from '../api/lengths'
 import { url } from '../api/routes'
@@ -14,21 +15,14 @@ const emit = defineEmits<{ done: [] }>()
 
 const name = ref(props.account.display_name)
 const rows = ref(props.account.appointments.map(each => ({ id: uuid(), held: each as AppointmentGiven })))
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 
 async function save() {
-  busy.value = true
-  fault.value = ''
   const body = { display_name: name.value.trim(), appointments: rows.value.map(({ held }) => held) }
-  try {
+  await sending.run(async () => {
     await api.post(url('/accounts/{account_id}/change', props.account), { key: uuid(), body })
     emit('done')
-  } catch (error) {
-    fault.value = (error as Error).message
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
@@ -40,8 +34,8 @@ async function save() {
       <button v-if="rows.length > 1" type="button" class="button plain" @click="rows.splice(index, 1)">{{ said.remove }}</button>
     </div>
     <button type="button" class="button plain add" @click="rows.push({ id: uuid(), held: { roles: [] } })">＋ {{ said.addAppointment }}</button>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button class="button main" :disabled="busy">{{ said.save }}</button>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <button class="button main" :disabled="sending.busy">{{ said.save }}</button>
   </form>
 </template>
 

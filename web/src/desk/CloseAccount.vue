@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt } from '../api/attempt'
 import { api } from '../api/client'
 import { url } from '../api/routes'
 import type { StaffAccount } from '../api/types'
@@ -12,8 +13,7 @@ const props = defineProps<{ account: StaffAccount }>()
 const emit = defineEmits<{ done: [] }>()
 
 const successor = ref('')
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 
 // Those who already work at the same place come first.
 const others = computed(() => {
@@ -23,17 +23,11 @@ const others = computed(() => {
 })
 
 async function close() {
-  busy.value = true
-  fault.value = ''
   const body = successor.value === 'nobody' ? { unattended: true } : { successor: successor.value }
-  try {
+  await sending.run(async () => {
     await api.post(url('/accounts/{account_id}/close', props.account), { key: uuid(), body })
     emit('done')
-  } catch (error) {
-    fault.value = (error as Error).message
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
@@ -48,8 +42,8 @@ async function close() {
         <option v-for="each in others" :key="each.account_id" :value="each.account_id">{{ [each.display_name, rolesOf(each.roles), placeOf(each)].filter(Boolean).join(' · ') }}</option>
       </select>
     </div>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button class="button main" :disabled="busy">{{ said.closeAccount }}</button>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <button class="button main" :disabled="sending.busy">{{ said.closeAccount }}</button>
   </form>
 </template>
 

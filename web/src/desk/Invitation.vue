@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { attempt } from '../api/attempt'
 import { api } from '../api/client'
 import type { InvitationAccepted } from '../api/types'
 import { go } from '../shell/router'
@@ -12,25 +13,19 @@ import { said } from './words'
 const token = location.hash.slice(1)
 const password = ref('')
 const accepted = ref<InvitationAccepted>()
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 
 async function accept() {
-  busy.value = true
-  fault.value = ''
-  try {
+  await sending.run(async () => {
     accepted.value ??= await api.post('/invitations/accept', { body: { token, password: password.value } })
     localStorage.login = accepted.value.login
     localStorage.signedInAs = 'staff'
     await signIn(accepted.value.login, password.value)
     if (account.value) go('/')
-  } catch (error) {
+  }, () => {
     // The password counts: whatever else is needed, signing in says.
     if (accepted.value) go('/')
-    else fault.value = (error as Error).message
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
@@ -39,8 +34,8 @@ async function accept() {
     <p v-if="!token" class="fault" role="alert">{{ said.noInvitation }}</p>
     <form v-else @submit.prevent="accept">
       <PasswordField v-model="password" :label="said.newPassword" is-new />
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-      <button class="button main" :disabled="busy">{{ said.setAndSignIn }}</button>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <button class="button main" :disabled="sending.busy">{{ said.setAndSignIn }}</button>
     </form>
   </Alone>
 </template>

@@ -1,5 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { attempt } from '../api/attempt'
+import { Problem } from '../api/call'
 import { api } from '../api/client'
 import { NewAccountLimits } from '../api/lengths'
 import type { AccountInvited, AppointmentGiven } from '../api/types'
@@ -15,24 +17,18 @@ const login = ref('')
 const email = ref('')
 const appointment = ref<AppointmentGiven>({ roles: [] })
 const issued = ref<AccountInvited>()
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 let key = uuid()
 
 async function invite() {
-  busy.value = true
-  fault.value = ''
   const body = { display_name: name.value.trim(), login: login.value.trim().toLowerCase(), appointments: [appointment.value], ...(email.value && { email: email.value.trim() }) }
-  try {
+  await sending.run(async () => {
     issued.value = await api.post('/accounts', { key, body })
     emit('invited')
-  } catch (error) {
-    fault.value = (error as Error).message
+  }, error => {
     // What was refused is sent anew once it is corrected; without an answer, the same is sent again.
-    if ('status' in (error as object)) key = uuid()
-  } finally {
-    busy.value = false
-  }
+    if (error instanceof Problem) key = uuid()
+  })
 }
 </script>
 
@@ -53,8 +49,8 @@ async function invite() {
       <input id="new-email" v-model="email" class="input" type="email" autocomplete="off" aria-describedby="email-how">
       <p id="email-how" class="soft">{{ said.emailHow }}</p>
     </div>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button class="button main" :disabled="busy">{{ said.sendInvitation }}</button>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <button class="button main" :disabled="sending.busy">{{ said.sendInvitation }}</button>
   </form>
 </template>
 

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { attempt } from '../api/attempt'
 import { api } from '../api/client'
 import { url } from '../api/routes'
 import type { InvitationIssued, StaffAccount } from '../api/types'
@@ -14,21 +15,14 @@ const isInvited = props.account.state === 'invited'
 const email = ref('')
 const lostAll = ref(false)
 const issued = ref<InvitationIssued>()
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 
 async function reset() {
-  busy.value = true
-  fault.value = ''
   const body = { ...(email.value && { email: email.value.trim() }), ...(lostAll.value && { remove_second_factor: true }) }
-  try {
+  await sending.run(async () => {
     issued.value = await api.post(url('/accounts/{account_id}/invitations', props.account), { body })
     emit('changed')
-  } catch (error) {
-    fault.value = (error as Error).message
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
@@ -42,8 +36,8 @@ async function reset() {
       <p id="reset-how" class="soft">{{ said.emailHow }}</p>
     </div>
     <label v-if="!isInvited" class="tick"><input v-model="lostAll" type="checkbox">{{ said.removeSecondFactor }}</label>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button class="button main" :disabled="busy">{{ isInvited ? said.inviteAgain : said.resetPassword }}</button>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <button class="button main" :disabled="sending.busy">{{ isInvited ? said.inviteAgain : said.resetPassword }}</button>
   </form>
 </template>
 

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { attempt } from '../api/attempt'
 import { Problem } from '../api/call'
 import { api } from '../api/client'
 import { OwnCredentialsLimits, SecondFactorCodeLimits } from '../api/lengths'
@@ -19,21 +20,13 @@ const offered = ref<SecondFactorOffered>()
 const code = ref('')
 const kept = ref<string[]>()
 const copied = ref(false)
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 const canCopy = 'clipboard' in navigator
 
 async function during(step: () => Promise<void>) {
-  busy.value = true
-  fault.value = ''
-  try {
-    await step()
-  } catch (error) {
+  await sending.run(step, error => {
     asksPresent.value ||= error instanceof Problem && error.code === 'code_needed'
-    fault.value = (error as Error).message
-  } finally {
-    busy.value = false
-  }
+  })
 }
 
 const credentials = () => ({ login: login.value.trim(), password: password.value })
@@ -83,8 +76,8 @@ function finish() {
         <label for="new-code">{{ said.enterCode }}</label>
         <input id="new-code" v-model="code" class="input code" inputmode="numeric" autocomplete="one-time-code" v-bind="SecondFactorCodeLimits.code" required autofocus>
       </div>
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-      <button class="button main" :disabled="busy">{{ said.confirm }}</button>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <button class="button main" :disabled="sending.busy">{{ said.confirm }}</button>
     </form>
 
     <form v-else @submit.prevent="offer">
@@ -98,8 +91,8 @@ function finish() {
         <label for="present-code">{{ said.presentCode }}</label>
         <input id="present-code" v-model="present" class="input code" autocomplete="one-time-code" v-bind="OwnCredentialsLimits.code" required>
       </div>
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-      <button class="button main" :disabled="busy">{{ said.next }}</button>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <button class="button main" :disabled="sending.busy">{{ said.next }}</button>
       <a v-if="account" href="/me">{{ said.notNow }}</a>
     </form>
   </Alone>

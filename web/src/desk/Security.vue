@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { attempt } from '../api/attempt'
 import { api } from '../api/client'
 import { words } from '../words/words'
 import Alone from './Alone.vue'
@@ -9,23 +10,16 @@ import { said } from './words'
 /** One's own password, and the way to a second factor. */
 const current = ref('')
 const next = ref('')
-const fault = ref('')
+const sending = attempt()
 const changed = ref(false)
-const busy = ref(false)
 
 async function change() {
-  busy.value = true
-  fault.value = ''
   changed.value = false
-  try {
+  await sending.run(async () => {
     await api.post('/me/password', { body: { current: current.value, new: next.value } })
     changed.value = true
     current.value = next.value = ''
-  } catch (error) {
-    fault.value = (error as Error).message
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
@@ -34,9 +28,9 @@ async function change() {
     <form @submit.prevent="change">
       <PasswordField v-model="current" :label="said.presentPassword" />
       <PasswordField v-model="next" :label="said.newPassword" is-new />
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <p v-if="changed" role="status">{{ said.passwordChanged }}</p>
-      <button class="button main" :disabled="busy">{{ said.changePassword }}</button>
+      <button class="button main" :disabled="sending.busy">{{ said.changePassword }}</button>
     </form>
     <section>
       <h2>{{ said.secondFactor }}</h2>

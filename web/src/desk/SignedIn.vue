@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { attempt } from '../api/attempt'
 import { Problem } from '../api/call'
 import { ProviderAnswerLimits } from '../api/lengths'
 import { go, path } from '../shell/router'
@@ -15,26 +16,22 @@ history.replaceState(null, '', location.pathname)
 
 const code = ref('')
 const needsCode = ref(false)
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 
 async function finish() {
-  busy.value = true
-  fault.value = ''
-  try {
+  await sending.run(async () => {
     await signInByProvider(answer, code.value)
     if (path.value === '/signed-in') go('/')
-  } catch (error) {
+  }, error => {
     const refused = error instanceof Problem ? error.code : ''
-    if (refused === 'second_factor_needed') return go('/second-factor')
-    if (refused === 'code_needed') needsCode.value = true
-    else fault.value = (error as Error).message
-  } finally {
-    busy.value = false
-  }
+    if (refused === 'second_factor_needed') go('/second-factor')
+    else if (refused === 'code_needed') needsCode.value = true
+    else return
+    sending.fault = ''
+  })
 }
 if (answer.authorization_code) void finish()
-else fault.value = said.notSignedIn
+else sending.fault = said.notSignedIn
 </script>
 
 <template>
@@ -44,11 +41,11 @@ else fault.value = said.notSignedIn
         <label for="code">{{ said.enterCode }}</label>
         <input id="code" v-model="code" class="input" autocomplete="one-time-code" autocapitalize="characters" v-bind="ProviderAnswerLimits.code" required autofocus>
       </div>
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-      <button class="button main" :disabled="busy">{{ words.signIn }}</button>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <button class="button main" :disabled="sending.busy">{{ words.signIn }}</button>
     </form>
-    <p v-else-if="fault" class="fault" role="alert">{{ fault }}</p>
+    <p v-else-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <p v-else role="status">{{ said.signingIn }}</p>
-    <a v-if="fault || needsCode" href="/">{{ said.backToSignIn }}</a>
+    <a v-if="sending.fault || needsCode" href="/">{{ said.backToSignIn }}</a>
   </Alone>
 </template>

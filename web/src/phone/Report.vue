@@ -142,7 +142,7 @@ async function submit() {
   const { evidence, after } = shots.value
   const secrecy = said.value.anonymous ? { anonymous: true, confidential: true } : said.value.confidential && { confidential: true }
   const made = { title: caseTitle(common.text, common.category), times: { occurred_at: Date.now() }, draft: form }
-  if (isSettled.value) await keep({ ...made, kind: 'settle', path: '/cases/on-the-spot', body: { ...common, grid: grid.value!, category: common.category!, confirmed: true }, shots: { before: evidence!, after: after! } })
+  if (isSettled.value) await keep({ ...made, kind: 'settle', path: '/cases/on-the-spot', body: { ...common, grid: common.grid!, category: common.category!, confirmed: true }, shots: { before: evidence!, after: after! } })
   else await keep({ ...made, kind: 'report', path: '/cases', body: { ...common, ...(danger && { danger }), ...secrecy, channel: 'app' }, shots: { evidence: evidence! } })
   go('/records')
 }

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
+import { attempt } from '../api/attempt'
 import { id } from '../shell/router'
 import { account } from '../shell/session'
 import { inChinese, speak, words } from '../words/words'
@@ -17,28 +18,23 @@ const known = shallowRef<Known>({})
 const file = shallowRef<Blob>()
 const done = ref(0)
 const all = ref(0)
-const busy = ref(false)
-const fault = ref('')
+const counting = attempt()
 const result = shallowRef<Recount | null>(null)
 const elder = ref('elder' in document.documentElement.dataset)
 
 async function check(get: () => Promise<Blob>) {
-  busy.value = true
-  fault.value = ''
   done.value = all.value = 0
-  try {
+  await counting.run(async () => {
     file.value = await get()
     const answer = await count(await file.value.arrayBuffer(), known.value, (part, whole) => ([done.value, all.value] = [part, whole]))
     if (answer.kind === 'counted') result.value = answer.recount
     else {
       result.value = null
-      fault.value = `${said.unreadable}${inChinese() ? '：' : ': '}${said.unreadableWhy[answer.why]?.(answer.where) ?? answer.why}`
+      counting.fault = `${said.unreadable}${inChinese() ? '：' : ': '}${said.unreadableWhy[answer.why]?.(answer.where) ?? answer.why}`
     }
-  } catch (error) {
-    fault.value = error instanceof NoBundle ? said.noSuchVote : said.failedToCount
-  } finally {
-    busy.value = false
-  }
+  }, error => {
+    counting.fault = error instanceof NoBundle ? said.noSuchVote : said.failedToCount
+  })
 }
 
 class NoBundle extends Error {}
@@ -84,13 +80,13 @@ if (id.value) void check(() => fetched(id.value))
       <button type="button" class="button plain" :lang="inChinese() ? 'en' : 'zh-CN'" @click="speak(inChinese() ? 'en' : 'zh-CN')">{{ words.otherLanguage }}</button>
     </header>
     <main>
-      <section v-if="busy" class="counting" role="status">
+      <section v-if="counting.busy" class="counting" role="status">
         <h1>{{ said.counting }}</h1>
         <progress :value="done" :max="all || 1" :aria-label="said.counting" />
         <p class="soft">{{ all ? said.counted(done.toLocaleString(), all.toLocaleString()) : said.reading }}</p>
       </section>
       <Result v-else-if="result" :recount="result" :known="known" @again="another" @compare="compare" />
-      <Choose v-else :fault="fault" @file="chosen => check(async () => chosen)" @address="address => check(() => fetched(address))" />
+      <Choose v-else :fault="counting.fault" @file="chosen => check(async () => chosen)" @address="address => check(() => fetched(address))" />
     </main>
   </div>
 </template>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, ref, shallowRef } from 'vue'
+import { attempt } from '../api/attempt'
 import { Problem } from '../api/call'
 import { api } from '../api/client'
 import { CodeSignInLimits, CredentialsLimits } from '../api/lengths'
@@ -21,10 +22,9 @@ const requested = ref('')
 const holders = ref<PhoneHolder[]>([])
 const who = ref('')
 const idNumberEnd = ref('')
-const fault = ref('')
+const sending = attempt()
 const factor = ref('')
 const needsFactor = ref(false)
-const busy = ref(false)
 /** Whom a demo offers; a real district offers nobody. */
 const people = shallowRef<DemoLogin[]>([])
 ask(() => api.get('/sessions/demo'), ({ items }) => (people.value = items))
@@ -38,7 +38,7 @@ function ask<Answer>(request: () => Promise<Answer>, use: (answer: Answer) => vo
   request().then(use, error => isFinal(error) || setTimeout(() => isOpen && ask(request, use), TRIED_AGAIN_AFTER_MS))
 }
 
-const enterAs = (person: DemoLogin) => attempt(() => signIn(person.login, person.password))
+const enterAs = (person: DemoLogin) => run(() => signIn(person.login, person.password))
 
 async function byCode() {
   const sent = { request_id: requested.value, code: code.value.trim() }
@@ -56,7 +56,7 @@ function startAgain() {
 }
 
 const submit = () =>
-  attempt(async () => {
+  run(async () => {
     if (asStaff.value) await signIn(login.value.trim(), password.value, factor.value)
     else if (requested.value) await byCode()
     else requested.value = (await api.post('/sessions/codes', { body: { phone: phone.value.replace(/[\s-]/g, '') } })).request_id
@@ -77,18 +77,11 @@ async function insist(enter: () => Promise<void>, tries = 1): Promise<void> {
   }
 }
 
-async function attempt(enter: () => Promise<void>) {
-  busy.value = true
-  fault.value = ''
-  try {
-    await insist(enter)
-  } catch (error) {
-    fault.value = (error as Error).message
+function run(enter: () => Promise<void>) {
+  return sending.run(() => insist(enter), error => {
     needsFactor.value ||= error instanceof Problem && error.code === 'code_needed'
     if (error instanceof Problem && error.code === 'wrong_proof') startAgain()
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
@@ -142,9 +135,9 @@ async function attempt(enter: () => Promise<void>) {
           <input id="id-number-end" v-model="idNumberEnd" class="input" autocomplete="off" v-bind="CodeSignInLimits.id_number_end">
         </fieldset>
       </template>
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-      <button class="button main" :disabled="busy">{{ action }}</button>
-      <button v-if="asStaff && provider" type="button" class="button" :disabled="busy" @click="attempt(leaveForProvider)">
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <button class="button main" :disabled="sending.busy">{{ action }}</button>
+      <button v-if="asStaff && provider" type="button" class="button" :disabled="sending.busy" @click="run(leaveForProvider)">
         {{ words.signInWith(provider) }}
       </button>
       <a v-if="!account" class="public" href="/public/">{{ words.publicSite }}</a>
@@ -153,7 +146,7 @@ async function attempt(enter: () => Promise<void>) {
         <p class="soft">{{ words.demoPeopleHow }}</p>
         <ul>
           <li v-for="person in people" :key="person.login">
-            <button type="button" class="button" :disabled="busy" @click="enterAs(person)">
+            <button type="button" class="button" :disabled="sending.busy" @click="enterAs(person)">
               {{ words.roles[person.role] }}<small class="soft">{{ words.rolesDo[person.role] }}</small>
             </button>
           </li>

@@ -1,13 +1,14 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { List, Reading } from '../api/answers'
+import { explain } from '../api/attempt'
 import { Problem } from '../api/call'
 import { moment } from '../words/time'
 import { words } from '../words/words'
 
 /** What surrounds a list that is read from the system: loading, old, empty, unreachable, refused. */
 const { reading } = defineProps<{ reading: Reading<unknown> & Partial<List<unknown>>; empty: boolean; nothing: string }>()
-const refusal = computed(() => (reading.problem.value instanceof Problem ? reading.problem.value.message : ''))
+const refusal = computed(() => (reading.problem.value instanceof Problem ? explain(reading.problem.value) : ''))
 </script>
 
 <template>

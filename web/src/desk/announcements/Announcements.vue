@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { read } from '../../api/answers'
-import { attempt } from '../../api/attempt'
+import { attempt, explain } from '../../api/attempt'
 import { api } from '../../api/client'
 import { AnnounceLimits } from '../../api/lengths'
 import type { AnnouncementPreview } from '../../api/types'
@@ -36,7 +36,7 @@ watch(given, (body, _, onCleanup) => {
   const timer = setTimeout(() => {
     api.post('/announcements/preview', { body }).then(
       found => isCurrent && (preview.value = found),
-      (error: Error) => (sending.fault = error.message),
+      error => (sending.fault = explain(error)),
     )
   }, TYPING_MS)
   onCleanup(() => {

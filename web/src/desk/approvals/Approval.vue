@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { read } from '../../api/answers'
+import { attempt } from '../../api/attempt'
 import { url, type Body, type Target } from '../../api/routes'
 import Listing from '../../ui/Listing.vue'
 import { moment } from '../../words/time'
@@ -25,8 +26,7 @@ const found = read(() => url('/orders/{order_id}', { order_id: props.id }))
 const order = found.answer
 
 const step = ref('')
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 const steps = computed(() => new Set(order.value?.actions?.map(each => each.step)))
 const suggested = computed(() => order.value?.ending?.suggested)
 const who = computed(() => nameOfCode(order.value?.department))
@@ -42,17 +42,10 @@ const why = computed(() => {
 })
 
 async function decide<T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, told: string) {
-  if (busy.value) return
-  busy.value = true
-  fault.value = ''
-  try {
+  await sending.run(async () => {
     await take<T>(path, body, order.value!.version)
     emit('done', told)
-  } catch (error) {
-    fault.value = (error as Error).message
-  } finally {
-    busy.value = false
-  }
+  })
 }
 
 /** Grant what is asked for as it is asked for; or give the order to the department that was suggested. */
@@ -83,12 +76,12 @@ const finish = () => emit('done', AFTER[last]?.() ?? said.granted)
         <Colleague v-if="!order.sandbox" :id="order.case_id" />
         <TimeLeft :due="order.due_at" :category="order.category" :provisional="order.provisional" />
         <template v-if="!step">
-          <button v-if="canGrant" type="button" class="button main" :disabled="busy" @click="agree">{{ said.grant }} <Cap of="y" /></button>
-          <button v-else-if="steps.has('redirect') && suggested" type="button" class="button main" :disabled="busy" @click="agree">{{ said.redirectTo(nameOfCode(suggested)) }} <Cap of="y" /></button>
-          <button v-if="canGrant" type="button" class="button" :disabled="busy" @click="deny">{{ said.deny }} <Cap of="n" /></button>
+          <button v-if="canGrant" type="button" class="button main" :disabled="sending.busy" @click="agree">{{ said.grant }} <Cap of="y" /></button>
+          <button v-else-if="steps.has('redirect') && suggested" type="button" class="button main" :disabled="sending.busy" @click="agree">{{ said.redirectTo(nameOfCode(suggested)) }} <Cap of="y" /></button>
+          <button v-if="canGrant" type="button" class="button" :disabled="sending.busy" @click="deny">{{ said.deny }} <Cap of="n" /></button>
           <button v-if="steps.has('redirect')" type="button" class="button" :class="{ main: !suggested }" @click="redirect">{{ suggested ? said.other : said.redirect }} <Cap of="r" /></button>
         </template>
-        <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+        <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
         <Actions v-model="step" :view="order" :without="step ? [] : ['grant_extension', 'grant_suspension', 'deny_extension', 'deny_suspension', 'redirect']" @done="finish" />
       </template>
       <p v-if="why" class="why">{{ why }}</p>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { readList } from '../../api/answers'
+import { attempt } from '../../api/attempt'
 import { filteredUrl, type Filter } from '../../api/routes'
 import Cap from '../Cap.vue'
 import { linesOf } from '../queue/cases'
@@ -18,15 +19,14 @@ const VIEWS = { all: { name: said.all, parameters: ASKED } }
 const filter = ref<Record<string, string>>(ASKED)
 const cases = readList(() => filteredUrl('/cases', filter.value), 100)
 const lines = computed(() => linesOf(cases.answer.value))
-const busy = ref(false)
+const sending = attempt()
 const queue = useQueue(() => lines.value, [{ keys: ['a'], name: () => said.archiveIt, does: () => void archive() }], true)
 const { chosen, picked, told } = queue
 const asked = computed(() => (picked.value.length ? picked.value : [chosen.value].filter(Boolean)))
 
 async function archive() {
-  if (busy.value || !asked.value.length) return
-  busy.value = true
-  try {
+  if (!asked.value.length) return
+  await sending.run(async () => {
     const items = asked.value.map(id => ({ case_id: id }))
     const { items: outcomes } = await take('/cases/bulk', { step: 'archive', items })
     const refused = outcomes.filter(each => each.problem)
@@ -35,22 +35,18 @@ async function archive() {
     if (outcomes.some(each => each.case_id === chosen.value && !each.problem)) queue.advance()
     picked.value = refused.map(each => each.case_id)
     await cases.refresh()
-  } catch (error) {
-    told.value = (error as Error).message
-  } finally {
-    busy.value = false
-  }
+  }, () => (told.value = sending.fault))
 }
 </script>
 
 <template>
   <Queue :title="said.title" :lines="lines" :queue="queue" :reading="cases" :nothing="said.nothing" can-pick>
     <template #tools><Filters v-model="filter" list="cases" :views="VIEWS" by="community" /></template>
-    <template #bulk><button type="button" class="button main" :disabled="busy" @click="archive">{{ said.archive(picked.length) }} <Cap of="a" /></button></template>
+    <template #bulk><button type="button" class="button main" :disabled="sending.busy" @click="archive">{{ said.archive(picked.length) }} <Cap of="a" /></button></template>
     <CaseWork v-if="chosen" :id="chosen" :key="chosen">
       <template #now="{ view }">
         <template v-if="view.actions?.some(({ step }) => step === 'archive') && !picked.length">
-          <button type="button" class="button main" :disabled="busy" @click="archive">{{ said.archiveIt }} <Cap of="a" /></button>
+          <button type="button" class="button main" :disabled="sending.busy" @click="archive">{{ said.archiveIt }} <Cap of="a" /></button>
           <p class="soft">{{ said.how }}</p>
         </template>
       </template>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref } from 'vue'
+import { attempt, explain } from '../../api/attempt'
 import { api } from '../../api/client'
 import { now } from '../../api/time'
 import { NoteCallerLimits, PhoneNumberLimits, ReportCaseLimits } from '../../api/lengths'
@@ -30,8 +31,7 @@ interface Tried {
 
 const given = ref(empty())
 const holder = ref<Holder>(null)
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 const reported = ref<CaseReceipt | null>(null)
 let tried: Tried | null = null
 
@@ -51,31 +51,26 @@ const grid = computed(() => {
 })
 const kinds = computed(() => categories.value.filter(each => each.parent && isOffered(each)).map(each => ({ key: each.code, name: nameOf(each), hint: each.code })))
 
-const tell = ({ message, detail }: Error & { detail?: string }) => void (fault.value = [message, detail].filter(Boolean).join(' '))
+const tell = (error: unknown) => void (sending.fault = explain(error))
 
 let lookingUp = Promise.resolve()
 function lookUp() {
   const { phone } = given.value
   given.value.isOther = false
   holder.value = null
-  fault.value = ''
+  sending.fault = ''
   if (phone.trim()) lookingUp = holderOf(phone).then(found => void (phone === given.value.phone && (holder.value = found)), tell)
 }
 
-async function submit() {
-  busy.value = true
-  reported.value = null
-  await lookingUp
-  fault.value = grid.value ? '' : said.needsPlace
-  try {
+const submit = () =>
+  sending.run(async () => {
+    reported.value = null
+    await lookingUp
+    sending.fault = grid.value ? '' : said.needsPlace
     if (grid.value) await report(grid.value)
-  } catch (error) {
+  }, error => {
     if (isFinal(error)) tried = null
-    tell(error as Error)
-  } finally {
-    busy.value = false
-  }
-}
+  })
 
 async function report(grid: string) {
   const { phone, name, isOther, text, address, category, channel, danger, anonymous } = given.value
@@ -149,8 +144,8 @@ async function report(grid: string) {
           <input id="address" v-model="given.address" class="input" v-bind="ReportCaseLimits.address" autocomplete="off">
         </div>
         <!-- Leaving the phone's field changes the error; above the button, that would move it from under the pointer. -->
-        <div><button class="button main" :disabled="busy">{{ busy ? said.saving : said.save }}</button></div>
-        <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+        <div><button class="button main" :disabled="sending.busy">{{ sending.busy ? said.saving : said.save }}</button></div>
+        <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       </form>
       <aside class="beside">
         <Nearby :category="given.category[0] ?? null" :point="null" :grid="grid ?? null" :text="given.text" />

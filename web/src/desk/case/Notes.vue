@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed } from 'vue'
 import { read } from '../../api/answers'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { AddNoteLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -17,8 +18,7 @@ const notes = read(() => url('/cases/{case_id}/notes', { case_id: props.of }))
 const colleagues = read(() => url('/cases/{case_id}/colleagues', { case_id: props.of })).answer
 const kept = draft(`note ${props.of}`, { text: '', to: [] as string[] }, [])
 const note = kept.said
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 
 const items = computed(() => notes.answer.value?.items ?? [])
 const people = computed(() =>
@@ -26,19 +26,13 @@ const people = computed(() =>
 )
 
 async function add() {
-  fault.value = ''
   const text = note.value.text.trim()
-  if (!text) return void (fault.value = said.writeFirst)
-  busy.value = true
-  try {
+  if (!text) return void (sending.fault = said.writeFirst)
+  await sending.run(async () => {
     await api.post(url('/cases/{case_id}/notes', { case_id: props.of }), { key: kept.key(), body: { text, ...(note.value.to[0] && { to: note.value.to[0] }) } })
     kept.clear()
     await notes.refresh()
-  } catch (error) {
-    fault.value = (error as Error).message
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
@@ -55,14 +49,14 @@ async function add() {
     <form novalidate @submit.prevent="add">
       <div class="field">
         <label for="note">{{ said.newNote }}</label>
-        <textarea id="note" v-model="note.text" class="input" rows="2" v-bind="AddNoteLimits.text" :aria-invalid="!!fault" aria-describedby="note-fault" />
+        <textarea id="note" v-model="note.text" class="input" rows="2" v-bind="AddNoteLimits.text" :aria-invalid="!!sending.fault" aria-describedby="note-fault" />
       </div>
-      <p id="note-fault" class="fault" role="alert">{{ fault }}</p>
+      <p id="note-fault" class="fault" role="alert">{{ sending.fault }}</p>
       <div class="ends">
         <Replies v-model="note.text" />
         <label for="to">{{ said.handTo }}</label>
         <PickField id="to" v-model="note.to" :items="people" :label="said.handTo" />
-        <button class="button" :disabled="busy">{{ note.to.length ? said.handOver : said.addNote }}</button>
+        <button class="button" :disabled="sending.busy">{{ note.to.length ? said.handOver : said.addNote }}</button>
       </div>
     </form>
   </section>

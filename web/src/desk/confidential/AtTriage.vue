@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { allows } from '../../api/actions'
 import { refreshAll } from '../../api/answers'
+import { attempt } from '../../api/attempt'
 import { url } from '../../api/routes'
 import type { CaseReceipt, CaseView } from '../../api/types'
 import Sheet from '../../ui/Sheet.vue'
@@ -15,7 +16,7 @@ import { said } from './words'
 const props = defineProps<{ id: string; view: CaseView | undefined }>()
 
 const isWriting = ref(false)
-const fault = ref('')
+const sending = attempt()
 let afterwards: ((version: number) => void) | undefined
 
 /** Open the form; `then` is a decision that has waited for it. */
@@ -30,7 +31,7 @@ function written({ version }: CaseReceipt) {
   refreshAll()
 }
 
-const mark = () => take(url('/cases/{case_id}/confidentiality', { case_id: props.id }), {}).then(refreshAll, (error: Error) => (fault.value = error.message))
+const mark = () => sending.run(() => take(url('/cases/{case_id}/confidentiality', { case_id: props.id }), {}).then(refreshAll))
 defineExpose({ write })
 </script>
 
@@ -40,7 +41,7 @@ defineExpose({ write })
       <button type="button" class="button" @click="write()">{{ view.redaction ? said.correct : said.write }} <Cap of="w" /></button>
     </Notice>
     <button v-else-if="view && allows(view, 'mark_confidential')" type="button" class="button plain" @click="mark">{{ said.mark }}</button>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <Sheet v-model="isWriting" :title="said.write"><Redact v-if="isWriting" :id="id" @done="written" /></Sheet>
   </div>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
 import { read } from '../../api/answers'
-import { attempt } from '../../api/attempt'
+import { attempt, explain } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { DangerTrial } from '../../api/types'
@@ -104,7 +104,7 @@ const load = () =>
         <p class="soft">{{ t.rulesHow }}</p>
         <button v-if="typed && canSave" type="button" class="button" @click="add">{{ t.add }}</button>
       </div>
-      <p v-if="!typed" class="aside" role="status">{{ saved.problem.value?.message ?? words.loading }}</p>
+      <p v-if="!typed" class="aside" role="status">{{ saved.problem.value ? explain(saved.problem.value) : words.loading }}</p>
       <Rows v-else :rows="rows" :chosen="shown" @choose="choose" />
     </template>
 

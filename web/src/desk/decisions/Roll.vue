@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { read } from '../../api/answers'
+import { attempt } from '../../api/attempt'
 import { HomeSearchLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
@@ -16,26 +17,18 @@ const building = ref('')
 const typed = ref('')
 const found = ref<OnRoll[] | null>(null)
 const hasMore = ref(false)
-const fault = ref('')
-const busy = ref(false)
+const loading = attempt({ concurrent: true })
 
 const rollId = computed(() => props.vote.roll!.roll_id)
 const mandates = props.vote.candidates.length ? read(() => url('/votes/{vote_id}/mandates', props.vote)).answer : null
 const buildings = computed(() => places.value.filter(({ tier, code }) => tier === 'building' && isWithin(code, props.vote.place)))
 
-async function attempt(does: () => Promise<void>) {
-  busy.value = true
-  fault.value = ''
-  await does().catch((error: Error) => (fault.value = error.message))
-  busy.value = false
-}
-
 const search = () =>
-  attempt(async () => {
+  loading.run(async () => {
     const matches = await find(props.vote, typed.value.trim())
     ;[building.value, found.value, hasMore.value] = ['', matches.items, matches.hasMore]
   })
-watch(building, code => code && attempt(async () => void ([typed.value, hasMore.value, found.value] = ['', false, await inBuilding(rollId.value, code)])))
+watch(building, code => code && loading.run(async () => void ([typed.value, hasMore.value, found.value] = ['', false, await inBuilding(rollId.value, code)])))
 </script>
 
 <template>
@@ -44,15 +37,15 @@ watch(building, code => code && attempt(async () => void ([typed.value, hasMore.
     <div class="ways">
       <form v-if="may('committee') || may('clerk')" role="search" @submit.prevent="search">
         <input v-model="typed" class="input" type="search" :aria-label="said.findOnRoll" :placeholder="said.findOnRoll" v-bind="HomeSearchLimits.address" autocomplete="off" required>
-        <button class="button" :disabled="busy">{{ said.find }}</button>
+        <button class="button" :disabled="loading.busy">{{ said.find }}</button>
       </form>
       <select v-model="building" class="input" :aria-label="said.building">
         <option value="">{{ said.building }}</option>
         <option v-for="each in buildings" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
       </select>
     </div>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <p v-else-if="busy" class="soft" role="status">{{ words.loading }}</p>
+    <p v-if="loading.fault" class="fault" role="alert">{{ loading.fault }}</p>
+    <p v-else-if="loading.busy" class="soft" role="status">{{ words.loading }}</p>
     <p v-else-if="found && !found.length && !hasMore" role="status">{{ said.notOnRoll }}</p>
     <table v-else-if="found?.length">
       <caption class="soft">{{ said.entries(found.length) }}</caption>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, onMounted, ref, useId } from 'vue'
+import { attempt } from '../../api/attempt'
 import { call, signedOut, type Faults } from '../../api/call'
 import { isFinal, upload } from '../../outbox/delivery'
 import { draft } from '../../outbox/draft'
@@ -38,10 +39,9 @@ const { said: answers, shots } = kept
 
 const whole = ref<HTMLFormElement>()
 const faults = ref<Faults>({})
-const fault = ref('')
+const sending = attempt()
 /** Set once the system asks whether something unusual is meant; null before. */
 const confirmed = ref<boolean | null>(null)
-const busy = ref(false)
 let tried: Tried | null = null
 let nextKey = ''
 
@@ -57,25 +57,20 @@ function leave(event: KeyboardEvent) {
 }
 
 async function submit() {
-  fault.value = ''
+  sending.fault = ''
   const filled = filesIn.filter(name => shots.value[name]!.length)
   faults.value = faultsOf(form, needs.value, answers.value, filled, said)
   if (Object.keys(faults.value).length) return showFaults()
-  busy.value = true
-  try {
-    tried = await attempt()
+  await sending.run(async () => {
+    tried = await prepare()
     const { version, body } = tried
     const receipt = await call(addressOf(form, props.view, answers.value), { key: tried.key, ...(version && { headers: { 'If-Match': `"v${version}"` } }), body })
     kept.clear()
     emit('done', receipt)
-  } catch (error) {
-    refused(error as Error)
-  } finally {
-    busy.value = false
-  }
+  }, refused)
 }
 
-async function attempt(): Promise<Tried> {
+async function prepare(): Promise<Tried> {
   const same = JSON.stringify([answers.value, confirmed.value, ...Object.values(shots.value).flat().map(shot => shot.key)])
   if (tried?.answers === same) return tried
   const sent: Record<string, string[]> = {}
@@ -87,17 +82,18 @@ async function attempt(): Promise<Tried> {
   return { answers: same, key: tried ? uuid() : nextKey || kept.key(), version: tried?.version ?? props.view.version, body: { ...bodyOf(form, answers.value, sent), ...(confirmed.value && { confirmed: true }) } }
 }
 
-function refused(error: Error) {
+function refused(error: unknown) {
   if (!isFinal(error)) {
-    fault.value = signedOut.value ? '' : tried ? said.notSure : error.message
+    sending.fault = signedOut.value ? '' : tried ? said.notSure : sending.fault
     return
   }
   ;[tried, nextKey] = [null, uuid()]
   if (error.code === 'please_confirm') confirmed.value = false
   const about = fieldOf(form, error)
-  const why = [error.message, error.detail].filter(Boolean).join(' ')
-  if (about) faults.value = { [about]: why }
-  else fault.value = why
+  if (about) {
+    faults.value = { [about]: sending.fault }
+    sending.fault = ''
+  }
   showFaults()
 }
 
@@ -124,9 +120,9 @@ const showFaults = () => void nextTick(() => focusFirst('.faulty'))
       :fault="faults[field.name]"
     />
     <label v-if="confirmed !== null" class="confirm"><input v-model="confirmed" type="checkbox"> {{ said.meant }}</label>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <div class="ends">
-      <button class="button main" :disabled="busy || unready > 0">{{ busy ? said.sending : said.steps[step] }}</button>
+      <button class="button main" :disabled="sending.busy || unready > 0">{{ sending.busy ? said.sending : said.steps[step] }}</button>
       <button v-if="!isFixed" type="button" class="button plain" @click="emit('cancel')">{{ said.back }}</button>
     </div>
   </form>

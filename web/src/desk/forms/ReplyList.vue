@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import { uuid } from '../../outbox/ids'
@@ -12,14 +13,13 @@ const props = defineProps<{ text: string }>()
 const emit = defineEmits<{ chosen: [reply: string] }>()
 
 const shared = ref(may('operator'))
-const fault = ref('')
+const sending = attempt({ concurrent: true })
 const replies = read(() => '/replies')
 const items = computed(() => replies.answer.value?.items ?? [])
 const isNew = computed(() => !!props.text.trim() && !items.value.some(each => each.text === props.text.trim()))
 
 async function change(request: Promise<unknown>) {
-  fault.value = ''
-  await request.catch((error: Error) => (fault.value = error.message))
+  await sending.run(() => request)
   await replies.refresh()
 }
 const keep = () => change(api.post('/replies', { key: uuid(), body: { text: props.text.trim(), shared: shared.value } }))
@@ -40,7 +40,7 @@ const drop = (id: string) => change(api.post(url('/replies/{reply_id}/removal', 
     <label v-if="may('operator')" class="tick"><input v-model="shared" type="checkbox">{{ said.forDistrict }}</label>
     <button type="button" class="button" @click="keep">{{ said.keepReply }}</button>
   </div>
-  <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+  <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
 </template>
 
 <style scoped>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { AppointmentGiven, GridView } from '../../api/types'
@@ -15,8 +16,7 @@ const emit = defineEmits<{ done: [what: string] }>()
 const who = ref('')
 const first = ref('')
 const last = ref('')
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 
 /** Those who have a grid of their own, by community: neighbours first. */
 const colleagues = computed(() => {
@@ -31,19 +31,12 @@ const colleagues = computed(() => {
 const nameOfWho = () => colleagues.value.flatMap(([, people]) => people).find(({ id }) => id === who.value)?.name ?? ''
 
 async function arrange() {
-  busy.value = true
-  fault.value = ''
-  try {
+  await sending.run(async () => {
     const { appointments } = await api.get(url('/accounts/{account_id}', { account_id: who.value }))
     const cover: AppointmentGiven = { roles: ['grid_worker'], community: props.grid.community, grid: props.grid.code, first_day: first.value, last_day: last.value }
     await take(url('/accounts/{account_id}/change', { account_id: who.value }), { appointments: [...appointments, cover] })
     emit('done', said.arranged(nameOfWho(), nameOf(props.grid)))
-  } catch (error) {
-    const { message, detail } = error as { message: string; detail?: string }
-    fault.value = [message, detail].filter(Boolean).join(' ')
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
@@ -63,8 +56,8 @@ async function arrange() {
       <div class="field"><label for="first">{{ said.first }}</label><input id="first" v-model="first" class="input" type="date" required></div>
       <div class="field"><label for="last">{{ said.last }}</label><input id="last" v-model="last" class="input" type="date" :min="first" required></div>
     </div>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button class="button main" :disabled="busy">{{ said.save }}</button>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <button class="button main" :disabled="sending.busy">{{ said.save }}</button>
   </form>
 </template>
 

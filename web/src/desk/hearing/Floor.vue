@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { read } from '../../api/answers'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { MoveHearing, SpeechView } from '../../api/types'
@@ -16,26 +17,19 @@ const emit = defineEmits<{ changed: [] }>()
 const { reading, floor, left } = followHearing(() => props.hearingId)
 const people = read(() => url('/hearings/{hearing_id}/registrations', { hearing_id: props.hearingId }))
 const seat = ref('')
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 
 const ids = computed(() => ({ hearing_id: props.hearingId }))
 const speaking = computed(() => floor.value.speaking)
 const next = computed(() => floor.value.waiting[0])
 const nameOf = ({ seat: number, side }: SpeechView) => `${said.seat(number)} · ${said.sides[side]}`
 
-async function attempt(does: () => Promise<unknown>) {
-  if (busy.value) return
-  busy.value = true
-  fault.value = ''
-  await does().catch((error: Error) => (fault.value = error.message))
-  await reading.refresh()
-  busy.value = false
-  emit('changed')
-}
+/** Take a step, and show how the hearing stands afterwards, also after a refusal. */
+const chair = (action: () => Promise<unknown>) =>
+  sending.run(() => action().finally(() => reading.refresh().then(() => emit('changed'))))
 
 const move = (step: MoveHearing['step']) => api.post(url('/hearings/{hearing_id}/steps', ids.value), { key: uuid(), body: { step } })
-const step = (name: MoveHearing['step']) => attempt(() => move(name))
+const step = (name: MoveHearing['step']) => chair(() => move(name))
 const personOn = (number: number) => {
   const found = people.answer.value?.items.find(each => each.seat === number && each.present)
   if (!found) throw new Error(said.noSeat)
@@ -43,12 +37,12 @@ const personOn = (number: number) => {
 }
 
 const give = ({ seat: number }: SpeechView) =>
-  attempt(async () => {
+  chair(async () => {
     if (speaking.value) await move('end_speech')
     await api.post(url('/hearings/{hearing_id}/floor', ids.value), { key: uuid(), body: personOn(number) })
   })
 const ask = () =>
-  attempt(async () => {
+  chair(async () => {
     await people.refresh()
     await api.post(url('/hearings/{hearing_id}/floor/requests', ids.value), { key: uuid(), body: personOn(Number(seat.value)) })
     seat.value = ''
@@ -73,27 +67,27 @@ watch(
         <p class="time" role="timer">{{ left > 0 ? minutesAndSeconds(left) : said.timeUp }}<span v-if="speaking.paused_at" class="paused">{{ said.paused }}</span></p>
       </template>
       <div class="ends">
-        <button v-if="next" type="button" class="button main" :disabled="busy" @click="give(next)">{{ said.next(next.seat) }}</button>
+        <button v-if="next" type="button" class="button main" :disabled="sending.busy" @click="give(next)">{{ said.next(next.seat) }}</button>
         <template v-if="speaking">
-          <button type="button" class="button" :disabled="busy" @click="step(speaking.paused_at ? 'resume_speech' : 'pause_speech')">{{ speaking.paused_at ? said.resume : said.pause }}</button>
-          <button type="button" class="button" :disabled="busy" @click="step('end_speech')">{{ said.end }}</button>
+          <button type="button" class="button" :disabled="sending.busy" @click="step(speaking.paused_at ? 'resume_speech' : 'pause_speech')">{{ speaking.paused_at ? said.resume : said.pause }}</button>
+          <button type="button" class="button" :disabled="sending.busy" @click="step('end_speech')">{{ said.end }}</button>
         </template>
       </div>
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     </div>
     <div>
       <h3>{{ said.waiting }}</h3>
       <ol v-if="floor.waiting.length">
         <li v-for="each in floor.waiting" :key="each.asked_at + each.seat">
           <span>{{ nameOf(each) }}</span>
-          <button v-if="floor.free.includes(each)" type="button" class="button plain" :disabled="busy" :aria-label="said.next(each.seat)" @click="give(each)">{{ said.give }}</button>
+          <button v-if="floor.free.includes(each)" type="button" class="button plain" :disabled="sending.busy" :aria-label="said.next(each.seat)" @click="give(each)">{{ said.give }}</button>
         </li>
       </ol>
       <p v-else class="soft">{{ said.nobodyWaits }}</p>
       <form @submit.prevent="ask">
         <label for="seat">{{ said.ask }}</label>
         <input id="seat" v-model="seat" class="input" inputmode="numeric" pattern="[0-9]+" autocomplete="off" required :placeholder="said.askHow">
-        <button class="button" :disabled="busy">{{ said.add }}</button>
+        <button class="button" :disabled="sending.busy">{{ said.add }}</button>
       </form>
     </div>
     <details>

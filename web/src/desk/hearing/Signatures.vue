@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { SignMinutesLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -12,22 +13,15 @@ const props = defineProps<{ hearingId: string; people: RegistrationView[] }>()
 const emit = defineEmits<{ signed: [] }>()
 const refusing = ref('')
 const reason = ref('')
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 const left = computed(() => props.people.filter(({ present, signed }) => present && signed === null).toSorted((one, other) => one.seat! - other.seat!))
 
 async function sign({ registration_id }: RegistrationView, signs: boolean) {
-  busy.value = true
-  fault.value = ''
-  try {
+  await sending.run(async () => {
     await api.post(url('/hearings/{hearing_id}/signatures', { hearing_id: props.hearingId }), { key: uuid(), body: { registration_id, signs, ...(!signs && { reason: reason.value }) } })
     refusing.value = reason.value = ''
     emit('signed')
-  } catch (error) {
-    fault.value = (error as Error).message
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
@@ -35,15 +29,15 @@ async function sign({ registration_id }: RegistrationView, signs: boolean) {
   <section v-if="left.length" :aria-label="said.signatures">
     <h3>{{ said.signatures }}</h3>
     <p class="soft">{{ said.signaturesHow }}</p>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <ul>
       <li v-for="each in left" :key="each.registration_id">
         <span>{{ said.seat(each.seat!) }} <span class="soft">{{ each.name ?? said.onPhone }}</span></span>
-        <button v-if="each.name" type="button" class="button" :disabled="busy" :aria-label="`${said.seat(each.seat!)} ${said.signs}`" @click="sign(each, true)">{{ said.signs }}</button>
+        <button v-if="each.name" type="button" class="button" :disabled="sending.busy" :aria-label="`${said.seat(each.seat!)} ${said.signs}`" @click="sign(each, true)">{{ said.signs }}</button>
         <button type="button" class="button plain" :aria-expanded="refusing === each.registration_id" :aria-label="`${said.seat(each.seat!)} ${said.refuses}`" @click="refusing = each.registration_id">{{ said.refuses }}</button>
         <form v-if="refusing === each.registration_id" @submit.prevent="sign(each, false)">
           <input v-model="reason" class="input" :aria-label="said.why" :placeholder="said.why" v-bind="SignMinutesLimits.reason" required>
-          <button class="button" :disabled="busy">{{ said.refuses }}</button>
+          <button class="button" :disabled="sending.busy">{{ said.refuses }}</button>
         </form>
       </li>
     </ul>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { onUnmounted, ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { href, url } from '../../api/routes'
 import { words } from '../../words/words'
 import { begin, checked, doing, follow, isLost, job, leave, recall, type Chosen } from './job'
@@ -11,8 +12,7 @@ const file = ref<File>()
 const kind = ref('persons')
 const correct = ref(false)
 const isReady = ref(false)
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 let isWatched = true
 onUnmounted(() => (isWatched = false))
 
@@ -24,27 +24,20 @@ void recall().then(() => {
 
 function choose(event: Event) {
   file.value = (event.target as HTMLInputElement).files?.[0]
-  fault.value = ''
+  sending.fault = ''
 }
 
 async function send(chosen: Chosen, how: { dry_run: boolean; skip_faulty: boolean }) {
-  busy.value = true
-  fault.value = ''
-  try {
+  await sending.run(async () => {
     await begin(chosen, how)
     void watchIt()
-  } catch (error) {
-    const { message, detail } = error as { message: string; detail?: string }
-    fault.value = [message, detail].filter(Boolean).join(' ')
-  } finally {
-    busy.value = false
-  }
+  })
 }
 
 async function check() {
   const { name, lastModified } = file.value!
   const bytes = await file.value!.arrayBuffer().catch(() => null)
-  if (!bytes) return void (fault.value = said.changedFile)
+  if (!bytes) return void (sending.fault = said.changedFile)
   // The right rows are counted although others have errors.
   await send({ file: new File([bytes], name, { lastModified }), kind: kind.value, correct: correct.value }, { dry_run: true, skip_faulty: true })
 }
@@ -53,7 +46,7 @@ const take = () => send(checked.value!, { dry_run: false, skip_faulty: !!job.val
 
 function another() {
   file.value = undefined
-  fault.value = ''
+  sending.fault = ''
   void leave()
 }
 </script>
@@ -72,7 +65,7 @@ function another() {
       <p v-if="isLost" class="fault">{{ said.lost }}</p>
       <p class="soft">{{ said.leave }}</p>
     </section>
-    <Result v-else-if="job" :job="job" :file="checked?.file.name" :busy="busy" :fault="fault" @take="take" @another="another" />
+    <Result v-else-if="job" :job="job" :file="checked?.file.name" :busy="sending.busy" :fault="sending.fault" @take="take" @another="another" />
     <form v-else @submit.prevent="check">
       <fieldset>
         <legend class="label">{{ said.kind }}</legend>
@@ -87,9 +80,9 @@ function another() {
         <p><a :href="href(url('/people/import-samples/{kind}', { kind }))" download>{{ said.sample }}</a></p>
       </div>
       <label v-if="kind === 'persons'" class="tick"><input v-model="correct" type="checkbox"><span>{{ said.correct }}<small class="soft">{{ said.correctHow }}</small></span></label>
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <div class="check">
-        <button class="button main" :disabled="busy">{{ busy ? said.sending : said.check }}</button>
+        <button class="button main" :disabled="sending.busy">{{ sending.busy ? said.sending : said.check }}</button>
         <p class="soft">{{ said.checkHow }}</p>
       </div>
     </form>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
+import { explain } from '../../api/attempt'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
@@ -23,7 +24,7 @@ async function look() {
     found.value = await api.get(url('/operations/cases/{number}/messages', { number: number.value.trim() }))
     problem.value = found.value.items.length ? '' : said.noMessages
   } catch (error) {
-    problem.value = error instanceof Problem && error.status === 404 ? said.unknownCase : (error as Error).message
+    problem.value = error instanceof Problem && error.status === 404 ? said.unknownCase : explain(error)
   }
 }
 

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, ref } from 'vue'
 import { read } from '../../api/answers'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { ReplayParkedLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -23,7 +24,7 @@ onScopeDispose(() => clearInterval(timer))
 const chosen = ref<ParkedView>()
 const because = ref('')
 const told = ref('')
-const sending = ref(false)
+const sending = attempt()
 let key = ''
 
 function open(message: ParkedView) {
@@ -34,17 +35,12 @@ function open(message: ParkedView) {
 
 async function replay() {
   const { service, key: message } = chosen.value!
-  sending.value = true
-  try {
+  await sending.run(async () => {
     await api.post(url('/operations/parked/{service}/{key}/replay', { service, key: message }), { key, body: { because: because.value.trim() } })
     chosen.value = undefined
     told.value = said.asked
     void reading.refresh()
-  } catch (error) {
-    told.value = (error as Error).message
-  } finally {
-    sending.value = false
-  }
+  }, () => (told.value = sending.fault))
 }
 </script>
 
@@ -72,7 +68,7 @@ async function replay() {
         <label class="field">{{ said.because }}<input v-model="because" class="input" required v-bind="ReplayParkedLimits.because"></label>
         <p class="soft">{{ said.becauseHow }}</p>
         <p v-if="told" role="alert">{{ told }}</p>
-        <button class="button main" :disabled="sending || !because.trim()">{{ said.replay }}</button>
+        <button class="button main" :disabled="sending.busy || !because.trim()">{{ said.replay }}</button>
       </form>
     </Sheet>
   </section>

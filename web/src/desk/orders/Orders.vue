@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { readList } from '../../api/answers'
+import { explain } from '../../api/attempt'
 import { filteredUrl, url, type Filter } from '../../api/routes'
 import SearchField from '../../ui/SearchField.vue'
 import { since } from '../../words/time'
@@ -65,7 +66,7 @@ async function sign() {
   if (!asked.length) return
   const failed = await each(asked, id => take(url('/department/orders/{order_id}/signature', { order_id: id }), {}))
   const [why] = failed.values()
-  told.value = [asked.length - failed.size && said.signed(asked.length - failed.size), why && said.notSigned(failed.size, why.message)].filter(Boolean).join(' ')
+  told.value = [asked.length - failed.size && said.signed(asked.length - failed.size), why && said.notSigned(failed.size, explain(why))].filter(Boolean).join(' ')
   picked.value = [...failed.keys()]
   await orders.refresh()
 }

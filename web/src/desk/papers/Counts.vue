@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { Slips } from '../../api/types'
@@ -12,7 +13,7 @@ const props = defineProps<{ slips: Slips }>()
 const emit = defineEmits<{ recorded: [] }>()
 const typed = ref<number | ''>('')
 const isOpen = ref(false)
-const fault = ref('')
+const sending = attempt()
 const counts = computed(() => [
   { name: said.returned, count: props.slips.handed_in },
   { name: said.settled, count: props.slips.settled },
@@ -21,14 +22,11 @@ const counts = computed(() => [
 ])
 
 async function record() {
-  fault.value = ''
-  try {
+  await sending.run(async () => {
     await api.post(url('/votes/{vote_id}/hand-outs', props.slips), { key: uuid(), body: { handed_out: Number(typed.value) } })
     isOpen.value = false
     emit('recorded')
-  } catch (error) {
-    fault.value = [(error as Error).message, said.atLeast(props.slips.handed_in)].join(' ')
-  }
+  }, () => (sending.fault += ` ${said.atLeast(props.slips.handed_in)}`))
 }
 </script>
 
@@ -44,7 +42,7 @@ async function record() {
         <button class="button">{{ said.save }}</button>
       </form>
       <button v-else type="button" class="button plain" @click="isOpen = true">{{ said.record }}</button>
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     </template>
   </section>
 </template>

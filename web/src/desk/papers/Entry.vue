@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, shallowRef, watch } from 'vue'
 import type { Reading } from '../../api/answers'
+import { explain } from '../../api/attempt'
 import type { Slips, VoteView } from '../../api/types'
 import Cap from '../Cap.vue'
 import { chosenBy, choiceName, optionName } from './choices'
@@ -53,7 +54,7 @@ function take(event: Event) {
     goOn()
     focus()
   } catch (error) {
-    fault.value = (error as Error).message
+    fault.value = explain(error)
   }
 }
 
@@ -64,7 +65,7 @@ function submit() {
     ;[typed.value, fault.value] = ['', '']
     goOn()
   } catch (error) {
-    fault.value = (error as Error).message
+    fault.value = explain(error)
   }
 }
 

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { nextTick, ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { CorrectHandInLimits, HomeSearchLimits } from '../../api/lengths'
@@ -16,8 +17,7 @@ const address = ref('')
 const channel = ref<'paper' | 'counter'>('paper')
 const found = ref<Matches | null>(null)
 const told = ref('')
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 const field = ref<HTMLInputElement>()
 const list = ref<HTMLElement>()
 /** Whose envelope was registered last, or was there before: it may belong to somebody else. */
@@ -26,22 +26,20 @@ const reason = ref('')
 /** Pressed again after a time-out, an envelope is still registered once. */
 let tried = { id: '', key: '' }
 
-async function attempt(does: () => Promise<void>) {
-  if (busy.value) return
-  busy.value = true
-  ;[fault.value, told.value] = ['', '']
-  await does().catch((error: Error) => (fault.value = error.message))
-  busy.value = false
-}
+const run = (action: () => Promise<void>) =>
+  sending.run(() => {
+    told.value = ''
+    return action()
+  })
 
 async function search() {
-  await attempt(async () => void (found.value = await find(props.vote, address.value.trim())))
+  await run(async () => void (found.value = await find(props.vote, address.value.trim())))
   await nextTick()
   list.value?.querySelector('button')?.focus()
 }
 
 async function register(entry: OnRoll) {
-  await attempt(async () => {
+  await run(async () => {
     const { id, name } = entry
     if (tried.id !== id + channel.value) tried = { id: id + channel.value, key: uuid() }
     try {
@@ -59,7 +57,7 @@ async function register(entry: OnRoll) {
 }
 
 const undo = () =>
-  attempt(async () => {
+  run(async () => {
     const { id, name } = last.value!
     await api.post(url('/votes/{vote_id}/hand-ins/corrections', props.vote), { key: uuid(), body: { entitlement_id: id, reason: reason.value } })
     ;[last.value, reason.value, told.value] = [null, '', said.undone(name)]
@@ -76,22 +74,22 @@ const undo = () =>
     </fieldset>
     <form role="search" @submit.prevent="search">
       <input ref="field" v-model="address" class="input" type="search" :aria-label="said.address" :placeholder="said.address" v-bind="HomeSearchLimits.address" autocomplete="off" required>
-      <button class="button main" :disabled="busy">{{ said.find }}</button>
+      <button class="button main" :disabled="sending.busy">{{ said.find }}</button>
     </form>
     <p v-if="told" class="told" role="status">{{ told }}</p>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <details v-if="last" :key="last.id">
       <summary>{{ said.wrong(last.name) }}</summary>
       <form @submit.prevent="undo">
         <input v-model="reason" class="input" :aria-label="said.why" :placeholder="said.why" v-bind="CorrectHandInLimits.reason" required>
-        <button class="button" :disabled="busy">{{ said.undo }}</button>
+        <button class="button" :disabled="sending.busy">{{ said.undo }}</button>
       </form>
     </details>
     <p v-if="found && !found.items.length && !found.hasMore" role="status">{{ said.notFound }}</p>
     <ul v-else-if="found?.items.length" ref="list">
       <li v-for="each in found.items" :key="each.id">
         <span><strong>{{ each.name }}</strong> <span class="soft">{{ each.electors }}</span></span>
-        <button type="button" class="button" :disabled="busy" :aria-label="`${said.register} ${each.name}`" @click="register(each)">{{ said.register }}</button>
+        <button type="button" class="button" :disabled="sending.busy" :aria-label="`${said.register} ${each.name}`" @click="register(each)">{{ said.register }}</button>
       </li>
     </ul>
     <p v-if="found?.hasMore" class="soft">{{ said.more }}</p>

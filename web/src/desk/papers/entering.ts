@@ -1,5 +1,6 @@
 import { computed, onScopeDispose, shallowReactive, shallowRef, type ComputedRef, type ShallowRef } from 'vue'
 import type { Reading } from '../../api/answers'
+import { explain } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { Entered, Slips } from '../../api/types'
@@ -85,7 +86,7 @@ export function useEntering(voteId: string, slips: Reading<Slips>): Entering {
       line.state = 'sent'
     } catch (error) {
       if (!isFinal(error)) throw error
-      ;[line.state, line.why] = ['refused', error.message]
+      ;[line.state, line.why] = ['refused', explain(error)]
     }
   }
 

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { AnswerDataRequestLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -14,8 +15,7 @@ const props = defineProps<{ request: DataRequestItem }>()
 const emit = defineEmits<{ answered: [what: string, deleted: boolean] }>()
 
 const text = ref('')
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 const isDeletion = computed(() => props.request.kind === 'deletion')
 const isMine = computed(() => props.request.checked_by === account.value?.account_id)
 /** Nothing stands against a deletion, and this person may agree to it. */
@@ -23,19 +23,13 @@ const isFree = computed(() => !isMine.value && !props.request.still_needed.lengt
 const agree = computed(() => (!isDeletion.value ? said.isCorrected : props.request.state === 'checked' ? said.confirmDeletion : said.agreeToDeletion))
 
 async function answer(agreed: boolean) {
-  fault.value = ''
-  if (!agreed && !text.value.trim()) return void (fault.value = said.sayWhy)
-  busy.value = true
+  if (!agreed && !text.value.trim()) return void (sending.fault = said.sayWhy)
   const { person_id: person, request_id: request } = props.request
-  try {
+  await sending.run(async () => {
     const { state } = await api.post(url('/people/{person_id}/data-requests/{request_id}/answer', { person_id: person, request_id: request }), { key: uuid(), body: { agreed, answer: text.value.trim() } })
     const isDeleted = isDeletion.value && state === 'done'
     emit('answered', isDeleted ? said.isDeleted : state === 'checked' ? said.isChecked : said.isAnswered, isDeleted)
-  } catch (error) {
-    fault.value = (error as Error).message
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
@@ -48,14 +42,14 @@ async function answer(agreed: boolean) {
     </div>
     <p v-for="each in request.still_needed" :key="each" class="needed">{{ said.needed[each] }}</p>
     <p v-if="isDeletion && !request.still_needed.length" class="soft">{{ isMine ? said.otherConfirms : request.state === 'checked' ? said.confirmHow : said.deletionHow }}</p>
-    <button v-if="isDeletion && isFree" class="button main" :disabled="busy">{{ agree }}</button>
+    <button v-if="isDeletion && isFree" class="button main" :disabled="sending.busy">{{ agree }}</button>
     <div class="field">
       <label :for="`answer-${request.request_id}`">{{ isDeletion ? said.whyNot : said.answerThem }}</label>
       <textarea :id="`answer-${request.request_id}`" v-model="text" class="input" rows="2" v-bind="AnswerDataRequestLimits.answer" />
     </div>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button v-if="!isDeletion" class="button main" :disabled="busy">{{ agree }}</button>
-    <button type="button" class="button" :disabled="busy" @click="answer(false)">{{ said.decline }}</button>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <button v-if="!isDeletion" class="button main" :disabled="sending.busy">{{ agree }}</button>
+    <button type="button" class="button" :disabled="sending.busy" @click="answer(false)">{{ said.decline }}</button>
   </form>
 </template>
 

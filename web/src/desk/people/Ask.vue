@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { NoteDataRequestLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -13,21 +14,14 @@ const emit = defineEmits<{ done: [what: string]; cancel: [] }>()
 
 const kind = ref<DataWish>('deletion')
 const text = ref('')
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 const key = uuid()
 
 async function note() {
-  busy.value = true
-  fault.value = ''
-  try {
+  await sending.run(async () => {
     await api.post(url('/people/{person_id}/data-requests', props.person), { key, body: { kind: kind.value, text: text.value.trim() } })
     emit('done', said.isNoted)
-  } catch (error) {
-    fault.value = (error as Error).message
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
@@ -45,8 +39,8 @@ async function note() {
       <label for="wish-text">{{ said.theirWords }}</label>
       <textarea id="wish-text" v-model="text" class="input" rows="3" v-bind="NoteDataRequestLimits.text" :required="kind === 'correction'" />
     </div>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button class="button main" :disabled="busy">{{ said.note }}</button>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <button class="button main" :disabled="sending.busy">{{ said.note }}</button>
     <button type="button" class="button plain" @click="emit('cancel')">{{ said.cancel }}</button>
   </form>
 </template>

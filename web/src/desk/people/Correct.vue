@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { CorrectPersonLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -18,26 +19,18 @@ const REMOVABLE = ['phone', 'id_number', 'address', 'died_on'] as const
 const given = ref({ name: '', birthday: '', phone: '', id_number: '', address: '', died_on: '', household: '', relation: '', since: '' })
 const removed = ref<(typeof REMOVABLE)[number][]>([])
 const reason = ref('')
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 
 const isKnown = (field: (typeof REMOVABLE)[number]) => !!props.person[field]
 
 async function correct() {
-  fault.value = ''
   const changed = Object.fromEntries(Object.entries(given.value).flatMap(([field, value]) => (value.trim() ? [[field, value.trim()]] : [])))
-  if (!Object.keys(changed).length && !removed.value.length) return void (fault.value = said.nothing)
-  busy.value = true
-  try {
+  if (!Object.keys(changed).length && !removed.value.length) return void (sending.fault = said.nothing)
+  await sending.run(async () => {
     const body = { ...changed, remove: removed.value, reason: reason.value.trim() }
     await api.post(url('/people/{person_id}/corrections', props.person), { key: uuid(), body })
     emit('done', said.saved)
-  } catch (error) {
-    const { message, detail } = error as { message: string; detail?: string }
-    fault.value = [message, detail].filter(Boolean).join(' ')
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
@@ -75,8 +68,8 @@ async function correct() {
       <input id="reason" v-model="reason" class="input" v-bind="CorrectPersonLimits.reason" required aria-describedby="reason-how">
       <p id="reason-how" class="soft">{{ said.reasonHow }}</p>
     </div>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button class="button main" :disabled="busy">{{ said.saveCorrection }}</button>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <button class="button main" :disabled="sending.busy">{{ said.saveCorrection }}</button>
     <button type="button" class="button plain" @click="emit('cancel')">{{ said.cancel }}</button>
   </form>
 </template>

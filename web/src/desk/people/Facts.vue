@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { RevealLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -19,8 +20,7 @@ const plain = ref<Partial<PersonRevealed>>({})
 const asked = ref<Hidden>()
 /** One reason often does for several values. Each of them is recorded. */
 const reason = ref('')
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 
 const masked = computed<Record<Hidden, string | null>>(() => {
   const { name, born_in: year, phone, id_number: number, address } = props.person
@@ -38,24 +38,18 @@ watch(
 
 async function ask(field: Hidden) {
   asked.value = field
-  fault.value = ''
+  sending.fault = ''
   await nextTick()
   document.getElementById('why')?.focus()
 }
 
 async function reveal() {
-  busy.value = true
-  fault.value = ''
-  try {
+  await sending.run(async () => {
     const found = await api.post(url('/people/{person_id}/reveal', props.person), { body: { fields: [asked.value!], reason: reason.value.trim() } })
     plain.value = { ...plain.value, ...found }
     asked.value = undefined
     emit('revealed')
-  } catch (error) {
-    fault.value = (error as Error).message
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
@@ -70,9 +64,9 @@ async function reveal() {
           <label for="why">{{ said.whyReveal(RevealLimits.reason.minlength) }}</label>
           <input id="why" v-model="reason" class="input" v-bind="RevealLimits.reason" autocomplete="off" required aria-describedby="why-how" @keydown.esc="asked = undefined">
           <p id="why-how" class="soft">{{ said.revealHow }}</p>
-          <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+          <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
           <p class="steps">
-            <button class="button main" :disabled="busy">{{ said.show(said.fields[field]!) }}</button>
+            <button class="button main" :disabled="sending.busy">{{ said.show(said.fields[field]!) }}</button>
             <button type="button" class="button plain" @click="asked = undefined">{{ said.cancel }}</button>
           </p>
         </form>

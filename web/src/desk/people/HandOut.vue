@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { download } from '../../api/client'
 import { HandOutLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -11,20 +12,13 @@ const props = defineProps<{ person: PersonView }>()
 const emit = defineEmits<{ done: [what: string]; cancel: [] }>()
 
 const reason = ref('')
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 
 async function handOut() {
-  busy.value = true
-  fault.value = ''
-  try {
+  await sending.run(async () => {
     await download(url('/people/{person_id}/data', props.person), { body: { reason: reason.value.trim() } })
     emit('done', said.handedOut)
-  } catch (error) {
-    fault.value = (error as Error).message
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
@@ -38,8 +32,8 @@ async function handOut() {
       <label for="reason">{{ said.handOutWhy(HandOutLimits.reason.minlength) }}</label>
       <input id="reason" v-model="reason" class="input" v-bind="HandOutLimits.reason" required>
     </div>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button class="button main" :disabled="busy">{{ said.saveFile }}</button>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <button class="button main" :disabled="sending.busy">{{ said.saveFile }}</button>
     <button type="button" class="button plain" @click="emit('cancel')">{{ said.cancel }}</button>
   </form>
 </template>

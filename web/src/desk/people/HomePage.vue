@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { readPages } from '../../api/answers'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { HomeView, PersonView, UnitView } from '../../api/types'
@@ -20,7 +21,7 @@ const MOST = 1000
 const homes = ref<HomeView[]>([])
 const people = ref<PersonView[]>([])
 const units = ref<UnitView[]>([])
-const fault = ref('')
+const loading = attempt({ concurrent: true })
 const adding = ref(false)
 
 const home = computed(() => homes.value[0])
@@ -35,15 +36,12 @@ const about = computed(() => {
 // Persons are not kept on the device, so this does not use `read`.
 async function read() {
   const query = { place: props.code, limit: MOST }
-  try {
+  await loading.run(async () => {
     const [within, owned] = await Promise.all([api.get(url('/homes', { place: props.code })), readPages(url('/units', query))])
     people.value = within.items[0]?.tier === 'household' ? (await readPages(url('/people', query))).items : []
     units.value = owned.items.filter(({ place }) => place === props.code)
     homes.value = within.items
-    fault.value = ''
-  } catch (error) {
-    fault.value = (error as Error).message || words.unreachable
-  }
+  })
 }
 watch(() => props.code, read, { immediate: true })
 
@@ -78,7 +76,7 @@ function added() {
       <p v-else class="soft">{{ said.noUnits }}</p>
     </section>
   </article>
-  <p v-else class="aside" :role="fault ? 'alert' : 'status'">{{ fault || words.loading }}</p>
+  <p v-else class="aside" :role="loading.fault ? 'alert' : 'status'">{{ loading.fault || words.loading }}</p>
 </template>
 
 <style scoped>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { url } from '../../api/routes'
 import type { PersonView, RegisterPerson } from '../../api/types'
 import { take } from '../queue/step'
@@ -14,23 +15,15 @@ const leaves = ref(false)
 const household = ref('')
 const relation = ref<RegisterPerson['relation']>('other')
 const on = ref('')
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 
 async function move() {
-  if (!leaves.value && !household.value) return void (fault.value = said.chooseHome)
-  busy.value = true
-  fault.value = ''
-  try {
+  if (!leaves.value && !household.value) return void (sending.fault = said.chooseHome)
+  await sending.run(async () => {
     const home = leaves.value ? {} : { household: household.value, relation: relation.value }
     await take(url('/people/{person_id}/residence', props.person), { ...home, on: on.value })
     emit('done', said.moved)
-  } catch (error) {
-    const { message, detail } = error as { message: string; detail?: string }
-    fault.value = [message, detail].filter(Boolean).join(' ')
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
@@ -46,8 +39,8 @@ async function move() {
       </div>
     </template>
     <div class="field"><label for="on">{{ said.movesOn }}</label><input id="on" v-model="on" class="input" type="date" required></div>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button class="button main" :disabled="busy">{{ said.save }}</button>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <button class="button main" :disabled="sending.busy">{{ said.save }}</button>
     <button type="button" class="button plain" @click="emit('cancel')">{{ said.cancel }}</button>
   </form>
 </template>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { RegisterPersonLimits } from '../../api/lengths'
 import type { RegisterPerson } from '../../api/types'
 import { take } from '../queue/step'
@@ -11,23 +12,15 @@ const emit = defineEmits<{ added: []; cancel: [] }>()
 
 const OPTIONAL = { id_number: 'text', phone: 'tel', address: 'text' } as const
 const given = ref({ name: '', birthday: '', relation: 'other' as RegisterPerson['relation'], since: '', id_number: '', phone: '', address: '' })
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 
 async function register() {
-  busy.value = true
-  fault.value = ''
-  try {
+  await sending.run(async () => {
     const { name, birthday, relation, since, ...optional } = given.value
     const known = Object.fromEntries(Object.entries(optional).flatMap(([field, text]) => (text.trim() ? [[field, text.trim()]] : [])))
     await take('/people', { household: props.household, name: name.trim(), birthday, relation, since, ...known })
     emit('added')
-  } catch (error) {
-    const { message, detail } = error as { message: string; detail?: string }
-    fault.value = [message, detail].filter(Boolean).join(' ')
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
@@ -45,9 +38,9 @@ async function register() {
       <input :id="field" v-model="given[field]" class="input" :type="type" v-bind="RegisterPersonLimits[field]" autocomplete="off">
     </div>
     <div class="steps">
-      <button class="button main" :disabled="busy">{{ said.register }}</button>
+      <button class="button main" :disabled="sending.busy">{{ said.register }}</button>
       <button type="button" class="button plain" @click="emit('cancel')">{{ said.cancel }}</button>
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     </div>
   </form>
 </template>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { HomeSearchLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -23,9 +24,8 @@ const { chosen, choose } = useChoice()
 const typed = ref('')
 const found = ref<Found | null>(null)
 const person = ref<PersonView | null>(null)
-const fault = ref('')
+const loading = attempt({ concurrent: true })
 const deleted = ref('')
-const busy = ref(false)
 const field = ref<HTMLInputElement>()
 
 const ownCommunity = account.value?.community
@@ -78,25 +78,13 @@ const current = computed(() => {
   return [chosen.value, home, home && buildingOf(home)?.code].find(key => rows.value.some(row => row.key === key)) ?? ''
 })
 
-async function attempt(action: () => Promise<void>) {
-  busy.value = true
-  fault.value = ''
-  try {
-    await action()
-  } catch (error) {
-    fault.value = (error as Error).message || words.unreachable
-  } finally {
-    busy.value = false
-  }
-}
-
 const search = () =>
-  attempt(async () => {
+  loading.run(async () => {
     found.value = await find(typed.value.trim())
     if (rows.value.length === 1) choose(rows.value[0]!.key)
   })
 
-const read = () => attempt(async () => void (person.value = await api.get(url('/people/{person_id}', { person_id: chosen.value }))))
+const read = () => loading.run(async () => void (person.value = await api.get(url('/people/{person_id}', { person_id: chosen.value }))))
 const refresh = () => Promise.all([read(), readRequests()])
 function leave() {
   deleted.value = said.isDeleted
@@ -140,12 +128,12 @@ useKeys([
       <div class="tools">
         <form v-if="keeps" class="search" role="search" @submit.prevent="search">
           <input ref="field" v-model="typed" class="input" type="search" :aria-label="said.find" :placeholder="said.find" v-bind="HomeSearchLimits.address" autocomplete="off" required>
-          <button class="button main" :disabled="busy">{{ said.search }}</button>
+          <button class="button main" :disabled="loading.busy">{{ said.search }}</button>
         </form>
         <select v-else v-model="community" class="input" :aria-label="said.community"><option v-for="each in offered" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
         <p class="soft">{{ keeps ? said.findHow : said.masked }}</p>
       </div>
-      <p v-if="fault && !isPerson" class="aside fault" role="alert">{{ fault }}</p>
+      <p v-if="loading.fault && !isPerson" class="aside fault" role="alert">{{ loading.fault }}</p>
       <p v-else-if="!rows.length" class="aside" role="status">{{ keeps ? said.nobody : said.noBuildings }}</p>
       <div v-else class="found">
         <div v-for="group in groups" :key="group.name">
@@ -157,7 +145,7 @@ useKeys([
 
     <PersonPage v-if="isPerson && person" :person="person" :requests="requests.filter(each => each.person_id === chosen)" @changed="refresh" @deleted="leave" @choose="choose" />
     <HomePage v-else-if="chosen && !isPerson" :key="chosen" :code="chosen" @choose="choose" />
-    <p v-else class="aside" role="status">{{ !chosen && deleted ? deleted : chosen ? fault || words.loading : keeps ? said.start : said.startMasked }}</p>
+    <p v-else class="aside" role="status">{{ !chosen && deleted ? deleted : chosen ? loading.fault || words.loading : keeps ? said.start : said.startMasked }}</p>
   </Panes>
 </template>
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { url } from '../../api/routes'
 import type { PersonView } from '../../api/types'
 import { take } from '../queue/step'
@@ -9,20 +9,13 @@ import { said } from './words'
 const props = defineProps<{ person: PersonView }>()
 const emit = defineEmits<{ done: [what: string]; cancel: [] }>()
 
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 
 async function signOut() {
-  busy.value = true
-  fault.value = ''
-  try {
+  await sending.run(async () => {
     await take(url('/people/{person_id}/sign-outs', props.person), {})
     emit('done', said.isSignedOut)
-  } catch (error) {
-    fault.value = (error as Error).message
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
@@ -31,8 +24,8 @@ async function signOut() {
     <h3>{{ said.signOut }}</h3>
     <p>{{ said.signOutHow }}</p>
     <p class="soft">{{ said.signOutPhone }}</p>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button class="button main" :disabled="busy">{{ said.confirmSignOut }}</button>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <button class="button main" :disabled="sending.busy">{{ said.confirmSignOut }}</button>
     <button type="button" class="button plain" @click="emit('cancel')">{{ said.cancel }}</button>
   </form>
 </template>

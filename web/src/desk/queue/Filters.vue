@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { afterTheUrgent } from '../../api/answers'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { SavedFilterLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -31,7 +32,7 @@ const place = ref('')
 const category = ref('')
 const name = ref('')
 const narrowing = ref(false)
-const fault = ref('')
+const sending = attempt({ concurrent: true })
 const saved = ref<SavedFilter[]>([])
 
 const own = account.value?.community
@@ -73,17 +74,14 @@ function open(wanted: string) {
   view.value = Object.keys(props.views).find(key => isSame(props.views[key]!.parameters, rest)) ?? first
 }
 
-async function attempt(does: () => Promise<unknown>) {
-  fault.value = ''
-  await does().then(readSaved, (error: Error) => (fault.value = error.message))
-}
+const change = (action: () => Promise<unknown>) => sending.run(() => action().then(readSaved))
 const pathOf = (of: string) => url('/me/filters/{name}', { name: of })
 const save = () =>
-  attempt(async () => {
+  change(async () => {
     await api.put(pathOf(name.value.trim()), { body: { list: props.list, parameters: chosen.value } })
     name.value = ''
   })
-const forget = (of: string) => attempt(() => api.delete(pathOf(of)))
+const forget = (of: string) => change(() => api.delete(pathOf(of)))
 
 function clear() {
   place.value = category.value = ''
@@ -123,7 +121,7 @@ function clear() {
         <input v-model="name" class="input" :aria-label="said.saveAs" :placeholder="said.filterNameHow(SavedFilterLimits.name.maxlength)" v-bind="SavedFilterLimits.name" required>
         <button class="button">{{ said.saveAs }}</button>
       </form>
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     </Sheet>
   </div>
 </template>

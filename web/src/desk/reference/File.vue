@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { href, url } from '../../api/routes'
 import type { ReferenceChanges } from '../../api/types'
@@ -17,9 +18,8 @@ const file = ref<File>()
 const on = ref(today())
 const coordinates = ref<keyof typeof said.coordinates>('wgs-84')
 const found = ref<ReferenceChanges>()
-const fault = ref('')
+const sending = attempt()
 const done = ref('')
-const busy = ref(false)
 
 const isMap = computed(() => /json$/i.test(file.value?.name ?? ''))
 const cases = computed(() => (found.value?.items ?? []).reduce((sum, { kind, code }) => sum + touchedBy(kind, code).cases, 0))
@@ -27,30 +27,23 @@ const cases = computed(() => (found.value?.items ?? []).reduce((sum, { kind, cod
 function choose(event: Event) {
   file.value = (event.target as HTMLInputElement).files?.[0]
   found.value = undefined
-  fault.value = done.value = ''
+  sending.fault = done.value = ''
 }
 
 async function send(isOnlyChecked: boolean) {
-  busy.value = true
-  fault.value = done.value = ''
+  done.value = ''
   const body = new FormData()
   if (!isMap.value) body.append('on', on.value)
   body.append('dry_run', String(isOnlyChecked))
   if (isMap.value) body.append('coordinates', coordinates.value)
   body.append('file', file.value!)
-  try {
+  await sending.run(async () => {
     const answer = await api.post('/reference/changes', { key: uuid(), body })
     if (isOnlyChecked) return void (found.value = answer)
     done.value = said.applied(answer.items.length, dayOf(isMap.value ? today() : on.value))
     found.value = undefined
     emit('saved')
-  } catch (error) {
-    found.value = undefined
-    const { message, detail } = error as { message: string; detail?: string }
-    fault.value = [message, detail].filter(Boolean).join(' ')
-  } finally {
-    busy.value = false
-  }
+  }, () => (found.value = undefined))
 }
 </script>
 
@@ -80,14 +73,14 @@ async function send(isOnlyChecked: boolean) {
         <input id="on" v-model="on" class="input" type="date" :min="today()" required aria-describedby="on-how" @change="found = undefined">
         <p id="on-how" class="soft">{{ said.fromHow }}</p>
       </div>
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <p v-if="done" role="status">{{ done }}</p>
       <section v-if="found" role="status">
         <h3>{{ said.wouldChange(found.items.length) }}</h3>
         <p v-if="cases">{{ said.touches }}<strong> {{ said.cases(cases) }}</strong></p>
         <Changes :changes="found.items.slice(0, MOST)" named />
       </section>
-      <button class="button main" :disabled="busy || found?.items.length === 0">{{ found?.items.length ? said.apply : said.check }}</button>
+      <button class="button main" :disabled="sending.busy || found?.items.length === 0">{{ found?.items.length ? said.apply : said.check }}</button>
     </form>
   </article>
 </template>

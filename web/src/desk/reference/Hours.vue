@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { uuid } from '../../outbox/ids'
 import { dayOf } from '../staff'
@@ -13,23 +14,17 @@ const emit = defineEmits<{ saved: [] }>()
 
 const hours = ref(years.value[0]?.working_hours ?? '')
 const on = ref(today())
-const fault = ref('')
+const sending = attempt()
 const done = ref('')
-const busy = ref(false)
 const own = computed(() => changes.value.filter(each => each.kind === 'working_hours'))
 
 async function save() {
-  busy.value = true
-  fault.value = done.value = ''
-  try {
+  done.value = ''
+  await sending.run(async () => {
     await api.post('/reference/working-hours', { key: uuid(), body: { on: on.value, hours: hours.value.trim().replaceAll('，', ',') } })
     done.value = said.saved(dayOf(on.value))
     emit('saved')
-  } catch (error) {
-    fault.value = (error as Error).message
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
@@ -48,9 +43,9 @@ async function save() {
         <input id="on" v-model="on" class="input" type="date" :min="today()" required aria-describedby="on-how">
         <p id="on-how" class="soft">{{ said.fromHow }}</p>
       </div>
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <p v-if="done" role="status">{{ done }}</p>
-      <button class="button main" :disabled="busy">{{ said.save }}</button>
+      <button class="button main" :disabled="sending.busy">{{ said.save }}</button>
     </form>
     <section v-if="own.length" class="history">
       <h3>{{ said.history }}</h3>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { nameOf } from '../../words/words'
 import { dayOf } from '../staff'
 import Changes from './Changes.vue'
@@ -15,27 +16,20 @@ const emit = defineEmits<{ saved: [code: string] }>()
 
 const fields = ref(fieldsOf(props.item))
 const on = ref(today())
-const fault = ref('')
+const sending = attempt()
 const done = ref('')
-const busy = ref(false)
 const own = computed(() => changes.value.filter(each => each.kind === props.kind && each.code === props.item?.value.code))
 
 async function save() {
-  fault.value = done.value = ''
+  sending.fault = done.value = ''
   const code = fields.value.code.trim()
   const changed = differences(props.kind, props.item, fields.value)
   if (!Object.keys(changed).length) return void (done.value = said.unchanged)
-  busy.value = true
-  try {
+  await sending.run(async () => {
     await send(props.kind, code, on.value, changed)
     done.value = said.saved(dayOf(on.value))
     emit('saved', code)
-  } catch (error) {
-    const { message, detail } = error as { message: string; detail?: string }
-    fault.value = [message, detail].filter(Boolean).join(' ')
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
@@ -53,9 +47,9 @@ async function save() {
         <input id="on" v-model="on" class="input" type="date" :min="today()" required aria-describedby="on-how">
         <p id="on-how" class="soft">{{ said.fromHow }}</p>
       </div>
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <p v-if="done" role="status">{{ done }}</p>
-      <button class="button main" :disabled="busy">{{ said.save }}</button>
+      <button class="button main" :disabled="sending.busy">{{ said.save }}</button>
     </form>
     <section v-if="own.length" class="history">
       <h3>{{ said.history }}</h3>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
+import { attempt } from '../../api/attempt'
 import { nameOf, words } from '../../words/words'
 import { useChoice } from '../choice'
 import Panes from '../Panes.vue'
@@ -23,7 +24,7 @@ const kindOf = (key: string) => (key.split('/')[0]! in said.kinds ? (key.split('
 const kind = ref<Kind | 'time'>(kindOf(chosen.value) ?? 'category')
 const wanted = ref('')
 const withClosed = ref(false)
-const fault = ref('')
+const loading = attempt({ concurrent: true })
 
 const code = computed(() => chosen.value.split('/')[1] ?? '')
 const item = computed(() => itemOf(kind.value, code.value))
@@ -57,12 +58,7 @@ const timeRows = (): Row[] => [
 ]
 
 async function load() {
-  fault.value = ''
-  try {
-    await readReference()
-  } catch (error) {
-    fault.value = (error as Error).message || words.unreachable
-  }
+  await loading.run(() => readReference())
 }
 void load()
 
@@ -92,13 +88,13 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
           <label class="soft"><input v-model="withClosed" type="checkbox"> {{ said.showClosed }}</label>
         </div>
       </div>
-      <div v-if="fault" class="aside"><p class="fault" role="alert">{{ fault }}</p><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
+      <div v-if="loading.fault" class="aside"><p class="fault" role="alert">{{ loading.fault }}</p><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
       <p v-else-if="!items" class="aside">{{ words.loading }}</p>
       <p v-else-if="!rows.length" class="aside">{{ said.nothingFound }}</p>
       <Rows v-else :rows="rows" :chosen="chosen" @choose="choose" />
     </template>
 
-    <p v-if="!items || !isKnown" class="aside">{{ items ? said.choose : fault || words.loading }}</p>
+    <p v-if="!items || !isKnown" class="aside">{{ items ? said.choose : loading.fault || words.loading }}</p>
     <FilePage v-else-if="chosen === FILE" @saved="load" />
     <ReadyTexts v-else-if="chosen === REPLIES" />
     <Hours v-else-if="chosen === HOURS" @saved="load" />

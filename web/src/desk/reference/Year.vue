@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CalendarView } from '../../api/types'
@@ -14,9 +15,8 @@ const emit = defineEmits<{ saved: [] }>()
 
 /** The days that differ from Monday to Friday. */
 const unusual = ref(new Set([...props.year.holidays, ...props.year.working_weekends]))
-const fault = ref('')
+const sending = attempt()
 const done = ref('')
-const busy = ref(false)
 const months = computed(() => monthsOf(props.year.year))
 
 const state = (day: string) => (unusual.value.has(day) ? (isWeekend(day) ? 'worked' : 'free') : '')
@@ -29,21 +29,13 @@ function toggle(day: string) {
   if (!unusual.value.delete(day)) unusual.value.add(day)
 }
 
-async function attempt(action: () => Promise<void>) {
-  busy.value = true
-  fault.value = done.value = ''
-  try {
-    await action()
-  } catch (error) {
-    const { message, detail } = error as { message: string; detail?: string }
-    fault.value = [message, detail].filter(Boolean).join(' ')
-  } finally {
-    busy.value = false
-  }
+function run(action: () => Promise<void>) {
+  done.value = ''
+  return sending.run(action)
 }
 
 const publish = () =>
-  attempt(async () => {
+  run(async () => {
     const days = [...unusual.value].sort()
     const body = { holidays: days.filter(day => !isWeekend(day)), working_weekends: days.filter(isWeekend) }
     await api.post(url('/calendar/{year}', props.year), { key: uuid(), body })
@@ -52,14 +44,14 @@ const publish = () =>
   })
 
 const readFile = (event: Event) =>
-  attempt(async () => {
+  run(async () => {
     const input = event.target as HTMLInputElement
     const body = new FormData()
     body.append('dry_run', 'true')
     body.append('file', input.files![0]!)
     input.value = ''
     const found = await api.post('/calendar', { key: uuid(), body })
-    if (found.year !== props.year.year) return void (fault.value = said.otherYear(found.year))
+    if (found.year !== props.year.year) return void (sending.fault = said.otherYear(found.year))
     unusual.value = new Set([...found.holidays, ...found.working_weekends])
   })
 </script>
@@ -95,12 +87,12 @@ const readFile = (event: Event) =>
       </div>
       <div class="field">
         <label for="year-file">{{ said.yearFile }}</label>
-        <input id="year-file" type="file" class="input" :disabled="busy" aria-describedby="year-file-how" @change="readFile">
+        <input id="year-file" type="file" class="input" :disabled="sending.busy" aria-describedby="year-file-how" @change="readFile">
         <p id="year-file-how" class="soft">{{ said.yearFileHow }}</p>
       </div>
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <p v-if="done" role="status">{{ done }}</p>
-      <button class="button main" :disabled="busy">{{ said.publish }}</button>
+      <button class="button main" :disabled="sending.busy">{{ said.publish }}</button>
     </form>
   </article>
 </template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { SavedFilterLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -20,18 +21,15 @@ const { list, states, hasPeriod } = source()
 const own = computed(() => saved.answer.value?.items.filter(each => each.list === list) ?? [])
 const saving = ref(false)
 const name = ref('')
-const fault = ref('')
+const sending = attempt()
 
 async function save() {
-  fault.value = ''
-  try {
+  await sending.run(async () => {
     await api.put(url('/me/filters/{name}', { name: name.value.trim() }), { body: { list, parameters: savedOf() } })
     saving.value = false
     name.value = ''
     await saved.refresh()
-  } catch (error) {
-    fault.value = (error as Error).message
-  }
+  })
 }
 
 const remove = (which: string) => api.delete(url('/me/filters/{name}', { name: which })).then(saved.refresh, saved.refresh)
@@ -85,7 +83,7 @@ useKeys([{ keys: ['1', '2', '3'], name: () => said.openSaved, does: key => open(
           <input id="filter-name" v-model="name" class="input" v-bind="SavedFilterLimits.name" aria-describedby="name-how" autocomplete="off" required autofocus>
           <p id="name-how" class="soft">{{ said.nameHow }}</p>
         </div>
-        <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+        <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
         <button class="button main">{{ said.save }}</button>
       </form>
     </Sheet>

@@ -2,6 +2,7 @@
 import { computed, onMounted, ref, shallowReactive, watch } from 'vue'
 import { allows } from '../../api/actions'
 import { read, refreshAll } from '../../api/answers'
+import { explain } from '../../api/attempt'
 import type { TriageItem } from '../../api/types'
 import { categories, isOffered } from '../../shell/session'
 import { go } from '../../shell/router'
@@ -74,7 +75,7 @@ watch(reading.answer, page => {
   const left = new Set(page?.items.map(each => each.case_id))
   for (const [id, { decision, problem }] of refusals) {
     if (left.has(id)) continue
-    told.value = said.wasFaster(decision.number, problem.message)
+    told.value = said.wasFaster(decision.number, explain(problem))
     refusals.delete(id)
   }
 })
@@ -170,7 +171,7 @@ useKeys([
 
       <section class="detail" :aria-label="current?.number ?? said.title">
         <div v-if="current" class="open" :class="{ compared: similar.length }">
-          <p v-if="refusal" class="notice late" role="alert"><strong>{{ said.returned }}</strong> {{ refusal.problem.message }} {{ refusal.problem.detail }}</p>
+          <p v-if="refusal" class="notice late" role="alert"><strong>{{ said.returned }}</strong> {{ explain(refusal.problem) }}</p>
           <p v-if="isGone" class="notice" role="status">{{ said.gone(current.number) }}</p>
           <Colleague v-else :id="current.case_id" :key="current.case_id" />
           <Report :item="current" :names="names" :opened="opened.get(current.case_id)" />

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url, type Body, type Target } from '../../api/routes'
 import { now } from '../../api/time'
@@ -20,26 +21,17 @@ const view = computed(() => work.value?.view)
 const person = ref<PersonRevealed | null>(null)
 const channel = ref<RecordSatisfied['channel']>('phone')
 const step = ref('')
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 
 const steps = computed(() => new Set(view.value?.actions?.map(each => each.step)))
 
-async function attempt(does: () => Promise<void>) {
-  if (busy.value) return
-  busy.value = true
-  fault.value = ''
-  await does().catch((error: Error) => (fault.value = error.message))
-  busy.value = false
-}
-
 const reveal = () =>
-  attempt(async () => {
+  sending.run(async () => {
     person.value ??= await api.post(url('/cases/{case_id}/contact', { case_id: props.id }))
   })
 
 const record = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, told: string) =>
-  attempt(async () => {
+  sending.run(async () => {
     await take<T>(path, body, view.value!.version)
     emit('done', told)
   })
@@ -67,10 +59,10 @@ defineExpose({ reveal, press })
         <a :href="`tel:${person.phone}`">{{ person.phone }}</a>
       </div>
       <div v-else-if="steps.has('record_attempt')">
-        <button type="button" class="button main" :disabled="busy" @click="reveal">{{ said.call }} <Cap of="t" /></button>
+        <button type="button" class="button main" :disabled="sending.busy" @click="reveal">{{ said.call }} <Cap of="t" /></button>
         <p class="soft how">{{ said.callHow }}</p>
       </div>
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <template v-if="steps.has('record_satisfied') && !step">
         <fieldset class="ways">
           <legend class="soft">{{ said.channel }}</legend>
@@ -78,12 +70,12 @@ defineExpose({ reveal, press })
         </fieldset>
         <section class="heard">
           <h3>{{ said.solved }}</h3>
-          <button v-for="score in [5, 4, 3, 2, 1]" :key="score" type="button" class="button" :disabled="busy" @click="satisfied(score)">{{ said.scores[score - 1] }} <Cap :of="String(score)" /></button>
+          <button v-for="score in [5, 4, 3, 2, 1]" :key="score" type="button" class="button" :disabled="sending.busy" @click="satisfied(score)">{{ said.scores[score - 1] }} <Cap :of="String(score)" /></button>
         </section>
         <div class="heard">
-          <button type="button" class="button" :disabled="busy" @click="step = 'record_dissatisfied'">{{ said.notSolved }} <Cap of="n" /></button>
-          <button type="button" class="button" :disabled="busy" @click="nobody">{{ said.nobody }} <Cap of="0" /></button>
-          <button v-if="steps.has('record_unreachable')" type="button" class="button" :disabled="busy" @click="record(url('/cases/{case_id}/visits/unreachable', { case_id: props.id }), {}, said.unreachable)">{{ said.unreachable }}</button>
+          <button type="button" class="button" :disabled="sending.busy" @click="step = 'record_dissatisfied'">{{ said.notSolved }} <Cap of="n" /></button>
+          <button type="button" class="button" :disabled="sending.busy" @click="nobody">{{ said.nobody }} <Cap of="0" /></button>
+          <button v-if="steps.has('record_unreachable')" type="button" class="button" :disabled="sending.busy" @click="record(url('/cases/{case_id}/visits/unreachable', { case_id: props.id }), {}, said.unreachable)">{{ said.unreachable }}</button>
         </div>
       </template>
       <Actions v-if="step" v-model="step" :view="shown" @done="emit('done', said.reopened)" />

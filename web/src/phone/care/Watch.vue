@@ -44,7 +44,7 @@ const leave = () => confirm(isOwn ? said.reallyWithdraw : shown.role === 'neighb
       <p v-else class="soft">{{ said.lookFor(shown.about) }}</p>
       <p v-if="isCarer && shown.neighbours < 2">{{ said.short }} <a href="/watches/new">{{ said.agreeAgain }}</a></p>
       <p v-if="isMissed" class="soft">{{ said.rescue }}</p>
-      <p v-for="each in unsent" :key="each.key" :class="{ fault: each.problem }" role="status">{{ each.problem?.title ?? said.noted }}</p>
+      <p v-for="each in unsent" :key="each.key" :class="{ fault: each.problem }" role="status">{{ each.problem ? `${each.problem.title} ${each.problem.detail}` : said.noted }}</p>
     </div>
     <div v-if="!isWaiting && (isCarer || may('resident'))">
       <div class="choice">

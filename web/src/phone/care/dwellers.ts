@@ -1,5 +1,6 @@
 import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue'
 import { read, type Reading } from '../../api/answers'
+import { attempt, explain } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { Dweller, GridLedger } from '../../api/types'
@@ -16,18 +17,17 @@ export function readDwellers(household: () => string | null): { people: Computed
   if (ledger) {
     return {
       people: computed(() => ledger.answer.value?.households[household() ?? ''] ?? []),
-      fault: computed(() => (household() && !ledger.answer.value && ledger.problem.value?.message) || ''),
+      fault: computed(() => (household() && !ledger.answer.value && ledger.problem.value && explain(ledger.problem.value)) || ''),
     }
   }
   const people = shallowRef<Dweller[]>([])
-  const fault = shallowRef('')
-  watch(household, async code => {
+  const loading = attempt({ concurrent: true })
+  watch(household, code => loading.run(async () => {
     people.value = []
-    fault.value = ''
-    const found = code && (await api.get(url('/round/homes/{household}', { household: code })).catch((error: Error) => void (fault.value = error.message)))
+    const found = code && (await api.get(url('/round/homes/{household}', { household: code })))
     if (found && code === household()) people.value = found.items
-  }, { immediate: true })
-  return { people: computed(() => people.value), fault }
+  }), { immediate: true })
+  return { people: computed(() => people.value), fault: computed(() => loading.fault) }
 }
 
 /** Name somebody so that they can be told from the others at home. */

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { api, download } from '../../api/client'
 import type { OwnData } from '../../api/types'
 import { dayOf, moment } from '../../words/time'
@@ -10,7 +11,7 @@ import { said } from './words'
 
 /** What the system knows of me, and who has looked at it. It is never stored on the phone, which others may use. */
 const data = ref<OwnData>()
-const fault = ref('')
+const sending = attempt({ concurrent: true })
 const state = ref<'' | 'saving' | 'saved'>('')
 
 const FIELDS = ['name', 'birthday', 'id_number', 'phone', 'address', 'died_on'] as const
@@ -25,16 +26,14 @@ const places = computed(() => (['homes', 'property'] as const).map(kind => ({ ki
 const period = ({ since, until }: { since: string; until: string | null }) => (until ? said.between(dayOf(since), dayOf(until)) : said.since(dayOf(since)))
 const fieldsOf = (fields: string[]) => fields.map(each => said.fields[each] ?? each).join(inChinese() ? '、' : ', ')
 
-async function read() {
-  fault.value = ''
-  data.value = (await api.get('/me/data').catch((error: Error) => void (fault.value = error.message))) ?? data.value
-}
+const read = () => sending.run(async () => (data.value = await api.get('/me/data')))
 
-async function saveAll() {
-  state.value = 'saving'
-  fault.value = ''
-  state.value = await download('/me/data/file').then(() => 'saved' as const, (error: Error) => ((fault.value = error.message), ''))
-}
+const saveAll = () =>
+  sending.run(async () => {
+    state.value = 'saving'
+    await download('/me/data/file')
+    state.value = 'saved'
+  }, () => (state.value = ''))
 
 void read()
 </script>
@@ -42,9 +41,9 @@ void read()
 <template>
   <Frame back="/me">
     <h1>{{ words.ownData }}</h1>
-    <p v-if="!data && !fault" class="soft" role="status">{{ words.loading }}</p>
-    <div v-if="fault" class="refused" role="alert">
-      <p>{{ fault }}</p>
+    <p v-if="!data && !sending.fault" class="soft" role="status">{{ words.loading }}</p>
+    <div v-if="sending.fault" class="refused" role="alert">
+      <p>{{ sending.fault }}</p>
       <button v-if="!data" type="button" class="button" @click="read">{{ words.tryAgain }}</button>
     </div>
     <template v-if="data">

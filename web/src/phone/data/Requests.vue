@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { AskAboutOwnDataLimits } from '../../api/lengths'
 import type { DataRequestView, DataWish } from '../../api/types'
@@ -13,8 +14,7 @@ const emit = defineEmits<{ asked: [] }>()
 
 const kind = ref<DataWish>()
 const text = ref('')
-const fault = ref('')
-const busy = ref(false)
+const sending = attempt()
 let key = ''
 
 const waits = (wish: DataWish) => props.requests.some(each => each.kind === wish && ['open', 'checked'].includes(each.state))
@@ -22,22 +22,16 @@ const offered = computed(() => (['correction', 'deletion'] as const).filter(wish
 
 function begin(wish?: DataWish) {
   kind.value = wish
-  text.value = fault.value = ''
+  text.value = sending.fault = ''
   key = uuid()
 }
 
 async function ask() {
-  busy.value = true
-  fault.value = ''
-  try {
+  await sending.run(async () => {
     await api.post('/me/data/requests', { key, body: { kind: kind.value!, text: text.value.trim() } })
     begin()
     emit('asked')
-  } catch (error) {
-    fault.value = (error as Error).message
-  } finally {
-    busy.value = false
-  }
+  })
 }
 </script>
 
@@ -61,8 +55,8 @@ async function ask() {
         <label for="asked">{{ kind === 'correction' ? said.whatIsWrong : said.remark }}</label>
         <textarea id="asked" v-model="text" class="input" rows="3" v-bind="AskAboutOwnDataLimits.text" :required="kind === 'correction'" />
       </div>
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-      <button class="button main" :disabled="busy">{{ said.send[kind] }}</button>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <button class="button main" :disabled="sending.busy">{{ said.send[kind] }}</button>
       <button type="button" class="button plain" @click="begin()">{{ said.cancel }}</button>
     </form>
     <div v-else class="offered">

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { Problem } from '../../api/call'
 import type { EntitlementView, VoteView } from '../../api/types'
 import { moment, since } from '../../words/time'
@@ -12,41 +13,36 @@ const emit = defineEmits<{ cast: [kept: Kept]; refused: [] }>()
 
 const chosen = ref<string[]>([])
 const isSure = ref(false)
-const isBusy = ref(false)
-const fault = ref('')
+const sending = attempt()
 const heading = ref<HTMLElement>()
 const nameOf = (option: string): string => props.vote.candidates.find(({ code }) => code === option)?.name ?? said.options[option] ?? option
 const options = computed(() => props.vote.options.map(option => ({ option, name: nameOf(option) })))
 
 function choose(option: string) {
-  fault.value = ''
+  sending.fault = ''
   if (props.vote.seats === 1) chosen.value = [option]
 }
 
 function turn(confirming: boolean) {
-  fault.value = ''
-  if (confirming && !chosen.value.length) fault.value = said.chooseOne
-  else if (chosen.value.length > props.vote.seats) fault.value = said.tooMany(props.vote.seats)
-  if (fault.value) return
+  sending.fault = ''
+  if (confirming && !chosen.value.length) sending.fault = said.chooseOne
+  else if (chosen.value.length > props.vote.seats) sending.fault = said.tooMany(props.vote.seats)
+  if (sending.fault) return
   isSure.value = confirming
   scrollTo(0, 0)
   void nextTick(() => heading.value?.focus())
 }
 
 async function send() {
-  if (isBusy.value) return
-  isBusy.value = true
-  fault.value = ''
-  try {
+  await sending.run(async () => {
     emit('cast', await cast(props.vote, props.entitlement, [...chosen.value]))
-  } catch (error) {
+  }, error => {
     const { co_owner: other } = props.entitlement
     const isSettled = other && error instanceof Problem && error.code === 'participated'
-    fault.value = error instanceof NotKept ? said.notKept : isSettled ? said.refusedBy[other] : (error as Error).message
+    if (error instanceof NotKept) sending.fault = said.notKept
+    else if (isSettled) sending.fault = said.refusedBy[other]
     emit('refused')
-  } finally {
-    isBusy.value = false
-  }
+  })
 }
 </script>
 
@@ -58,9 +54,9 @@ async function send() {
       <strong v-for="option in chosen" :key="option">{{ nameOf(option) }}</strong>
     </div>
     <p v-if="!entitlement.co_owner">{{ said.final }}</p>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button type="button" class="button main" :disabled="isBusy" @click="send">{{ said.cast }}</button>
-    <button type="button" class="button plain" :disabled="isBusy" @click="turn(false)">{{ said.chooseAgain }}</button>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <button type="button" class="button main" :disabled="sending.busy" @click="send">{{ said.cast }}</button>
+    <button type="button" class="button plain" :disabled="sending.busy" @click="turn(false)">{{ said.chooseAgain }}</button>
   </section>
   <form v-else novalidate @submit.prevent="turn(true)">
     <h1 ref="heading" tabindex="-1">{{ vote.title }}</h1>
@@ -72,14 +68,14 @@ async function send() {
     </dl>
     <p v-if="entitlement.by_mandate" class="note">{{ said.byMandate }}</p>
     <p v-if="entitlement.co_owner" class="note">{{ said.answerHow[entitlement.co_owner] }}</p>
-    <fieldset :aria-describedby="fault ? 'fault' : undefined">
+    <fieldset :aria-describedby="sending.fault ? 'fault' : undefined">
       <legend>{{ said.choice }}<small v-if="vote.seats > 1" class="soft">{{ said.upTo(vote.seats) }}</small></legend>
       <label v-for="{ option, name } in options" :key="option">
         <input v-model="chosen" class="unseen" :type="vote.seats > 1 ? 'checkbox' : 'radio'" name="choice" :value="option" @change="choose(option)">
         <span>{{ name }}</span>
       </label>
     </fieldset>
-    <p v-if="fault" id="fault" class="fault" role="alert">{{ fault }}</p>
+    <p v-if="sending.fault" id="fault" class="fault" role="alert">{{ sending.fault }}</p>
     <button class="button main">{{ said.goOn }}</button>
   </form>
 </template>

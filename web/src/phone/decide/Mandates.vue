@@ -10,7 +10,7 @@ import { said } from './words'
 const props = defineProps<{ vote: VoteView }>()
 const path = url('/votes/{vote_id}/mandates', props.vote)
 const found = read(() => path)
-const { act, fault, isBusy } = acting(() => void found.refresh())
+const { act, sending } = acting(() => void found.refresh())
 const retract = () => confirm(said.reallyRetract) && act(url('/votes/{vote_id}/mandates/revocations', props.vote), { giver: account.value!.account_id })
 </script>
 
@@ -20,7 +20,7 @@ const retract = () => confirm(said.reallyRetract) && act(url('/votes/{vote_id}/m
     <ul>
       <li v-for="{ giver, holder } in found.answer.value.items" :key="giver">{{ said.mandate(giver, holder) }}</li>
     </ul>
-    <button type="button" class="button" :disabled="isBusy" @click="retract">{{ said.retractMandate }}</button>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+    <button type="button" class="button" :disabled="sending.busy" @click="retract">{{ said.retractMandate }}</button>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
   </section>
 </template>

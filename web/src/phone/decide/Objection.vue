@@ -16,7 +16,7 @@ const found = read(() => path)
 const own = computed(() => found.answer.value?.items.filter(({ mine }) => mine) ?? [])
 const form = draft(`objection ${props.vote.vote_id}`, { text: '' }, [])
 const typed = form.said
-const { act, fault, isBusy } = acting(() => void found.refresh())
+const { act, sending } = acting(() => void found.refresh())
 
 const about = computed(() => (props.vote.state === 'published' ? 'result' : 'roll'))
 const mayObject = computed(() => {
@@ -42,8 +42,8 @@ async function submit() {
       <form @submit.prevent="submit">
         <label for="objection">{{ said.objectHow[about] }}</label>
         <textarea id="objection" v-model="typed.text" class="input" required v-bind="ObjectToVoteLimits.text" />
-        <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-        <button class="button" :disabled="isBusy">{{ said.handIn }}</button>
+        <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+        <button class="button" :disabled="sending.busy">{{ said.handIn }}</button>
       </form>
     </details>
   </section>

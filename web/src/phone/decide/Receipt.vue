@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import type { Kept } from './ballots'
 import type { Answer } from './check'
 import { said } from './words'
@@ -10,18 +11,13 @@ defineEmits<{ agree: [] }>()
 /** Whoever has agreed with a co-owner has no ballot of their own to look for. */
 const isCheckable = computed(() => props.published && props.kept.state !== 'agreed')
 const answer = ref<Answer | null>(null)
-const isBusy = ref(false)
+const checking = attempt()
 
-async function check() {
-  isBusy.value = true
-  try {
-    answer.value = await (await import('./check')).check(props.kept.vote, props.kept.receipt)
-  } catch {
-    answer.value = 'unknown'
-  } finally {
-    isBusy.value = false
-  }
-}
+const check = () =>
+  checking.run(
+    async () => (answer.value = await (await import('./check')).check(props.kept.vote, props.kept.receipt)),
+    () => (answer.value = 'unknown'),
+  )
 </script>
 
 <template>
@@ -29,10 +25,10 @@ async function check() {
     <h2>{{ said.standings[kept.state] }}</h2>
     <p v-if="!isCheckable">{{ said.meanings[kept.state] }}</p>
     <button v-if="contested" type="button" class="button main" @click="$emit('agree')">{{ said.agree }}</button>
-    <button v-if="isCheckable && !answer" type="button" class="button main" :disabled="isBusy" @click="check">{{ isBusy ? said.checking : said.check }}</button>
+    <button v-if="isCheckable && !answer" type="button" class="button main" :disabled="checking.busy" @click="check">{{ checking.busy ? said.checking : said.check }}</button>
     <div v-if="answer" role="status" :class="['answer', answer]">
       <p>{{ answer === 'missing' && kept.state === 'unsure' ? said.missingUnsure : said.answers[answer] }}</p>
-      <button v-if="answer === 'unknown'" type="button" class="button" :disabled="isBusy" @click="check">{{ said.check }}</button>
+      <button v-if="answer === 'unknown'" type="button" class="button" :disabled="checking.busy" @click="check">{{ said.check }}</button>
     </div>
     <details v-if="kept.state !== 'sending' && kept.state !== 'agreed'">
       <summary>{{ said.receipt }} {{ kept.receipt.slice(0, 8) }}</summary>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
+import { attempt, explain } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { NotificationSettings } from '../../api/types'
@@ -17,7 +18,8 @@ type Channel = NotificationSettings['channels'][number]
 const settings = read(() => '/me/notifications')
 const contacts = read(() => '/me/contacts')
 const now = computed(() => settings.answer.value)
-const fault = ref('')
+const sending = attempt({ concurrent: true })
+const problem = computed(() => settings.problem.value ?? contacts.problem.value)
 const isSaved = ref(false)
 
 /** Only their own browsers know who somebody is at WeChat and WeCom. */
@@ -32,20 +34,18 @@ const channels = computed(() => {
 })
 const toLink = computed(() => contacts.answer.value?.linkable.filter(each => !channels.value.some(({ channel }) => channel === each)) ?? [])
 
-async function trying(act: () => Promise<void>) {
-  fault.value = ''
-  isSaved.value = false
-  await act().then(
-    () => (isSaved.value = true),
-    (error: Error) => (fault.value = error.message),
-  )
-}
+const update = (action: () => Promise<void>) =>
+  sending.run(async () => {
+    isSaved.value = false
+    await action()
+    isSaved.value = true
+  })
 
 async function change(changed: Partial<NotificationSettings>) {
   const before = now.value!
   const { channels, optional, daily } = { ...before, ...changed }
   settings.take({ ...before, ...changed })
-  await trying(async () => {
+  await update(async () => {
     try {
       settings.take(await api.post('/me/notifications', { key: uuid(), body: { channels, optional, daily } }))
     } catch (error) {
@@ -59,8 +59,8 @@ const without = (channel: Channel) => now.value!.channels.filter(each => each !=
 const toggle = (channel: Channel, on: boolean) => change({ channels: on ? without(channel) : [...without(channel), channel] })
 const toFront = (channel: Channel) => change({ channels: [channel, ...without(channel)] })
 
-const link = (channel: Channel) => trying(async () => location.assign((await api.post(url('/me/contacts/{channel}/link', { channel }))).url))
-const unlink = (channel: Channel) => trying(async () => contacts.take(await api.delete(url('/me/contacts/{channel}', { channel }))))
+const link = (channel: Channel) => update(async () => location.assign((await api.post(url('/me/contacts/{channel}/link', { channel }))).url))
+const unlink = (channel: Channel) => update(async () => contacts.take(await api.delete(url('/me/contacts/{channel}', { channel }))))
 
 /** WeChat has led back here with a code. */
 async function comeBack() {
@@ -69,7 +69,7 @@ async function comeBack() {
   if (!id.value || !authorization_code) return
   const path = url('/me/contacts/{channel}/accept', { channel: id.value })
   go('/notifications', 'replaceState')
-  await trying(async () => contacts.take(await api.post(path, { body: { authorization_code, state: given.get('state') ?? '' } })))
+  await update(async () => contacts.take(await api.post(path, { body: { authorization_code, state: given.get('state') ?? '' } })))
 }
 
 void comeBack()
@@ -79,7 +79,7 @@ void comeBack()
   <Frame back="/me">
     <h1>{{ words.notifications }}</h1>
     <p class="how">{{ said.how }}</p>
-    <p v-if="!now || !contacts.answer.value" class="soft" role="status">{{ (settings.problem.value ?? contacts.problem.value)?.message ?? words.loading }}</p>
+    <p v-if="!now || !contacts.answer.value" class="soft" role="status">{{ problem ? explain(problem) : words.loading }}</p>
     <template v-else>
       <section>
         <h2>{{ said.channels }}</h2>
@@ -116,7 +116,7 @@ void comeBack()
         <p class="soft">{{ said.always }}</p>
         <p class="soft">{{ said.night }}</p>
       </section>
-      <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <p class="soft" role="status">{{ isSaved ? said.saved : '' }}</p>
     </template>
   </Frame>

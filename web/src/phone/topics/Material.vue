@@ -23,5 +23,5 @@ const send = () => keep({ kind: 'statement', path, title: props.hearing.title, b
   <p class="soft">{{ said.materialHow }}</p>
   <Photos v-model="shots" :label="said.material" compact />
   <button v-if="shots.length" type="button" class="button" :disabled="unready > 0" @click="send">{{ said.hand }}</button>
-  <p v-for="entry in sent" :key="entry.key" role="status">{{ words.entryKinds[entry.kind] }} · {{ entry.problem?.title ?? words.entryStates[entry.state] }}</p>
+  <p v-for="entry in sent" :key="entry.key" role="status">{{ words.entryKinds[entry.kind] }} · {{ entry.problem ? `${entry.problem.title} ${entry.problem.detail}` : words.entryStates[entry.state] }}</p>
 </template>

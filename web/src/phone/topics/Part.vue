@@ -13,7 +13,7 @@ const emit = defineEmits<{ acted: [] }>()
 const capacity = ref<RegisterForHearing['capacity']>()
 const side = ref<RegisterForHearing['side']>()
 const reason = ref('')
-const { act, fault, isBusy } = acting(() => emit('acted'))
+const { act, sending } = acting(() => emit('acted'))
 
 const me = computed(() => ({ registration_id: props.own!.registration_id }))
 const waiting = computed(() => props.hearing.speeches.filter(({ ended_at: ended, started_at: started }) => !ended && !started))
@@ -39,30 +39,30 @@ const isDrawn = computed(() => props.hearing.panel > 0)
         <label v-for="(name, code) in said.sides" :key="code"><input v-model="side" class="unseen" type="radio" name="side" required :value="code"><span class="button">{{ name }}</span></label>
       </div>
     </fieldset>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button class="button main" :disabled="isBusy">{{ said.register }}</button>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <button class="button main" :disabled="sending.busy">{{ said.register }}</button>
   </form>
   <section v-else-if="own" class="card" aria-live="polite">
     <h2>{{ own.seat ? said.seat(own.seat) : isDrawn ? said.notDrawn : said.isRegistered }}</h2>
     <p v-if="own.code && !own.present && (own.seat || !isDrawn)">{{ said.code }} <strong class="code">{{ own.code }}</strong> {{ said.codeHow }}</p>
-    <button v-if="hearing.state === 'registration'" type="button" class="button" :disabled="isBusy" @click="act(url('/hearings/{hearing_id}/registrations/{registration_id}/withdrawal', { hearing_id: hearing.hearing_id, registration_id: own.registration_id }), {})">{{ said.withdraw }}</button>
+    <button v-if="hearing.state === 'registration'" type="button" class="button" :disabled="sending.busy" @click="act(url('/hearings/{hearing_id}/registrations/{registration_id}/withdrawal', { hearing_id: hearing.hearing_id, registration_id: own.registration_id }), {})">{{ said.withdraw }}</button>
     <template v-if="own.present && hearing.state === 'open'">
       <p v-if="speaks"><strong>{{ said.speaks }}</strong></p>
       <p v-else-if="place >= 0">{{ said.waits(place) }}</p>
-      <button v-else type="button" class="button main" :disabled="isBusy" @click="act(url('/hearings/{hearing_id}/floor/requests', hearing), me)">{{ said.askFloor }}</button>
+      <button v-else type="button" class="button main" :disabled="sending.busy" @click="act(url('/hearings/{hearing_id}/floor/requests', hearing), me)">{{ said.askFloor }}</button>
       <Material :hearing="hearing" />
     </template>
     <p v-if="own.signed !== null">{{ own.signed ? said.signed : said.refused }}</p>
     <template v-else-if="own.present && hearing.state === 'closed'">
       <p>{{ said.signHow }}</p>
-      <button type="button" class="button main" :disabled="isBusy" @click="act(url('/hearings/{hearing_id}/signatures', hearing), { ...me, signs: true })">{{ said.sign }}</button>
+      <button type="button" class="button main" :disabled="sending.busy" @click="act(url('/hearings/{hearing_id}/signatures', hearing), { ...me, signs: true })">{{ said.sign }}</button>
       <form class="field" @submit.prevent="act(url('/hearings/{hearing_id}/signatures', hearing), { ...me, signs: false, reason })">
         <label for="reason">{{ said.refuse }}</label>
         <textarea id="reason" v-model="reason" class="input" required v-bind="SignMinutesLimits.reason" :placeholder="said.refuseHow" />
-        <button class="button" :disabled="isBusy">{{ said.hand }}</button>
+        <button class="button" :disabled="sending.busy">{{ said.hand }}</button>
       </form>
     </template>
-    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
   </section>
 </template>
 

@@ -30,11 +30,11 @@ const found = isNew ? null : read(() => url('/topics/{topic_id}', { topic_id: of
 const subjects = read(() => '/topics/subjects')
 const topic = found?.answer
 const supports = ref<boolean | null>(null)
-const { act, fault, isBusy } = acting(() => void found?.refresh())
+const { act, sending } = acting(() => void found?.refresh())
 
 async function support() {
   const refusal = await act(url('/topics/{topic_id}/support', { topic_id: of }), {})
-  if (refusal === 'supported_before') fault.value = ''
+  if (refusal === 'supported_before') sending.fault = ''
   if (!refusal || refusal === 'supported_before') supports.value = true
 }
 
@@ -66,10 +66,10 @@ const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: Top
           <p><strong>{{ said.supporters(topic.supporters) }}</strong></p>
           <template v-if="supports">
             <p>{{ said.supported }}</p>
-            <button type="button" class="button" :disabled="isBusy" @click="retract">{{ said.retract }}</button>
+            <button type="button" class="button" :disabled="sending.busy" @click="retract">{{ said.retract }}</button>
           </template>
-          <button v-else type="button" class="button main" :disabled="isBusy" @click="support">{{ said.support }}</button>
-          <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+          <button v-else type="button" class="button main" :disabled="sending.busy" @click="support">{{ said.support }}</button>
+          <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
         </section>
       </article>
     </Listing>

@@ -1,28 +1,21 @@
-import { ref } from 'vue'
+import { attempt } from '../../api/attempt'
 import { call, Problem } from '../../api/call'
 import type { Body, Target } from '../../api/routes'
 import { uuid } from '../../outbox/ids'
 
-/** Take steps that count only now, one at a time, and say why one was refused. */
+/** Take steps that only count now, so they bypass the outbox. `after` runs whether or not the step was taken. */
 export function acting(after: () => void) {
-  const isBusy = ref(false)
-  const fault = ref('')
+  const sending = attempt({ concurrent: true })
 
   /** Return the code of a refusal, or nothing if the step was taken. */
   async function act<T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>): Promise<string | undefined> {
-    isBusy.value = true
-    fault.value = ''
-    try {
-      await call(path, { body: body as object, key: uuid() })
-    } catch (error) {
-      fault.value = [(error as Error).message, error instanceof Problem && error.detail].filter(Boolean).join('。')
-      return error instanceof Problem ? error.code : 'unreachable'
-    } finally {
-      isBusy.value = false
-      after()
-    }
-    return undefined
+    let refusal: string | undefined
+    await sending.run(
+      () => call(path, { body: body as object, key: uuid() }),
+      error => (refusal = error instanceof Problem ? error.code : 'unreachable'),
+    )
+    after()
+    return refusal
   }
-
-  return { act, fault, isBusy }
+  return { act, sending }
 }
