@@ -3,7 +3,7 @@ import { fact, learn } from '../outbox/store'
 import { call, callerId, Problem, signedOut } from './call'
 import type { Answer, Route, Target } from './routes'
 
-interface Kept<Value> {
+interface Cached<Value> {
   answer: Value
   at: number
 }
@@ -26,10 +26,10 @@ const urgent = new Set<Promise<unknown>>()
 const PATIENCE_MS = 1000
 const DRAWING_MS = 100
 
-interface Ways<Address, Value> {
+interface ReadOptions<Address, Value> {
   ask?: (address: Address) => Promise<Value>
   /** Newer answers come by themselves, so changes do not make it ask again. */
-  isTold?: boolean
+  isPushed?: boolean
   /** The answer does not stay on the device. */
   isPrivate?: boolean
   /** The part of the answer that stays on the device; all of it by default. */
@@ -56,9 +56,9 @@ function urgently<Value>(asking: Promise<Value>): Promise<Value> {
 export const refreshAll = (): void => readings.forEach(refresh => void refresh())
 
 /** Read an address of the API; without a connection, what was answered last. Changes make it ask again. */
-export const read: <T extends Target<'get'>>(address: () => T, ways?: NoInfer<Ways<T, Answer<T>>>) => Reading<Answer<T>> = readAddress
+export const read: <T extends Target<'get'>>(address: () => T, options?: NoInfer<ReadOptions<T, Answer<T>>>) => Reading<Answer<T>> = readAddress
 
-function readAddress<Address extends string, Value>(address: () => Address, { ask = call, isTold, isPrivate, stored, canWait }: Ways<Address, Value> = {}): Reading<Value> {
+function readAddress<Address extends string, Value>(address: () => Address, { ask = call, isPushed, isPrivate, stored, canWait }: ReadOptions<Address, Value> = {}): Reading<Value> {
   const answer = shallowRef<Value | null>(null)
   const at = shallowRef(0)
   const problem = shallowRef<Error | null>(null)
@@ -73,18 +73,18 @@ function readAddress<Address extends string, Value>(address: () => Address, { as
   async function refresh(): Promise<void> {
     if (canWait) await afterTheUrgent()
     if (canWait && isLeft) return
-    const asked = address()
-    const name = `answer ${callerId()} ${asked}`
+    const current = address()
+    const name = `answer ${callerId()} ${current}`
     try {
-      const found = await (canWait ? ask(asked) : urgently(ask(asked)))
-      if (asked !== address()) return
+      const found = await (canWait ? ask(current) : urgently(ask(current)))
+      if (current !== address()) return
       take(found)
       if (!isPrivate && !signedOut.value) await learn(name, { answer: stored?.(found) ?? found, at: at.value })
     } catch (error) {
-      const kept = at.value ? null : await fact<Kept<Value>>(name)
-      if (kept && !at.value) {
-        answer.value = kept.answer
-        at.value = kept.at
+      const cached = at.value ? null : await fact<Cached<Value>>(name)
+      if (cached && !at.value) {
+        answer.value = cached.answer
+        at.value = cached.at
       }
       problem.value = error as Error
       // What one may no longer see is not shown either.
@@ -92,7 +92,7 @@ function readAddress<Address extends string, Value>(address: () => Address, { as
     }
   }
 
-  if (!isTold) readings.add(refresh)
+  if (!isPushed) readings.add(refresh)
   onScopeDispose(() => {
     isLeft = true
     readings.delete(refresh)
@@ -120,13 +120,13 @@ type PagedTarget = Target<'get', { [R in Route]: Answer<R> extends Paged ? R : n
 export const readPages: <T extends PagedTarget>(address: T) => Promise<Answer<T>> = joinPages
 
 async function joinPages<Page>(address: string): Promise<Page> {
-  const [list, wanted] = address.split('limit=') as [string, string]
+  const [list, count] = address.split('limit=') as [string, string]
   let all: Paged | undefined
   do {
-    const limit = Math.min(Number(wanted) - (all?.items.length ?? 0), MOST)
+    const limit = Math.min(Number(count) - (all?.items.length ?? 0), MOST)
     const page: Paged = await call(`${list}limit=${limit}${all ? `&cursor=${encodeURIComponent(all.next_cursor!)}` : ''}`)
     all = { ...page, items: [...(all?.items ?? []), ...page.items], names: { ...all?.names, ...page.names } }
-  } while (all.next_cursor && all.items.length < Number(wanted))
+  } while (all.next_cursor && all.items.length < Number(count))
   return all as Page
 }
 
@@ -136,26 +136,26 @@ export interface List<Page> extends Reading<Page> {
   more: () => void
 }
 
-type ListWays<Page> = Pick<Ways<string, Page>, 'isPrivate' | 'stored'> & { first?: number }
+type ListOptions<Page> = Pick<ReadOptions<string, Page>, 'isPrivate' | 'stored'> & { first?: number }
 
 /** Read a list of `step` rows. The `first` ones fill the screen, and the rest follows by itself. */
-export const readList = readGrowing as <T extends PagedTarget>(address: T | (() => T), step?: number, ways?: NoInfer<ListWays<Answer<T>>>) => List<Answer<T>>
+export const readList = readGrowing as <T extends PagedTarget>(address: T | (() => T), step?: number, options?: NoInfer<ListOptions<Answer<T>>>) => List<Answer<T>>
 
 function readGrowing<Page extends Paged>(
   address: string | (() => string),
   step = PAGE,
-  { first = Math.min(step, PAGE), ...ways }: ListWays<Page> = {},
+  { first = Math.min(step, PAGE), ...options }: ListOptions<Page> = {},
 ): List<Page> {
   const limit = shallowRef(first)
-  const asked = (): string => toValue(address)
-  const reading = readAddress<string, Page>(() => `${asked()}${asked().includes('?') ? '&' : '?'}limit=${limit.value}`, { ask: joinPages, ...ways })
+  const current = (): string => toValue(address)
+  const reading = readAddress<string, Page>(() => `${current()}${current().includes('?') ? '&' : '?'}limit=${limit.value}`, { ask: joinPages, ...options })
   let timer: ReturnType<typeof setTimeout> | undefined
   function startOver(): void {
     clearTimeout(timer)
     timer = undefined
     limit.value = first
   }
-  watch(asked, startOver, { flush: 'sync' })
+  watch(current, startOver, { flush: 'sync' })
   watch(reading.answer, found => {
     if (found?.next_cursor) timer ??= setTimeout(() => (limit.value = Math.max(limit.value, step)), REST_MS)
   })

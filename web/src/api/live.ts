@@ -61,8 +61,8 @@ export function watchOverview(take: (overview: Overview) => void): () => void {
 /** Hear of changes while the page is seen. A browser connects again by itself, unless the system has refused it. */
 function listen(): void {
   clearTimeout(again)
-  const wanted = document.visibilityState === 'visible'
-  if (wanted && (!source || source.readyState === EventSource.CLOSED)) {
+  const isVisible = document.visibilityState === 'visible'
+  if (isVisible && (!source || source.readyState === EventSource.CLOSED)) {
     const opened = (source = new EventSource(href(takeOverview ? url('/changes', { overview: true }) : '/changes')))
     opened.addEventListener('overview', ({ data }) => takeOverview?.(JSON.parse(data)))
     opened.addEventListener('decision', decided)
@@ -81,7 +81,7 @@ function listen(): void {
       if (!signedOut.value) void api.get('/me').catch(() => {})
       again = setTimeout(listen, AGAIN_AFTER_MS)
     }
-  } else if (!wanted) {
+  } else if (!isVisible) {
     source?.close()
     source = null
   }

@@ -4,12 +4,12 @@ import { readList } from '../api/answers'
 import { nameOfCode } from '../desk/queue/names'
 import Listing from '../ui/Listing.vue'
 import { moment } from '../words/time'
-import type { Question } from './asked'
+import type { FigureDetails } from './asked'
 import { dayOf } from './overview'
-import { said } from './words'
+import { t } from './words'
 
 /** The cases behind a number, and the number's formula. */
-const props = defineProps<{ question: Question }>()
+const props = defineProps<{ question: FigureDetails }>()
 
 /** What the lists of present cases and those behind a rate have in common, and what only one of them has. */
 interface Item {
@@ -35,15 +35,15 @@ const further = (each: Item): string =>
     each.excerpt && each.number,
     nameOfCode(each.community),
     nameOfCode(each.category),
-    each.due_at && said.due(moment(each.due_at)),
+    each.due_at && t.due(moment(each.due_at)),
     each.day && dayOf(each.day),
-    isRate.value && each.numerator !== undefined && (each.numerator ? said.counts : said.countsNot),
+    isRate.value && each.numerator !== undefined && (each.numerator ? t.counts : t.countsNot),
   ].filter(Boolean).join(' · ')
 </script>
 
 <template>
   <p class="soft">{{ question.formula }}</p>
-  <Listing :reading="cases" :empty="!items.length" :nothing="said.nothing">
+  <Listing :reading="cases" :empty="!items.length" :nothing="t.nothing">
     <ul>
       <li v-for="each in items" :key="each.case_id">
         <a :href="`/cases/${each.case_id}`">{{ each.excerpt || each.number }}</a>

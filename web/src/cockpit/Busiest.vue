@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { Overview } from '../api/types'
 import { percent, shortName } from './overview'
-import { said } from './words'
+import { t } from './words'
 
 /** A few communities for a wall, with what waits there and their rate. */
 const props = defineProps<{ overview: Overview; communities: string[] }>()
@@ -17,7 +17,7 @@ const lines = computed(() =>
 
 <template>
   <table>
-    <thead><tr><th scope="col">{{ said.community }}</th><th scope="col">{{ said.open }}</th><th scope="col">{{ said.late }}</th><th scope="col" colspan="2">{{ said.completion }}</th></tr></thead>
+    <thead><tr><th scope="col">{{ t.community }}</th><th scope="col">{{ t.open }}</th><th scope="col">{{ t.late }}</th><th scope="col" colspan="2">{{ t.completion }}</th></tr></thead>
     <tbody>
       <tr v-for="{ code, count, rate } in lines" :key="code">
         <th scope="row">{{ shortName(code) }}</th>

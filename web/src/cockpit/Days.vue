@@ -1,33 +1,33 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { PeriodCount } from '../api/types'
-import { asked, casesOf } from './asked'
+import { openFigure, casesOf } from './asked'
 import Figure from './Figure.vue'
 import { dayOf, number } from './overview'
-import { said } from './words'
+import { t } from './words'
 
 /** What was reported on each of the last days: a column each, which opens its cases, and the same as a table. */
 const props = defineProps<{ days: PeriodCount[] }>()
 const most = computed(() => Math.max(1, ...props.days.map(({ reported }) => reported)))
 const behind = ({ since, until }: PeriodCount, figure = 'reported') => casesOf({ figure, since, until })
-const textOf = ({ since, reported }: PeriodCount) => `${dayOf(since)} ${said.reported} ${number(reported)}`
-const open = (day: PeriodCount) => void (asked.value = { title: textOf(day), formula: said.formulas.reported, path: behind(day) })
+const textOf = ({ since, reported }: PeriodCount) => `${dayOf(since)} ${t.reported} ${number(reported)}`
+const open = (day: PeriodCount) => void (openFigure.value = { title: textOf(day), formula: t.formulas.reported, path: behind(day) })
 const isWeekend = ({ since }: PeriodCount) => [0, 6].includes(new Date(since).getUTCDay())
 </script>
 
 <template>
   <section>
-    <h2>{{ said.days }}</h2>
+    <h2>{{ t.days }}</h2>
     <div class="columns" aria-hidden="true">
       <div v-for="each in days" :key="each.since" :title="textOf(each)" @click="open(each)"><i :class="{ weekend: isWeekend(each) }" :style="{ height: `${(100 * each.reported) / most}%` }" /></div>
     </div>
-    <p class="ends soft" aria-hidden="true"><span>{{ dayOf(days[0]!.since) }}</span><span>{{ said.mostInADay(number(most)) }}</span><span>{{ dayOf(days[days.length - 1]!.since) }}</span></p>
+    <p class="ends soft" aria-hidden="true"><span>{{ dayOf(days[0]!.since) }}</span><span>{{ t.mostInADay(number(most)) }}</span><span>{{ dayOf(days[days.length - 1]!.since) }}</span></p>
     <details>
-      <summary>{{ said.asTable }}</summary>
+      <summary>{{ t.asTable }}</summary>
       <table>
-        <thead><tr><th scope="col">{{ said.day }}</th><th scope="col">{{ said.reported }}</th><th scope="col">{{ said.headline }}</th><th scope="col">{{ said.headlineClosed }}</th></tr></thead>
+        <thead><tr><th scope="col">{{ t.day }}</th><th scope="col">{{ t.reported }}</th><th scope="col">{{ t.headline }}</th><th scope="col">{{ t.headlineClosed }}</th></tr></thead>
         <tbody>
-          <tr v-for="each in [...days].reverse()" :key="each.since"><th scope="row">{{ dayOf(each.since) }}</th><td><Figure :value="each.reported" :of="`${dayOf(each.since)} ${said.reported}`" :formula="said.formulas.reported" :path="behind(each)" /></td><td><Figure :value="each.headline" :of="`${dayOf(each.since)} ${said.headline}`" :formula="said.formulas.completion" :path="behind(each, 'completion')" /></td><td><Figure :value="each.headline_closed" :of="`${dayOf(each.since)} ${said.headlineClosed}`" :formula="said.formulas.completion" :path="behind(each, 'completion')" /></td></tr>
+          <tr v-for="each in [...days].reverse()" :key="each.since"><th scope="row">{{ dayOf(each.since) }}</th><td><Figure :value="each.reported" :of="`${dayOf(each.since)} ${t.reported}`" :formula="t.formulas.reported" :path="behind(each)" /></td><td><Figure :value="each.headline" :of="`${dayOf(each.since)} ${t.headline}`" :formula="t.formulas.completion" :path="behind(each, 'completion')" /></td><td><Figure :value="each.headline_closed" :of="`${dayOf(each.since)} ${t.headlineClosed}`" :formula="t.formulas.completion" :path="behind(each, 'completion')" /></td></tr>
         </tbody>
       </table>
     </details>

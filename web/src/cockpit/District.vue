@@ -4,10 +4,10 @@ import type { GroupCount, Outlines, Overview } from '../api/types'
 import { drawn, placeForName, WIDTH } from '../map/shapes'
 import { wide } from '../shell/router'
 import { inChinese } from '../words/words'
-import { asked, casesNow, WITHOUT_CONTROLS } from './asked'
+import { openFigure, casesNow, WITHOUT_CONTROLS } from './asked'
 import { textOf, useCounts } from './grids'
 import { number, shortName } from './overview'
-import { said } from './words'
+import { t } from './words'
 
 /**
  * The district as a drawing of its own outlines: nothing is asked of anybody else. A tone says how much is open in a grid,
@@ -51,13 +51,13 @@ const placeOf = ({ at: [x, y] }: { at: readonly [number, number] }) => ({ left: 
 function open(count: GroupCount) {
   if (isFixed || !count.open) return
   const due = count.late ? 'late' : undefined
-  asked.value = { title: textOf(count), formula: said.formulas[due ?? 'open'], path: casesNow({ [isByGrid.value ? 'grid' : 'community']: count.group, due }) }
+  openFigure.value = { title: textOf(count), formula: t.formulas[due ?? 'open'], path: casesNow({ [isByGrid.value ? 'grid' : 'community']: count.group, due }) }
 }
 </script>
 
 <template>
   <div class="district" :class="{ fixed: isFixed }" :style="{ '--shape': WIDTH / drawing.height }">
-    <svg :viewBox="`0 0 ${WIDTH} ${drawing.height}`" role="img" :aria-label="said.mapOf(sum('open'), sum('late'))">
+    <svg :viewBox="`0 0 ${WIDTH} ${drawing.height}`" role="img" :aria-label="t.mapOf(sum('open'), sum('late'))">
       <path v-for="{ shape, count } in shapes" :key="shape.code" :d="shape.path" :data-tone="toneOf(count)" :class="{ late: count.late }" @click="open(count)"><title>{{ textOf(count) }}</title></path>
       <path v-for="shape in isByGrid ? drawing.communities : []" :key="shape.code" :d="shape.path" class="border" />
     </svg>

@@ -3,7 +3,7 @@ import type { Overview } from '../api/types'
 import { nameOfCode } from '../desk/queue/names'
 import { casesNow } from './asked'
 import Figure from './Figure.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** The grids with open cases, in the order of their codes: a grid has one worker, so grids are never ranked. */
 defineProps<{ overview: Overview }>()
@@ -11,12 +11,12 @@ defineProps<{ overview: Overview }>()
 
 <template>
   <table>
-    <thead><tr><th scope="col">{{ said.grid }}</th><th scope="col">{{ said.open }}</th><th scope="col">{{ said.late }}</th></tr></thead>
+    <thead><tr><th scope="col">{{ t.grid }}</th><th scope="col">{{ t.open }}</th><th scope="col">{{ t.late }}</th></tr></thead>
     <tbody>
       <tr v-for="{ group, open, late } in overview.grids" :key="group">
         <th scope="row">{{ nameOfCode(group) }}</th>
-        <td><Figure :value="open" :of="`${nameOfCode(group)} ${said.open}`" :formula="said.formulas.open" :path="casesNow({ grid: group })" /></td>
-        <td :class="{ late }"><Figure v-if="late" :value="late" :of="`${nameOfCode(group)} ${said.late}`" :formula="said.formulas.late" :path="casesNow({ grid: group, due: 'late' })" /></td>
+        <td><Figure :value="open" :of="`${nameOfCode(group)} ${t.open}`" :formula="t.formulas.open" :path="casesNow({ grid: group })" /></td>
+        <td :class="{ late }"><Figure v-if="late" :value="late" :of="`${nameOfCode(group)} ${t.late}`" :formula="t.formulas.late" :path="casesNow({ grid: group, due: 'late' })" /></td>
       </tr>
     </tbody>
   </table>

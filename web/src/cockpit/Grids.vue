@@ -6,7 +6,7 @@ import { casesNow } from './asked'
 import Figure from './Figure.vue'
 import { textOf, useCounts } from './grids'
 import { percent, shortName } from './overview'
-import { said } from './words'
+import { t } from './words'
 
 /**
  * The grids of communities, a tile each, always in the same order: a grid has one worker, so grids are never ranked.
@@ -26,16 +26,16 @@ const rows = computed(() =>
 </script>
 
 <template>
-  <p class="head" aria-hidden="true">{{ said.completion }}</p>
+  <p class="head" aria-hidden="true">{{ t.completion }}</p>
   <ul class="rows">
     <li v-for="{ community, grids, rate } in rows" :key="community">
       <h3>{{ shortName(community) }}</h3>
       <ul class="tiles">
         <li v-for="each in grids" :key="each.group" :data-tone="toneOf(each)" :class="{ late: each.late }" :title="textOf(each)">
-          <Figure :value="each.open" :of="textOf(each)" :formula="said.formulas.open" :path="casesNow({ grid: each.group })">{{ each.late || '' }}</Figure>
+          <Figure :value="each.open" :of="textOf(each)" :formula="t.formulas.open" :path="casesNow({ grid: each.group })">{{ each.late || '' }}</Figure>
         </li>
       </ul>
-      <p class="rate"><template v-if="rate?.denominator"><span class="unseen">{{ said.completion }} </span><span>{{ rate.numerator }}/{{ rate.denominator }}</span><strong>{{ percent(rate.numerator, rate.denominator) }}</strong></template></p>
+      <p class="rate"><template v-if="rate?.denominator"><span class="unseen">{{ t.completion }} </span><span>{{ rate.numerator }}/{{ rate.denominator }}</span><strong>{{ percent(rate.numerator, rate.denominator) }}</strong></template></p>
     </li>
   </ul>
 </template>

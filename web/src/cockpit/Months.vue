@@ -4,7 +4,7 @@ import type { PeriodCount } from '../api/types'
 import { casesOf } from './asked'
 import Figure from './Figure.vue'
 import { monthOf, number, percent, yearAndMonthOf } from './overview'
-import { said } from './words'
+import { t } from './words'
 
 /** What was reported in each month, as a table with a bar in each row, and how much of it is closed by now. */
 const props = defineProps<{ months: PeriodCount[] }>()
@@ -16,14 +16,14 @@ const behind = ({ since, until }: PeriodCount, figure = 'completion') => casesOf
 
 <template>
   <table>
-    <caption>{{ said.months }}</caption>
-    <thead><tr><th scope="col">{{ said.month }}</th><th scope="col" colspan="2" class="wide">{{ said.reported }}</th><th scope="col" colspan="2">{{ said.completion }}</th></tr></thead>
+    <caption>{{ t.months }}</caption>
+    <thead><tr><th scope="col">{{ t.month }}</th><th scope="col" colspan="2" class="wide">{{ t.reported }}</th><th scope="col" colspan="2">{{ t.completion }}</th></tr></thead>
     <tbody>
       <tr v-for="each in shown" :key="each.since">
         <th scope="row" :title="yearAndMonthOf(each.since)">{{ monthOf(each.since) }}</th>
         <td class="wide"><i :style="{ width: `${(100 * each.reported) / most}%` }" /></td>
-        <td><Figure :value="each.reported" :of="`${yearAndMonthOf(each.since)} ${said.reported}`" :formula="said.formulas.reported" :path="behind(each, 'reported')" /></td>
-        <td class="soft of"><Figure v-if="each.headline" :value="each.headline" :of="`${yearAndMonthOf(each.since)} ${said.completion}`" :formula="said.formulas.completion" :path="behind(each)">{{ number(each.headline_closed) }}/{{ number(each.headline) }}</Figure></td>
+        <td><Figure :value="each.reported" :of="`${yearAndMonthOf(each.since)} ${t.reported}`" :formula="t.formulas.reported" :path="behind(each, 'reported')" /></td>
+        <td class="soft of"><Figure v-if="each.headline" :value="each.headline" :of="`${yearAndMonthOf(each.since)} ${t.completion}`" :formula="t.formulas.completion" :path="behind(each)">{{ number(each.headline_closed) }}/{{ number(each.headline) }}</Figure></td>
         <td>{{ percent(each.headline_closed, each.headline) }}</td>
       </tr>
     </tbody>

@@ -2,17 +2,17 @@
 import type { Movement } from '../api/types'
 import { nameOfCode } from '../desk/queue/names'
 import { clock, shortName } from './overview'
-import { said } from './words'
+import { t } from './words'
 
 /** The cases that moved last. Who moved them is nobody's business here. */
 defineProps<{ moved: Movement[]; isFixed?: boolean }>()
 </script>
 
 <template>
-  <ul :aria-label="said.moved">
+  <ul :aria-label="t.moved">
     <li v-for="each in moved" :key="each.case_id">
-      <time :datetime="each.at">{{ clock(each.at) }}</time><strong :class="{ done: each.step > 3 }">{{ said.step(each.step) }}</strong>
-      <component :is="isFixed ? 'span' : 'a'" :href="isFixed ? undefined : `/cases/${each.case_id}`">{{ nameOfCode(each.category) || said.unsorted }}</component> · {{ shortName(each.community) }}
+      <time :datetime="each.at">{{ clock(each.at) }}</time><strong :class="{ done: each.step > 3 }">{{ t.step(each.step) }}</strong>
+      <component :is="isFixed ? 'span' : 'a'" :href="isFixed ? undefined : `/cases/${each.case_id}`">{{ nameOfCode(each.category) || t.unsorted }}</component> · {{ shortName(each.community) }}
     </li>
   </ul>
 </template>

@@ -4,7 +4,7 @@ import type { Overview } from '../api/types'
 import { casesNow } from './asked'
 import Figure from './Figure.vue'
 import { holdersOf } from './holders'
-import { said } from './words'
+import { t } from './words'
 
 /** What is late and what will be late today, and who has to act. */
 const props = defineProps<{ overview: Overview; late: number; today: number; most: number }>()
@@ -16,10 +16,10 @@ const needs = computed(() =>
 <template>
   <section class="needs">
     <div v-for="{ due, cases, holders } in needs" :key="due" :class="[due, { none: !cases }]">
-      <h2>{{ said[due] }}</h2>
-      <p class="count"><Figure :value="cases" :of="said[due]" :formula="said.formulas[due]" :path="casesNow({ due })" /></p>
+      <h2>{{ t[due] }}</h2>
+      <p class="count"><Figure :value="cases" :of="t[due]" :formula="t.formulas[due]" :path="casesNow({ due })" /></p>
       <ul>
-        <li v-for="each in holders" :key="each.name"><span>{{ each.name }}</span><Figure :value="each.cases" :of="`${each.name} ${said[due]}`" :formula="said.formulas[due]" :path="each.path" /></li>
+        <li v-for="each in holders" :key="each.name"><span>{{ each.name }}</span><Figure :value="each.cases" :of="`${each.name} ${t[due]}`" :formula="t.formulas[due]" :path="each.path" /></li>
       </ul>
     </div>
   </section>

@@ -6,7 +6,7 @@ import { wide } from '../shell/router'
 import Listing from '../ui/Listing.vue'
 import Sheet from '../ui/Sheet.vue'
 import { dark } from '../ui/theme'
-import { asked } from './asked'
+import { openFigure } from './asked'
 import Behind from './Behind.vue'
 import Days from './Days.vue'
 import District from './District.vue'
@@ -18,7 +18,7 @@ import Needs from './Needs.vue'
 import { clock, dayOf, most, readMap, readOverview } from './overview'
 import Rates from './Rates.vue'
 import Steps from './Steps.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 驾驶舱: how the district stands now. Every number opens its cases and says how it is counted. */
 const ROWS = 5
@@ -29,18 +29,18 @@ void readNames()
 
 /** In the order of their codes: each keeps its place while its numbers move. */
 const busiest = computed(() => most(overview.value?.communities ?? [], 'open', ROWS).map(({ group }) => group).sort())
-const isOpen = computed({ get: () => !!asked.value, set: wanted => !wanted && (asked.value = null) })
+const isOpen = computed({ get: () => !!openFigure.value, set: wanted => !wanted && (openFigure.value = null) })
 </script>
 
 <template>
-  <Frame :title="said.title">
+  <Frame :title="t.title">
     <div class="cockpit">
       <header>
-        <h2>{{ said.title }}</h2>
-        <p v-if="overview" class="soft" role="status">{{ said.asOf(clock(overview.at)) }}</p>
+        <h2>{{ t.title }}</h2>
+        <p v-if="overview" class="soft" role="status">{{ t.asOf(clock(overview.at)) }}</p>
         <div class="ways">
-          <button type="button" class="button plain" :aria-pressed="dark" @click="dark = !dark">{{ said.night }}</button>
-          <a href="/cockpit/wall" class="button">{{ said.wall }}</a>
+          <button type="button" class="button plain" :aria-pressed="dark" @click="dark = !dark">{{ t.night }}</button>
+          <a href="/cockpit/wall" class="button">{{ t.wall }}</a>
         </div>
       </header>
       <Listing :reading="reading" :empty="false" nothing="">
@@ -51,28 +51,28 @@ const isOpen = computed({ get: () => !!asked.value, set: wanted => !wanted && (a
             <Days :days="overview.days" class="card" />
           </div>
           <section v-if="hasNone" class="card wide">
-            <h2>{{ said.grids }}</h2>
+            <h2>{{ t.grids }}</h2>
             <Grids :overview="overview" :communities="busiest" />
-            <p class="soft">{{ said.busiest(busiest.length) }} · {{ said.gridsHow }}</p>
+            <p class="soft">{{ t.busiest(busiest.length) }} · {{ t.gridsHow }}</p>
           </section>
           <section v-else class="card wide map">
-            <h2>{{ said.grids }}</h2>
+            <h2>{{ t.grids }}</h2>
             <District v-if="outlines" :overview="overview" :outlines="outlines" />
             <details :open="wide.matches">
-              <summary>{{ said.asTable }}</summary>
+              <summary>{{ t.asTable }}</summary>
               <div><GridTable :overview="overview" /></div>
             </details>
-            <p class="soft">{{ wide.matches ? said.mapHow : said.gridsHow }}<template v-if="isInvented"> · {{ said.invented }}</template></p>
+            <p class="soft">{{ wide.matches ? t.mapHow : t.gridsHow }}<template v-if="isInvented"> · {{ t.invented }}</template></p>
           </section>
           <Rates :overview="overview" of="communities" class="card half" />
           <Rates :overview="overview" of="departments" class="card half" />
-          <p class="soft whole">{{ said.ratesHow(dayOf(overview.since), dayOf(overview.until)) }}</p>
+          <p class="soft whole">{{ t.ratesHow(dayOf(overview.since), dayOf(overview.until)) }}</p>
           <section class="card half"><Months :months="overview.months" /></section>
-          <section class="card half"><h2>{{ said.moved }}</h2><Moved :moved="overview.moved" /></section>
+          <section class="card half"><h2>{{ t.moved }}</h2><Moved :moved="overview.moved" /></section>
         </template>
       </Listing>
     </div>
-    <Sheet v-model="isOpen" :title="asked?.title ?? ''"><Behind v-if="asked" :question="asked" /></Sheet>
+    <Sheet v-model="isOpen" :title="openFigure?.title ?? ''"><Behind v-if="openFigure" :question="openFigure" /></Sheet>
   </Frame>
 </template>
 

@@ -5,15 +5,15 @@ import { nameOfCode } from '../desk/queue/names'
 import { casesNow, casesOf } from './asked'
 import Figure from './Figure.vue'
 import { linesOf, number, percent, shortName } from './overview'
-import { said } from './words'
+import { t } from './words'
 
 /** Communities or departments by a rate, with its two whole numbers, and what waits there now. */
 const props = defineProps<{ overview: Overview; of: 'communities' | 'departments' }>()
 const FIRST = 8
 const MINIMUM_VOLUME = 10
 const KINDS = {
-  communities: { scope: 'community', figure: 'completion', name: () => said.completion },
-  departments: { scope: 'department', figure: 'on_time', name: () => said.onTime },
+  communities: { scope: 'community', figure: 'completion', name: () => t.completion },
+  departments: { scope: 'department', figure: 'on_time', name: () => t.onTime },
 } as const
 
 const isWhole = ref(false)
@@ -27,25 +27,25 @@ const behind = (group: string) =>
 <template>
   <section>
     <table>
-      <caption>{{ said[of] }}</caption>
+      <caption>{{ t[of] }}</caption>
       <thead>
-        <tr><th scope="col">{{ said.rank }}</th><th scope="col" class="name">{{ said.group }}</th><th scope="col" colspan="2">{{ kind.name() }}</th><th scope="col">{{ said.open }}</th><th scope="col">{{ said.late }}</th></tr>
+        <tr><th scope="col">{{ t.rank }}</th><th scope="col" class="name">{{ t.group }}</th><th scope="col" colspan="2">{{ kind.name() }}</th><th scope="col">{{ t.open }}</th><th scope="col">{{ t.late }}</th></tr>
       </thead>
       <tbody>
         <tr v-for="{ group, open, late, rate } in shown" :key="group">
           <td>{{ rate?.rank ?? '—' }}</td>
           <th scope="row" class="name" :title="nameOfCode(group)">{{ of === 'communities' ? shortName(group) : nameOfCode(group) }}</th>
           <td class="soft">
-            <Figure v-if="rate?.denominator" :value="rate.denominator" :of="`${nameOfCode(group)} ${kind.name()}`" :formula="said.formulas[kind.figure]" :path="behind(group)">{{ number(rate.numerator) }}/{{ number(rate.denominator) }}</Figure>
+            <Figure v-if="rate?.denominator" :value="rate.denominator" :of="`${nameOfCode(group)} ${kind.name()}`" :formula="t.formulas[kind.figure]" :path="behind(group)">{{ number(rate.numerator) }}/{{ number(rate.denominator) }}</Figure>
           </td>
-          <td><span v-if="rate?.few && rate.denominator" class="few">{{ said.few }}</span><strong v-else-if="rate?.denominator">{{ percent(rate.numerator, rate.denominator) }}</strong></td>
-          <td><Figure :value="open" :of="`${nameOfCode(group)} ${said.open}`" :formula="said.formulas.open" :path="casesNow({ [kind.scope]: group })" /></td>
-          <td :class="{ late }"><Figure :value="late" :of="`${nameOfCode(group)} ${said.late}`" :formula="said.formulas.late" :path="casesNow({ [kind.scope]: group, due: 'late' })" /></td>
+          <td><span v-if="rate?.few && rate.denominator" class="few">{{ t.few }}</span><strong v-else-if="rate?.denominator">{{ percent(rate.numerator, rate.denominator) }}</strong></td>
+          <td><Figure :value="open" :of="`${nameOfCode(group)} ${t.open}`" :formula="t.formulas.open" :path="casesNow({ [kind.scope]: group })" /></td>
+          <td :class="{ late }"><Figure :value="late" :of="`${nameOfCode(group)} ${t.late}`" :formula="t.formulas.late" :path="casesNow({ [kind.scope]: group, due: 'late' })" /></td>
         </tr>
       </tbody>
     </table>
-    <p v-if="shown.some(({ rate }) => rate?.few && rate.denominator)" class="soft">{{ said.fewHow(MINIMUM_VOLUME) }}</p>
-    <button v-if="lines.length > FIRST" type="button" class="button plain" :aria-expanded="isWhole" @click="isWhole = !isWhole">{{ isWhole ? said.showFewer : said.showAll(lines.length) }}</button>
+    <p v-if="shown.some(({ rate }) => rate?.few && rate.denominator)" class="soft">{{ t.fewHow(MINIMUM_VOLUME) }}</p>
+    <button v-if="lines.length > FIRST" type="button" class="button plain" :aria-expanded="isWhole" @click="isWhole = !isWhole">{{ isWhole ? t.showFewer : t.showAll(lines.length) }}</button>
   </section>
 </template>
 

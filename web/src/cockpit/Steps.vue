@@ -7,7 +7,7 @@ import Figure from './Figure.vue'
 import { number } from './overview'
 import Pile from './Pile.vue'
 import { scaleOf, WORKED } from './piles'
-import { said } from './words'
+import { t } from './words'
 
 /** The six steps: what stands at each of them now, and how many cases have come as far. */
 const props = defineProps<{ steps: (StepCount & { reached: number })[] }>()
@@ -15,22 +15,22 @@ const isFixed = inject(WITHOUT_CONTROLS, false)
 const scale = computed(() => scaleOf(props.steps))
 /** A wall has no room for what waits there. */
 const howOf = ({ step, reached }: { step: number; reached: number }) =>
-  [!isFixed && said.stepIs(step), step < 6 && said.reached(number(reached))].filter(Boolean).join(' · ')
+  [!isFixed && t.stepIs(step), step < 6 && t.reached(number(reached))].filter(Boolean).join(' · ')
 /** Archived cases are listed as all others: they are no work any more. */
 const pathOf = (step: number) => (step === 6 ? url('/cases', { state: 'archived' }) : casesNow({ step }))
 </script>
 
 <template>
-  <section class="steps" :aria-label="said.steps">
+  <section class="steps" :aria-label="t.steps">
     <ol>
       <li v-for="each in steps" :key="each.step" :data-step="each.step">
-        <h2>{{ said.step(each.step) }}</h2>
-        <p class="here"><Figure :value="each.cases" :of="said.stepIs(each.step)" :formula="said.formulas.step(each.step, number(each.reached))" :path="pathOf(each.step)" /></p>
+        <h2>{{ t.step(each.step) }}</h2>
+        <p class="here"><Figure :value="each.cases" :of="t.stepIs(each.step)" :formula="t.formulas.step(each.step, number(each.reached))" :path="pathOf(each.step)" /></p>
         <Pile v-if="each.step <= WORKED" class="pile" :cases="each.cases" :late="each.late" v-bind="scale" />
         <p class="how">{{ howOf(each) }}</p>
       </li>
     </ol>
-    <p class="soft dot">{{ said.dot(scale.dot) }}</p>
+    <p class="soft dot">{{ t.dot(scale.dot) }}</p>
   </section>
 </template>
 

@@ -12,7 +12,7 @@ import Moved from './Moved.vue'
 import Needs from './Needs.vue'
 import { clock, most, readMap, readOverview, today as dayAndWeekday } from './overview'
 import Steps from './Steps.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** For a wall, read from five metres by people who are doing something else: five blocks, nothing to touch or scroll. */
 const ROWS = 5
@@ -33,26 +33,26 @@ onUnmounted(() => delete document.documentElement.dataset.room)
   <Ended />
   <main v-if="overview" class="wall">
     <header>
-      <h1>{{ said.wallTitle }}</h1>
+      <h1>{{ t.wallTitle }}</h1>
       <p>{{ dayAndWeekday(overview.at) }}</p>
-      <p class="as-of" :class="{ stale: problem }" role="status">{{ problem ? said.stale(clock(overview.at)) : said.asOf(clock(overview.at)) }}</p>
+      <p class="as-of" :class="{ stale: problem }" role="status">{{ problem ? t.stale(clock(overview.at)) : t.asOf(clock(overview.at)) }}</p>
     </header>
     <Steps :steps="steps" class="steps" />
     <Needs :overview="overview" :late="late" :today="today" :most="HOLDERS" class="needs" />
     <template v-if="hasNone">
       <section class="grids">
-        <h2>{{ said.busiest(busiest.length) }}</h2>
+        <h2>{{ t.busiest(busiest.length) }}</h2>
         <Grids :overview="overview" :communities="busiest" />
-        <p class="soft">{{ said.gridsHow }}</p>
+        <p class="soft">{{ t.gridsHow }}</p>
       </section>
       <section><Months :months="overview.months.slice(-MONTHS)" /></section>
     </template>
     <template v-else>
       <District v-if="outlines" :overview="overview" :outlines="outlines" :named="busiest" class="map" />
       <section class="grids">
-        <h2>{{ said.busiest(busiest.length) }}</h2>
+        <h2>{{ t.busiest(busiest.length) }}</h2>
         <Busiest :overview="overview" :communities="busiest" />
-        <p class="soft">{{ said.gridsHow }}<template v-if="isInvented"> · {{ said.invented }}</template></p>
+        <p class="soft">{{ t.gridsHow }}<template v-if="isInvented"> · {{ t.invented }}</template></p>
       </section>
     </template>
     <Moved :moved="overview.moved.slice(0, MOVES)" is-fixed class="moved" />

@@ -4,13 +4,13 @@ import { url, type Query, type Url } from '../api/routes'
 export type CaseListUrl = Url<'/cases' | '/figures/cases' | '/figures/overview/cases'>
 
 /** A number that somebody has opened: what it says, how it is counted, and where its cases are. */
-export interface Question {
+export interface FigureDetails {
   title: string
   formula: string
   path: CaseListUrl
 }
 
-export const asked = shallowRef<Question | null>(null)
+export const openFigure = shallowRef<FigureDetails | null>(null)
 
 /** Provided by a wall, which nobody touches. */
 export const WITHOUT_CONTROLS: InjectionKey<boolean> = Symbol('without controls')

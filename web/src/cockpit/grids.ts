@@ -2,13 +2,13 @@ import { computed } from 'vue'
 import type { GroupCount } from '../api/types'
 import { nameOfCode } from '../desk/queue/names'
 import { number } from './overview'
-import { said } from './words'
+import { t } from './words'
 
 const TONES = 4
 
 /** What is open and late in a grid. */
 export const textOf = ({ group, open, late }: GroupCount): string =>
-  `${nameOfCode(group)} ${said.open}${number(open)}${late ? ` ${said.lateOf(number(late))}` : ''}`
+  `${nameOfCode(group)} ${t.open}${number(open)}${late ? ` ${t.lateOf(number(late))}` : ''}`
 
 /** The counts of places by their codes, and a tone from 0 to 4 that says how much is open. */
 export function useCounts(groups: () => GroupCount[]) {

@@ -1,7 +1,7 @@
 import type { Overview } from '../api/types'
 import { nameOfCode } from '../desk/queue/names'
 import { casesNow, type CaseListUrl } from './asked'
-import { said } from './words'
+import { t } from './words'
 
 /** Who has to act on what is late, or due today. */
 export interface Holder {
@@ -19,7 +19,7 @@ export function holdersOf(overview: Overview, due: 'late' | 'today'): Holder[] {
     name: nameOfCode(group), cases, path: casesNow({ department: group, due }),
   }))
   const others = overview.steps.filter(({ step }) => APART.includes(step)).map(({ step, [due]: cases }) => ({
-    name: said.stepIs(step), cases, path: casesNow({ step, due }),
+    name: t.stepIs(step), cases, path: casesNow({ step, due }),
   }))
   return [...departments, ...others].filter(({ cases }) => cases).sort((one, other) => other.cases - one.cases)
 }

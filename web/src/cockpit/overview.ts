@@ -10,7 +10,7 @@ const LOOK_AGAIN_MS = 90_000
 
 /** How the district stands, kept up to date while the page is open. */
 export function readOverview() {
-  const reading = read(() => '/figures/overview', { isTold: true })
+  const reading = read(() => '/figures/overview', { isPushed: true })
   const leave = watchOverview(reading.take)
   const timer = setInterval(() => Date.now() - reading.at.value > LOOK_AGAIN_MS && void reading.refresh(), LOOK_AGAIN_MS / 3)
   onUnmounted(() => {
@@ -30,7 +30,7 @@ export function readOverview() {
 
 /** What the map is drawn from. It changes so rarely that a page reads it once. */
 export function readMap() {
-  const { answer, problem } = read(() => '/reference/outlines', { isTold: true })
+  const { answer, problem } = read(() => '/reference/outlines', { isPushed: true })
   const outlines = computed(() => (answer.value?.features.length ? answer.value : null))
   return {
     outlines,

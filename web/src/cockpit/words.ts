@@ -131,4 +131,4 @@ const en: typeof zh = {
 }
 
 /** The texts of the cockpit, which only those who open it load. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

@@ -10,18 +10,18 @@ import Appoint from './Appoint.vue'
 import CloseAccount from './CloseAccount.vue'
 import Reset from './Reset.vue'
 import { periodOf, placeOf, rolesOf, staff } from './staff'
-import { said } from './words'
+import { t } from './words'
 
 /** One person's account: where they work, what was done, and what can be done now. */
 const props = defineProps<{ account: StaffAccount }>()
 const emit = defineEmits<{ changed: [] }>()
 
-const SHEETS = { change: () => said.change, reset: () => (isInvited.value ? said.inviteAgain : said.resetPassword), close: () => said.closeAccount }
+const SHEETS = { change: () => t.change, reset: () => (isInvited.value ? t.inviteAgain : t.resetPassword), close: () => t.closeAccount }
 const open = ref<keyof typeof SHEETS | ''>('')
 const entries = ref<AccountEntry[]>([])
 const isInvited = computed(() => props.account.state === 'invited')
 const nameOf = (id: string | null | undefined) =>
-  id === 'system' ? said.system : (staff.value?.find(each => each.account_id === id)?.display_name ?? '')
+  id === 'system' ? t.system : (staff.value?.find(each => each.account_id === id)?.display_name ?? '')
 
 watch(
   () => props.account,
@@ -42,36 +42,36 @@ function done() {
   <article>
     <header>
       <h2>{{ account.display_name }}</h2>
-      <p class="soft">{{ account.login }} · <span :class="account.state">{{ said.states[account.state] }}</span></p>
+      <p class="soft">{{ account.login }} · <span :class="account.state">{{ t.states[account.state] }}</span></p>
       <p v-if="account.state !== 'closed'" class="soft">
-        {{ account.second_factor ? said.withSecondFactor : said.withoutSecondFactor }}<template v-if="!isInvited && !account.signed_in"> · {{ said.neverSignedIn }}</template>
+        {{ account.second_factor ? t.withSecondFactor : t.withoutSecondFactor }}<template v-if="!isInvited && !account.signed_in"> · {{ t.neverSignedIn }}</template>
       </p>
       <p v-if="isInvited" class="mail" :class="account.mail">
-        {{ account.mail ? said.mail[account.mail] : said.handedOver }}
-        <button v-if="account.mail" type="button" class="button plain" @click="open = 'reset'">{{ said.inviteAgain }}</button>
+        {{ account.mail ? t.mail[account.mail] : t.handedOver }}
+        <button v-if="account.mail" type="button" class="button plain" @click="open = 'reset'">{{ t.inviteAgain }}</button>
       </p>
     </header>
 
     <section v-if="account.state !== 'closed'" class="now">
-      <button type="button" class="button" @click="open = 'change'">{{ said.change }}</button>
-      <button type="button" class="button" @click="open = 'reset'">{{ isInvited ? said.inviteAgain : said.resetPassword }}</button>
-      <button type="button" class="button end" @click="open = 'close'">{{ said.closeAccount }}</button>
+      <button type="button" class="button" @click="open = 'change'">{{ t.change }}</button>
+      <button type="button" class="button" @click="open = 'reset'">{{ isInvited ? t.inviteAgain : t.resetPassword }}</button>
+      <button type="button" class="button end" @click="open = 'close'">{{ t.closeAccount }}</button>
     </section>
 
     <section class="facts">
-      <h3>{{ said.appointments }}</h3>
+      <h3>{{ t.appointments }}</h3>
       <ul>
         <li v-for="(each, index) in account.appointments" :key="index">
           <strong>{{ rolesOf(each.roles) }}</strong>
-          <span>{{ placeOf(each) || said.district }}</span>
+          <span>{{ placeOf(each) || t.district }}</span>
           <span class="soft">{{ periodOf(each) }}</span>
         </li>
       </ul>
       <template v-if="entries.length">
-        <h3>{{ said.history }}</h3>
+        <h3>{{ t.history }}</h3>
         <ol>
           <li v-for="(each, index) in entries" :key="index">
-            <span>{{ said.actions[each.action] }}<template v-if="nameOf(each.other)">：{{ nameOf(each.other) }}</template></span>
+            <span>{{ t.actions[each.action] }}<template v-if="nameOf(each.other)">：{{ nameOf(each.other) }}</template></span>
             <span class="soft">{{ nameOf(each.by) }}</span>
             <time class="soft" :datetime="each.at">{{ moment(each.at) }}</time>
           </li>

@@ -10,9 +10,9 @@ import Invite from './Invite.vue'
 import Panes from './Panes.vue'
 import Rows from './Rows.vue'
 import { FILTERS, placeOf, readPlaces, readStaff, rolesOf, staff, type Filter } from './staff'
-import { said } from './words'
+import { t } from './words'
 
-const wanted = ref('')
+const search = ref('')
 const withClosed = ref(false)
 const filter = ref<Filter>('everybody')
 const inviting = ref(false)
@@ -21,7 +21,7 @@ const { chosen: chosenId, choose } = useChoice()
 
 const chosen = computed(() => staff.value?.find(each => each.account_id === chosenId.value))
 const shown = computed(() => {
-  const typed = wanted.value.trim().toLowerCase().split(/\s+/)
+  const typed = search.value.trim().toLowerCase().split(/\s+/)
   return (staff.value ?? []).filter(each => {
     const text = `${each.display_name} ${each.login} ${rolesOf(each.roles)} ${placeOf(each)}`.toLowerCase()
     return (withClosed.value || each.state !== 'closed') && FILTERS[filter.value](each) && typed.every(part => text.includes(part))
@@ -38,9 +38,9 @@ const rows = computed(() =>
 )
 
 function stateOf({ state, signed_in: hasSignedIn, mail }: StaffAccount): string {
-  if (state === 'invited' && mail === 'failed') return said.filters.notDelivered
-  if (state !== 'active') return said.states[state]
-  return hasSignedIn === false ? said.neverSignedIn : ''
+  if (state === 'invited' && mail === 'failed') return t.filters.notDelivered
+  if (state !== 'active') return t.states[state]
+  return hasSignedIn === false ? t.neverSignedIn : ''
 }
 
 async function load() {
@@ -50,29 +50,29 @@ void load()
 </script>
 
 <template>
-  <Panes :title="said.accounts" :chosen="!!chosen" @back="choose('')">
+  <Panes :title="t.accounts" :chosen="!!chosen" @back="choose('')">
     <template #list>
       <div class="tools">
-        <button type="button" class="button main" @click="inviting = true">{{ said.invite }}</button>
-        <input v-model="wanted" class="input" type="search" :aria-label="said.findPeople" :placeholder="said.findPeople">
-        <select v-model="filter" class="input" :aria-label="said.which">
-          <option v-for="(name, value) in said.filters" :key="value" :value="value">{{ name }}</option>
+        <button type="button" class="button main" @click="inviting = true">{{ t.invite }}</button>
+        <input v-model="search" class="input" type="search" :aria-label="t.findPeople" :placeholder="t.findPeople">
+        <select v-model="filter" class="input" :aria-label="t.which">
+          <option v-for="(name, value) in t.filters" :key="value" :value="value">{{ name }}</option>
         </select>
         <div class="count">
-          <span class="soft" role="status">{{ staff ? said.people(shown.length) : '' }}</span>
-          <label class="soft"><input v-model="withClosed" type="checkbox"> {{ said.showClosed }}</label>
+          <span class="soft" role="status">{{ staff ? t.people(shown.length) : '' }}</span>
+          <label class="soft"><input v-model="withClosed" type="checkbox"> {{ t.showClosed }}</label>
         </div>
       </div>
       <div v-if="loading.fault" class="aside"><p class="fault" role="alert">{{ loading.fault }}</p><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
       <p v-else-if="!staff" class="aside">{{ words.loading }}</p>
-      <p v-else-if="!shown.length" class="aside">{{ said.nobodyFound }}</p>
+      <p v-else-if="!shown.length" class="aside">{{ t.nobodyFound }}</p>
       <Rows v-else :rows="rows" :chosen="chosenId" @choose="choose" />
-      <Sheet v-model="inviting" :title="said.invite">
+      <Sheet v-model="inviting" :title="t.invite">
         <Invite @invited="load" @done="inviting = false" />
       </Sheet>
     </template>
 
     <AccountPage v-if="chosen" :key="chosen.account_id" :account="chosen" @changed="load" />
-    <p v-else class="aside">{{ said.choose }}</p>
+    <p v-else class="aside">{{ t.choose }}</p>
   </Panes>
 </template>

@@ -7,7 +7,7 @@ import { url } from '../api/routes'
 import type { AppointmentGiven, StaffAccount } from '../api/types'
 import { uuid } from '../outbox/ids'
 import AppointmentFields from './AppointmentFields.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** Another name, and another list of appointments. */
 const props = defineProps<{ account: StaffAccount }>()
@@ -28,14 +28,14 @@ async function save() {
 
 <template>
   <form @submit.prevent="save">
-    <div class="field"><label for="other-name">{{ said.name }}</label><input id="other-name" v-model="name" class="input" v-bind="ChangeAccountLimits.display_name" required></div>
+    <div class="field"><label for="other-name">{{ t.name }}</label><input id="other-name" v-model="name" class="input" v-bind="ChangeAccountLimits.display_name" required></div>
     <div v-for="(row, index) in rows" :key="row.id" class="row">
       <AppointmentFields v-model="row.held" />
-      <button v-if="rows.length > 1" type="button" class="button plain" @click="rows.splice(index, 1)">{{ said.remove }}</button>
+      <button v-if="rows.length > 1" type="button" class="button plain" @click="rows.splice(index, 1)">{{ t.remove }}</button>
     </div>
-    <button type="button" class="button plain add" @click="rows.push({ id: uuid(), held: { roles: [] } })">＋ {{ said.addAppointment }}</button>
+    <button type="button" class="button plain add" @click="rows.push({ id: uuid(), held: { roles: [] } })">＋ {{ t.addAppointment }}</button>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <button class="button main" :disabled="sending.busy">{{ said.save }}</button>
+    <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
   </form>
 </template>
 

@@ -3,13 +3,13 @@ import { computed, useId } from 'vue'
 import type { AppointmentGiven } from '../api/types'
 import { nameOf } from '../words/words'
 import { communities, departments, grids, PLACE_OF, rolesOf } from './staff'
-import { said } from './words'
+import { t } from './words'
 
 /** One appointment: a role, its place and its days. */
 const held = defineModel<AppointmentGiven>({ required: true })
 
 const id = useId()
-const ROLES = Object.keys(said.roles).filter(role => role !== 'resident')
+const ROLES = Object.keys(t.roles).filter(role => role !== 'resident')
 const role = computed({
   get: () => held.value.roles.join(' '),
   set: chosen => (held.value = { roles: chosen.split(' ') as AppointmentGiven['roles'], first_day: held.value.first_day ?? null, last_day: held.value.last_day ?? null }),
@@ -32,16 +32,16 @@ const [first, last] = [day('first_day'), day('last_day')]
 <template>
   <fieldset>
     <div class="field">
-      <label :for="`${id}role`">{{ said.role }}</label>
+      <label :for="`${id}role`">{{ t.role }}</label>
       <select :id="`${id}role`" v-model="role" class="input" required>
-        <option value="" disabled>{{ said.choosePlace }}</option>
+        <option value="" disabled>{{ t.choosePlace }}</option>
         <option v-for="each in choices" :key="each" :value="each">{{ rolesOf(each.split(' ')) }}</option>
       </select>
     </div>
     <div class="field">
-      <label :for="`${id}place`">{{ said.place }}</label>
+      <label :for="`${id}place`">{{ t.place }}</label>
       <select v-if="kind" :id="`${id}place`" v-model="place" class="input" required>
-        <option value="" disabled>{{ said.choosePlace }}</option>
+        <option value="" disabled>{{ t.choosePlace }}</option>
         <template v-if="kind === 'grid'">
           <optgroup v-for="community in communities" :key="community.code" :label="nameOf(community)">
             <option v-for="each in grids.filter(({ parent }) => parent === community.code)" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
@@ -51,14 +51,14 @@ const [first, last] = [day('first_day'), day('last_day')]
           <option v-for="each in kind === 'community' ? communities : departments" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </template>
       </select>
-      <input v-else :id="`${id}place`" class="input" :value="said.district" disabled>
+      <input v-else :id="`${id}place`" class="input" :value="t.district" disabled>
     </div>
     <div class="field">
-      <label :for="`${id}first`">{{ said.firstDay }}</label>
+      <label :for="`${id}first`">{{ t.firstDay }}</label>
       <input :id="`${id}first`" v-model="first" class="input" type="date">
     </div>
     <div class="field">
-      <label :for="`${id}last`">{{ said.lastDay }}</label>
+      <label :for="`${id}last`">{{ t.lastDay }}</label>
       <input :id="`${id}last`" v-model="last" class="input" type="date" :min="first">
     </div>
   </fieldset>

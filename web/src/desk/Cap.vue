@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import { said } from './frame/words'
+import { t } from './frame/words'
 
 /** The key that does the same as the button that it stands on: `m`, `ctrl+enter`. `alone`: it stands on none, and is read aloud. */
 defineProps<{ of: string; alone?: boolean }>()
-const nameOf = (key: string): string => said.keyNames[key.toLowerCase()] ?? key.toUpperCase()
+const nameOf = (key: string): string => t.keyNames[key.toLowerCase()] ?? key.toUpperCase()
 </script>
 
 <template>

@@ -6,7 +6,7 @@ import { url } from '../api/routes'
 import type { StaffAccount } from '../api/types'
 import { uuid } from '../outbox/ids'
 import { placeOf, rolesOf, staff } from './staff'
-import { said } from './words'
+import { t } from './words'
 
 /** Somebody leaves: who takes over, and then the end of the account. */
 const props = defineProps<{ account: StaffAccount }>()
@@ -33,17 +33,17 @@ async function close() {
 
 <template>
   <form @submit.prevent="close">
-    <p>{{ said.closeAccountHow }}</p>
+    <p>{{ t.closeAccountHow }}</p>
     <div class="field">
-      <label for="successor">{{ said.successor }}</label>
+      <label for="successor">{{ t.successor }}</label>
       <select id="successor" v-model="successor" class="input" required>
-        <option value="" disabled>{{ said.choosePlace }}</option>
-        <option value="nobody">{{ said.noSuccessor }}</option>
+        <option value="" disabled>{{ t.choosePlace }}</option>
+        <option value="nobody">{{ t.noSuccessor }}</option>
         <option v-for="each in others" :key="each.account_id" :value="each.account_id">{{ [each.display_name, rolesOf(each.roles), placeOf(each)].filter(Boolean).join(' · ') }}</option>
       </select>
     </div>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <button class="button main" :disabled="sending.busy">{{ said.closeAccount }}</button>
+    <button class="button main" :disabled="sending.busy">{{ t.closeAccount }}</button>
   </form>
 </template>
 

@@ -7,7 +7,7 @@ import Sheet from '../ui/Sheet.vue'
 import './desk.css'
 import { desksOfMine } from './desks'
 import { readCounts } from './frame/counts'
-import { said } from './frame/words'
+import { t } from './frame/words'
 import Keys from './Keys.vue'
 import { useKeys } from './keys'
 
@@ -20,8 +20,8 @@ const countOf = (name: string) => counts.value?.items.find(({ desk, waiting }) =
 const helping = ref(false)
 useKeys(
   [
-    { keys: ['/'], name: () => said.desks.search, does: () => go('/desk/search') },
-    { keys: ['?'], name: () => said.help, does: () => (helping.value = true) },
+    { keys: ['/'], name: () => t.desks.search, does: () => go('/desk/search') },
+    { keys: ['?'], name: () => t.help, does: () => (helping.value = true) },
   ],
   true,
 )
@@ -44,11 +44,11 @@ onUnmounted(() => {
 <template>
   <div class="desk">
     <header class="bar">
-      <a href="/desk" class="home"><img src="/icon.svg" alt="" width="24" height="24"><span class="unseen">{{ said.desk }}</span></a>
-      <nav ref="nav" :aria-label="said.desk">
-        <a v-for="each in desks" :key="each.to" :href="each.to" :aria-current="each.to === path ? 'page' : undefined">{{ said.desks[each.name] }}<span v-if="countOf(each.name)" class="count" :class="{ late: countOf(each.name)!.late }" :title="said.late(countOf(each.name)!.late)">{{ countOf(each.name)!.waiting }}</span></a>
+      <a href="/desk" class="home"><img src="/icon.svg" alt="" width="24" height="24"><span class="unseen">{{ t.desk }}</span></a>
+      <nav ref="nav" :aria-label="t.desk">
+        <a v-for="each in desks" :key="each.to" :href="each.to" :aria-current="each.to === path ? 'page' : undefined">{{ t.desks[each.name] }}<span v-if="countOf(each.name)" class="count" :class="{ late: countOf(each.name)!.late }" :title="t.late(countOf(each.name)!.late)">{{ countOf(each.name)!.waiting }}</span></a>
       </nav>
-      <button type="button" class="button plain keys" @click="helping = true">{{ said.keys }} <kbd>?</kbd></button>
+      <button type="button" class="button plain keys" @click="helping = true">{{ t.keys }} <kbd>?</kbd></button>
       <a href="/me" class="who">{{ account?.display_name }}</a>
     </header>
     <Ended />
@@ -56,7 +56,7 @@ onUnmounted(() => {
       <h1 class="unseen">{{ title }}</h1>
       <slot />
     </main>
-    <Sheet v-model="helping" :title="said.keys"><Keys /></Sheet>
+    <Sheet v-model="helping" :title="t.keys"><Keys /></Sheet>
   </div>
 </template>
 

@@ -7,7 +7,7 @@ import { go } from '../shell/router'
 import { account, signIn } from '../shell/session'
 import Alone from './Alone.vue'
 import PasswordField from './PasswordField.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** The link of an invitation leads here. Its token follows #, so that no server is told it by the address. */
 const token = location.hash.slice(1)
@@ -30,12 +30,12 @@ async function accept() {
 </script>
 
 <template>
-  <Alone :title="said.setPassword">
-    <p v-if="!token" class="fault" role="alert">{{ said.noInvitation }}</p>
+  <Alone :title="t.setPassword">
+    <p v-if="!token" class="fault" role="alert">{{ t.noInvitation }}</p>
     <form v-else @submit.prevent="accept">
-      <PasswordField v-model="password" :label="said.newPassword" is-new />
+      <PasswordField v-model="password" :label="t.newPassword" is-new />
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-      <button class="button main" :disabled="sending.busy">{{ said.setAndSignIn }}</button>
+      <button class="button main" :disabled="sending.busy">{{ t.setAndSignIn }}</button>
     </form>
   </Alone>
 </template>

@@ -8,7 +8,7 @@ import type { AccountInvited, AppointmentGiven } from '../api/types'
 import { uuid } from '../outbox/ids'
 import AppointmentFields from './AppointmentFields.vue'
 import Issued from './Issued.vue'
-import { said } from './words'
+import { t } from './words'
 
 const emit = defineEmits<{ invited: []; done: [] }>()
 
@@ -36,21 +36,21 @@ async function invite() {
   <Issued v-if="issued" :account="issued.account" :invitation="issued.invitation" :email="email" @done="emit('done')" />
   <form v-else @submit.prevent="invite">
     <div class="who">
-      <div class="field"><label for="new-name">{{ said.name }}</label><input id="new-name" v-model="name" class="input" v-bind="NewAccountLimits.display_name" autocomplete="off" required autofocus></div>
+      <div class="field"><label for="new-name">{{ t.name }}</label><input id="new-name" v-model="name" class="input" v-bind="NewAccountLimits.display_name" autocomplete="off" required autofocus></div>
       <div class="field">
-        <label for="new-login">{{ said.login }}</label>
-        <input id="new-login" v-model="login" class="input" pattern="\s*[A-Za-z0-9][A-Za-z0-9._\-]{2,63}\s*" :title="said.loginHow" autocapitalize="off" autocomplete="off" aria-describedby="login-how" required>
+        <label for="new-login">{{ t.login }}</label>
+        <input id="new-login" v-model="login" class="input" pattern="\s*[A-Za-z0-9][A-Za-z0-9._\-]{2,63}\s*" :title="t.loginHow" autocapitalize="off" autocomplete="off" aria-describedby="login-how" required>
       </div>
-      <p id="login-how" class="soft">{{ said.loginHow }}</p>
+      <p id="login-how" class="soft">{{ t.loginHow }}</p>
     </div>
     <AppointmentFields v-model="appointment" />
     <div class="field">
-      <label for="new-email">{{ said.email }}</label>
+      <label for="new-email">{{ t.email }}</label>
       <input id="new-email" v-model="email" class="input" type="email" autocomplete="off" aria-describedby="email-how">
-      <p id="email-how" class="soft">{{ said.emailHow }}</p>
+      <p id="email-how" class="soft">{{ t.emailHow }}</p>
     </div>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <button class="button main" :disabled="sending.busy">{{ said.sendInvitation }}</button>
+    <button class="button main" :disabled="sending.busy">{{ t.sendInvitation }}</button>
   </form>
 </template>
 

@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import type { InvitationIssued, StaffAccount } from '../api/types'
 import { moment } from '../words/time'
 import { words } from '../words/words'
-import { said } from './words'
+import { t } from './words'
 
 /** An invitation that was sent, or a slip to print and hand over. */
 const props = defineProps<{ account: StaffAccount; invitation: InvitationIssued; email: string }>()
@@ -20,16 +20,16 @@ const print = () => window.print()
 
 <template>
   <div class="issued">
-    <p v-if="!invitation.link" role="status">{{ said.sent(email, moment(invitation.expires_at)) }}</p>
+    <p v-if="!invitation.link" role="status">{{ t.sent(email, moment(invitation.expires_at)) }}</p>
     <template v-else>
-      <p role="status">{{ said.handOver }}</p>
+      <p role="status">{{ t.handOver }}</p>
       <section class="slip">
         <div>
-          <p class="soft">{{ words.qiaotou }} · {{ said.slip }}</p>
+          <p class="soft">{{ words.qiaotou }} · {{ t.slip }}</p>
           <h3>{{ account.display_name }}</h3>
-          <p>{{ said.login }} <strong>{{ account.login }}</strong></p>
-          <p class="soft how">{{ said.slipHow }}</p>
-          <p class="soft">{{ said.validUntil(moment(invitation.expires_at)) }}</p>
+          <p>{{ t.login }} <strong>{{ account.login }}</strong></p>
+          <p class="soft how">{{ t.slipHow }}</p>
+          <p class="soft">{{ t.validUntil(moment(invitation.expires_at)) }}</p>
         </div>
         <img :src="invitation.qr!" alt="" width="148" height="148">
         <p class="link">{{ invitation.link }}</p>
@@ -37,10 +37,10 @@ const print = () => window.print()
     </template>
     <div class="actions">
       <template v-if="invitation.link">
-        <button type="button" class="button main" @click="print">{{ said.print }}</button>
-        <button v-if="canCopy" type="button" class="button" @click="copy">{{ copied ? said.copied : said.copy }}</button>
+        <button type="button" class="button main" @click="print">{{ t.print }}</button>
+        <button v-if="canCopy" type="button" class="button" @click="copy">{{ copied ? t.copied : t.copy }}</button>
       </template>
-      <button type="button" class="button" :class="{ main: !invitation.link }" @click="emit('done')">{{ said.done }}</button>
+      <button type="button" class="button" :class="{ main: !invitation.link }" @click="emit('done')">{{ t.done }}</button>
     </div>
   </div>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, useId } from 'vue'
 import { CredentialsLimits, NewPasswordLimits } from '../api/lengths'
-import { said } from './words'
+import { t } from './words'
 
 /** A password that can be looked at while it is typed. */
 defineProps<{ label: string; isNew?: boolean }>()
@@ -25,8 +25,8 @@ const visible = ref(false)
       required
     >
     <template v-if="isNew">
-      <p :id="`${id}how`" class="soft">{{ said.passwordHow(NewPasswordLimits.password.minlength) }}</p>
-      <label class="tick"><input v-model="visible" type="checkbox">{{ said.showPassword }}</label>
+      <p :id="`${id}how`" class="soft">{{ t.passwordHow(NewPasswordLimits.password.minlength) }}</p>
+      <label class="tick"><input v-model="visible" type="checkbox">{{ t.showPassword }}</label>
     </template>
   </div>
 </template>

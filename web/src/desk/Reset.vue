@@ -5,7 +5,7 @@ import { api } from '../api/client'
 import { url } from '../api/routes'
 import type { InvitationIssued, StaffAccount } from '../api/types'
 import Issued from './Issued.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** A new link, for somebody who has lost the password or the first invitation. */
 const props = defineProps<{ account: StaffAccount }>()
@@ -29,15 +29,15 @@ async function reset() {
 <template>
   <Issued v-if="issued" :account="account" :invitation="issued" :email="email" @done="emit('done')" />
   <form v-else @submit.prevent="reset">
-    <p>{{ isInvited ? said.inviteAgainHow : said.resetPasswordHow }}</p>
+    <p>{{ isInvited ? t.inviteAgainHow : t.resetPasswordHow }}</p>
     <div class="field">
-      <label for="reset-email">{{ said.email }}</label>
+      <label for="reset-email">{{ t.email }}</label>
       <input id="reset-email" v-model="email" class="input" type="email" autocomplete="off" aria-describedby="reset-how">
-      <p id="reset-how" class="soft">{{ said.emailHow }}</p>
+      <p id="reset-how" class="soft">{{ t.emailHow }}</p>
     </div>
-    <label v-if="!isInvited" class="tick"><input v-model="lostAll" type="checkbox">{{ said.removeSecondFactor }}</label>
+    <label v-if="!isInvited" class="tick"><input v-model="lostAll" type="checkbox">{{ t.removeSecondFactor }}</label>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <button class="button main" :disabled="sending.busy">{{ isInvited ? said.inviteAgain : said.resetPassword }}</button>
+    <button class="button main" :disabled="sending.busy">{{ isInvited ? t.inviteAgain : t.resetPassword }}</button>
   </form>
 </template>
 

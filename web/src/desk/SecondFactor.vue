@@ -9,7 +9,7 @@ import { go } from '../shell/router'
 import { account, unfinished } from '../shell/session'
 import Alone from './Alone.vue'
 import PasswordField from './PasswordField.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** Three steps: who somebody is, a code of the new app, and codes for the day when the phone is lost. */
 const login = ref(unfinished.value?.login ?? localStorage.login ?? '')
@@ -18,7 +18,7 @@ const present = ref('')
 const asksPresent = ref(false)
 const offered = ref<SecondFactorOffered>()
 const code = ref('')
-const kept = ref<string[]>()
+const recoveryCodes = ref<string[]>()
 const copied = ref(false)
 const sending = attempt()
 const canCopy = 'clipboard' in navigator
@@ -38,13 +38,13 @@ const offer = () =>
 const accept = () =>
   during(async () => {
     const body = { ...credentials(), code: code.value }
-    kept.value = (await api.post('/second-factor/accept', { body })).codes
+    recoveryCodes.value = (await api.post('/second-factor/accept', { body })).codes
     unfinished.value = null
   })
 if (unfinished.value) void offer()
 
 async function copy() {
-  await navigator.clipboard.writeText(kept.value!.join('\n'))
+  await navigator.clipboard.writeText(recoveryCodes.value!.join('\n'))
   copied.value = true
 }
 
@@ -56,44 +56,44 @@ function finish() {
 </script>
 
 <template>
-  <Alone :title="kept ? said.keepCodes : said.secondFactor">
-    <template v-if="kept">
-      <p>{{ said.keepCodesHow }}</p>
-      <ol class="codes"><li v-for="each in kept" :key="each">{{ each }}</li></ol>
-      <button v-if="canCopy" type="button" class="button" @click="copy">{{ copied ? said.copied : said.copyCodes }}</button>
-      <button type="button" class="button main" @click="finish">{{ said.keptThem }}</button>
+  <Alone :title="recoveryCodes ? t.keepCodes : t.secondFactor">
+    <template v-if="recoveryCodes">
+      <p>{{ t.keepCodesHow }}</p>
+      <ol class="codes"><li v-for="each in recoveryCodes" :key="each">{{ each }}</li></ol>
+      <button v-if="canCopy" type="button" class="button" @click="copy">{{ copied ? t.copied : t.copyCodes }}</button>
+      <button type="button" class="button main" @click="finish">{{ t.keptThem }}</button>
     </template>
 
     <form v-else-if="offered" @submit.prevent="accept">
       <div>
-        <h2>{{ said.scan }}</h2>
-        <p class="soft">{{ said.scanHow }}</p>
+        <h2>{{ t.scan }}</h2>
+        <p class="soft">{{ t.scanHow }}</p>
       </div>
       <img :src="offered.qr" alt="" width="200" height="200">
-      <a :href="offered.uri">{{ said.sameDevice }}</a>
-      <p class="soft">{{ said.typeSecret }}<br><code>{{ offered.secret.match(/.{1,4}/g)!.join(' ') }}</code></p>
+      <a :href="offered.uri">{{ t.sameDevice }}</a>
+      <p class="soft">{{ t.typeSecret }}<br><code>{{ offered.secret.match(/.{1,4}/g)!.join(' ') }}</code></p>
       <div class="field">
-        <label for="new-code">{{ said.enterCode }}</label>
+        <label for="new-code">{{ t.enterCode }}</label>
         <input id="new-code" v-model="code" class="input code" inputmode="numeric" autocomplete="one-time-code" v-bind="SecondFactorCodeLimits.code" required autofocus>
       </div>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-      <button class="button main" :disabled="sending.busy">{{ said.confirm }}</button>
+      <button class="button main" :disabled="sending.busy">{{ t.confirm }}</button>
     </form>
 
     <form v-else @submit.prevent="offer">
-      <p>{{ said.secondFactorHow }}</p>
+      <p>{{ t.secondFactorHow }}</p>
       <div class="field">
-        <label for="whose">{{ said.login }}</label>
+        <label for="whose">{{ t.login }}</label>
         <input id="whose" v-model="login" class="input" autocomplete="username" autocapitalize="off" required>
       </div>
-      <PasswordField v-model="password" :label="said.presentPassword" />
+      <PasswordField v-model="password" :label="t.presentPassword" />
       <div v-if="asksPresent" class="field">
-        <label for="present-code">{{ said.presentCode }}</label>
+        <label for="present-code">{{ t.presentCode }}</label>
         <input id="present-code" v-model="present" class="input code" autocomplete="one-time-code" v-bind="OwnCredentialsLimits.code" required>
       </div>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-      <button class="button main" :disabled="sending.busy">{{ said.next }}</button>
-      <a v-if="account" href="/me">{{ said.notNow }}</a>
+      <button class="button main" :disabled="sending.busy">{{ t.next }}</button>
+      <a v-if="account" href="/me">{{ t.notNow }}</a>
     </form>
   </Alone>
 </template>

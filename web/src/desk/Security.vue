@@ -5,7 +5,7 @@ import { api } from '../api/client'
 import { words } from '../words/words'
 import Alone from './Alone.vue'
 import PasswordField from './PasswordField.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** One's own password, and the way to a second factor. */
 const current = ref('')
@@ -24,18 +24,18 @@ async function change() {
 </script>
 
 <template>
-  <Alone :title="said.changePassword">
+  <Alone :title="t.changePassword">
     <form @submit.prevent="change">
-      <PasswordField v-model="current" :label="said.presentPassword" />
-      <PasswordField v-model="next" :label="said.newPassword" is-new />
+      <PasswordField v-model="current" :label="t.presentPassword" />
+      <PasswordField v-model="next" :label="t.newPassword" is-new />
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-      <p v-if="changed" role="status">{{ said.passwordChanged }}</p>
-      <button class="button main" :disabled="sending.busy">{{ said.changePassword }}</button>
+      <p v-if="changed" role="status">{{ t.passwordChanged }}</p>
+      <button class="button main" :disabled="sending.busy">{{ t.changePassword }}</button>
     </form>
     <section>
-      <h2>{{ said.secondFactor }}</h2>
-      <p class="soft">{{ said.secondFactorHow }}</p>
-      <a class="button" href="/second-factor">{{ said.setUp }}</a>
+      <h2>{{ t.secondFactor }}</h2>
+      <p class="soft">{{ t.secondFactorHow }}</p>
+      <a class="button" href="/second-factor">{{ t.setUp }}</a>
     </section>
     <a href="/me">‹ {{ words.back }}</a>
   </Alone>

@@ -7,11 +7,11 @@ import { go, path } from '../shell/router'
 import { signInByProvider } from '../shell/session'
 import { words } from '../words/words'
 import Alone from './Alone.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** The identity provider leads back here. Its answer counts once, so it does not stay in the address. */
-const given = new URLSearchParams(location.search)
-const answer = { authorization_code: given.get('code') ?? '', state: given.get('state') ?? '' }
+const query = new URLSearchParams(location.search)
+const answer = { authorization_code: query.get('code') ?? '', state: query.get('state') ?? '' }
 history.replaceState(null, '', location.pathname)
 
 const code = ref('')
@@ -31,21 +31,21 @@ async function finish() {
   })
 }
 if (answer.authorization_code) void finish()
-else sending.fault = said.notSignedIn
+else sending.fault = t.notSignedIn
 </script>
 
 <template>
   <Alone :title="words.signIn">
     <form v-if="needsCode" @submit.prevent="finish">
       <div class="field">
-        <label for="code">{{ said.enterCode }}</label>
+        <label for="code">{{ t.enterCode }}</label>
         <input id="code" v-model="code" class="input" autocomplete="one-time-code" autocapitalize="characters" v-bind="ProviderAnswerLimits.code" required autofocus>
       </div>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <button class="button main" :disabled="sending.busy">{{ words.signIn }}</button>
     </form>
     <p v-else-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <p v-else role="status">{{ said.signingIn }}</p>
-    <a v-if="sending.fault || needsCode" href="/">{{ said.backToSignIn }}</a>
+    <p v-else role="status">{{ t.signingIn }}</p>
+    <a v-if="sending.fault || needsCode" href="/">{{ t.backToSignIn }}</a>
   </Alone>
 </template>

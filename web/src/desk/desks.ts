@@ -1,10 +1,10 @@
 import type { Component } from 'vue'
 import { may } from '../shell/session'
-import type { said } from './frame/words'
+import type { t } from './frame/words'
 
 /** A page with a tab of its own. Without `page`, the tab leaves the desk for a page of the phone. */
 export interface Desk {
-  name: keyof typeof said.desks
+  name: keyof typeof t.desks
   to: string
   /** Whoever has one of them sees the tab; the system decides what they may do there. */
   roles: readonly string[]

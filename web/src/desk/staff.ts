@@ -4,7 +4,7 @@ import { url } from '../api/routes'
 import type { AppointmentGiven, DepartmentView, PlaceView, StaffAccount, StaffPage } from '../api/types'
 import { dayOf } from '../words/time'
 import { inChinese, nameOf } from '../words/words'
-import { said } from './words'
+import { t } from './words'
 
 const PAGE = 100
 
@@ -64,11 +64,11 @@ export function placeOf({ community, grid, department }: Held): string {
   return code ? nameOf(names.value.get(code)) || code : ''
 }
 
-export const rolesOf = (roles: readonly string[]): string => roles.map(role => said.roles[role] ?? role).join(inChinese() ? '、' : ', ')
+export const rolesOf = (roles: readonly string[]): string => roles.map(role => t.roles[role] ?? role).join(inChinese() ? '、' : ', ')
 
 export { dayOf }
 
 export function periodOf({ first_day: first, last_day: last }: AppointmentGiven): string {
-  const parts = [first && said.from(dayOf(first)), last && said.until(dayOf(last))].filter(Boolean)
-  return parts.join(inChinese() ? '' : ' ') || said.always
+  const parts = [first && t.from(dayOf(first)), last && t.until(dayOf(last))].filter(Boolean)
+  return parts.join(inChinese() ? '' : ' ') || t.always
 }

@@ -220,4 +220,4 @@ const en: typeof zh = {
 }
 
 /** The texts of these pages, which only those who open them load. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

@@ -49,9 +49,9 @@ watch(() => props.point && pairOf(props.point).join(), () => props.point && show
 
 function drawn(element: HTMLElement, { outlines, tiles, onMap, stored }: MapSource): L.Map {
   const at = (point: Point) => L.latLng(onMap(pairOf(point)).reverse() as [number, number])
-  const made = L.map(element, { maxZoom: MOST, zoomControl: false, attributionControl: !!tiles.credit })
-  L.control.zoom({ zoomInTitle: words.closer, zoomOutTitle: words.farther }).addTo(made)
-  made.attributionControl?.setPrefix(false).addAttribution(escaped(tiles.credit))
+  const leaflet = L.map(element, { maxZoom: MOST, zoomControl: false, attributionControl: !!tiles.credit })
+  L.control.zoom({ zoomInTitle: words.closer, zoomOutTitle: words.farther }).addTo(leaflet)
+  leaflet.attributionControl?.setPrefix(false).addAttribution(escaped(tiles.credit))
 
   const outlined = L.geoJSON(outlines as GeoJsonObject, {
     coordsToLatLng: ([longitude, latitude]) => at(pointOf([longitude!, latitude!])),
@@ -59,34 +59,34 @@ function drawn(element: HTMLElement, { outlines, tiles, onMap, stored }: MapSour
     style: feature => ({ className: `${feature!.properties.tier} ${feature!.properties.code === props.grid ? 'meant' : ''}` }),
   })
   const meant = outlined.getLayers().find(each => String((each as L.Path).options.className).endsWith('meant')) as L.Polygon | undefined
-  made.on('zoomend', () => element.classList.toggle('far', made.getZoom() < NAMED_FROM))
-  if (props.chooses) made.on('moveend', tell)
-  show = point => void made.setView(at(point), CLOSE)
+  leaflet.on('zoomend', () => element.classList.toggle('far', leaflet.getZoom() < NAMED_FROM))
+  if (props.chooses) leaflet.on('moveend', tell)
+  show = point => void leaflet.setView(at(point), CLOSE)
   if (props.point) show(props.point)
-  else made.fitBounds((meant ?? outlined).getBounds())
+  else leaflet.fitBounds((meant ?? outlined).getBounds())
 
-  if (tiles.tiles) L.tileLayer(tiles.tiles, { maxZoom: MOST }).addTo(made)
-  outlined.addTo(made)
-  for (const each of props.reach?.around ?? []) L.circle(at(each), { radius: props.reach!.metres, className: 'meant', interactive: false }).addTo(made)
+  if (tiles.tiles) L.tileLayer(tiles.tiles, { maxZoom: MOST }).addTo(leaflet)
+  outlined.addTo(leaflet)
+  for (const each of props.reach?.around ?? []) L.circle(at(each), { radius: props.reach!.metres, className: 'meant', interactive: false }).addTo(leaflet)
   const named: L.LatLng[] = []
   for (const place of places.value.filter(isOffered).sort((one, other) => other.tier.localeCompare(one.tier))) {
     if (place.longitude_deg == null || place.latitude_deg == null) continue
     const spot = at(place as Point)
-    if (props.reach?.tooFar.includes(place.code)) L.circleMarker(spot, { radius: 4, className: 'outside', interactive: false }).addTo(made)
+    if (props.reach?.tooFar.includes(place.code)) L.circleMarker(spot, { radius: 4, className: 'outside', interactive: false }).addTo(leaflet)
     const isBuilding = place.tier === 'building'
     const marker = L.circleMarker(spot, { radius: isBuilding ? 4 : 0, className: `spot ${place.tier}`, interactive: false })
     if (!named.some(other => Math.abs(other.lat - spot.lat) < NAME.high && Math.abs(other.lng - spot.lng) < NAME.wide)) {
       named.push(spot)
       marker.bindTooltip(escaped(nameOf(place)), { permanent: true, direction: isBuilding ? 'right' : 'center', className: 'place' })
     }
-    marker.addTo(made)
+    marker.addTo(leaflet)
   }
 
-  if (props.point && !props.chooses) L.marker(at(props.point), { icon: L.divIcon({ className: 'pin', iconSize: [32, 44], iconAnchor: [16, 44] }), interactive: false, keyboard: false }).addTo(made)
-  return made
+  if (props.point && !props.chooses) L.marker(at(props.point), { icon: L.divIcon({ className: 'pin', iconSize: [32, 44], iconAnchor: [16, 44] }), interactive: false, keyboard: false }).addTo(leaflet)
+  return leaflet
 
   function tell() {
-    const { lng, lat } = made.getCenter()
+    const { lng, lat } = leaflet.getCenter()
     const here = stored([lng, lat])
     const within = outlines.features.find(({ properties, geometry }) => properties.tier === 'grid' && isWithin(here, geometry.coordinates))
     emit('moved', pointOf(here), within?.properties.code ?? null)

@@ -89,8 +89,8 @@ function bodyOf({ body, times, attachments }: Entry): Record<string, unknown> {
 }
 
 async function pathOf({ path, after, caseId }: Entry): Promise<string> {
-  const made = after ? (await store.find(after))?.caseId : caseId
-  return path.replace('{case_id}', made ?? '')
+  const id = after ? (await store.find(after))?.caseId : caseId
+  return path.replace('{case_id}', id ?? '')
 }
 
 /** Send a file that is kept on this device, or whose bytes are at hand, and return its id. A repeat gives the same one. */

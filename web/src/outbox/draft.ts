@@ -7,8 +7,8 @@ import { fact, learn, learnFiles, type Form } from './store'
 type Shots = Record<string, Shot[]>
 
 /** An unfinished form. */
-export interface Draft<Said> {
-  said: Ref<Said>
+export interface Draft<Fields> {
+  fields: Ref<Fields>
   shots: Ref<Shots>
   /** The Idempotency-Key of what is made of it: sent from two tabs, or by a double tap, it is still one thing. */
   key: () => string
@@ -18,20 +18,21 @@ export interface Draft<Said> {
   clear: () => void
 }
 
-interface Written<Said> {
+interface StoredDraft<Fields> {
   key: string
-  said: Said
+  /** The fields. Devices have stored them under this name. */
+  said: Fields
 }
 
 /**
  * Keep an unfinished form: opening the camera may clear the page out of a small phone. Text is written at each letter,
  * a photo once, when it has been taken. With `anew`, the text of an earlier draft is dropped.
  */
-export function draft<Said extends object>(title: string, blank: Said, fields: string[], anew = false): Draft<Said> {
+export function draft<Fields extends object>(title: string, blank: Fields, fileFields: string[], anew = false): Draft<Fields> {
   const name = `${callerId()} ${title}`
   const nothing = JSON.stringify(blank)
-  const noShots = (): Shots => Object.fromEntries(fields.map(field => [field, []]))
-  const said = ref(JSON.parse(nothing)) as Ref<Said>
+  const noShots = (): Shots => Object.fromEntries(fileFields.map(field => [field, []]))
+  const fields = ref(JSON.parse(nothing)) as Ref<Fields>
   const shots = ref(noShots()) as Ref<Shots>
   let key = uuid()
   let isRead = false
@@ -39,18 +40,18 @@ export function draft<Said extends object>(title: string, blank: Said, fields: s
 
   async function read(): Promise<void> {
     if (anew) await learn(`draft ${name}`, undefined)
-    const [written, taken] = await Promise.all([fact<Written<Said>>(`draft ${name}`), fact<Shots>(`files ${name}`)])
-    if (written) [key, last] = [written.key, JSON.stringify(written.said)]
+    const [stored, taken] = await Promise.all([fact<StoredDraft<Fields>>(`draft ${name}`), fact<Shots>(`files ${name}`)])
+    if (stored) [key, last] = [stored.key, JSON.stringify(stored.said)]
     // What has been typed before a slow phone had read this stays.
-    const typed = Object.entries(said.value).filter(([field, value]) => JSON.stringify(value) !== JSON.stringify(blank[field as keyof Said]))
-    said.value = { ...blank, ...written?.said, ...Object.fromEntries(typed) }
-    for (const field of fields) shots.value[field] = [...(taken?.[field] ?? []), ...shots.value[field]!]
+    const typed = Object.entries(fields.value).filter(([field, value]) => JSON.stringify(value) !== JSON.stringify(blank[field as keyof Fields]))
+    fields.value = { ...blank, ...stored?.said, ...Object.fromEntries(typed) }
+    for (const field of fileFields) shots.value[field] = [...(taken?.[field] ?? []), ...shots.value[field]!]
     isRead = true
   }
 
   function write(): void {
     if (!isRead) return
-    const text = JSON.stringify(said.value)
+    const text = JSON.stringify(fields.value)
     const isBlank = text === nothing && !Object.values(shots.value).some(each => each.length)
     if (last === (isBlank ? '' : text)) return
     last = isBlank ? '' : text
@@ -68,18 +69,18 @@ export function draft<Said extends object>(title: string, blank: Said, fields: s
   }
 
   void read()
-  watch(said, write, { deep: true })
+  watch(fields, write, { deep: true })
   watch(shots, writeFiles, { deep: 1 })
   onScopeDispose(() => (isRead = false))
 
   return {
-    said,
+    fields,
     shots,
     key: () => key,
-    form: () => ({ name, address: location.pathname, said: JSON.parse(JSON.stringify(said.value)), shots: withoutBytes(shots.value) }),
+    form: () => ({ name, address: location.pathname, said: JSON.parse(JSON.stringify(fields.value)), shots: withoutBytes(shots.value) }),
     clear() {
       ;[key, last] = [uuid(), '']
-      said.value = JSON.parse(nothing)
+      fields.value = JSON.parse(nothing)
       shots.value = noShots()
       void learn(`draft ${name}`, undefined)
       void learnFiles(name, noShots(), [])
@@ -91,7 +92,7 @@ const withoutBytes = (shots: Shots): Shots =>
   Object.fromEntries(Object.entries(shots).map(([field, each]) => [field, each.map(shot => ({ ...toRaw(shot), bytes: null }))]))
 
 /** Open the form that something was made with again: what is kept then is sent in its place, under the same key. */
-export async function reopen({ name, said, shots }: Form, key: string): Promise<void> {
-  await learn(`draft ${name}`, { key, said })
+export async function reopen({ name, said: fields, shots }: Form, key: string): Promise<void> {
+  await learn(`draft ${name}`, { key, said: fields })
   await learnFiles(name, shots, [])
 }

@@ -76,8 +76,8 @@ export class Lane {
   }
 
   private rest(error: unknown): void {
-    const asked = error instanceof Problem ? error.retryAfterS : null
-    this.sendIn((asked ?? this.pauseS) * (1 + Math.random() / 4))
+    const retryAfterS = error instanceof Problem ? error.retryAfterS : null
+    this.sendIn((retryAfterS ?? this.pauseS) * (1 + Math.random() / 4))
     this.pauseS = Math.min(2 * this.pauseS, LONGEST_PAUSE_S)
   }
 

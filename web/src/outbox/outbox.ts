@@ -43,10 +43,10 @@ type WithoutFilled<B> = {
 }
 
 /** A request whose path and body are checked against the API. */
-export interface Made<T> extends Omit<Request, 'path' | 'body' | 'next'> {
+export interface Submission<T> extends Omit<Request, 'path' | 'body' | 'next'> {
   path: T
   body: NoInfer<WithoutFilled<Body<T>>>
-  next?: Made<Url<'/cases/{case_id}/diary'>>
+  next?: Submission<Url<'/cases/{case_id}/diary'>>
 }
 
 /** Return the URL of a step on a case that has no id yet. */
@@ -82,27 +82,27 @@ export async function attend(account: string): Promise<void> {
 let keeping: Promise<unknown> = Promise.resolve()
 
 /** Keep something to be sent: once this is done, only its owner can delete it. */
-export function keep<T extends Target<'post'>>(made: Made<T>): Promise<void>
-export function keep(made: Request): Promise<void> {
-  const [key, form] = [made.draft?.key() ?? uuid(), made.draft?.form() ?? null]
+export function keep<T extends Target<'post'>>(submission: Submission<T>): Promise<void>
+export function keep(submission: Request): Promise<void> {
+  const [key, form] = [submission.draft?.key() ?? uuid(), submission.draft?.form() ?? null]
   // One after the other: the second tap of a double tap finds what the first one has kept.
-  const kept = keeping.then(() => keepNow(made, key, form))
+  const kept = keeping.then(() => keepNow(submission, key, form))
   keeping = kept.catch(() => {})
   return kept
 }
 
-async function keepNow(made: Request, key: string, form: Form | null): Promise<void> {
+async function keepNow(submission: Request, key: string, form: Form | null): Promise<void> {
   if (!owner) throw new Error('nobody is signed in')
-  const earlier = form ? await store.find(key) : waiting.value.find(({ path, body }) => path === made.path && body.household === made.body.household)
+  const earlier = form ? await store.find(key) : waiting.value.find(({ path, body }) => path === submission.path && body.household === submission.body.household)
   const corrected = earlier?.state === 'refused' ? earlier : undefined
   // Another tab can have the same form open: what is the same is sent once.
   if (!earlier || corrected || !isSame(earlier.form, form)) {
-    const entry = entryOf(made, owner, earlier && !corrected ? uuid() : key, form)
-    const [parts, files] = withFiles(entry, made.shots ?? {}, corrected)
-    const next = made.next && !corrected ? [{ ...entryOf(made.next, owner, uuid(), null), after: entry.key, keptAt: entry.keptAt + 1 }] : []
+    const entry = entryOf(submission, owner, earlier && !corrected ? uuid() : key, form)
+    const [parts, files] = withFiles(entry, submission.shots ?? {}, corrected)
+    const next = submission.next && !corrected ? [{ ...entryOf(submission.next, owner, uuid(), null), after: entry.key, keptAt: entry.keptAt + 1 }] : []
     await store.keep([...parts, ...next], files, form?.name)
   }
-  made.draft?.clear()
+  submission.draft?.clear()
   await changed()
   void send()
 }
@@ -133,26 +133,26 @@ const attachmentOf = (field: string, { key, type, preview, size }: Shot, old?: E
   key, field, type, preview, bytes: size, mediaId: old?.attachments.find(each => each.key === key)?.mediaId ?? null,
 })
 
-function entryOf(made: Request, account: string, key: string, form: Form | null): Entry {
+function entryOf(submission: Request, account: string, key: string, form: Form | null): Entry {
   return {
     key,
     owner: account,
-    kind: made.kind,
-    path: made.path,
+    kind: submission.kind,
+    path: submission.path,
     after: null,
     // A form's objects are proxies, which IndexedDB does not take.
-    body: JSON.parse(JSON.stringify(made.body)),
-    times: made.times ?? {},
+    body: JSON.parse(JSON.stringify(submission.body)),
+    times: submission.times ?? {},
     sent: null,
     attachments: [],
-    title: made.title,
-    caseId: made.caseId ?? null,
+    title: submission.title,
+    caseId: submission.caseId ?? null,
     keptAt: Date.now(),
     state: 'waiting',
     problem: null,
     number: null,
     form: form && formOf(form, key),
-    ...(made.isPrivate && { isPrivate: true }),
+    ...(submission.isPrivate && { isPrivate: true }),
   }
 }
 

@@ -71,6 +71,7 @@ export interface Bytes {
 export interface Form {
   name: string
   address: string
+  /** The fields. Devices have stored them under this name. */
   said: Record<string, unknown>
   shots: Record<string, Shot[]>
 }

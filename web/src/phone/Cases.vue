@@ -10,14 +10,14 @@ import Frame from './Frame.vue'
 
 /** Every case that somebody of the staff may see, by stage and by words. */
 const stage = ref('')
-const wanted = ref('')
-const cases = readList(() => url('/cases', { state: stage.value || null, q: wanted.value || null }))
+const search = ref('')
+const cases = readList(() => url('/cases', { state: stage.value || null, q: search.value || null }))
 </script>
 
 <template>
   <Frame>
     <h1>{{ words.cases }}</h1>
-    <SearchField v-model="wanted" :label="words.casesFind" />
+    <SearchField v-model="search" :label="words.casesFind" />
     <div class="stages" role="radiogroup" :aria-label="words.cases">
       <label v-for="(name, key) in words.stages" :key="key">
         <input v-model="stage" class="unseen" type="radio" name="stage" :value="key"><span class="button">{{ name }}</span>

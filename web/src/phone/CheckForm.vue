@@ -16,7 +16,7 @@ import { wayTo, whereAmI } from './place'
 const props = defineProps<{ case: CaseView }>()
 
 const form = draft(`check ${props.case.case_id}`, { passes: null as boolean | null, reason: '', afar: null as string | null }, ['evidence'])
-const { said, shots } = form
+const { fields, shots } = form
 const here = ref<Point | null>(null)
 const fault = ref('')
 const way = computed(() => here.value && props.case.point && wayTo(here.value, props.case.point))
@@ -27,7 +27,7 @@ const map = computed(() => {
 onMounted(async () => (here.value = await whereAmI()))
 
 async function submit() {
-  const { passes, reason, afar } = said.value
+  const { passes, reason, afar } = fields.value
   fault.value = ''
   if (passes === null) return
   if (!shots.value.evidence!.length) fault.value = words.needsPhoto
@@ -61,20 +61,20 @@ async function submit() {
     </p>
     <Photos v-model="shots.evidence!" :label="words.checkHow" />
     <div class="choice" role="radiogroup" :aria-label="words.checkAsk">
-      <label><input v-model="said.passes" class="unseen" type="radio" name="passes" :value="true"><span class="button">{{ words.passes }}</span></label>
-      <label><input v-model="said.passes" class="unseen" type="radio" name="passes" :value="false"><span class="button">{{ words.fails }}</span></label>
+      <label><input v-model="fields.passes" class="unseen" type="radio" name="passes" :value="true"><span class="button">{{ words.passes }}</span></label>
+      <label><input v-model="fields.passes" class="unseen" type="radio" name="passes" :value="false"><span class="button">{{ words.fails }}</span></label>
     </div>
-    <div v-if="said.passes === false" class="field">
+    <div v-if="fields.passes === false" class="field">
       <label for="reason">{{ words.whatIsLeft }}</label>
-      <textarea id="reason" v-model="said.reason" class="input" rows="3" v-bind="FailCheckLimits.reason" />
+      <textarea id="reason" v-model="fields.reason" class="input" rows="3" v-bind="FailCheckLimits.reason" />
     </div>
-    <button v-if="said.afar === null" type="button" class="button plain" @click="said.afar = ''">{{ words.notThere }}</button>
+    <button v-if="fields.afar === null" type="button" class="button plain" @click="fields.afar = ''">{{ words.notThere }}</button>
     <div v-else class="field">
       <label for="afar">{{ words.whyAfar }}</label>
-      <textarea id="afar" v-model="said.afar" class="input" rows="2" v-bind="PassCheckLimits.afar_reason" />
+      <textarea id="afar" v-model="fields.afar" class="input" rows="2" v-bind="PassCheckLimits.afar_reason" />
     </div>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button class="button main" :disabled="said.passes === null || unready > 0">{{ words.send }}</button>
+    <button class="button main" :disabled="fields.passes === null || unready > 0">{{ words.send }}</button>
   </form>
 </template>
 

@@ -24,7 +24,7 @@ const files = read(() => url('/department/orders/{order_id}/evidence', { order_i
 const order = found.answer
 
 const form = draft(`order ${of}`, { text: '', contact: '' }, ['evidence'])
-const { said, shots } = form
+const { fields, shots } = form
 const fault = ref('')
 /** What has been done here and is still on its way counts. */
 const kept = computed(() => entries.value.filter(({ path, state }) => path.includes(of) && state !== 'refused'))
@@ -39,14 +39,14 @@ const sign = () =>
   keep({ kind: 'sign', path: url('/department/orders/{order_id}/signature', { order_id: of }), title: title.value, body: {}, times: { done_at: Date.now() } })
 
 async function complete() {
-  fault.value = said.value.text.trim() ? '' : words.needsWords
+  fault.value = fields.value.text.trim() ? '' : words.needsWords
   if (fault.value) return
-  const { contact } = said.value
+  const { contact } = fields.value
   await keep({
     kind: 'complete',
     path: url('/department/orders/{order_id}/completion', { order_id: of }),
     title: title.value,
-    body: { text: said.value.text.trim(), ...(contact && { contact: { channel: contact } }) },
+    body: { text: fields.value.text.trim(), ...(contact && { contact: { channel: contact } }) },
     times: { done_at: Date.now(), ...(contact && { 'contact.at': Date.now() }) },
     shots: shots.value,
     draft: form,
@@ -76,12 +76,12 @@ async function complete() {
           <Photos v-model="shots.evidence!" />
           <div class="field">
             <label for="result">{{ words.completeHow }}</label>
-            <textarea id="result" v-model="said.text" class="input" rows="3" v-bind="CompletionLimits.text" />
+            <textarea id="result" v-model="fields.text" class="input" rows="3" v-bind="CompletionLimits.text" />
           </div>
           <fieldset class="field">
             <legend>{{ words.contacted }}</legend>
             <div class="choice three">
-              <label v-for="(channel, key) in words.contactChannels" :key="key"><input v-model="said.contact" class="unseen" type="radio" name="contact" :value="key"><span class="button">{{ channel }}</span></label>
+              <label v-for="(channel, key) in words.contactChannels" :key="key"><input v-model="fields.contact" class="unseen" type="radio" name="contact" :value="key"><span class="button">{{ channel }}</span></label>
             </div>
           </fieldset>
           <p v-if="fault" class="fault" role="alert">{{ fault }}</p>

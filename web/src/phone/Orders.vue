@@ -14,11 +14,11 @@ import Kept from './Kept.vue'
 import Row from './Row.vue'
 
 /** The orders of a department that somebody has to do something about; words find those of the past too. */
-const wanted = ref('')
+const search = ref('')
 const first = readList(() =>
-  url('/department/orders', wanted.value ? { q: wanted.value } : { state: 'offered', order: 'due' }))
+  url('/department/orders', search.value ? { q: search.value } : { state: 'offered', order: 'due' }))
 const signed = readList(url('/department/orders', { state: 'signed', order: 'due' }))
-const pages = computed(() => [first.answer.value, wanted.value ? null : signed.answer.value])
+const pages = computed(() => [first.answer.value, search.value ? null : signed.answer.value])
 const orders = computed(() => pages.value.flatMap(page => page?.items ?? []))
 const names = computed(() => Object.assign({}, ...pages.value.map(page => page?.names)))
 
@@ -34,8 +34,8 @@ const stateOf = (order: Order) =>
   <Frame>
     <h1>{{ words.orders }}</h1>
     <Kept :entries="entries.filter(({ state }) => state !== 'arrived')" />
-    <SearchField v-model="wanted" :label="words.casesFind" />
-    <Listing :reading="first" :empty="!orders.length" :nothing="wanted ? words.nothingFound : words.nothingToDo">
+    <SearchField v-model="search" :label="words.casesFind" />
+    <Listing :reading="first" :empty="!orders.length" :nothing="search ? words.nothingFound : words.nothingToDo">
       <ul>
         <Row
           v-for="order in orders"

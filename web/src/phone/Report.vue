@@ -27,7 +27,7 @@ const OFFERED = 3
 const Waiting = defineAsyncComponent(() => import('./decide/Waiting.vue'))
 const Watches = defineAsyncComponent(() => import('./care/Watches.vue'))
 
-interface Said {
+interface Fields {
   text: string
   address: string
   category: string | null
@@ -40,13 +40,13 @@ interface Said {
   confirmed: boolean
 }
 /** A correction has an address and a draft of its own. */
-const form = draft<Said>(
+const form = draft<Fields>(
   ['report', id.value].filter(Boolean).join(' '),
   { text: '', address: '', category: null, grid: null, point: null, danger: false, confidential: false, anonymous: false, settled: false, confirmed: false },
   ['evidence', 'after'],
 )
-const { said, shots } = form
-Object.assign(said.value, prefilled())
+const { fields, shots } = form
+Object.assign(fields.value, prefilled())
 
 /** 长辈模式 asks for a photo and a sentence; the centre finds the rest. */
 const simple = 'elder' in document.documentElement.dataset
@@ -54,9 +54,9 @@ const choosing = ref<'category' | 'grid' | 'place' | null>(null)
 const fault = ref('')
 
 const kinds = computed(() => categories.value.filter(kind => kind.parent && isOffered(kind)))
-const chosen = computed(() => kinds.value.find(({ code }) => code === said.value.category))
+const chosen = computed(() => kinds.value.find(({ code }) => code === fields.value.category))
 /** What was chosen without a network may have been closed since; without a category the centre finds one. */
-const isClosed = computed(() => !!said.value.category && kinds.value.length > 0 && !chosen.value)
+const isClosed = computed(() => !!fields.value.category && kinds.value.length > 0 && !chosen.value)
 /** The categories of one's own last reports come first. */
 const offered = computed(() => {
   const used = entries.value.map(({ body }) => body.category)
@@ -64,7 +64,7 @@ const offered = computed(() => {
   return [...new Set(known)].flatMap(code => kinds.value.filter(kind => kind.code === code)).slice(0, OFFERED)
 })
 /** A grid, or a building in it. */
-const place = computed(() => places.value.find(({ code }) => code === said.value.grid))
+const place = computed(() => places.value.find(({ code }) => code === fields.value.grid))
 /** The grids that a grid worker looks after: one, unless a colleague is away. */
 const own = computed(() => [account.value?.grid, ...(account.value?.further_grids ?? [])].filter(each => !!each))
 const isNear = ({ code, parent }: PlaceView) => !own.value.length || own.value.includes(code) || own.value.includes(parent)
@@ -72,7 +72,7 @@ const isNear = ({ code, parent }: PlaceView) => !own.value.length || own.value.i
 const grid = computed(() => (own.value.length === 1 && own.value[0]) || (place.value?.tier === 'building' ? place.value.parent : place.value?.code) || null)
 const maySettle = computed(() => may('grid_worker') && chosen.value?.small)
 /** The tick stays for another category that can be settled, and counts for no other. */
-const isSettled = computed(() => said.value.settled && !!maySettle.value)
+const isSettled = computed(() => fields.value.settled && !!maySettle.value)
 /** Photos show what was mended in public, before and after. */
 const showsBoth = computed(() => isSettled.value && !!chosen.value?.photos)
 
@@ -91,35 +91,35 @@ const items = computed(() =>
 )
 
 function choose({ key }: { key: string }) {
-  if (choosing.value === 'grid') said.value.grid = key
-  else said.value.category = key || null
+  if (choosing.value === 'grid') fields.value.grid = key
+  else fields.value.category = key || null
   choosing.value = null
 }
 
 /** What is marked counts before where the phone is, and names the grid; a building in that grid stays chosen. */
 function mark(point: Point, marked: string | null) {
-  said.value.point = point
+  fields.value.point = point
   const found = places.value.find(({ code }) => code === marked)
-  if (found && isOffered(found) && isNear(found) && found.code !== grid.value) said.value.grid = found.code
+  if (found && isOffered(found) && isNear(found) && found.code !== grid.value) fields.value.grid = found.code
   choosing.value = null
 }
 
 // The phone's position is never waited for. The one that counts is where the report was begun, not where the page was opened.
 onMounted(whereAmI)
 watch(
-  () => !!said.value.text || shots.value.evidence!.length > 0,
+  () => !!fields.value.text || shots.value.evidence!.length > 0,
   async begun => {
-    const here = begun && !said.value.point && (await whereAmI())
-    if (here) said.value.point ??= here
+    const here = begun && !fields.value.point && (await whereAmI())
+    if (here) fields.value.point ??= here
   },
 )
 
 // Whoever asks for secrecy in words may not see the box. It can be unticked again.
-const asksForSecrecy = computed(() => words.secrecyPhrases.some(phrase => said.value.text.toLowerCase().includes(phrase)))
-watch(asksForSecrecy, asks => asks && (said.value.confidential = true))
+const asksForSecrecy = computed(() => words.secrecyPhrases.some(phrase => fields.value.text.toLowerCase().includes(phrase)))
+watch(asksForSecrecy, asks => asks && (fields.value.confidential = true))
 
 const missing = (): string => {
-  const { text, danger, confirmed } = said.value
+  const { text, danger, confirmed } = fields.value
   const needsNoWords = isSettled.value ? showsBoth.value : danger || (!!chosen.value && shots.value.evidence!.length > 0)
   if (!text.trim() && !needsNoWords) return simple || isSettled.value ? words.needsWords : words.needsWordsOrCategory
   if (showsBoth.value && !(shots.value.evidence!.length && shots.value.after!.length)) return words.needsPhotos
@@ -130,8 +130,8 @@ const missing = (): string => {
 async function submit() {
   fault.value = missing()
   if (fault.value) return document.getElementById('text')?.focus()
-  const { text, category, point, danger } = said.value
-  const address = addressIn(place.value, said.value.address)
+  const { text, category, point, danger } = fields.value
+  const address = addressIn(place.value, fields.value.address)
   const common = {
     ...(grid.value && { grid: grid.value }),
     text: text.trim(),
@@ -140,10 +140,10 @@ async function submit() {
     ...(address && { address }),
   }
   const { evidence, after } = shots.value
-  const secrecy = said.value.anonymous ? { anonymous: true, confidential: true } : said.value.confidential && { confidential: true }
-  const made = { title: caseTitle(common.text, common.category), times: { occurred_at: Date.now() }, draft: form }
-  if (isSettled.value) await keep({ ...made, kind: 'settle', path: '/cases/on-the-spot', body: { ...common, grid: common.grid!, category: common.category!, confirmed: true }, shots: { before: evidence!, after: after! } })
-  else await keep({ ...made, kind: 'report', path: '/cases', body: { ...common, ...(danger && { danger }), ...secrecy, channel: 'app' }, shots: { evidence: evidence! } })
+  const secrecy = fields.value.anonymous ? { anonymous: true, confidential: true } : fields.value.confidential && { confidential: true }
+  const submission = { title: caseTitle(common.text, common.category), times: { occurred_at: Date.now() }, draft: form }
+  if (isSettled.value) await keep({ ...submission, kind: 'settle', path: '/cases/on-the-spot', body: { ...common, grid: common.grid!, category: common.category!, confirmed: true }, shots: { before: evidence!, after: after! } })
+  else await keep({ ...submission, kind: 'report', path: '/cases', body: { ...common, ...(danger && { danger }), ...secrecy, channel: 'app' }, shots: { evidence: evidence! } })
   go('/records')
 }
 </script>
@@ -162,7 +162,7 @@ async function submit() {
         <legend>{{ words.category }}</legend>
         <div class="kinds">
           <label v-for="kind in offered" :key="kind.code">
-            <input v-model="said.category" class="unseen" type="radio" name="category" :value="kind.code">
+            <input v-model="fields.category" class="unseen" type="radio" name="category" :value="kind.code">
             <span class="button">{{ nameOf(kind) }}</span>
           </label>
           <button type="button" class="button more" @click="choosing = 'category'">{{ words.moreCategories }}</button>
@@ -171,10 +171,10 @@ async function submit() {
       </fieldset>
 
       <div v-if="maySettle" class="field">
-        <label class="tick"><input v-model="said.settled" type="checkbox"><span>{{ words.settled }}<small class="soft">{{ words.settledHow }}</small></span></label>
+        <label class="tick"><input v-model="fields.settled" type="checkbox"><span>{{ words.settled }}<small class="soft">{{ words.settledHow }}</small></span></label>
         <template v-if="isSettled">
           <Photos v-if="showsBoth" v-model="shots.after!" :label="words.after" />
-          <label class="tick"><input v-model="said.confirmed" type="checkbox"><span>{{ words.residentAgrees }}</span></label>
+          <label class="tick"><input v-model="fields.confirmed" type="checkbox"><span>{{ words.residentAgrees }}</span></label>
         </template>
       </div>
 
@@ -182,7 +182,7 @@ async function submit() {
         <label for="text">{{ words.inWords }}</label>
         <textarea
           id="text"
-          v-model="said.text"
+          v-model="fields.text"
           class="input"
           rows="3"
           v-bind="ReportCaseLimits.text"
@@ -194,11 +194,11 @@ async function submit() {
       </div>
 
       <div v-if="!isSettled" class="field">
-        <label class="tick"><input v-model="said.danger" type="checkbox"><span>{{ words.danger }}</span></label>
-        <Emergency v-if="said.danger" :reason="words.dangerFirst" />
+        <label class="tick"><input v-model="fields.danger" type="checkbox"><span>{{ words.danger }}</span></label>
+        <Emergency v-if="fields.danger" :reason="words.dangerFirst" />
       </div>
 
-      <Nearby v-if="!id && !isSettled" :category="said.category" :point="said.point" :grid="grid" :text="said.text" @joined="form.clear()" />
+      <Nearby v-if="!id && !isSettled" :category="fields.category" :point="fields.point" :grid="grid" :text="fields.text" @joined="form.clear()" />
 
       <div v-if="own.length !== 1" class="field">
         <p class="label">{{ words.whichBuilding }}</p>
@@ -210,20 +210,20 @@ async function submit() {
 
       <div v-if="!simple" class="field">
         <label for="address">{{ words.where }}</label>
-        <input id="address" v-model="said.address" class="input" v-bind="ReportCaseLimits.address" :placeholder="words.whereHow">
-        <button type="button" class="button chosen" @click="choosing = 'place'">{{ said.point ? words.placeMarked : words.markPlace }}</button>
+        <input id="address" v-model="fields.address" class="input" v-bind="ReportCaseLimits.address" :placeholder="words.whereHow">
+        <button type="button" class="button chosen" @click="choosing = 'place'">{{ fields.point ? words.placeMarked : words.markPlace }}</button>
       </div>
 
       <div v-if="!isSettled" class="field">
-        <label v-if="!said.anonymous" class="tick"><input v-model="said.confidential" type="checkbox"><span>{{ words.confidential }}<small v-if="said.confidential" class="soft">{{ words.confidentialHow }}</small></span></label>
-        <label v-if="!simple || said.anonymous" class="tick"><input v-model="said.anonymous" type="checkbox"><span>{{ words.anonymous }}<small v-if="said.anonymous" class="soft">{{ words.anonymousHow }}</small></span></label>
+        <label v-if="!fields.anonymous" class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ words.confidential }}<small v-if="fields.confidential" class="soft">{{ words.confidentialHow }}</small></span></label>
+        <label v-if="!simple || fields.anonymous" class="tick"><input v-model="fields.anonymous" type="checkbox"><span>{{ words.anonymous }}<small v-if="fields.anonymous" class="soft">{{ words.anonymousHow }}</small></span></label>
       </div>
 
       <div class="last"><button class="button main" :disabled="unready > 0">{{ words.report }}</button></div>
     </form>
     <p v-if="!id && may('resident')" class="choice"><a class="button plain" href="/near">{{ words.whatIsNear }}</a><a class="button plain" href="/volunteers">{{ words.volunteers }}</a></p>
     <Sheet :model-value="!!choosing" :title="titles[choosing ?? 'category']" @update:model-value="choosing = null">
-      <MarkPlace v-if="choosing === 'place'" :point="said.point" :grid="grid" @marked="mark" />
+      <MarkPlace v-if="choosing === 'place'" :point="fields.point" :grid="grid" @marked="mark" />
       <Finder v-else :items="items" :label="words.search" @chosen="choose" />
     </Sheet>
   </Frame>

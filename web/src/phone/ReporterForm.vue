@@ -5,7 +5,7 @@ import { AnswerQuestionLimits } from '../api/lengths'
 import { url, type Target } from '../api/routes'
 import type { CaseView } from '../api/types'
 import { draft } from '../outbox/draft'
-import { entries, keep, type Made } from '../outbox/outbox'
+import { entries, keep, type Submission } from '../outbox/outbox'
 import { unready } from '../outbox/photo'
 import Photos from '../ui/Photos.vue'
 import { caseTitle } from '../words/title'
@@ -15,7 +15,7 @@ import { words } from '../words/words'
 const props = defineProps<{ case: CaseView }>()
 
 const form = draft(`reporter ${props.case.case_id}`, { text: '', solved: null as boolean | null, score: 0 }, ['evidence'])
-const { said, shots } = form
+const { fields, shots } = form
 const fault = ref('')
 /** The problem has come back: only then is there anything to write. */
 const isBack = ref(false)
@@ -28,19 +28,19 @@ const mode = computed(() => {
   return allows(props.case, 'withdraw') ? 'withdraw' : null
 })
 
-const send = <T extends Target<'post'>>(path: T, made: Pick<Made<NoInfer<T>>, 'kind' | 'body'>) =>
+const send = <T extends Target<'post'>>(path: T, submission: Pick<Submission<NoInfer<T>>, 'kind' | 'body'>) =>
   keep<T>({
-    ...made,
+    ...submission,
     path,
     title: caseTitle(props.case.text, props.case.category),
     caseId: props.case.case_id,
-    ...(made.kind === 'answer' && { shots: shots.value }),
-    ...(made.kind.endsWith('satisfied') && { times: { done_at: Date.now() } }),
+    ...(submission.kind === 'answer' && { shots: shots.value }),
+    ...(submission.kind.endsWith('satisfied') && { times: { done_at: Date.now() } }),
     draft: form,
   })
 
 function submit() {
-  const { text, solved, score } = said.value
+  const { text, solved, score } = fields.value
   const reason = text.trim()
   fault.value = ''
   if (mode.value === 'answer') {
@@ -57,7 +57,7 @@ const withdraw = () => confirm(words.reallyWithdraw) && send(url('/cases/{case_i
 
 <template>
   <p v-if="mode === 'withdraw'" class="take-back"><button type="button" class="button plain" @click="withdraw">{{ words.withdraw }}</button></p>
-  <p v-else-if="mode === 'reopen' && !isBack && !said.text"><button type="button" class="button again" @click="isBack = true">{{ words.isBack }}</button></p>
+  <p v-else-if="mode === 'reopen' && !isBack && !fields.text"><button type="button" class="button again" @click="isBack = true">{{ words.isBack }}</button></p>
   <form v-else-if="mode" class="card" novalidate @submit.prevent="submit">
     <template v-if="mode === 'answer'">
       <h2>{{ words.question }}</h2>
@@ -67,22 +67,22 @@ const withdraw = () => confirm(words.reallyWithdraw) && send(url('/cases/{case_i
     <template v-else-if="mode === 'rate'">
       <h2>{{ words.solvedAsk }}</h2>
       <div class="choice" role="radiogroup" :aria-label="words.solvedAsk">
-        <label><input v-model="said.solved" class="unseen" type="radio" name="solved" :value="true"><span class="button">{{ words.solved }}</span></label>
-        <label><input v-model="said.solved" class="unseen" type="radio" name="solved" :value="false"><span class="button">{{ words.notSolved }}</span></label>
+        <label><input v-model="fields.solved" class="unseen" type="radio" name="solved" :value="true"><span class="button">{{ words.solved }}</span></label>
+        <label><input v-model="fields.solved" class="unseen" type="radio" name="solved" :value="false"><span class="button">{{ words.notSolved }}</span></label>
       </div>
-      <fieldset v-if="said.solved" class="field">
+      <fieldset v-if="fields.solved" class="field">
         <legend>{{ words.score }}</legend>
         <div class="scores">
-          <label v-for="(score, index) in words.scores" :key="score"><input v-model="said.score" class="unseen" type="radio" name="score" :value="index + 1"><span class="button">{{ score }}</span></label>
+          <label v-for="(score, index) in words.scores" :key="score"><input v-model="fields.score" class="unseen" type="radio" name="score" :value="index + 1"><span class="button">{{ score }}</span></label>
         </div>
       </fieldset>
     </template>
-    <div v-if="mode !== 'rate' || said.solved === false" class="field">
+    <div v-if="mode !== 'rate' || fields.solved === false" class="field">
       <label for="said">{{ mode === 'answer' ? words.answerIt : mode === 'reopen' ? words.reopenAsk : words.whyNot }}</label>
-      <textarea id="said" v-model="said.text" class="input" rows="3" v-bind="AnswerQuestionLimits.text" />
+      <textarea id="said" v-model="fields.text" class="input" rows="3" v-bind="AnswerQuestionLimits.text" />
     </div>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button v-if="mode !== 'rate' || said.solved === false || said.score" class="button main" :disabled="unready > 0">{{ mode === 'reopen' ? words.reopen : words.send }}</button>
+    <button v-if="mode !== 'rate' || fields.solved === false || fields.score" class="button main" :disabled="unready > 0">{{ mode === 'reopen' ? words.reopen : words.send }}</button>
   </form>
 </template>
 

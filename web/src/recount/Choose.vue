@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { said } from './words'
+import { t } from './words'
 
 /** What to count: a file of this device, or a vote of this district. */
 defineProps<{ fault: string }>()
@@ -15,14 +15,14 @@ function choose({ target }: Event) {
 
 <template>
   <div class="choose">
-    <h1>{{ said.title }}</h1>
-    <p>{{ said.how }}</p>
+    <h1>{{ t.title }}</h1>
+    <p>{{ t.how }}</p>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <label class="file"><input class="unseen" type="file" accept=".json,application/json" @change="choose"><span class="button main">{{ said.chooseFile }}</span></label>
+    <label class="file"><input class="unseen" type="file" accept=".json,application/json" @change="choose"><span class="button main">{{ t.chooseFile }}</span></label>
     <form class="field" @submit.prevent="emit('address', address)">
-      <label for="address">{{ said.orAddress }}</label>
+      <label for="address">{{ t.orAddress }}</label>
       <input id="address" v-model="address" class="input" autocapitalize="off" autocomplete="off" spellcheck="false" required>
-      <button class="button">{{ said.fetch }}</button>
+      <button class="button">{{ t.fetch }}</button>
     </form>
   </div>
 </template>

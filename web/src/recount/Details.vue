@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { moment } from '../words/time'
 import type { Recount } from './verify'
-import { said } from './words'
+import { t } from './words'
 
 /** Everything else that the bundle says, to be compared by eye. */
 const { recount } = defineProps<{ recount: Recount & { head: NonNullable<Recount['head']> } }>()
@@ -12,7 +12,7 @@ const facts = computed(() => {
   return {
     period: `${moment(vote.opened_at)} – ${moment(vote.closed_at)}`,
     place: vote.place,
-    mode: said.modes[vote.mode] ?? vote.mode,
+    mode: t.modes[vote.mode] ?? vote.mode,
     rule: String(rule.code),
     decided: outcome.decided_by,
     digest: recount.digest,
@@ -26,10 +26,10 @@ const facts = computed(() => {
 
 <template>
   <details class="card">
-    <summary>{{ said.details }}</summary>
+    <summary>{{ t.details }}</summary>
     <p>{{ recount.head.vote.question.text }}</p>
     <dl>
-      <div v-for="(value, name) in facts" :key="name"><dt>{{ said.facts[name] }}</dt><dd>{{ value }}</dd></div>
+      <div v-for="(value, name) in facts" :key="name"><dt>{{ t.facts[name] }}</dt><dd>{{ value }}</dd></div>
     </dl>
   </details>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import type { Known } from './checks/check'
-import { said } from './words'
+import { t } from './words'
 
 /** What the reader knows from elsewhere: from the notice board, or from when they voted. */
 const props = defineProps<{ known: Known }>()
@@ -24,17 +24,17 @@ function compare() {
 
 <template>
   <form @submit.prevent="compare">
-    <p class="soft">{{ said.alsoHow }}</p>
+    <p class="soft">{{ t.alsoHow }}</p>
     <div v-for="name in [...VALUES, 'earlier']" :key="name" class="field">
-      <label :for="name">{{ said.given[name] }}</label>
+      <label :for="name">{{ t.given[name] }}</label>
       <input :id="name" v-model="values[name]" class="input" autocapitalize="off" autocomplete="off" spellcheck="false">
     </div>
     <div class="field">
-      <label for="receipt">{{ said.given.receipt }}</label>
+      <label for="receipt">{{ t.given.receipt }}</label>
       <textarea id="receipt" v-model="values.receipt" class="input" autocapitalize="off" spellcheck="false" />
-      <label class="file"><input class="unseen" type="file" accept=".json,application/json" @change="read"><span class="button">{{ said.receiptFile }}</span></label>
+      <label class="file"><input class="unseen" type="file" accept=".json,application/json" @change="read"><span class="button">{{ t.receiptFile }}</span></label>
     </div>
-    <button class="button main">{{ said.alsoNow }}</button>
+    <button class="button main">{{ t.alsoNow }}</button>
   </form>
 </template>
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Recount } from './verify'
-import { said } from './words'
+import { t } from './words'
 
 /** Who took part, and what they chose: in votes, and in area where that counts. */
 const { head } = defineProps<{ head: NonNullable<Recount['head']> }>()
@@ -9,8 +9,8 @@ const { head } = defineProps<{ head: NonNullable<Recount['head']> }>()
 const rows = computed(() => {
   const { totals, vote } = head
   const names = Object.fromEntries(vote.candidates.map(({ code, name }) => [code, name]))
-  const options = vote.options.map(code => ({ name: names[code] ?? said.answers[code] ?? code, votes: totals.options[code] }))
-  return [...options, { name: said.answers.invalid, votes: totals.invalid }, { name: said.answers.all, votes: totals.all }]
+  const options = vote.options.map(code => ({ name: names[code] ?? t.answers[code] ?? code, votes: totals.options[code] }))
+  return [...options, { name: t.answers.invalid, votes: totals.invalid }, { name: t.answers.all, votes: totals.all }]
 })
 const hasArea = computed(() => !!head.totals.all.area_hundredths_m2)
 const squareMetres = (hundredths = 0): string => (hundredths / 100).toLocaleString(undefined, { minimumFractionDigits: 2 })
@@ -20,10 +20,10 @@ const share = computed(() => (head.roll.count ? `${Math.floor((1000 * head.parti
 
 <template>
   <section class="card">
-    <h2>{{ said.tookPart(head.participated.toLocaleString(), head.roll.count.toLocaleString(), head.roll.kind) }} <span class="soft">{{ share }}</span></h2>
-    <p v-if="head.quarantined" class="soft">{{ said.quarantined(head.quarantined) }}</p>
+    <h2>{{ t.tookPart(head.participated.toLocaleString(), head.roll.count.toLocaleString(), head.roll.kind) }} <span class="soft">{{ share }}</span></h2>
+    <p v-if="head.quarantined" class="soft">{{ t.quarantined(head.quarantined) }}</p>
     <table>
-      <thead><tr><th scope="col">{{ said.option }}</th><th scope="col">{{ said.heads }}</th><th v-if="hasArea" scope="col">{{ said.area }} ({{ said.squareMetres }})</th></tr></thead>
+      <thead><tr><th scope="col">{{ t.option }}</th><th scope="col">{{ t.heads }}</th><th v-if="hasArea" scope="col">{{ t.area }} ({{ t.squareMetres }})</th></tr></thead>
       <tbody>
         <tr v-for="{ name, votes } in rows" :key="name"><th scope="row">{{ name }}</th><td>{{ votes?.heads.toLocaleString() }}</td><td v-if="hasArea">{{ squareMetres(votes?.area_hundredths_m2) }}</td></tr>
       </tbody>

@@ -10,7 +10,7 @@ import { count } from './count'
 import { fetchBundle } from './fetching'
 import Result from './Result.vue'
 import type { Recount } from './verify'
-import { said } from './words'
+import { t } from './words'
 
 /** Anybody recounts a vote on their own device. Nothing that they choose or type leaves it. */
 const known = shallowRef<Known>({})
@@ -30,10 +30,10 @@ async function check(get: () => Promise<Blob>) {
     if (answer.kind === 'counted') result.value = answer.recount
     else {
       result.value = null
-      counting.fault = `${said.unreadable}${inChinese() ? '：' : ': '}${said.unreadableWhy[answer.why]?.(answer.where) ?? answer.why}`
+      counting.fault = `${t.unreadable}${inChinese() ? '：' : ': '}${t.unreadableWhy[answer.why]?.(answer.where) ?? answer.why}`
     }
   }, error => {
-    counting.fault = error instanceof NoBundle ? said.noSuchVote : said.failedToCount
+    counting.fault = error instanceof NoBundle ? t.noSuchVote : t.failedToCount
   })
 }
 
@@ -76,14 +76,14 @@ if (id.value) void check(() => fetched(id.value))
   <div class="page">
     <header>
       <a href="/"><img src="/icon.svg" alt="" width="24" height="24">{{ words.qiaotou }}</a>
-      <button type="button" class="button plain" @click="enlarge">{{ elder ? said.usualText : said.largeText }}</button>
+      <button type="button" class="button plain" @click="enlarge">{{ elder ? t.usualText : t.largeText }}</button>
       <button type="button" class="button plain" :lang="inChinese() ? 'en' : 'zh-CN'" @click="speak(inChinese() ? 'en' : 'zh-CN')">{{ words.otherLanguage }}</button>
     </header>
     <main>
       <section v-if="counting.busy" class="counting" role="status">
-        <h1>{{ said.counting }}</h1>
-        <progress :value="done" :max="all || 1" :aria-label="said.counting" />
-        <p class="soft">{{ all ? said.counted(done.toLocaleString(), all.toLocaleString()) : said.reading }}</p>
+        <h1>{{ t.counting }}</h1>
+        <progress :value="done" :max="all || 1" :aria-label="t.counting" />
+        <p class="soft">{{ all ? t.counted(done.toLocaleString(), all.toLocaleString()) : t.reading }}</p>
       </section>
       <Result v-else-if="result" :recount="result" :known="known" @again="another" @compare="compare" />
       <Choose v-else :fault="counting.fault" @file="chosen => check(async () => chosen)" @address="address => check(() => fetched(address))" />

@@ -8,7 +8,7 @@ import Details from './Details.vue'
 import Known from './Known.vue'
 import Numbers from './Numbers.vue'
 import type { Recount } from './verify'
-import { said } from './words'
+import { t } from './words'
 
 /** One sentence with the result, then each check, the numbers and the details. */
 const props = defineProps<{ recount: Recount; known: Values }>()
@@ -25,27 +25,27 @@ const isOnBoard = computed(() => props.recount.findings.some(({ check, state }) 
 
 const joined = (names: string[]): string => names.join(inChinese() ? '、' : ', ')
 const colon = computed(() => (inChinese() ? '：' : ': '))
-const namesOf = (findings: Finding[]): string => joined([...new Set(findings.map(({ check }) => said.names[check]))])
+const namesOf = (findings: Finding[]): string => joined([...new Set(findings.map(({ check }) => t.names[check]))])
 
 const outcome = computed(() => {
   const found = head.value?.outcome as (Outcome & Elected) | undefined
-  if (!found?.valid) return said.notValid
+  if (!found?.valid) return t.notValid
   const { candidates } = head.value!.vote
-  if (!candidates.length) return found.passed ? said.passed : said.notPassed
+  if (!candidates.length) return found.passed ? t.passed : t.notPassed
   const names = candidates.filter(({ code }) => found.elected.includes(code)).map(({ name }) => name)
-  return names.length ? said.elected(joined(names)) : said.nobodyElected
+  return names.length ? t.elected(joined(names)) : t.nobodyElected
 })
-const sentence = computed(() => (differing.value.length ? said.differs(namesOf(differing.value)) : said.agrees + colon.value + outcome.value))
+const sentence = computed(() => (differing.value.length ? t.differs(namesOf(differing.value)) : t.agrees + colon.value + outcome.value))
 const meaning = computed(() => {
-  if (differing.value.length) return said.differsHow
-  return props.recount.withoutBallots ? said.agreesWithout : said.agreesHow
+  if (differing.value.length) return t.differsHow
+  return props.recount.withoutBallots ? t.agreesWithout : t.agreesHow
 })
 
 function told({ check, state, why, what }: Finding): string {
-  if (state === 'differs') return said.faults[why]?.(...what) ?? why
-  if (state === 'skipped') return said.openReceipt
-  if (check === 'receipt') return said.fine.receipt + colon.value + joined(what.map(each => said.answers[each] ?? each))
-  return check === 'ballots' && props.recount.withoutBallots ? said.partly : said.fine[check]
+  if (state === 'differs') return t.faults[why]?.(...what) ?? why
+  if (state === 'skipped') return t.openReceipt
+  if (check === 'receipt') return t.fine.receipt + colon.value + joined(what.map(each => t.answers[each] ?? each))
+  return check === 'ballots' && props.recount.withoutBallots ? t.partly : t.fine[check]
 }
 </script>
 
@@ -57,23 +57,23 @@ function told({ check, state, why, what }: Finding): string {
       <p>{{ meaning }}</p>
     </header>
     <section class="card">
-      <h2>{{ said.checks }}</h2>
+      <h2>{{ t.checks }}</h2>
       <ul>
         <li v-for="(each, at) in made" :key="at" :class="each.state">
-          <span class="sign" role="img" :aria-label="said.states[each.state]">{{ SIGNS[each.state] }}</span>
-          <p><strong>{{ said.names[each.check] }}</strong>{{ told(each) }}</p>
+          <span class="sign" role="img" :aria-label="t.states[each.state]">{{ SIGNS[each.state] }}</span>
+          <p><strong>{{ t.names[each.check] }}</strong>{{ told(each) }}</p>
         </li>
-        <li v-if="missing.length" class="skipped"><span class="sign" aria-hidden="true">–</span><p>{{ said.notChecked(namesOf(missing)) }}</p></li>
+        <li v-if="missing.length" class="skipped"><span class="sign" aria-hidden="true">–</span><p>{{ t.notChecked(namesOf(missing)) }}</p></li>
       </ul>
     </section>
     <div class="aside">
       <Numbers v-if="head" :head="head" />
       <details class="card" :class="{ waits: !isOnBoard }">
-        <summary>{{ isOnBoard ? said.alsoDone : said.alsoCheck }}</summary>
+        <summary>{{ isOnBoard ? t.alsoDone : t.alsoCheck }}</summary>
         <Known :known="known" @compare="values => $emit('compare', values)" />
       </details>
       <Details v-if="head" :recount="{ ...recount, head }" />
-      <button type="button" class="button" @click="$emit('again')">{{ said.again }}</button>
+      <button type="button" class="button" @click="$emit('again')">{{ t.again }}</button>
     </div>
   </article>
 </template>

@@ -23,7 +23,7 @@ function side(term: string, counts: Counts): bigint {
   return BigInt(times || 1) * BigInt(counts[name!]!)
 }
 
-function judge(inequality: string, counts: Counts): Judged & { said: string } {
+function judge(inequality: string, counts: Counts): Judged & { formula: string } {
   const [first, sign, second] = inequality.split(' ') as [string, string, string]
   const left = side(first, counts)
   const right = side(second, counts)
@@ -35,7 +35,7 @@ function judge(inequality: string, counts: Counts): Judged & { said: string } {
     right: Number(right),
     // Nothing is decided by nobody.
     holds: isMet && right > 0n,
-    said: `${inequality}: ${left} ${relation} ${right}`,
+    formula: `${inequality}: ${left} ${relation} ${right}`,
   }
 }
 
@@ -65,7 +65,7 @@ export function decide(validIf: string[], passesIf: string[], counts: Counts): O
   return {
     valid,
     passed,
-    decided_by: (failed.length ? failed : deciding).map(({ said }) => said).join(' and '),
-    inequalities: [...validity, ...passing].map(({ said: _, ...judged }) => judged),
+    decided_by: (failed.length ? failed : deciding).map(({ formula }) => formula).join(' and '),
+    inequalities: [...validity, ...passing].map(({ formula: _, ...judged }) => judged),
   }
 }

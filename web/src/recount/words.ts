@@ -226,4 +226,4 @@ const en: typeof zh = {
   modes: { secret: 'Secret', open: 'Open' },
 }
 
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

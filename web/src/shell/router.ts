@@ -60,7 +60,7 @@ export const hasDesk = shallowRef(false)
 /** What somebody opens who cannot sign in yet, or does not have to. */
 const FOR_ANYBODY = ['invitation', 'second-factor', 'signed-in', 'recount', 'near', 'card']
 
-const made = new Map<Page, Component>()
+const components = new Map<Page, Component>()
 
 export const path = shallowRef(location.pathname)
 
@@ -74,8 +74,8 @@ export const page = computed(() => {
   const known = parts.value.length > 2 ? `/${parts.value[1]}/:id` : `/${parts.value[1] ?? ''}`
   const name = PAGES[known] ? known : '/'
   const load = (hasDesk.value && wide.matches && WIDE[name]) || PAGES[name]!
-  if (!made.has(load)) made.set(load, defineAsyncComponent(load))
-  return made.get(load)!
+  if (!components.has(load)) components.set(load, defineAsyncComponent(load))
+  return components.get(load)!
 })
 
 export const isForAnybody = computed(() => FOR_ANYBODY.includes(parts.value[1] ?? ''))

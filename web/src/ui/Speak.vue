@@ -11,11 +11,11 @@ function toggle() {
   speechSynthesis.cancel()
   speaking.value = !speaking.value
   if (!speaking.value) return
-  const said = new SpeechSynthesisUtterance(props.text)
-  said.lang = inChinese() ? 'zh-CN' : 'en'
-  said.rate = 0.9
-  said.onend = said.onerror = () => (speaking.value = false)
-  speechSynthesis.speak(said)
+  const utterance = new SpeechSynthesisUtterance(props.text)
+  utterance.lang = inChinese() ? 'zh-CN' : 'en'
+  utterance.rate = 0.9
+  utterance.onend = utterance.onerror = () => (speaking.value = false)
+  speechSynthesis.speak(utterance)
 }
 
 onBeforeUnmount(() => has && speechSynthesis.cancel())

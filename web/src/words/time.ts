@@ -13,12 +13,12 @@ const AHEAD_MS = 480 * MINUTE
 const language = (): string => (inChinese() ? 'zh-CN' : 'en')
 
 /** A formatter takes longer to make than to use, and a list needs a hundred. */
-const made = new Map<string, object>()
+const formats = new Map<string, object>()
 
 export function formatter<Format extends object>(kind: string, make: (language: string) => Format): Format {
   const name = `${kind} ${language()}`
-  if (!made.has(name)) made.set(name, make(language()))
-  return made.get(name) as Format
+  if (!formats.has(name)) formats.set(name, make(language()))
+  return formats.get(name) as Format
 }
 
 /** `3小时前`, `in 2 days`, by the system's clock. */

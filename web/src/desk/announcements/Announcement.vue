@@ -7,7 +7,7 @@ import type { AnnouncementView } from '../../api/types'
 import { moment } from '../../words/time'
 import { inWords } from '../../words/words'
 import { take } from '../queue/step'
-import { said } from './words'
+import { t } from './words'
 
 /** One announcement, and while it goes on the form that ends it. */
 const { shown } = defineProps<{ shown: AnnouncementView }>()
@@ -20,14 +20,14 @@ const end = () => ending.run(() => take(url('/announcements/{announcement_id}/en
 <template>
   <li class="card">
     <p class="soft">
-      <strong :class="{ running: !shown.ended_at }">{{ shown.ended_at ? said.over : said.running }}</strong>
-      · {{ [moment(shown.made_at), ...shown.places.map(inWords), said.sent(shown.persons)].join(' · ') }}
+      <strong :class="{ running: !shown.ended_at }">{{ shown.ended_at ? t.over : t.running }}</strong>
+      · {{ [moment(shown.made_at), ...shown.places.map(inWords), t.sent(shown.persons)].join(' · ') }}
     </p>
     <p>{{ shown.text }}</p>
     <p v-if="shown.ended_at" class="soft">{{ moment(shown.ended_at) }} · {{ shown.ending }}</p>
     <form v-else @submit.prevent="end">
-      <input v-model="text" class="input" v-bind="EndAnnouncementLimits.text" required :aria-label="said.ending" :placeholder="said.ending">
-      <button class="button" :disabled="ending.busy">{{ said.end }}</button>
+      <input v-model="text" class="input" v-bind="EndAnnouncementLimits.text" required :aria-label="t.ending" :placeholder="t.ending">
+      <button class="button" :disabled="ending.busy">{{ t.end }}</button>
     </form>
     <p v-if="ending.fault" class="fault" role="alert">{{ ending.fault }}</p>
   </li>

@@ -15,22 +15,22 @@ import Frame from '../Frame.vue'
 import { communities, readNames } from '../queue/names'
 import { take } from '../queue/step'
 import Announcement from './Announcement.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 通知: one text for everybody who lives in some places. The button says how many they are. */
 const TYPING_MS = 300
 const form = draft('announcement', { places: [] as string[], text: '', danger: false }, [])
-const given = form.said
+const fields = form.fields
 const earlier = read(() => '/announcements')
 const preview = ref<AnnouncementPreview | null>(null)
-const told = ref(0)
+const recipients = ref(0)
 const sending = attempt()
 void readNames()
 
 const choices = computed(() => [...places.value, ...communities.value].filter(isOffered).map(each => ({ key: each.code, name: nameOf(each), hint: each.code })))
 
-watch(() => given.value.places, () => (preview.value = null))
-watch(given, (body, _, onCleanup) => {
+watch(() => fields.value.places, () => (preview.value = null))
+watch(fields, (body, _, onCleanup) => {
   if (!body.places.length) return
   let isCurrent = true
   const timer = setTimeout(() => {
@@ -46,51 +46,51 @@ watch(given, (body, _, onCleanup) => {
 }, { deep: true })
 
 const send = () => sending.run(async () => {
-  told.value = (await take('/announcements', given.value)).persons
+  recipients.value = (await take('/announcements', fields.value)).persons
   form.clear()
   await earlier.refresh()
 })
 </script>
 
 <template>
-  <Frame :title="said.title">
+  <Frame :title="t.title">
     <article class="page">
       <header>
-        <h2>{{ said.title }}</h2>
-        <p class="soft">{{ said.how }}</p>
+        <h2>{{ t.title }}</h2>
+        <p class="soft">{{ t.how }}</p>
       </header>
       <form @submit.prevent="send">
         <div class="field">
-          <label for="places">{{ said.places }}</label>
-          <PickField id="places" v-model="given.places" :label="said.places" :items="choices" several />
+          <label for="places">{{ t.places }}</label>
+          <PickField id="places" v-model="fields.places" :label="t.places" :items="choices" several />
         </div>
         <div class="field">
-          <label for="text">{{ said.text }}</label>
-          <textarea id="text" v-model="given.text" class="input" rows="3" v-bind="AnnounceLimits.text" required aria-describedby="text-how" />
-          <p id="text-how" class="soft">{{ said.textHow }}</p>
+          <label for="text">{{ t.text }}</label>
+          <textarea id="text" v-model="fields.text" class="input" rows="3" v-bind="AnnounceLimits.text" required aria-describedby="text-how" />
+          <p id="text-how" class="soft">{{ t.textHow }}</p>
         </div>
-        <label class="tick"><input v-model="given.danger" type="checkbox"><span>{{ said.danger }}<small class="soft">{{ said.dangerHow }}</small></span></label>
+        <label class="tick"><input v-model="fields.danger" type="checkbox"><span>{{ t.danger }}<small class="soft">{{ t.dangerHow }}</small></span></label>
         <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
         <div class="last">
-          <button class="button main" :disabled="sending.busy || preview?.persons === 0 || !given.places.length">{{ said.send(preview?.persons ?? 0) }}</button>
-          <p role="status">{{ told && !given.places.length ? said.sent(told) : '' }}</p>
+          <button class="button main" :disabled="sending.busy || preview?.persons === 0 || !fields.places.length">{{ t.send(preview?.persons ?? 0) }}</button>
+          <p role="status">{{ recipients && !fields.places.length ? t.sent(recipients) : '' }}</p>
         </div>
       </form>
       <section class="beside card">
         <div>
-          <h3>{{ said.preview }}</h3>
-          <p v-if="preview" class="audience">{{ said.audience(preview.households, preview.persons) }}</p>
-          <p v-else class="soft">{{ said.choose }}</p>
-          <p v-if="preview?.unreached" class="soft">{{ said.unreached(preview.unreached) }}</p>
+          <h3>{{ t.preview }}</h3>
+          <p v-if="preview" class="audience">{{ t.audience(preview.households, preview.persons) }}</p>
+          <p v-else class="soft">{{ t.choose }}</p>
+          <p v-if="preview?.unreached" class="soft">{{ t.unreached(preview.unreached) }}</p>
         </div>
         <template v-for="channel in (['sms', 'wechat'] as const)" :key="channel">
-          <div v-if="preview?.[channel]"><p class="soft">{{ said[channel] }}</p><p class="shown">{{ preview[channel] }}</p></div>
+          <div v-if="preview?.[channel]"><p class="soft">{{ t[channel] }}</p><p class="shown">{{ preview[channel] }}</p></div>
         </template>
-        <p v-if="preview?.not_before">{{ said.notBefore(moment(preview.not_before)) }}</p>
+        <p v-if="preview?.not_before">{{ t.notBefore(moment(preview.not_before)) }}</p>
       </section>
       <section class="history">
-        <h3>{{ said.earlier }}</h3>
-        <Listing :reading="earlier" :empty="!earlier.answer.value?.items.length" :nothing="said.none">
+        <h3>{{ t.earlier }}</h3>
+        <Listing :reading="earlier" :empty="!earlier.answer.value?.items.length" :nothing="t.none">
           <ul><Announcement v-for="each in earlier.answer.value?.items" :key="each.announcement_id" :shown="each" @ended="earlier.refresh" /></ul>
         </Listing>
       </section>

@@ -51,4 +51,4 @@ const en: typeof zh = {
 }
 
 /** The texts of the desk for announcements. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

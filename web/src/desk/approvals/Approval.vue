@@ -16,11 +16,11 @@ import { nameOfCode } from '../queue/names'
 import { take } from '../queue/step'
 import TimeLeft from '../queue/TimeLeft.vue'
 import Work from '../queue/Work.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** One decision of the guidance centre: who asks for what and why, and the answer. */
 const props = defineProps<{ id: string }>()
-const emit = defineEmits<{ done: [told: string] }>()
+const emit = defineEmits<{ done: [notice: string] }>()
 
 const found = read(() => url('/orders/{order_id}', { order_id: props.id }))
 const order = found.answer
@@ -32,27 +32,27 @@ const suggested = computed(() => order.value?.ending?.suggested)
 const who = computed(() => nameOfCode(order.value?.department))
 const what = computed(() => {
   const { asked, state } = order.value!
-  if (asked) return asked.kind === 'extension' ? said.asks.extension(who.value, asked.days!) : said.asks.suspension(who.value, dayOf(asked.review_on!))
-  if (state === 'offered') return said.notSigned(who.value)
-  return (state === 'recalled' ? said.recalledFrom : said.returned)(who.value)
+  if (asked) return asked.kind === 'extension' ? t.asks.extension(who.value, asked.days!) : t.asks.suspension(who.value, dayOf(asked.review_on!))
+  if (state === 'offered') return t.notSigned(who.value)
+  return (state === 'recalled' ? t.recalledFrom : t.returned)(who.value)
 })
 const why = computed(() => {
   const { asked, ending } = order.value!
-  return [asked?.reason && said.reasons[asked.reason], asked?.text, ending?.text].filter(Boolean).join('\n')
+  return [asked?.reason && t.reasons[asked.reason], asked?.text, ending?.text].filter(Boolean).join('\n')
 })
 
-async function decide<T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, told: string) {
+async function decide<T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, notice: string) {
   await sending.run(async () => {
     await take<T>(path, body, order.value!.version)
-    emit('done', told)
+    emit('done', notice)
   })
 }
 
 /** Grant what is asked for as it is asked for; or give the order to the department that was suggested. */
 function agree() {
-  if (steps.value.has('grant_extension')) void decide(url('/orders/{order_id}/extension/grant', { order_id: props.id }), {}, said.granted)
-  else if (steps.value.has('grant_suspension')) void decide(url('/orders/{order_id}/suspension/grant', { order_id: props.id }), { review_on: order.value!.asked!.review_on! }, said.granted)
-  else if (steps.value.has('redirect') && suggested.value) void decide(url('/orders/{order_id}/redirection', { order_id: props.id }), { department: suggested.value }, said.redirected)
+  if (steps.value.has('grant_extension')) void decide(url('/orders/{order_id}/extension/grant', { order_id: props.id }), {}, t.granted)
+  else if (steps.value.has('grant_suspension')) void decide(url('/orders/{order_id}/suspension/grant', { order_id: props.id }), { review_on: order.value!.asked!.review_on! }, t.granted)
+  else if (steps.value.has('redirect') && suggested.value) void decide(url('/orders/{order_id}/redirection', { order_id: props.id }), { department: suggested.value }, t.redirected)
 }
 const open = (...wanted: string[]) => (step.value = wanted.find(each => steps.value.has(each)) ?? '')
 const deny = () => open('deny_extension', 'deny_suspension')
@@ -61,12 +61,12 @@ defineExpose({ agree, deny, redirect })
 
 const canGrant = computed(() => steps.value.has('grant_extension') || steps.value.has('grant_suspension'))
 const AFTER: Record<string, () => string> = {
-  deny_extension: () => said.denied, deny_suspension: () => said.denied, redirect: () => said.redirected, recall: () => said.recalled,
+  deny_extension: () => t.denied, deny_suspension: () => t.denied, redirect: () => t.redirected, recall: () => t.recalled,
 }
 /** The form closes before it says that it is done. */
 let last = ''
 watch(step, opened => (last = opened || last))
-const finish = () => emit('done', AFTER[last]?.() ?? said.granted)
+const finish = () => emit('done', AFTER[last]?.() ?? t.granted)
 </script>
 
 <template>
@@ -76,10 +76,10 @@ const finish = () => emit('done', AFTER[last]?.() ?? said.granted)
         <Colleague v-if="!order.sandbox" :id="order.case_id" />
         <TimeLeft :due="order.due_at" :category="order.category" :provisional="order.provisional" />
         <template v-if="!step">
-          <button v-if="canGrant" type="button" class="button main" :disabled="sending.busy" @click="agree">{{ said.grant }} <Cap of="y" /></button>
-          <button v-else-if="steps.has('redirect') && suggested" type="button" class="button main" :disabled="sending.busy" @click="agree">{{ said.redirectTo(nameOfCode(suggested)) }} <Cap of="y" /></button>
-          <button v-if="canGrant" type="button" class="button" :disabled="sending.busy" @click="deny">{{ said.deny }} <Cap of="n" /></button>
-          <button v-if="steps.has('redirect')" type="button" class="button" :class="{ main: !suggested }" @click="redirect">{{ suggested ? said.other : said.redirect }} <Cap of="r" /></button>
+          <button v-if="canGrant" type="button" class="button main" :disabled="sending.busy" @click="agree">{{ t.grant }} <Cap of="y" /></button>
+          <button v-else-if="steps.has('redirect') && suggested" type="button" class="button main" :disabled="sending.busy" @click="agree">{{ t.redirectTo(nameOfCode(suggested)) }} <Cap of="y" /></button>
+          <button v-if="canGrant" type="button" class="button" :disabled="sending.busy" @click="deny">{{ t.deny }} <Cap of="n" /></button>
+          <button v-if="steps.has('redirect')" type="button" class="button" :class="{ main: !suggested }" @click="redirect">{{ suggested ? t.other : t.redirect }} <Cap of="r" /></button>
         </template>
         <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
         <Actions v-model="step" :view="order" :without="step ? [] : ['grant_extension', 'grant_suspension', 'deny_extension', 'deny_suspension', 'redirect']" @done="finish" />
@@ -87,9 +87,9 @@ const finish = () => emit('done', AFTER[last]?.() ?? said.granted)
       <p v-if="why" class="why">{{ why }}</p>
       <Facts
         :items="[
-          [said.legalBasis, order.ending?.legal_basis],
-          [said.suggested, suggested && nameOfCode(suggested)],
-          [said.askedAt, order.asked && moment(order.asked.asked_at)],
+          [t.legalBasis, order.ending?.legal_basis],
+          [t.suggested, suggested && nameOfCode(suggested)],
+          [t.askedAt, order.asked && moment(order.asked.asked_at)],
         ]"
       />
       <CaseBrief v-if="!order.sandbox" :id="order.case_id" />

@@ -10,13 +10,13 @@ import Filters from '../queue/Filters.vue'
 import { useQueue, type Line } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
 import Approval from './Approval.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 审批: what departments ask for and send back, and what nobody has signed; decided by one key. */
 const KINDS = ['approval', 'redirect', 'signature'] as const
 const ON_SCREEN = 10
 const VIEWS = Object.fromEntries(
-  Object.entries(said.views).map(([key, name]) => [key, { name, parameters: (key === 'all' ? {} : { waiting: key }) as Record<string, string> }]),
+  Object.entries(t.views).map(([key, name]) => [key, { name, parameters: (key === 'all' ? {} : { waiting: key }) as Record<string, string> }]),
 )
 const filter = ref<Record<string, string>>({})
 const readings = KINDS.map(waiting => readList(() => filteredUrl('/orders', { ...filter.value, waiting, order: 'due' }), 50, { first: ON_SCREEN }))
@@ -32,8 +32,8 @@ const timeOf = ({ asked, ending, offered_at: offered }: Order) => Date.parse(ask
 /** Nobody works on what was returned: it is due since then. */
 const dueFrom = (order: Order) => (order.due_at ? Date.parse(order.due_at) : timeOf(order))
 const waitsFor = ({ asked, state }: Order) => {
-  if (asked) return asked.kind === 'extension' ? said.extension(asked.days!) : said.suspension
-  return state === 'offered' ? said.unsigned : said.redirect
+  if (asked) return asked.kind === 'extension' ? t.extension(asked.days!) : t.suspension
+  return state === 'offered' ? t.unsigned : t.redirect
 }
 const lines = computed<Line[]>(() =>
   readings
@@ -52,21 +52,21 @@ const lines = computed<Line[]>(() =>
 
 const approval = ref<InstanceType<typeof Approval>>()
 const queue = useQueue(() => lines.value, [
-  { keys: ['y'], name: () => said.grant, does: () => approval.value?.agree() },
-  { keys: ['n'], name: () => said.deny, does: () => approval.value?.deny() },
-  { keys: ['r'], name: () => said.redirect, does: () => approval.value?.redirect() },
+  { keys: ['y'], name: () => t.grant, does: () => approval.value?.agree() },
+  { keys: ['n'], name: () => t.deny, does: () => approval.value?.deny() },
+  { keys: ['r'], name: () => t.redirect, does: () => approval.value?.redirect() },
 ])
-const { chosen, told } = queue
+const { chosen, notice } = queue
 
 function done(what: string) {
-  told.value = what
+  notice.value = what
   queue.advance()
   readings.forEach(({ refresh }) => void refresh())
 }
 </script>
 
 <template>
-  <Queue :title="said.title" :lines="lines" :queue="queue" :reading="reading" :nothing="said.nothing">
+  <Queue :title="t.title" :lines="lines" :queue="queue" :reading="reading" :nothing="t.nothing">
     <template #tools><Filters v-model="filter" list="orders" :views="VIEWS" by="community" /></template>
     <Approval v-if="chosen" :id="chosen" ref="approval" :key="chosen" @done="done" />
   </Queue>

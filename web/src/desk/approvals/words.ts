@@ -53,4 +53,4 @@ const en: typeof zh = {
 }
 
 /** The texts of what the guidance centre decides about orders. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

@@ -11,46 +11,46 @@ import Filters from '../queue/Filters.vue'
 import { useQueue } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
 import { take } from '../queue/step'
-import { said } from './words'
+import { t } from './words'
 
 /** 归档: what is closed and can be sealed, any number at once. */
-const ASKED = { archivable: 'true', order: 'oldest' } satisfies Filter<'/cases'>
-const VIEWS = { all: { name: said.all, parameters: ASKED } }
-const filter = ref<Record<string, string>>(ASKED)
+const FILTER = { archivable: 'true', order: 'oldest' } satisfies Filter<'/cases'>
+const VIEWS = { all: { name: t.all, parameters: FILTER } }
+const filter = ref<Record<string, string>>(FILTER)
 const cases = readList(() => filteredUrl('/cases', filter.value), 100)
 const lines = computed(() => linesOf(cases.answer.value))
 const sending = attempt()
-const queue = useQueue(() => lines.value, [{ keys: ['a'], name: () => said.archiveIt, does: () => void archive() }], true)
-const { chosen, picked, told } = queue
-const asked = computed(() => (picked.value.length ? picked.value : [chosen.value].filter(Boolean)))
+const queue = useQueue(() => lines.value, [{ keys: ['a'], name: () => t.archiveIt, does: () => void archive() }], true)
+const { chosen, picked, notice } = queue
+const caseIds = computed(() => (picked.value.length ? picked.value : [chosen.value].filter(Boolean)))
 
 async function archive() {
-  if (!asked.value.length) return
+  if (!caseIds.value.length) return
   await sending.run(async () => {
-    const items = asked.value.map(id => ({ case_id: id }))
+    const items = caseIds.value.map(id => ({ case_id: id }))
     const { items: outcomes } = await take('/cases/bulk', { step: 'archive', items })
     const refused = outcomes.filter(each => each.problem)
     const done = outcomes.length - refused.length
-    told.value = [done && said.archived(done), refused[0] && said.refused(refused.length, refused[0].problem!.title)].filter(Boolean).join(' ')
+    notice.value = [done && t.archived(done), refused[0] && t.refused(refused.length, refused[0].problem!.title)].filter(Boolean).join(' ')
     if (outcomes.some(each => each.case_id === chosen.value && !each.problem)) queue.advance()
     picked.value = refused.map(each => each.case_id)
     await cases.refresh()
-  }, () => (told.value = sending.fault))
+  }, () => (notice.value = sending.fault))
 }
 </script>
 
 <template>
-  <Queue :title="said.title" :lines="lines" :queue="queue" :reading="cases" :nothing="said.nothing" can-pick>
+  <Queue :title="t.title" :lines="lines" :queue="queue" :reading="cases" :nothing="t.nothing" can-pick>
     <template #tools><Filters v-model="filter" list="cases" :views="VIEWS" by="community" /></template>
-    <template #bulk><button type="button" class="button main" :disabled="sending.busy" @click="archive">{{ said.archive(picked.length) }} <Cap of="a" /></button></template>
+    <template #bulk><button type="button" class="button main" :disabled="sending.busy" @click="archive">{{ t.archive(picked.length) }} <Cap of="a" /></button></template>
     <CaseWork v-if="chosen" :id="chosen" :key="chosen">
       <template #now="{ view }">
         <template v-if="view.actions?.some(({ step }) => step === 'archive') && !picked.length">
-          <button type="button" class="button main" :disabled="sending.busy" @click="archive">{{ said.archiveIt }} <Cap of="a" /></button>
-          <p class="soft">{{ said.how }}</p>
+          <button type="button" class="button main" :disabled="sending.busy" @click="archive">{{ t.archiveIt }} <Cap of="a" /></button>
+          <p class="soft">{{ t.how }}</p>
         </template>
       </template>
-      <template #default="{ view }"><Facts :items="[[said.closure, said.closures[view.closure ?? '']], [said.score, view.score ? `${view.score}/5` : '']]" /></template>
+      <template #default="{ view }"><Facts :items="[[t.closure, t.closures[view.closure ?? '']], [t.score, view.score ? `${view.score}/5` : '']]" /></template>
     </CaseWork>
   </Queue>
 </template>

@@ -33,4 +33,4 @@ const en: typeof zh = {
 }
 
 /** The texts of the archive's desk. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

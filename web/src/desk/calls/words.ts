@@ -69,4 +69,4 @@ const en: typeof zh = {
 }
 
 /** The texts of the page for calls. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

@@ -31,7 +31,7 @@ import Orders from './Orders.vue'
 import Pictures from './Pictures.vue'
 import Seal from './Seal.vue'
 import Story from './Story.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 案件: everything about one case on one page, which can be sent as a link and printed. */
 const of = id.value
@@ -61,25 +61,25 @@ const about = computed(() => {
 const span = computed(() => view.value && spanOf(view.value, entries.value, ledger.value?.items ?? []))
 const isLate = computed(() => !!span.value && span.value.due < now())
 
-const who = ({ detail, role, at }: TimelineEntry): string => (detail.department ? departmentOf(detail.department, at) : (said.roles[role] ?? role))
+const who = ({ detail, role, at }: TimelineEntry): string => (detail.department ? departmentOf(detail.department, at) : (t.roles[role] ?? role))
 
-const TOLD_MS = 4000
+const NOTICE_MS = 4000
 let timer: ReturnType<typeof setTimeout> | undefined
 
 function tell(what: string) {
   done.value = what
   clearTimeout(timer)
-  timer = setTimeout(() => (done.value = ''), TOLD_MS)
+  timer = setTimeout(() => (done.value = ''), NOTICE_MS)
 }
 
 function recorded() {
-  tell(said.recorded)
+  tell(t.recorded)
   refreshAll()
 }
 
 /** A browser lets a page write to the clipboard only over TLS, or on the machine itself. */
 const canCopy = !!navigator.clipboard
-const copyLink = () => navigator.clipboard.writeText(location.origin + location.pathname).then(() => tell(said.copied))
+const copyLink = () => navigator.clipboard.writeText(location.origin + location.pathname).then(() => tell(t.copied))
 const print = () => window.print()
 </script>
 
@@ -91,9 +91,9 @@ const print = () => window.print()
       <div v-if="view" class="case">
         <header>
           <p class="soft top">
-            {{ said.number(view.number) }}
-            <button v-if="canCopy" type="button" class="button plain" @click="copyLink">{{ said.copyLink }}</button>
-            <button type="button" class="button plain" @click="print">{{ said.print }}</button>
+            {{ t.number(view.number) }}
+            <button v-if="canCopy" type="button" class="button plain" @click="copyLink">{{ t.copyLink }}</button>
+            <button type="button" class="button plain" @click="print">{{ t.print }}</button>
           </p>
           <h2>{{ title }}</h2>
           <p class="about">{{ about }}</p>
@@ -101,8 +101,8 @@ const print = () => window.print()
         <aside>
           <Due v-if="span" :span="span" :provisional="!!view.provisional" :category="category" />
           <section class="may">
-            <h3 v-if="!isActing">{{ said.mayNow }}</h3>
-            <p v-if="!isActing && !usualStep(view)" class="soft">{{ view.waits_for ? said.waitsFor(said.roles[view.waits_for] ?? '') : said.nothingLeft }}</p>
+            <h3 v-if="!isActing">{{ t.mayNow }}</h3>
+            <p v-if="!isActing && !usualStep(view)" class="soft">{{ view.waits_for ? t.waitsFor(t.roles[view.waits_for] ?? '') : t.nothingLeft }}</p>
             <Colleague v-if="isActing" :id="of" />
             <Actions v-model="step" :view="step === 'redact' ? withRedaction(view) : view" @done="recorded" />
           </section>

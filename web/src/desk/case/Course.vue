@@ -4,7 +4,7 @@ import type { CaseView, TimelineEntry } from '../../api/types'
 import { words } from '../../words/words'
 import { clock, date } from '../times'
 import { courseOf } from './course'
-import { said } from './words'
+import { t } from './words'
 
 /** The six steps of a case: when each was entered and by whom, and what has to happen before the next. */
 const props = defineProps<{ view: CaseView; entries: TimelineEntry[]; late: boolean; who: (entry: TimelineEntry) => string }>()
@@ -19,15 +19,15 @@ const lookOf = (step: number) => ({ past: step < props.view.step, now: step === 
 </script>
 
 <template>
-  <ol class="course" :aria-label="said.course">
+  <ol class="course" :aria-label="t.course">
     <li v-for="(entry, index) in course" :key="index" :class="lookOf(index + 1)" :aria-current="index + 1 === view.step ? 'step' : undefined">
       <strong>{{ words.steps[index] }}</strong>
       <template v-if="entry">
         <time :datetime="entry.at">{{ date(entry.at) }} {{ clock(entry.at) }}</time>
         <span>{{ who(entry) }}</span>
-        <span v-if="latest && index + 1 === view.step" class="latest">{{ said.deeds[latest.step] }} {{ date(latest.at) }}</span>
+        <span v-if="latest && index + 1 === view.step" class="latest">{{ t.deeds[latest.step] }} {{ date(latest.at) }}</span>
       </template>
-      <span v-else-if="view.step">{{ said.ahead[index] }}</span>
+      <span v-else-if="view.step">{{ t.ahead[index] }}</span>
     </li>
   </ol>
 </template>

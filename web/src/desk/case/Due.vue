@@ -5,7 +5,7 @@ import type { CategoryView } from '../../api/types'
 import { nameOf } from '../../words/words'
 import { clock, date, howLong, weekday } from '../times'
 import type { Span } from './course'
-import { said } from './words'
+import { t } from './words'
 
 /** How much time is left, until when, and why. */
 const props = defineProps<{ span: Span; provisional: boolean; category: CategoryView | undefined }>()
@@ -18,18 +18,18 @@ const due = computed(() => new Date(props.span.due).toISOString())
 const why = computed(() => {
   const [, number, unit] = /^(\d+)(\w+)$/.exec(props.category?.limit ?? '') ?? []
   const isOwn = props.span.reason === 'initial' && number && unit
-  return isOwn ? said.limit(nameOf(props.category), said.within(number, unit)) : said.because[props.span.reason]
+  return isOwn ? t.limit(nameOf(props.category), t.within(number, unit)) : t.because[props.span.reason]
 })
 </script>
 
 <template>
   <section :class="{ late: isLate }">
-    <h3>{{ isLate ? said.late : said.timeLeft }}</h3>
+    <h3>{{ isLate ? t.late : t.timeLeft }}</h3>
     <p class="left">{{ howLong(left) }}</p>
     <div class="span" aria-hidden="true"><i :style="{ width: `${gone * 100}%` }" /></div>
-    <p><strong>{{ said.due(date(due), weekday(due), clock(due)) }}</strong></p>
+    <p><strong>{{ t.due(date(due), weekday(due), clock(due)) }}</strong></p>
     <p class="soft">{{ why }}</p>
-    <p v-if="provisional" class="soft">{{ said.provisional }}</p>
+    <p v-if="provisional" class="soft">{{ t.provisional }}</p>
   </section>
 </template>
 

@@ -5,7 +5,7 @@ import { url } from '../../api/routes'
 import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
 import { date } from '../times'
-import { said } from './words'
+import { t } from './words'
 
 /** What was reported here before and, for those who may know who reports, what the same person reported. */
 const props = defineProps<{ of: string }>()
@@ -13,7 +13,7 @@ const props = defineProps<{ of: string }>()
 const found = read(() => url('/cases/{case_id}/earlier', { case_id: props.of })).answer
 const lists = computed(() => {
   const { place = [], reporter } = found.value ?? {}
-  return [{ title: said.earlierHere, cases: place }, { title: said.earlierOfReporter, cases: reporter ?? [] }].filter(({ cases }) => cases.length)
+  return [{ title: t.earlierHere, cases: place }, { title: t.earlierOfReporter, cases: reporter ?? [] }].filter(({ cases }) => cases.length)
 })
 </script>
 

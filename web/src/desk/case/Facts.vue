@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { CaseView } from '../../api/types'
 import OnMap from '../../map/OnMap.vue'
 import { clock, date } from '../times'
-import { said } from './words'
+import { t } from './words'
 
 /** Where it is, how it was reported, and what the reporter was asked. */
 const props = defineProps<{ view: CaseView; place: string }>()
@@ -15,7 +15,7 @@ const position = computed(() => {
 })
 const reported = computed(() => {
   const { reported_at: at, channel, anonymous } = props.view
-  return [`${date(at)} ${clock(at)}`, said.channels[channel], anonymous && said.anonymous].filter(Boolean).join(' · ')
+  return [`${date(at)} ${clock(at)}`, t.channels[channel], anonymous && t.anonymous].filter(Boolean).join(' · ')
 })
 </script>
 
@@ -24,17 +24,17 @@ const reported = computed(() => {
     <h3>{{ place }}</h3>
     <p v-if="view.address">{{ view.address }}</p>
     <dl>
-      <div v-if="position"><dt>{{ said.position }}</dt><dd>{{ position }}</dd></div>
-      <div><dt>{{ said.reported }}</dt><dd>{{ reported }}</dd></div>
+      <div v-if="position"><dt>{{ t.position }}</dt><dd>{{ position }}</dd></div>
+      <div><dt>{{ t.reported }}</dt><dd>{{ reported }}</dd></div>
     </dl>
     <OnMap :point="view.point" :grid="view.grid" />
-    <p v-if="view.supporters" class="soft">{{ said.supporters(view.supporters) }}</p>
-    <p v-if="view.master_id"><a :href="`/cases/${view.master_id}`">{{ said.master }}</a></p>
-    <p v-for="each in view.split_with" :key="each"><a :href="`/cases/${each}`">{{ said.splitWith }}</a></p>
+    <p v-if="view.supporters" class="soft">{{ t.supporters(view.supporters) }}</p>
+    <p v-if="view.master_id"><a :href="`/cases/${view.master_id}`">{{ t.master }}</a></p>
+    <p v-for="each in view.split_with" :key="each"><a :href="`/cases/${each}`">{{ t.splitWith }}</a></p>
     <div v-if="view.question" class="asked">
-      <strong>{{ said.question }}</strong>
+      <strong>{{ t.question }}</strong>
       <p>{{ view.question }}</p>
-      <p :class="{ soft: !view.answer }">{{ view.answer || said.noAnswer }}</p>
+      <p :class="{ soft: !view.answer }">{{ view.answer || t.noAnswer }}</p>
     </div>
   </section>
 </template>

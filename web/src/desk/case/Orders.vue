@@ -4,7 +4,7 @@ import type { DeadlineView, OrderView } from '../../api/types'
 import { words } from '../../words/words'
 import Actions from '../forms/Actions.vue'
 import { clock, date } from '../times'
-import { said } from './words'
+import { t } from './words'
 
 /** The orders of a case with their departments, the deadlines that each has had and why, and what may be decided. */
 const props = defineProps<{ orders: OrderView[]; ledger: DeadlineView[]; departmentOf: (code: string, at: string) => string }>()
@@ -17,31 +17,31 @@ const hasParts = ({ parts = [] }: OrderView): boolean => parts.length > 1
 
 <template>
   <section v-if="orders.length">
-    <h2>{{ said.orders }}</h2>
+    <h2>{{ t.orders }}</h2>
     <article v-for="order in orders" :key="order.order_id">
       <header>
         <h3>{{ departmentOf(order.department, order.offered_at) }}</h3>
         <span class="state" :class="order.state">{{ words.orderStates[order.state] }}</span>
-        <span class="soft">{{ said.cycle(order.cycle) }} · {{ date(order.offered_at) }} {{ clock(order.offered_at) }}</span>
+        <span class="soft">{{ t.cycle(order.cycle) }} · {{ date(order.offered_at) }} {{ clock(order.offered_at) }}</span>
       </header>
       <ul v-if="hasParts(order)" class="parts">
         <li v-for="part in order.parts" :key="part.department">
-          {{ departmentOf(part.department, order.offered_at) }}<span class="soft">{{ part.part === 'lead' ? said.lead : said.coHandler }} · {{ said.parts[part.state] }}</span>
+          {{ departmentOf(part.department, order.offered_at) }}<span class="soft">{{ part.part === 'lead' ? t.lead : t.coHandler }} · {{ t.parts[part.state] }}</span>
         </li>
       </ul>
-      <div v-if="order.result_text" class="said"><strong>{{ said.result }}</strong><p>{{ order.result_text }}</p></div>
-      <div v-if="order.ending?.text" class="said"><strong>{{ said.returned }}</strong><p>{{ order.ending.text }}</p><p v-if="order.ending.legal_basis" class="soft">{{ order.ending.legal_basis }}</p></div>
+      <div v-if="order.result_text" class="said"><strong>{{ t.result }}</strong><p>{{ order.result_text }}</p></div>
+      <div v-if="order.ending?.text" class="said"><strong>{{ t.returned }}</strong><p>{{ order.ending.text }}</p><p v-if="order.ending.legal_basis" class="soft">{{ order.ending.legal_basis }}</p></div>
       <div v-if="order.asked" class="said asked">
-        <strong>{{ order.asked.kind === 'extension' ? said.asks.extension(order.asked.days ?? 0) : said.asks.suspension(date(order.asked.review_on ?? order.asked.asked_at)) }}</strong>
+        <strong>{{ order.asked.kind === 'extension' ? t.asks.extension(order.asked.days ?? 0) : t.asks.suspension(date(order.asked.review_on ?? order.asked.asked_at)) }}</strong>
         <p>{{ order.asked.text }}</p>
       </div>
       <table v-if="deadlines.get(order.order_id)?.length">
-        <caption class="unseen">{{ said.deadlines }}</caption>
+        <caption class="unseen">{{ t.deadlines }}</caption>
         <tbody>
           <tr v-for="(each, index) in deadlines.get(order.order_id)" :key="index">
             <th scope="row">{{ date(each.due_at) }} {{ clock(each.due_at) }}</th>
-            <td>{{ said.reasons[each.reason] }}<template v-if="hasParts(order)"> · {{ departmentOf(each.party, each.recorded_at) }}</template></td>
-            <td class="soft">{{ each.provisional ? said.provisional : said.granted(date(each.recorded_at)) }}</td>
+            <td>{{ t.reasons[each.reason] }}<template v-if="hasParts(order)"> · {{ departmentOf(each.party, each.recorded_at) }}</template></td>
+            <td class="soft">{{ each.provisional ? t.provisional : t.granted(date(each.recorded_at)) }}</td>
           </tr>
         </tbody>
       </table>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { EvidenceFile } from '../../api/types'
-import { said } from './words'
+import { t } from './words'
 
 /** What was seen when it was reported, and after the work: the latest large, the others beside it. */
 const props = defineProps<{ files: EvidenceFile[] }>()
@@ -18,18 +18,18 @@ const stages = computed(() => {
 </script>
 
 <template>
-  <p v-if="!stages.length" class="soft">{{ said.noPictures }}</p>
+  <p v-if="!stages.length" class="soft">{{ t.noPictures }}</p>
   <div v-else class="stages" :class="{ one: stages.length === 1 }">
     <figure v-for="{ stage, pictures, documents } in stages" :key="stage">
       <div class="pictures">
         <template v-for="(file, index) in pictures" :key="file.media_id">
-          <video v-if="file.kind === 'video'" :src="file.url!" :poster="file.poster_url ?? undefined" :aria-label="said.picture(said.stages[stage]!, index + 1)" controls preload="none" />
-          <a v-else :href="file.url!" target="_blank" rel="noreferrer"><img :src="file.url!" :alt="said.picture(said.stages[stage]!, index + 1)"></a>
+          <video v-if="file.kind === 'video'" :src="file.url!" :poster="file.poster_url ?? undefined" :aria-label="t.picture(t.stages[stage]!, index + 1)" controls preload="none" />
+          <a v-else :href="file.url!" target="_blank" rel="noreferrer"><img :src="file.url!" :alt="t.picture(t.stages[stage]!, index + 1)"></a>
         </template>
       </div>
       <figcaption>
-        {{ said.stages[stage] }}
-        <a v-for="file in documents" :key="file.media_id" :href="file.url!" target="_blank" rel="noreferrer">{{ said.document }}</a>
+        {{ t.stages[stage] }}
+        <a v-for="file in documents" :key="file.media_id" :href="file.url!" target="_blank" rel="noreferrer">{{ t.document }}</a>
       </figcaption>
     </figure>
   </div>

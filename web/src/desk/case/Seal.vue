@@ -3,7 +3,7 @@ import { ref, watch } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import { date } from '../times'
-import { said } from './words'
+import { t } from './words'
 
 /** The seal of an archived case, computed again here, and how anybody else can check it. */
 const props = defineProps<{ of: string }>()
@@ -25,11 +25,11 @@ watch(seal, async found => {
 
 <template>
   <section v-if="seal">
-    <h2>{{ said.seal }}</h2>
-    <p>{{ said.sealed(date(seal.sealed_at), seal.commitments.length) }}</p>
+    <h2>{{ t.seal }}</h2>
+    <p>{{ t.sealed(date(seal.sealed_at), seal.commitments.length) }}</p>
     <p><code>{{ seal.seal }}</code></p>
-    <p v-if="holds !== null" :class="holds ? 'right' : 'fault'" role="status">{{ holds ? said.sealHolds : said.sealDiffers }}</p>
-    <p class="soft">{{ said.sealHow }}{{ said.sealPublic }}</p>
+    <p v-if="holds !== null" :class="holds ? 'right' : 'fault'" role="status">{{ holds ? t.sealHolds : t.sealDiffers }}</p>
+    <p class="soft">{{ t.sealHow }}{{ t.sealPublic }}</p>
   </section>
 </template>
 

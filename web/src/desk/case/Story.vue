@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { TimelineEntry } from '../../api/types'
 import { clock, date, weekday } from '../times'
 import { daysOf } from './course'
-import { said } from './words'
+import { t } from './words'
 
 /** Everything that has happened to a case, day by day, with what people said. */
 const props = defineProps<{ entries: TimelineEntry[]; who: (entry: TimelineEntry) => string }>()
@@ -18,14 +18,14 @@ const textOf = ({ step, detail }: TimelineEntry): string =>
 
 <template>
   <section>
-    <h2>{{ said.story }}</h2>
+    <h2>{{ t.story }}</h2>
     <div v-for="entriesOfDay in days" :key="entriesOfDay[0]!.position" class="day">
       <h3>{{ date(entriesOfDay[0]!.at) }}<span class="soft">{{ weekday(entriesOfDay[0]!.at) }}</span></h3>
       <ol>
         <li v-for="entry in entriesOfDay" :key="entry.position" :class="{ unused: entry.late }">
           <time :datetime="entry.at">{{ clock(entry.at) }}</time>
-          <strong>{{ said.deeds[entry.step] ?? entry.step }}</strong>
-          <span>{{ who(entry) }}<template v-if="entry.late"> · {{ said.unused }}</template></span>
+          <strong>{{ t.deeds[entry.step] ?? entry.step }}</strong>
+          <span>{{ who(entry) }}<template v-if="entry.late"> · {{ t.unused }}</template></span>
           <p v-if="textOf(entry)">{{ textOf(entry) }}</p>
         </li>
       </ol>

@@ -194,4 +194,4 @@ const en: typeof zh = {
 }
 
 /** The texts of a case's page at the desk. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

@@ -6,7 +6,7 @@ import { localDay } from '../../api/time'
 import type { CommunityFigure, Listing as Entry } from '../../api/types'
 import { PlaceMap } from '../../map/placeMap'
 import { described } from '../../phone/care/listings'
-import { said as care } from '../../phone/care/words'
+import { t as care } from '../../phone/care/words'
 import { account, isOffered, may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
@@ -15,7 +15,7 @@ import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
 import { communities, nameOfCode, readNames } from '../queue/names'
 import ListingForm from './ListingForm.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** A community for those who plan it: its figures, who walks too far, and its directory. */
 const SORTS = ['facility', 'premises', 'provider'] as const
@@ -25,8 +25,8 @@ const WARNED_DAYS = 90
 void readNames()
 const chosen = ref(account.value?.community)
 const code = computed({ get: () => chosen.value ?? communities.value.find(isOffered)?.code ?? '', set: each => (chosen.value = each) })
-const reading = read(() => url('/communities/{code}', { code: code.value }), { isTold: true })
-const directory = read(() => '/directory', { isTold: true })
+const reading = read(() => url('/communities/{code}', { code: code.value }), { isPushed: true })
+const directory = read(() => '/directory', { isPushed: true })
 const found = reading.answer
 const kind = ref('shop')
 const edited = shallowRef<{ sort: (typeof SORTS)[number]; entry: Entry | null } | null>(null)
@@ -47,35 +47,35 @@ function saved() {
 </script>
 
 <template>
-  <Frame :title="said.title">
+  <Frame :title="t.title">
     <div class="stack community">
       <header class="wrap">
-        <div><h2>{{ nameOfCode(code) || said.title }}</h2><p class="soft">{{ said.how }}</p></div>
-        <select v-if="!account?.community" v-model="code" class="input" :aria-label="said.community"><option v-for="each in communities.filter(isOffered)" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
+        <div><h2>{{ nameOfCode(code) || t.title }}</h2><p class="soft">{{ t.how }}</p></div>
+        <select v-if="!account?.community" v-model="code" class="input" :aria-label="t.community"><option v-for="each in communities.filter(isOffered)" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
       </header>
       <Listing :reading="reading" :empty="false" nothing="">
         <template v-if="found">
-          <dl class="card"><div v-for="each in found.figures" :key="each.name"><dt class="soft">{{ said.figures[each.name] }}</dt><dd>{{ valueOf(each) }}</dd></div></dl>
+          <dl class="card"><div v-for="each in found.figures" :key="each.name"><dt class="soft">{{ t.figures[each.name] }}</dt><dd>{{ valueOf(each) }}</dd></div></dl>
           <section class="card columns">
             <div>
-              <h3>{{ said.circle }}</h3>
-              <p class="soft">{{ said.circleHow }}</p>
+              <h3>{{ t.circle }}</h3>
+              <p class="soft">{{ t.circleHow }}</p>
               <label v-for="each in found.coverage" :key="each.kind" class="covered">
                 <input v-model="kind" type="radio" name="covered" :value="each.kind">{{ care.kinds[each.kind] }}
                 <i><i :style="{ width: `${(100 * each.households) / (found.households || 1)}%` }" /></i><span>{{ each.households }} / {{ found.households }}</span>
               </label>
-              <details v-if="reach.tooFar.length" class="fold"><summary>{{ said.tooFar(reach.tooFar.length) }}</summary><p class="soft">{{ reach.tooFar.map(nameOfCode).join(' · ') }}</p></details>
+              <details v-if="reach.tooFar.length" class="fold"><summary>{{ t.tooFar(reach.tooFar.length) }}</summary><p class="soft">{{ reach.tooFar.map(nameOfCode).join(' · ') }}</p></details>
             </div>
             <PlaceMap :key="code + JSON.stringify(reach)" :grid="code" :reach="reach" />
           </section>
           <div class="columns">
             <section v-for="sort in SORTS" :key="sort" class="card" :aria-label="care.sorts[sort]">
-              <header class="wrap"><h3>{{ care.sorts[sort] }}</h3><button v-if="may('clerk')" type="button" class="button" @click="edited = { sort, entry: null }">{{ said.add }}</button></header>
+              <header class="wrap"><h3>{{ care.sorts[sort] }}</h3><button v-if="may('clerk')" type="button" class="button" @click="edited = { sort, entry: null }">{{ t.add }}</button></header>
               <div v-for="entry in found.listings.filter(each => each[sort])" :key="entry.listing_id">
                 <button v-if="may('clerk')" type="button" class="name" @click="edited = { sort, entry }">{{ entry.name }}</button>
                 <p v-else class="label">{{ entry.name }}</p>
-                <p class="soft">{{ [described(entry), entry.premises?.planned && said.planned].filter(Boolean).join(' · ') }}</p>
-                <p v-if="entry.premises?.until && entry.premises.until <= localDay(WARNED_DAYS)" class="fault">{{ said.ends(dayOf(entry.premises.until)) }}</p>
+                <p class="soft">{{ [described(entry), entry.premises?.planned && t.planned].filter(Boolean).join(' · ') }}</p>
+                <p v-if="entry.premises?.until && entry.premises.until <= localDay(WARNED_DAYS)" class="fault">{{ t.ends(dayOf(entry.premises.until)) }}</p>
               </div>
             </section>
           </div>

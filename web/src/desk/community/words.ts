@@ -53,4 +53,4 @@ const en: typeof zh = {
 }
 
 /** The texts of a community's page for those who plan it. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

@@ -7,7 +7,7 @@ import CaseBrief from '../queue/CaseBrief.vue'
 import { dayOf } from '../queue/days'
 import { nameOfCode } from '../queue/names'
 import { words } from '../../words/words'
-import { said } from './words'
+import { t } from './words'
 
 /** The items of an agenda; each opens the case that it is about. */
 defineProps<{ items: AgendaItem[] }>()
@@ -23,10 +23,10 @@ const most = ref(AT_ONCE)
     <li v-for="item in items.slice(0, most)" :key="item.item_id">
       <CaseBrief v-if="open === item.item_id || item.excerpt == null" :id="item.case_id" :short="open !== item.item_id" />
       <h3 v-else>{{ caseTitle(item.excerpt, item.category) }}</h3>
-      <p class="soft">{{ [nameOfCode(item.category), nameOfCode(item.community), item.number, said.escalated(since(Date.parse(item.escalated_at)))].join(' · ') }}</p>
-      <p v-if="item.outcome" class="outcome">{{ item.lead ? said.adopted(nameOfCode(item.lead), dayOf(item.due_on!)) : said.declined }}</p>
+      <p class="soft">{{ [nameOfCode(item.category), nameOfCode(item.community), item.number, t.escalated(since(Date.parse(item.escalated_at)))].join(' · ') }}</p>
+      <p v-if="item.outcome" class="outcome">{{ item.lead ? t.adopted(nameOfCode(item.lead), dayOf(item.due_on!)) : t.declined }}</p>
       <p v-if="item.text">{{ item.text }}</p>
-      <button type="button" class="button plain see" :aria-expanded="open === item.item_id" @click="open = open === item.item_id ? '' : item.item_id">{{ open === item.item_id ? said.hide : said.seeCase }}</button>
+      <button type="button" class="button plain see" :aria-expanded="open === item.item_id" @click="open = open === item.item_id ? '' : item.item_id">{{ open === item.item_id ? t.hide : t.seeCase }}</button>
       <slot :item="item" />
     </li>
   </ol>

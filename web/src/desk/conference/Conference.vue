@@ -10,7 +10,7 @@ import { readNames } from '../queue/names'
 import Rows, { type Row } from '../Rows.vue'
 import Meeting from './Meeting.vue'
 import Waiting from './Waiting.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 联席会议: the cases that three return visits could not close, and the meetings that decide on them. */
 const WAITING = 'waiting'
@@ -20,20 +20,20 @@ const agenda = found.answer
 void readNames()
 
 const rows = computed<Row[]>(() => [
-  { key: WAITING, name: said.waiting, hint: said.items(agenda.value?.waiting.length ?? 0), waits: true },
-  ...(agenda.value?.meetings ?? []).map(each => ({ key: each.meeting_id, name: each.title, hint: [said.held(dayOf(each.held_on)), said.decided(decidedIn(each), each.items.length)].join(' · '), state: stateOf(each), waits: true })),
+  { key: WAITING, name: t.waiting, hint: t.items(agenda.value?.waiting.length ?? 0), waits: true },
+  ...(agenda.value?.meetings ?? []).map(each => ({ key: each.meeting_id, name: each.title, hint: [t.held(dayOf(each.held_on)), t.decided(decidedIn(each), each.items.length)].join(' · '), state: stateOf(each), waits: true })),
 ])
 const meeting = computed(() => agenda.value?.meetings.find(each => each.meeting_id === chosen.value))
 const shown = computed(() => (meeting.value ? chosen.value : WAITING))
 
 const decidedIn = ({ items }: MeetingView): number => items.filter(({ outcome }) => outcome).length
-const stateOf = ({ members, quorum }: MeetingView): string => (members == null ? said.attendance : quorum ? '' : said.noQuorum)
+const stateOf = ({ members, quorum }: MeetingView): string => (members == null ? t.attendance : quorum ? '' : t.noQuorum)
 </script>
 
 <template>
-  <Panes :title="said.title" :chosen="!!chosen" @back="choose('')">
+  <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
     <template #list>
-      <div class="tools"><p class="soft">{{ said.why }}</p></div>
+      <div class="tools"><p class="soft">{{ t.why }}</p></div>
       <Listing :reading="found" :empty="false" nothing=""><Rows v-if="agenda" :rows="rows" :chosen="shown" @choose="choose" /></Listing>
     </template>
     <template v-if="agenda">

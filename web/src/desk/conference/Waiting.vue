@@ -4,7 +4,7 @@ import type { AgendaItem, MeetingReceipt } from '../../api/types'
 import ActionForm from '../forms/ActionForm.vue'
 import Work from '../queue/Work.vue'
 import Agenda from './Agenda.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** The cases that wait for a meeting, and the invitation to one. */
 defineProps<{ items: AgendaItem[] }>()
@@ -14,15 +14,15 @@ const finish = (receipt: unknown) => emit('convened', (receipt as MeetingReceipt
 </script>
 
 <template>
-  <Work :number="said.items(items.length)" :title="said.waiting">
+  <Work :number="t.items(items.length)" :title="t.waiting">
     <template #now>
       <ActionForm v-if="convening" :view="{}" step="convene_meeting" @done="finish" @cancel="convening = false" />
       <template v-else>
-        <button type="button" class="button main" @click="convening = true">{{ said.convene }}</button>
-        <p class="soft">{{ said.conveneHow }}</p>
+        <button type="button" class="button main" @click="convening = true">{{ t.convene }}</button>
+        <p class="soft">{{ t.conveneHow }}</p>
       </template>
     </template>
-    <p v-if="!items.length" class="soft">{{ said.none }}</p>
+    <p v-if="!items.length" class="soft">{{ t.none }}</p>
     <Agenda v-else :items="items" />
   </Work>
 </template>

@@ -49,4 +49,4 @@ const en: typeof zh = {
 }
 
 /** The texts of the joint conference. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

@@ -10,7 +10,7 @@ import Cap from '../Cap.vue'
 import { take } from '../queue/step'
 import Notice from './Notice.vue'
 import Redact from './Redact.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** The confidentiality of the report that is open at the triage desk. */
 const props = defineProps<{ id: string; view: CaseView | undefined }>()
@@ -38,11 +38,11 @@ defineExpose({ write })
 <template>
   <div class="confidentiality">
     <Notice v-if="view?.confidential" :view="view">
-      <button type="button" class="button" @click="write()">{{ view.redaction ? said.correct : said.write }} <Cap of="w" /></button>
+      <button type="button" class="button" @click="write()">{{ view.redaction ? t.correct : t.write }} <Cap of="w" /></button>
     </Notice>
-    <button v-else-if="view && allows(view, 'mark_confidential')" type="button" class="button plain" @click="mark">{{ said.mark }}</button>
+    <button v-else-if="view && allows(view, 'mark_confidential')" type="button" class="button plain" @click="mark">{{ t.mark }}</button>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <Sheet v-model="isWriting" :title="said.write"><Redact v-if="isWriting" :id="id" @done="written" /></Sheet>
+    <Sheet v-model="isWriting" :title="t.write"><Redact v-if="isWriting" :id="id" @done="written" /></Sheet>
   </div>
 </template>
 

@@ -1,20 +1,20 @@
 <script setup lang="ts">
 import type { CaseView } from '../../api/types'
-import { said } from './words'
+import { t } from './words'
 
 /** That a case is confidential, and what others read in place of its report. */
 defineProps<{ view: CaseView }>()
 </script>
 
 <template>
-  <section class="confidential" :aria-label="said.confidential">
-    <p><strong>{{ said.confidential }}</strong> {{ view.withheld ? said.withheld : said.readers }}</p>
+  <section class="confidential" :aria-label="t.confidential">
+    <p><strong>{{ t.confidential }}</strong> {{ view.withheld ? t.withheld : t.readers }}</p>
     <div v-if="view.redaction">
-      <p class="soft">{{ said.redaction }}</p>
+      <p class="soft">{{ t.redaction }}</p>
       <p class="redaction">{{ view.redaction.text }}</p>
-      <p class="soft">{{ said.passedOn(!!view.redaction.place, view.redaction.files?.length ?? 0) }}</p>
+      <p class="soft">{{ t.passedOn(!!view.redaction.place, view.redaction.files?.length ?? 0) }}</p>
     </div>
-    <p v-else-if="!view.withheld">{{ said.noRedaction }}</p>
+    <p v-else-if="!view.withheld">{{ t.noRedaction }}</p>
     <slot />
   </section>
 </template>

@@ -4,7 +4,7 @@ import { url } from '../../api/routes'
 import type { CaseReceipt } from '../../api/types'
 import Listing from '../../ui/Listing.vue'
 import ActionForm from '../forms/ActionForm.vue'
-import { said as ofForms } from '../forms/words'
+import { t as ofForms } from '../forms/words'
 import { withRedaction } from './redaction'
 
 /** A confidential report, and the form for what others read in its place. */

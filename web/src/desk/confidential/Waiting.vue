@@ -6,7 +6,7 @@ import Sheet from '../../ui/Sheet.vue'
 import { caseTitle } from '../../words/title'
 import { readNames } from '../queue/names'
 import Redact from './Redact.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** Confidential cases that have left the triage desk and still need the dispatcher. */
 const Visit = defineAsyncComponent(() => import('../visits/Visit.vue'))
@@ -40,17 +40,17 @@ function done() {
 </script>
 
 <template>
-  <section v-if="items.length || chosen" class="waiting" :aria-label="said.waiting">
-    <h3>{{ said.waiting }}</h3>
+  <section v-if="items.length || chosen" class="waiting" :aria-label="t.waiting">
+    <h3>{{ t.waiting }}</h3>
     <ul>
       <li v-for="each in items" :key="`${each.case_id} ${each.isVisit}`">
         <button type="button" @click="choose(each)">
           <span>{{ caseTitle(each.excerpt, each.category) }}</span>
-          <small>{{ each.isVisit ? said.toVisit : said.toRedact }}</small>
+          <small>{{ each.isVisit ? t.toVisit : t.toRedact }}</small>
         </button>
       </li>
     </ul>
-    <Sheet :model-value="!!chosen" :title="chosen?.isVisit ? said.visit : said.write" @update:model-value="chosen = null" @keydown="press">
+    <Sheet :model-value="!!chosen" :title="chosen?.isVisit ? t.visit : t.write" @update:model-value="chosen = null" @keydown="press">
       <Visit v-if="chosen?.isVisit" :id="chosen.case_id" ref="visit" @done="done" />
       <Redact v-else-if="chosen" :id="chosen.case_id" @done="done" />
     </Sheet>

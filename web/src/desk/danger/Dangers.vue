@@ -19,7 +19,7 @@ const emit = defineEmits<{ answered: [caseId: string] }>()
 
 /** A key that was meant for the danger before must not answer the next one. */
 const READING_MS = 700
-const TOLD_MS = 15_000
+const NOTICE_MS = 15_000
 const UNCLASSIFIED = ['reported', 'awaiting_reporter']
 
 const reading = read(() => '/desks/dangers', { isPrivate: true })
@@ -53,9 +53,9 @@ const pieces = computed(() => {
 })
 
 const sending = attempt()
-const told = shallowRef<{ danger: OpenDanger; isConfirmed: boolean; isChange: boolean }>()
-watch(told, (_now, _before, onCleanup) => {
-  const timer = setTimeout(() => (told.value = undefined), TOLD_MS)
+const lastDecision = shallowRef<{ danger: OpenDanger; isConfirmed: boolean; isChange: boolean }>()
+watch(lastDecision, (_now, _before, onCleanup) => {
+  const timer = setTimeout(() => (lastDecision.value = undefined), NOTICE_MS)
   onCleanup(() => clearTimeout(timer))
 })
 
@@ -65,7 +65,7 @@ function answer(danger: OpenDanger, isConfirmed: boolean, isChange = false) {
       await api.post(url(`/cases/{case_id}/danger/${isConfirmed ? 'confirmation' : 'dismissal'}`, danger), { key: uuid(), body: {} })
       answered.set(danger.case_id, danger.version)
       emit('answered', danger.case_id)
-      told.value = { danger, isConfirmed, isChange }
+      lastDecision.value = { danger, isConfirmed, isChange }
     } finally {
       refreshAll()
     }
@@ -98,10 +98,10 @@ if (!props.only) {
       </div>
     </section>
     <p v-if="sending.fault" class="fault line" role="alert">{{ sending.fault }}</p>
-    <p v-else-if="told" class="line" role="status">
-      {{ (told.isConfirmed ? t.confirmed : t.dismissed)(told.danger.number) }}
-      <a v-if="told.isChange" :href="`/cases/${told.danger.case_id}`">{{ t.checkDepartment }}</a>
-      <button v-else type="button" class="button plain" @click="answer(told.danger, !told.isConfirmed, true)">{{ told.isConfirmed ? t.dismissInstead : t.confirmInstead }}</button>
+    <p v-else-if="lastDecision" class="line" role="status">
+      {{ (lastDecision.isConfirmed ? t.confirmed : t.dismissed)(lastDecision.danger.number) }}
+      <a v-if="lastDecision.isChange" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.checkDepartment }}</a>
+      <button v-else type="button" class="button plain" @click="answer(lastDecision.danger, !lastDecision.isConfirmed, true)">{{ lastDecision.isConfirmed ? t.dismissInstead : t.confirmInstead }}</button>
     </p>
   </div>
 </template>

@@ -14,7 +14,7 @@ import { useChoice } from '../choice'
 import PickField from '../forms/PickField.vue'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
-import { brokenLine, rulesOf, typedOf, type Typed } from './rules'
+import { brokenLine, rulesOf, typedOf, type RulesForm } from './rules'
 import { t } from './words'
 
 /** The rules by which dangers are recognised: read them, change them, try a sentence, save. */
@@ -23,10 +23,10 @@ const SECTIONS = ['lists', 'misspellings', 'context', 'settings'] as const
 const { chosen, choose } = useChoice()
 const saved = read(() => '/danger-rules', { isPrivate: true })
 /** Changes that are not saved yet, and the version that they began with. */
-const form = draft<{ typed: Typed | null; version: number }>('danger-rules', { typed: null, version: 0 }, [])
-const edit = form.said
+const form = draft<{ typed: RulesForm | null; version: number }>('danger-rules', { typed: null, version: 0 }, [])
+const edit = form.fields
 const inForce = computed(() => saved.answer.value && typedOf(saved.answer.value.rules))
-const typed = ref<Typed | null>(null)
+const typed = ref<RulesForm | null>(null)
 const isChanged = computed(() => JSON.stringify(typed.value) !== JSON.stringify(inForce.value))
 const canSave = may('dispatcher') || may('operator')
 

@@ -1,7 +1,7 @@
 import type { DangerRules, WordList } from '../../api/types'
 
 /** The rules as they are typed: several lines in one text, a list as `name: words`. */
-export interface Typed {
+export interface RulesForm {
   rules: { name: string; category: string[]; lines: string }[]
   lists: string
   misspellings: string
@@ -21,7 +21,7 @@ function listsOf(text: string): WordList[] {
   })
 }
 
-export const typedOf = ({ rules, lists, misspellings, context, examples, category }: DangerRules): Typed => ({
+export const typedOf = ({ rules, lists, misspellings, context, examples, category }: DangerRules): RulesForm => ({
   rules: rules.map(each => ({ name: each.name, category: each.category ? [each.category] : [], lines: each.lines.join('\n') })),
   lists: written(lists),
   misspellings: written(misspellings),
@@ -30,7 +30,7 @@ export const typedOf = ({ rules, lists, misspellings, context, examples, categor
   category: category ? [category] : [],
 })
 
-export const rulesOf = ({ rules, lists, misspellings, context, examples, category }: Typed): DangerRules => ({
+export const rulesOf = ({ rules, lists, misspellings, context, examples, category }: RulesForm): DangerRules => ({
   rules: rules.map(each => ({ name: each.name.trim(), category: each.category[0] ?? null, lines: linesOf(each.lines) })),
   lists: listsOf(lists),
   misspellings: listsOf(misspellings),
@@ -40,5 +40,5 @@ export const rulesOf = ({ rules, lists, misspellings, context, examples, categor
 })
 
 /** Return the first line of a list that has no name, or no words. */
-export const brokenLine = ({ lists, misspellings }: Typed): string | undefined =>
+export const brokenLine = ({ lists, misspellings }: RulesForm): string | undefined =>
   linesOf(`${lists}\n${misspellings}`).find(line => listsOf(line).some(({ name, words }) => !name || !words))

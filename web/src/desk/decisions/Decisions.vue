@@ -16,7 +16,7 @@ import { date } from '../times'
 import Hearing from './Hearing.vue'
 import Topic from './Topic.vue'
 import Vote from './Vote.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 议事: the topics, hearings and votes of a community, those first that wait for its committee. */
 const NEW = 'new'
@@ -30,8 +30,8 @@ const all = [votes, hearings, drafts, topics]
 const hasMore = (): boolean => all.some(each => each.hasMore())
 const more = (): void => all.forEach(each => each.hasMore() && each.more())
 /** Words are looked for in all of them. */
-const wanted = ref('')
-all.forEach(each => watchEffect(() => void (wanted.value && each.hasMore() && each.more())))
+const search = ref('')
+all.forEach(each => watchEffect(() => void (search.value && each.hasMore() && each.more())))
 void readNames()
 
 const HEARING = 'hearing-'
@@ -50,11 +50,11 @@ const isOnItsWay = ({ state, topic_id, hearing_required, hearing_id }: TopicView
   state === 'admitted' && (!hearing_required || !!hearing_id || [drafts, hearings].some(({ answer }) => answer.value?.items.some(each => each.topic_id === topic_id && !ENDED.has(each.state))))
 const rows = computed<Row[]>(() =>
   [
-    ...(votes.answer.value?.items ?? []).map(each => rowOf(each.vote_id, said.vote, each.title, each.drafted_at, each.state, said.states[each.state], RUNNING.has(each.state))),
-    ...[...(drafts.answer.value?.items ?? []), ...(hearings.answer.value?.items ?? [])].map(each => rowOf(HEARING + each.hearing_id, said.hearing, each.title, each.noticed_at ?? new Date(now()).toISOString(), each.state, said.hearingStates[each.state])),
-    ...(topics.answer.value?.items ?? []).map(each => rowOf(TOPIC + each.topic_id, said.topic, each.title, each.raised_at, each.state, said.topicStates[each.state], isOnItsWay(each))),
+    ...(votes.answer.value?.items ?? []).map(each => rowOf(each.vote_id, t.vote, each.title, each.drafted_at, each.state, t.states[each.state], RUNNING.has(each.state))),
+    ...[...(drafts.answer.value?.items ?? []), ...(hearings.answer.value?.items ?? [])].map(each => rowOf(HEARING + each.hearing_id, t.hearing, each.title, each.noticed_at ?? new Date(now()).toISOString(), each.state, t.hearingStates[each.state])),
+    ...(topics.answer.value?.items ?? []).map(each => rowOf(TOPIC + each.topic_id, t.topic, each.title, each.raised_at, each.state, t.topicStates[each.state], isOnItsWay(each))),
   ]
-    .filter(({ name }) => name.toLowerCase().includes(wanted.value.toLowerCase()))
+    .filter(({ name }) => name.toLowerCase().includes(search.value.toLowerCase()))
     .toSorted((one, other) => one.rank - other.rank || other.at.localeCompare(one.at)),
 )
 const topic = computed(() => topics.answer.value?.items.find(each => TOPIC + each.topic_id === chosen.value))
@@ -74,19 +74,19 @@ async function open(receipt: unknown) {
 </script>
 
 <template>
-  <Panes :title="said.title" :chosen="!!chosen" @back="choose('')">
+  <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
     <template #list>
       <div class="tools">
-        <button v-if="may('committee')" type="button" class="button" @click="choose(NEW)">{{ said.draft }}</button>
-        <SearchField v-model="wanted" :label="said.search" />
+        <button v-if="may('committee')" type="button" class="button" @click="choose(NEW)">{{ t.draft }}</button>
+        <SearchField v-model="search" :label="t.search" />
       </div>
-      <Listing :reading="{ ...votes, hasMore, more }" :empty="!rows.length" :nothing="wanted ? said.notFound : said.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
+      <Listing :reading="{ ...votes, hasMore, more }" :empty="!rows.length" :nothing="search ? t.notFound : t.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
     </template>
     <div v-if="chosen === NEW" class="new"><ActionForm :view="{ given: { place: own ?? '', mode: 'secret', roll_kind: 'households' } }" step="draft" @done="open" @cancel="choose('')" /></div>
     <Topic v-else-if="topic" :key="chosen" :topic="topic" @changed="refresh" @drafted="openHearing" />
     <Hearing v-else-if="chosen.startsWith(HEARING)" :key="chosen" :hearing-id="chosen.slice(HEARING.length)" @changed="refresh" />
     <Vote v-else-if="chosen && !chosen.startsWith(TOPIC)" :key="chosen" :vote-id="chosen" @changed="refresh" />
-    <p v-else class="aside">{{ said.choose }}</p>
+    <p v-else class="aside">{{ t.choose }}</p>
   </Panes>
 </template>
 

@@ -15,7 +15,7 @@ import Next from './Next.vue'
 import Opinions from './Opinions.vue'
 import { pathOfHearing } from './path'
 import Path from './Path.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** One hearing as a path, from its draft to the work that it has led to. */
 const props = defineProps<{ hearingId: string }>()
@@ -51,27 +51,27 @@ async function refresh() {
   <Listing v-if="!offered" :reading="found" :empty="false" nothing="" />
   <article v-else class="decision">
     <header>
-      <p class="soft">{{ said.hearing }} · {{ said.hearingStates[offered.state] }}</p>
+      <p class="soft">{{ t.hearing }} · {{ t.hearingStates[offered.state] }}</p>
       <h2>{{ offered.title }}</h2>
       <p v-if="hearing?.held_at">{{ moment(hearing.held_at) }} · {{ hearing.venue }}</p>
     </header>
     <div class="now">
       <Floor v-if="offered.state === 'open'" :hearing-id="hearingId" @changed="readAgain" />
       <Next v-if="action" :key="action.step" :action="action" :form="`hearing.${action.step}`" :view="view" @done="refresh" />
-      <section v-else class="next" :aria-label="said.next"><h3>{{ said.hearingStates[offered.state] }}</h3></section>
-      <p v-if="hearing && offered.state === 'registration'" class="tally"><strong>{{ hearing.registered }}</strong>/{{ hearing.seats }} {{ said.registered }}</p>
+      <section v-else class="next" :aria-label="t.next"><h3>{{ t.hearingStates[offered.state] }}</h3></section>
+      <p v-if="hearing && offered.state === 'registration'" class="tally"><strong>{{ hearing.registered }}</strong>/{{ hearing.seats }} {{ t.registered }}</p>
       <section v-if="offered.state === 'check_in'">
-        <p v-if="hearing" class="tally"><strong>{{ hearing.present }}</strong>/{{ hearing.panel }} {{ said.present }}</p>
+        <p v-if="hearing" class="tally"><strong>{{ hearing.present }}</strong>/{{ hearing.panel }} {{ t.present }}</p>
         <ActionForm :key="hearing?.present ?? 0" :view="{ hearing_id: hearingId }" step="hearing.check_in" is-fixed @done="refresh" />
       </section>
       <Signatures v-if="offered.state === 'closed' && offered.next === 'complete_minutes'" :hearing-id="hearingId" :people="people" @signed="refresh" />
       <Opinions v-if="hearing && (hearing.opinions.length || ['open', 'closed', 'minutes_signed'].includes(hearing.state))" :hearing="hearing" :people="people" @answered="refresh" />
       <section v-if="hearing?.work.length">
-        <h3>{{ said.work }}</h3>
+        <h3>{{ t.work }}</h3>
         <ul><li v-for="each in hearing.work" :key="each.case_id"><a :href="`/cases/${each.case_id}`">{{ each.text }}</a></li></ul>
       </section>
       <details v-if="others.actions?.length">
-        <summary>{{ said.others }}</summary>
+        <summary>{{ t.others }}</summary>
         <Actions v-model="other" :view="others" @done="refresh" />
       </details>
     </div>

@@ -1,16 +1,16 @@
 <script setup lang="ts">
 import type { DecisionLack } from '../../api/types'
-import { said } from './words'
+import { t } from './words'
 
 /** What a step still needs, with numbers where it is counted. */
 defineProps<{ lacks: DecisionLack[] }>()
 </script>
 
 <template>
-  <ul :aria-label="said.lacking">
+  <ul :aria-label="t.lacking">
     <li v-for="{ code, there, needed } in lacks" :key="code">
-      <span>{{ said.lacks[code] ?? code }}</span>
-      <span v-if="needed != null && there != null"><strong>{{ there }}</strong>/{{ needed }} {{ said.missing(needed - there) }}</span>
+      <span>{{ t.lacks[code] ?? code }}</span>
+      <span v-if="needed != null && there != null"><strong>{{ there }}</strong>/{{ needed }} {{ t.missing(needed - there) }}</span>
     </li>
   </ul>
 </template>

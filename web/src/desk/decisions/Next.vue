@@ -4,9 +4,9 @@ import type { DecisionAction } from '../../api/types'
 import { moment } from '../../words/time'
 import ActionForm from '../forms/ActionForm.vue'
 import type { View } from '../forms/form'
-import { said as ofForms } from '../forms/words'
+import { t as ofForms } from '../forms/words'
 import Lacks from './Lacks.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** The next step: its day by law, what it still lacks, and its form once it lacks nothing. `form` is that form's name. */
 const props = defineProps<{ action: DecisionAction; form: string; view: View }>()
@@ -18,10 +18,10 @@ const waits = computed(() => !!props.action.lacks?.length || (!!props.action.not
 </script>
 
 <template>
-  <section class="next" :aria-label="said.next">
-    <p class="soft">{{ said.next }}</p>
+  <section class="next" :aria-label="t.next">
+    <p class="soft">{{ t.next }}</p>
     <h3>{{ ofForms.steps[form] }}</h3>
-    <p v-if="action.not_before" class="day">{{ isNotice ? said.noticeFor[form]?.(moment(action.not_before)) : said.from(moment(action.not_before)) }}</p>
+    <p v-if="action.not_before" class="day">{{ isNotice ? t.noticeFor[form]?.(moment(action.not_before)) : t.from(moment(action.not_before)) }}</p>
     <Lacks v-if="action.lacks?.length" :lacks="action.lacks" />
     <p class="soft">{{ ofForms.outcomes[form] }}</p>
     <ActionForm v-if="!waits" :key="`${form} ${view.version}`" :view="view" :step="form" is-fixed @done="emit('done')" />

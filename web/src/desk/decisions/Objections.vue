@@ -5,9 +5,9 @@ import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
 import { moment } from '../../words/time'
 import ActionForm from '../forms/ActionForm.vue'
-import { said as ofForms } from '../forms/words'
+import { t as ofForms } from '../forms/words'
 import Objector from './Objector.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** The objections to a vote's roll or result, each with its answer or the form for one. */
 const props = defineProps<{ vote: VoteView; version: number | undefined }>()
@@ -24,12 +24,12 @@ async function finish() {
 
 <template>
   <section>
-    <h3>{{ said.objections }}</h3>
+    <h3>{{ t.objections }}</h3>
     <ul>
       <li v-for="each in objections.answer.value?.items" :key="each.objection_id">
         <p>{{ each.text }}</p>
-        <p class="soft">{{ said.about[each.about] }} · {{ moment(each.raised_at) }}<Objector v-if="each.objector_id" :id="each.objector_id" /></p>
-        <p v-if="each.answered_at">{{ each.upheld ? said.upheld : said.dismissed }} · {{ each.reason }}</p>
+        <p class="soft">{{ t.about[each.about] }} · {{ moment(each.raised_at) }}<Objector v-if="each.objector_id" :id="each.objector_id" /></p>
+        <p v-if="each.answered_at">{{ each.upheld ? t.upheld : t.dismissed }} · {{ each.reason }}</p>
         <ActionForm v-else-if="open === each.objection_id" :view="{ vote_id: vote.vote_id, objection_id: each.objection_id, version }" step="answer_objection" @done="finish" @cancel="open = ''" />
         <button v-else type="button" class="button" @click="open = each.objection_id">{{ ofForms.steps.answer_objection }}</button>
       </li>

@@ -2,8 +2,8 @@
 import { computed, ref } from 'vue'
 import type { HearingView, RegistrationView } from '../../api/types'
 import ActionForm from '../forms/ActionForm.vue'
-import { said as ofForms } from '../forms/words'
-import { said } from './words'
+import { t as ofForms } from '../forms/words'
+import { t } from './words'
 
 /** What was said at a hearing, seat by seat, each with its answer. Opinions are recorded and answered until the report. */
 const props = defineProps<{ hearing: HearingView; people: RegistrationView[] }>()
@@ -15,7 +15,7 @@ const seats = computed(() =>
   props.people
     .filter(({ present }) => present)
     .toSorted((one, other) => one.seat! - other.seat!)
-    .map(({ registration_id: id, seat, name }) => ({ id, name: [said.seat(seat!), name].filter(Boolean).join(' ') })),
+    .map(({ registration_id: id, seat, name }) => ({ id, name: [t.seat(seat!), name].filter(Boolean).join(' ') })),
 )
 const open = ref('')
 /** Most opinions are those of whoever speaks, or has just spoken. */
@@ -32,11 +32,11 @@ function finish() {
 
 <template>
   <section>
-    <h3>{{ said.opinions }}</h3>
+    <h3>{{ t.opinions }}</h3>
     <ul>
       <li v-for="each in hearing.opinions" :key="each.opinion_id">
         <p>{{ each.text }}</p>
-        <p class="soft">{{ said.seat(each.seat) }}</p>
+        <p class="soft">{{ t.seat(each.seat) }}</p>
         <p v-if="each.answer">{{ ofForms.values.answer![each.answer] }} · {{ each.reason }}</p>
         <ActionForm v-else-if="open === each.opinion_id" :view="{ hearing_id: hearing.hearing_id, opinion_id: each.opinion_id }" :step="ANSWER" @done="finish" @cancel="open = ''" />
         <button v-else-if="hearing.state === 'minutes_signed'" type="button" class="button" @click="open = each.opinion_id">{{ ofForms.steps[ANSWER] }}</button>

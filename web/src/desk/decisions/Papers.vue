@@ -2,7 +2,7 @@
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import Counts from '../papers/Counts.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** The paper ballots of a vote, if there are any. */
 const props = defineProps<{ voteId: string }>()
@@ -11,7 +11,7 @@ const slips = read(() => url('/votes/{vote_id}/slips', { vote_id: props.voteId }
 
 <template>
   <section v-if="slips && (slips.handed_in || slips.handed_out)">
-    <h3>{{ said.papers }}</h3>
+    <h3>{{ t.papers }}</h3>
     <Counts :slips="slips" />
   </section>
 </template>

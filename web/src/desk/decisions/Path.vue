@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { date } from '../times'
 import type { Passed } from './path'
-import { said } from './words'
+import { t } from './words'
 
 /** The stages of a vote or a hearing, from top to bottom: those that are done with their day, then what is to come. */
 const props = defineProps<{ stages: Passed[]; isOver: boolean }>()
@@ -10,11 +10,11 @@ const next = computed(() => (props.isOver ? -1 : props.stages.findIndex(({ at })
 </script>
 
 <template>
-  <ol :aria-label="said.path">
+  <ol :aria-label="t.path">
     <li v-for="({ stage, at }, index) in stages" :key="stage" :class="{ done: at, current: index === next }" :aria-current="index === next ? 'step' : undefined">
-      <span>{{ said.stages[stage] }}</span>
+      <span>{{ t.stages[stage] }}</span>
       <time v-if="at" :datetime="at">{{ date(at) }}</time>
-      <span v-else-if="index === next" class="soft">{{ said.now }}</span>
+      <span v-else-if="index === next" class="soft">{{ t.now }}</span>
     </li>
   </ol>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { VoteView } from '../../api/types'
-import { said } from './words'
+import { t } from './words'
 
 /** What was counted, and the inequality that decided. */
 defineProps<{ vote: VoteView }>()
@@ -8,9 +8,9 @@ defineProps<{ vote: VoteView }>()
 
 <template>
   <section>
-    <h3>{{ vote.outcome!.passed ? said.passed : vote.outcome!.valid ? said.notPassed : said.noQuorum }}</h3>
+    <h3>{{ vote.outcome!.passed ? t.passed : vote.outcome!.valid ? t.notPassed : t.noQuorum }}</h3>
     <dl v-if="vote.totals">
-      <div v-for="(number, option) in vote.totals.options" :key="option"><dt>{{ said.options[option] ?? vote.candidates.find(({ code }) => code === option)?.name ?? option }}</dt><dd>{{ number }}</dd></div>
+      <div v-for="(number, option) in vote.totals.options" :key="option"><dt>{{ t.options[option] ?? vote.candidates.find(({ code }) => code === option)?.name ?? option }}</dt><dd>{{ number }}</dd></div>
     </dl>
     <p class="soft">{{ vote.outcome!.decided_by }}</p>
   </section>

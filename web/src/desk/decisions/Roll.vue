@@ -9,7 +9,7 @@ import { may, places } from '../../shell/session'
 import { nameOf, words } from '../../words/words'
 import { date } from '../times'
 import { find, inBuilding, isWithin, type OnRoll } from './onRoll'
-import { said } from './words'
+import { t } from './words'
 
 /** Who may vote: looked through building by building, or searched by address and name; beside it candidates and mandates. */
 const props = defineProps<{ vote: VoteView }>()
@@ -33,32 +33,32 @@ watch(building, code => code && loading.run(async () => void ([typed.value, hasM
 
 <template>
   <section class="roll">
-    <p class="soft">{{ said.rollOf(vote.roll!.count ?? 0, date(vote.roll!.as_of)) }}</p>
+    <p class="soft">{{ t.rollOf(vote.roll!.count ?? 0, date(vote.roll!.as_of)) }}</p>
     <div class="ways">
       <form v-if="may('committee') || may('clerk')" role="search" @submit.prevent="search">
-        <input v-model="typed" class="input" type="search" :aria-label="said.findOnRoll" :placeholder="said.findOnRoll" v-bind="HomeSearchLimits.address" autocomplete="off" required>
-        <button class="button" :disabled="loading.busy">{{ said.find }}</button>
+        <input v-model="typed" class="input" type="search" :aria-label="t.findOnRoll" :placeholder="t.findOnRoll" v-bind="HomeSearchLimits.address" autocomplete="off" required>
+        <button class="button" :disabled="loading.busy">{{ t.find }}</button>
       </form>
-      <select v-model="building" class="input" :aria-label="said.building">
-        <option value="">{{ said.building }}</option>
+      <select v-model="building" class="input" :aria-label="t.building">
+        <option value="">{{ t.building }}</option>
         <option v-for="each in buildings" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
       </select>
     </div>
     <p v-if="loading.fault" class="fault" role="alert">{{ loading.fault }}</p>
     <p v-else-if="loading.busy" class="soft" role="status">{{ words.loading }}</p>
-    <p v-else-if="found && !found.length && !hasMore" role="status">{{ said.notOnRoll }}</p>
+    <p v-else-if="found && !found.length && !hasMore" role="status">{{ t.notOnRoll }}</p>
     <table v-else-if="found?.length">
-      <caption class="soft">{{ said.entries(found.length) }}</caption>
-      <thead class="unseen"><tr><th>{{ said.flat }}</th><th>{{ said.electors }}</th></tr></thead>
+      <caption class="soft">{{ t.entries(found.length) }}</caption>
+      <thead class="unseen"><tr><th>{{ t.flat }}</th><th>{{ t.electors }}</th></tr></thead>
       <tbody><tr v-for="each in found" :key="each.id"><th scope="row">{{ each.name }}</th><td>{{ each.electors }}</td></tr></tbody>
     </table>
-    <p v-if="hasMore" class="soft">{{ said.moreOnRoll }}</p>
+    <p v-if="hasMore" class="soft">{{ t.moreOnRoll }}</p>
     <template v-if="vote.candidates.length">
-      <h3>{{ said.candidates }}</h3>
-      <ul><li v-for="each in vote.candidates" :key="each.code">{{ each.name }}<span v-if="each.withdrawn" class="soft"> {{ said.withdrawn }}</span></li></ul>
-      <h3>{{ said.mandates }}</h3>
-      <ul v-if="mandates?.items.length"><li v-for="each in mandates.items" :key="each.giver + each.holder">{{ said.mandate(each.giver, each.holder) }}</li></ul>
-      <p v-else class="soft">{{ said.noMandates }}</p>
+      <h3>{{ t.candidates }}</h3>
+      <ul><li v-for="each in vote.candidates" :key="each.code">{{ each.name }}<span v-if="each.withdrawn" class="soft"> {{ t.withdrawn }}</span></li></ul>
+      <h3>{{ t.mandates }}</h3>
+      <ul v-if="mandates?.items.length"><li v-for="each in mandates.items" :key="each.giver + each.holder">{{ t.mandate(each.giver, each.holder) }}</li></ul>
+      <p v-else class="soft">{{ t.noMandates }}</p>
     </template>
   </section>
 </template>

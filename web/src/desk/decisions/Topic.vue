@@ -7,7 +7,7 @@ import { moment } from '../../words/time'
 import ActionForm from '../forms/ActionForm.vue'
 import Actions from '../forms/Actions.vue'
 import './decisions.css'
-import { said } from './words'
+import { t } from './words'
 
 /** A topic: the committee admits it or not, and then prepares its hearing. */
 const props = defineProps<{ topic: TopicView }>()
@@ -27,16 +27,16 @@ async function refresh() {
 <template>
   <article class="decision">
     <header>
-      <p class="soft">{{ said.topic }} · {{ said.topicStates[topic.state] }} · {{ moment(topic.raised_at) }}</p>
+      <p class="soft">{{ t.topic }} · {{ t.topicStates[topic.state] }} · {{ moment(topic.raised_at) }}</p>
       <h2>{{ topic.title }}</h2>
       <p>{{ topic.text }}</p>
     </header>
     <div class="now">
-      <p class="tally"><strong>{{ topic.supporters }}</strong> {{ said.supporters }}</p>
-      <section v-if="steps.length" class="next" :aria-label="said.next">
-        <p class="soft">{{ said.next }}</p>
-        <h3>{{ isToBeHeard ? said.prepare : said.judge }}</h3>
-        <ActionForm v-if="isToBeHeard" :view="{ topic_id: topic.topic_id, given: { topic_id: topic.topic_id, title: said.hearingOn(topic.title), seats: 12 } }" step="hearing.draft" is-fixed @done="receipt => emit('drafted', receipt)" />
+      <p class="tally"><strong>{{ topic.supporters }}</strong> {{ t.supporters }}</p>
+      <section v-if="steps.length" class="next" :aria-label="t.next">
+        <p class="soft">{{ t.next }}</p>
+        <h3>{{ isToBeHeard ? t.prepare : t.judge }}</h3>
+        <ActionForm v-if="isToBeHeard" :view="{ topic_id: topic.topic_id, given: { topic_id: topic.topic_id, title: t.hearingOn(topic.title), seats: 12 } }" step="hearing.draft" is-fixed @done="receipt => emit('drafted', receipt)" />
         <Actions v-else v-model="chosen" :view="{ topic_id: topic.topic_id, actions: answers }" @done="refresh" />
       </section>
     </div>

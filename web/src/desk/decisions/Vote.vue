@@ -16,7 +16,7 @@ import Papers from './Papers.vue'
 import Path from './Path.vue'
 import Result from './Result.vue'
 import Roll from './Roll.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** One vote as a path: what is done, and the next step with its day by law, what it lacks, and its form. */
 const props = defineProps<{ voteId: string }>()
@@ -43,7 +43,7 @@ const until = computed(() => {
 /** Time and other parts of the system move a vote too, people vote, and colleagues do what a step still lacks. */
 const POLL_MS = 2500
 const polling = setInterval(() => {
-  const isMoving = vote.value && (action.value ? !!action.value.lacks?.length : vote.value.state in said.waiting)
+  const isMoving = vote.value && (action.value ? !!action.value.lacks?.length : vote.value.state in t.waiting)
   if (isMoving && !document.hidden) void refresh()
 }, POLL_MS)
 onScopeDispose(() => clearInterval(polling))
@@ -59,26 +59,26 @@ async function refresh() {
   <Listing v-if="!vote" :reading="found" :empty="false" nothing="" />
   <article v-else class="decision">
     <header>
-      <p class="soft">{{ said.vote }} · {{ said.states[vote.state] }}</p>
+      <p class="soft">{{ t.vote }} · {{ t.states[vote.state] }}</p>
       <h2>{{ vote.title }}</h2>
       <p>{{ vote.text }}</p>
     </header>
     <div class="now">
       <Next v-if="action && formOf(action.step)" :action="action" :form="action.step" :view="view" @done="refresh" />
-      <section v-else class="next" :aria-label="said.next">
-        <h3>{{ said.waiting[vote.state] ?? said.states[vote.state] }}</h3>
-        <p v-if="until" class="day">{{ said.until(moment(until)) }}</p>
-        <p v-if="vote.roll?.count && vote.opens_at" class="tally"><strong>{{ vote.participated }}</strong>/{{ vote.roll.count }} {{ said.participated }}</p>
+      <section v-else class="next" :aria-label="t.next">
+        <h3>{{ t.waiting[vote.state] ?? t.states[vote.state] }}</h3>
+        <p v-if="until" class="day">{{ t.until(moment(until)) }}</p>
+        <p v-if="vote.roll?.count && vote.opens_at" class="tally"><strong>{{ vote.participated }}</strong>/{{ vote.roll.count }} {{ t.participated }}</p>
       </section>
       <Papers v-if="vote.participated" :vote-id="voteId" />
       <Result v-if="vote.outcome" :vote="vote" />
       <Objections v-if="vote.objections.length" :vote="vote" :version="offered.answer.value?.version" @answered="refresh" />
       <details v-if="vote.roll?.count" @toggle="rollIsOpen = ($event.target as HTMLDetailsElement).open">
-        <summary>{{ said.roll(vote.roll.count) }}</summary>
+        <summary>{{ t.roll(vote.roll.count) }}</summary>
         <Roll v-if="rollIsOpen" :key="vote.roll.roll_id" :vote="vote" />
       </details>
       <details v-if="others.actions?.length" class="others">
-        <summary>{{ said.others }}</summary>
+        <summary>{{ t.others }}</summary>
         <Actions v-model="other" :view="others" :without="[action?.step ?? '', 'answer_objection']" @done="refresh" />
       </details>
     </div>

@@ -151,4 +151,4 @@ const en: typeof zh = {
 }
 
 /** The texts of the committee's decisions. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

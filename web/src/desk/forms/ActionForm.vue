@@ -8,7 +8,7 @@ import { uuid } from '../../outbox/ids'
 import { unready } from '../../outbox/photo'
 import AskedField from './AskedField.vue'
 import { addressOf, bodyOf, emptyAnswer, faultsOf, fieldOf, formOf, neededIn, type Answers, type View } from './form'
-import { said } from './words'
+import { t } from './words'
 
 /**
  * The form of one step that a case, an order or a vote offers in its `actions`. What is typed stays until the step is taken.
@@ -18,7 +18,7 @@ const props = defineProps<{ view: View; step: string; isFixed?: boolean }>()
 const emit = defineEmits<{ done: [receipt: unknown]; cancel: [] }>()
 
 /** What was sent without an answer: it is sent again as it was, so that it is carried out once. */
-interface Tried {
+interface PendingRequest {
   answers: string
   key: string
   version: number | undefined
@@ -28,21 +28,21 @@ interface Tried {
 const id = useId()
 const form = formOf(props.step)!
 /** The object that the page is about is not asked for again. Its other fields are: a step can change them. */
-const asked = form.fields.filter(({ name }) => !(name.endsWith('_id') && name in props.view))
+const visibleFields = form.fields.filter(({ name }) => !(name.endsWith('_id') && name in props.view))
 const filesIn = form.fields.filter(({ kind }) => kind === 'files').map(({ name }) => name)
-const kept = draft<Answers>(
+const formDraft = draft<Answers>(
   `step ${props.step} ${props.view.order_id ?? props.view.case_id ?? props.view.item_id ?? props.view.meeting_id ?? props.view.objection_id ?? props.view.opinion_id ?? props.view.vote_id ?? props.view.hearing_id ?? props.view.topic_id ?? ''}`,
   Object.fromEntries(form.fields.filter(({ kind }) => kind !== 'files').map(field => [field.name, props.view.given?.[field.name] ?? emptyAnswer(field)])),
   filesIn,
 )
-const { said: answers, shots } = kept
+const { fields: answers, shots } = formDraft
 
 const whole = ref<HTMLFormElement>()
 const faults = ref<Faults>({})
 const sending = attempt()
 /** Set once the system asks whether something unusual is meant; null before. */
 const confirmed = ref<boolean | null>(null)
-let tried: Tried | null = null
+let pending: PendingRequest | null = null
 let nextKey = ''
 
 const needs = computed(() => props.view.actions?.find(({ step }) => step === props.step)?.needs ?? [])
@@ -59,35 +59,35 @@ function leave(event: KeyboardEvent) {
 async function submit() {
   sending.fault = ''
   const filled = filesIn.filter(name => shots.value[name]!.length)
-  faults.value = faultsOf(form, needs.value, answers.value, filled, said)
+  faults.value = faultsOf(form, needs.value, answers.value, filled, t)
   if (Object.keys(faults.value).length) return showFaults()
   await sending.run(async () => {
-    tried = await prepare()
-    const { version, body } = tried
-    const receipt = await call(addressOf(form, props.view, answers.value), { key: tried.key, ...(version && { headers: { 'If-Match': `"v${version}"` } }), body })
-    kept.clear()
+    pending = await prepare()
+    const { version, body } = pending
+    const receipt = await call(addressOf(form, props.view, answers.value), { key: pending.key, ...(version && { headers: { 'If-Match': `"v${version}"` } }), body })
+    formDraft.clear()
     emit('done', receipt)
   }, refused)
 }
 
-async function prepare(): Promise<Tried> {
+async function prepare(): Promise<PendingRequest> {
   const same = JSON.stringify([answers.value, confirmed.value, ...Object.values(shots.value).flat().map(shot => shot.key)])
-  if (tried?.answers === same) return tried
+  if (pending?.answers === same) return pending
   const sent: Record<string, string[]> = {}
   for (const name of filesIn) {
     sent[name] = []
     for (const shot of shots.value[name]!) sent[name].push(await upload(shot, shot.bytes))
   }
   // If the first one has arrived after all, its version is refused now.
-  return { answers: same, key: tried ? uuid() : nextKey || kept.key(), version: tried?.version ?? props.view.version, body: { ...bodyOf(form, answers.value, sent), ...(confirmed.value && { confirmed: true }) } }
+  return { answers: same, key: pending ? uuid() : nextKey || formDraft.key(), version: pending?.version ?? props.view.version, body: { ...bodyOf(form, answers.value, sent), ...(confirmed.value && { confirmed: true }) } }
 }
 
 function refused(error: unknown) {
   if (!isFinal(error)) {
-    sending.fault = signedOut.value ? '' : tried ? said.notSure : sending.fault
+    sending.fault = signedOut.value ? '' : pending ? t.notSure : sending.fault
     return
   }
-  ;[tried, nextKey] = [null, uuid()]
+  ;[pending, nextKey] = [null, uuid()]
   if (error.code === 'please_confirm') confirmed.value = false
   const about = fieldOf(form, error)
   if (about) {
@@ -103,11 +103,11 @@ const showFaults = () => void nextTick(() => focusFirst('.faulty'))
 <template>
   <form ref="whole" class="asked" novalidate @submit.prevent="submit" @keydown.esc="leave">
     <template v-if="!isFixed">
-      <h3>{{ said.steps[step] }}</h3>
-      <p v-if="said.outcomes[step]" class="soft">{{ said.outcomes[step] }}</p>
+      <h3>{{ t.steps[step] }}</h3>
+      <p v-if="t.outcomes[step]" class="soft">{{ t.outcomes[step] }}</p>
     </template>
     <AskedField
-      v-for="field in asked"
+      v-for="field in visibleFields"
       :id="`${id}${field.name}`"
       :key="field.name"
       v-model="answers[field.name]!"
@@ -119,11 +119,11 @@ const showFaults = () => void nextTick(() => focusFirst('.faulty'))
       :needed="needed.has(field.name)"
       :fault="faults[field.name]"
     />
-    <label v-if="confirmed !== null" class="confirm"><input v-model="confirmed" type="checkbox"> {{ said.meant }}</label>
+    <label v-if="confirmed !== null" class="confirm"><input v-model="confirmed" type="checkbox"> {{ t.meant }}</label>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <div class="ends">
-      <button class="button main" :disabled="sending.busy || unready > 0">{{ sending.busy ? said.sending : said.steps[step] }}</button>
-      <button v-if="!isFixed" type="button" class="button plain" @click="emit('cancel')">{{ said.back }}</button>
+      <button class="button main" :disabled="sending.busy || unready > 0">{{ sending.busy ? t.sending : t.steps[step] }}</button>
+      <button v-if="!isFixed" type="button" class="button plain" @click="emit('cancel')">{{ t.back }}</button>
     </div>
   </form>
 </template>

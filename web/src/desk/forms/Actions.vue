@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import Cap from '../Cap.vue'
 import ActionForm from './ActionForm.vue'
 import { formOf, usualStep, type View } from './form'
-import { said } from './words'
+import { t } from './words'
 
 /** What its reader may do with a case or an order now, and the form of the step that was chosen; `keys` open some of them. */
 const props = defineProps<{ view: View; without?: string[]; keys?: Record<string, string> }>()
@@ -23,7 +23,7 @@ function finish(receipt: unknown) {
 <template>
   <ActionForm v-if="steps.includes(chosen)" :key="chosen" :view="view" :step="chosen" @done="finish" @cancel="chosen = ''" />
   <div v-else class="actions">
-    <button v-for="step in ordered" :key="step" type="button" class="button" :class="{ main: step === usual }" @click="chosen = step">{{ said.steps[step] }} <Cap v-if="keys?.[step]" :of="keys[step]!" /></button>
+    <button v-for="step in ordered" :key="step" type="button" class="button" :class="{ main: step === usual }" @click="chosen = step">{{ t.steps[step] }} <Cap v-if="keys?.[step]" :of="keys[step]!" /></button>
   </div>
 </template>
 

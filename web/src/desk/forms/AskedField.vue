@@ -12,7 +12,7 @@ import { thisMinute, type Answer, type Field, type View } from './form'
 import PickField from './PickField.vue'
 import PointField from './PointField.vue'
 import Replies from './Replies.vue'
-import { said } from './words'
+import { t } from './words'
 import WorkField from './WorkField.vue'
 
 /** One field of a form, as its kind wants it. */
@@ -22,7 +22,7 @@ const answer = defineModel<Answer>({ default: null })
 const files = defineModel<Shot[]>('files', { default: () => [] })
 
 const FEW = 10
-const label = computed(() => said.fields[`${props.step}.${props.field.name}`] ?? said.fields[props.field.name] ?? props.field.name)
+const label = computed(() => t.fields[`${props.step}.${props.field.name}`] ?? t.fields[props.field.name] ?? props.field.name)
 const described = computed(() => (props.fault ? `${props.id}-fault` : undefined))
 const texts = computed({ get: () => (answer.value ?? '') as string, set: typed => (answer.value = typed) })
 const codes = computed({
@@ -52,11 +52,11 @@ const items = computed(() => {
 
 const choices = computed((): { value: Answer; name: string }[] => {
   const { kind, name, values = [], least = 0, most = 0 } = props.field
-  if (kind === 'flag') return [{ value: true, name: said.yes }, { value: false, name: said.no }]
+  if (kind === 'flag') return [{ value: true, name: t.yes }, { value: false, name: t.no }]
   if (kind === 'rule') return (rules?.value?.items ?? []).filter(({ rule }) => props.view.rules?.includes(rule.code)).map(({ rule }) => ({ value: rule.code, name: nameOf(rule) }))
-  if (kind === 'place') return [{ value: own!, name: said.wholeCommunity }, ...places.value.filter(each => each.tier === 'grid' && each.parent === own && isOffered(each)).map(each => ({ value: each.code, name: nameOf(each) }))]
-  if (kind === 'number') return said.scores.map((score, index) => ({ value: least + index, name: score })).slice(0, most)
-  return values.map(value => ({ value, name: said.values[name.split('.')[0]!]?.[value] ?? value }))
+  if (kind === 'place') return [{ value: own!, name: t.wholeCommunity }, ...places.value.filter(each => each.tier === 'grid' && each.parent === own && isOffered(each)).map(each => ({ value: each.code, name: nameOf(each) }))]
+  if (kind === 'number') return t.scores.map((score, index) => ({ value: least + index, name: score })).slice(0, most)
+  return values.map(value => ({ value, name: t.values[name.split('.')[0]!]?.[value] ?? value }))
 })
 const isChoice = computed(() => {
   const { kind, most = 0 } = props.field
@@ -68,7 +68,7 @@ const isGroup = computed(() => isChoice.value || props.field.kind === 'work')
 
 <template>
   <component :is="isGroup ? 'fieldset' : 'div'" class="field">
-    <component :is="isGroup ? 'legend' : 'label'" :for="isGroup ? undefined : id">{{ label }}<small v-if="!needed" class="soft">{{ said.optional }}</small></component>
+    <component :is="isGroup ? 'legend' : 'label'" :for="isGroup ? undefined : id">{{ label }}<small v-if="!needed" class="soft">{{ t.optional }}</small></component>
     <div v-if="isChoice" class="choices">
       <label v-for="each in choices" :key="String(each.value)">
         <input v-model="answer" class="unseen" type="radio" :name="id" :value="each.value" :aria-describedby="described"><span class="button">{{ each.name }}</span>
@@ -81,11 +81,11 @@ const isGroup = computed(() => isChoice.value || props.field.kind === 'work')
     <Files v-else-if="field.kind === 'files'" :id="id" v-model="files" />
     <WorkField v-else-if="field.kind === 'work'" :id="id" v-model="work" />
     <select v-else-if="field.kind === 'subject'" :id="id" v-model="texts" class="input">
-      <option value="">{{ said.byItsWords }}</option>
+      <option value="">{{ t.byItsWords }}</option>
       <option v-for="each in subjects?.items" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
     </select>
     <select v-else-if="field.kind === 'topic'" :id="id" v-model="texts" class="input">
-      <option value="">{{ said.noTopic }}</option>
+      <option value="">{{ t.noTopic }}</option>
       <option v-for="each in topics?.items.filter(({ state }) => state === 'admitted')" :key="each.topic_id" :value="each.topic_id">{{ each.title }}</option>
     </select>
     <select v-else-if="field.kind === 'seat'" :id="id" v-model="texts" class="input" :aria-describedby="described" :aria-invalid="!!fault">
@@ -99,7 +99,7 @@ const isGroup = computed(() => isChoice.value || props.field.kind === 'work')
     <input v-else-if="field.kind === 'ahead'" :id="id" v-model="texts" class="input short" type="datetime-local" :min="thisMinute()" :aria-describedby="described" :aria-invalid="!!fault">
     <template v-else-if="field.kind === 'moment'">
       <input :id="id" v-model="texts" class="input short" type="datetime-local" :max="thisMinute()" :aria-describedby="`${id}-now`">
-      <p :id="`${id}-now`" class="soft">{{ said.now }}</p>
+      <p :id="`${id}-now`" class="soft">{{ t.now }}</p>
     </template>
     <input v-else-if="field.kind === 'line'" :id="id" v-model="texts" class="input" :maxlength="field.most" autocomplete="off" :aria-describedby="described" :aria-invalid="!!fault">
     <PickField v-else :id="id" v-model="codes" :items="items" :label="label" :several="field.kind === 'departments'" />

@@ -6,7 +6,7 @@ import { url } from '../../api/routes'
 import type { CasePage } from '../../api/types'
 import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
-import { said } from './words'
+import { t } from './words'
 
 /** Another open case, found by its number or by its words. */
 const props = defineProps<{ id: string; except: string | undefined }>()
@@ -16,29 +16,29 @@ const MOST = 6
 const PAUSE_MS = 200
 const OPEN = 5
 
-const wanted = ref('')
+const search = ref('')
 const found = ref<CasePage['items'] | null>(null)
 const offered = computed(() => (found.value ?? []).filter(({ case_id, step }) => case_id !== props.except && step > 0 && step < OPEN).slice(0, MOST))
 let timer: ReturnType<typeof setTimeout> | undefined
 
-watch(wanted, text => {
+watch(search, text => {
   clearTimeout(timer)
   if (text.trim().length < ListCasesQueryLimits.q.minlength) return void (found.value = null)
   timer = setTimeout(async () => {
     const page = await api.get(url('/cases', { limit: 20, q: text.trim() })).catch(() => null)
-    if (text === wanted.value) found.value = page?.items ?? []
+    if (text === search.value) found.value = page?.items ?? []
   }, PAUSE_MS)
 })
 </script>
 
 <template>
   <div class="cases">
-    <input :id="id" v-model="wanted" class="input" type="search" :placeholder="said.findCase" autocomplete="off" :maxlength="ListCasesQueryLimits.q.maxlength" @keydown.enter.prevent>
+    <input :id="id" v-model="search" class="input" type="search" :placeholder="t.findCase" autocomplete="off" :maxlength="ListCasesQueryLimits.q.maxlength" @keydown.enter.prevent>
     <label v-for="each in offered" :key="each.case_id">
       <input v-model="chosen" type="radio" :name="id" :value="each.case_id">
       <span>{{ caseTitle(each.excerpt, each.category) }}<small class="soft">{{ each.number }} · {{ words.states[each.state] }}</small></span>
     </label>
-    <p v-if="found && !offered.length" class="soft" role="status">{{ said.noCase }}</p>
+    <p v-if="found && !offered.length" class="soft" role="status">{{ t.noCase }}</p>
   </div>
 </template>
 

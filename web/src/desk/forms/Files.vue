@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { prepare, type Shot } from '../../outbox/photo'
-import { said } from './words'
+import { t } from './words'
 
 /** Photos, videos and PDF files: chosen, or dropped here. */
 defineProps<{ id: string }>()
@@ -53,11 +53,11 @@ const nameOf = ({ type, size }: Shot): string => `${type.split('/').pop()!.toUpp
       <li v-for="shot in shots" :key="shot.key">
         <img v-if="shot.preview" :src="shot.preview" alt="">
         <span>{{ nameOf(shot) }}</span>
-        <button type="button" class="button plain" :aria-label="said.remove(nameOf(shot))" @click="shots = shots.filter(({ key }) => key !== shot.key)">×</button>
+        <button type="button" class="button plain" :aria-label="t.remove(nameOf(shot))" @click="shots = shots.filter(({ key }) => key !== shot.key)">×</button>
       </li>
     </ul>
     <label v-if="shots.length < MOST" class="drop" :class="{ over: isOver }" @dragover.prevent="isOver = true" @dragleave="isOver = false" @drop.prevent="drop">
-      {{ preparing ? said.sending : said.addFiles }}
+      {{ preparing ? t.sending : t.addFiles }}
       <input :id="id" class="unseen" type="file" accept="image/*,video/*,application/pdf" multiple :disabled="preparing" @change="choose">
     </label>
   </div>

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import Finder from '../../ui/Finder.vue'
 import Sheet from '../../ui/Sheet.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** One of a long list, or several of it, found by typing. */
 const props = defineProps<{ id: string; label: string; items: Item[]; several?: boolean }>()
@@ -23,9 +23,9 @@ function choose({ key }: { key: string }) {
   <div class="pick">
     <span v-for="key in chosen" :key="key" class="chip">
       {{ nameOf(key) }}
-      <button type="button" :aria-label="said.remove(nameOf(key))" @click="chosen = chosen.filter(each => each !== key)">×</button>
+      <button type="button" :aria-label="t.remove(nameOf(key))" @click="chosen = chosen.filter(each => each !== key)">×</button>
     </span>
-    <button :id="id" type="button" class="button" aria-haspopup="dialog" @click="choosing = true">{{ chosen.length && !several ? said.change : said.choose }}</button>
+    <button :id="id" type="button" class="button" aria-haspopup="dialog" @click="choosing = true">{{ chosen.length && !several ? t.change : t.choose }}</button>
     <Sheet v-model="choosing" :title="label"><Finder :items="left" :label="label" @chosen="choose" /></Sheet>
   </div>
 </template>

@@ -2,7 +2,7 @@
 import { ref, watch } from 'vue'
 import type { Point } from '../../api/types'
 import { whereAmI } from '../../phone/place'
-import { said } from './words'
+import { t } from './words'
 
 /** A position: two numbers, or where this device is. */
 defineProps<{ id: string }>()
@@ -27,10 +27,10 @@ async function locate() {
 
 <template>
   <div class="point">
-    <input :id="id" v-model="text" class="input" inputmode="decimal" :placeholder="said.position" autocomplete="off">
-    <button type="button" class="button" @click="locate">{{ said.whereIAm }}</button>
+    <input :id="id" v-model="text" class="input" inputmode="decimal" :placeholder="t.position" autocomplete="off">
+    <button type="button" class="button" @click="locate">{{ t.whereIAm }}</button>
   </div>
-  <p v-if="isWrong" class="fault">{{ said.notAPosition }}</p>
+  <p v-if="isWrong" class="fault">{{ t.notAPosition }}</p>
 </template>
 
 <style scoped>

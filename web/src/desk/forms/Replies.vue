@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import Sheet from '../../ui/Sheet.vue'
 import ReplyList from './ReplyList.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 常用语: put a ready-made text into what is being written. */
 const text = defineModel<string>({ required: true })
@@ -15,8 +15,8 @@ function add(reply: string) {
 </script>
 
 <template>
-  <button type="button" class="button plain" aria-haspopup="dialog" @click="open = true">{{ said.replies }}</button>
-  <Sheet v-model="open" :title="said.replies"><ReplyList :text="text" @chosen="add" /></Sheet>
+  <button type="button" class="button plain" aria-haspopup="dialog" @click="open = true">{{ t.replies }}</button>
+  <Sheet v-model="open" :title="t.replies"><ReplyList :text="text" @chosen="add" /></Sheet>
 </template>
 
 <style scoped>

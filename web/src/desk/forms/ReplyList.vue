@@ -6,7 +6,7 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import { uuid } from '../../outbox/ids'
 import { may } from '../../shell/session'
-import { said } from './words'
+import { t } from './words'
 
 /** The ready-made texts of somebody and of the district, and a way to keep the one that is being written. */
 const props = defineProps<{ text: string }>()
@@ -29,16 +29,16 @@ const drop = (id: string) => change(api.post(url('/replies/{reply_id}/removal', 
 <template>
   <ul>
     <li v-for="each in items" :key="each.reply_id">
-      <button type="button" class="reply" @click="emit('chosen', each.text)">{{ each.text }}<small v-if="each.shared" class="soft">{{ said.ofDistrict }}</small></button>
-      <button v-if="each.editable" type="button" class="button plain" :aria-label="said.remove(each.text)" @click="drop(each.reply_id)">×</button>
+      <button type="button" class="reply" @click="emit('chosen', each.text)">{{ each.text }}<small v-if="each.shared" class="soft">{{ t.ofDistrict }}</small></button>
+      <button v-if="each.editable" type="button" class="button plain" :aria-label="t.remove(each.text)" @click="drop(each.reply_id)">×</button>
     </li>
   </ul>
-  <p v-if="!items.length" class="soft">{{ said.noReplies }}</p>
+  <p v-if="!items.length" class="soft">{{ t.noReplies }}</p>
   <!-- No form: it may stand in one. -->
   <div v-if="isNew" class="keep">
     <p class="new">{{ text }}</p>
-    <label v-if="may('operator')" class="tick"><input v-model="shared" type="checkbox">{{ said.forDistrict }}</label>
-    <button type="button" class="button" @click="keep">{{ said.keepReply }}</button>
+    <label v-if="may('operator')" class="tick"><input v-model="shared" type="checkbox">{{ t.forDistrict }}</label>
+    <button type="button" class="button" @click="keep">{{ t.keepReply }}</button>
   </div>
   <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
 </template>

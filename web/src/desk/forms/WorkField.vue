@@ -4,7 +4,7 @@ import type { WorkItem } from '../../api/types'
 import { account, categories, isOffered, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
 import PickField from './PickField.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** Work for departments: each item has a grid, a category and a text, and becomes a case. */
 defineProps<{ id: string }>()
@@ -25,15 +25,15 @@ const add = (): void => {
 <template>
   <fieldset v-for="(item, at) in items" :key="at" class="item">
     <legend class="unseen">{{ at + 1 }}</legend>
-    <label :for="`${id}-text${at}`">{{ said.task }}</label>
+    <label :for="`${id}-text${at}`">{{ t.task }}</label>
     <textarea :id="`${id}-text${at}`" class="input" :value="item.text" @input="change(at, { text: ($event.target as HTMLTextAreaElement).value })" />
-    <label :for="`${id}-grid${at}`">{{ said.fields.grid }}</label>
-    <PickField :id="`${id}-grid${at}`" :model-value="item.grid ? [item.grid] : []" :items="grids" :label="said.fields.grid!" @update:model-value="([grid = '']) => change(at, { grid })" />
-    <label :for="`${id}-kind${at}`">{{ said.fields.category }}</label>
-    <PickField :id="`${id}-kind${at}`" :model-value="item.category ? [item.category] : []" :items="kinds" :label="said.fields.category!" @update:model-value="([category = '']) => change(at, { category })" />
-    <button type="button" class="button plain" @click="items = items.filter((_, index) => index !== at)">{{ said.removeTask }}</button>
+    <label :for="`${id}-grid${at}`">{{ t.fields.grid }}</label>
+    <PickField :id="`${id}-grid${at}`" :model-value="item.grid ? [item.grid] : []" :items="grids" :label="t.fields.grid!" @update:model-value="([grid = '']) => change(at, { grid })" />
+    <label :for="`${id}-kind${at}`">{{ t.fields.category }}</label>
+    <PickField :id="`${id}-kind${at}`" :model-value="item.category ? [item.category] : []" :items="kinds" :label="t.fields.category!" @update:model-value="([category = '']) => change(at, { category })" />
+    <button type="button" class="button plain" @click="items = items.filter((_, index) => index !== at)">{{ t.removeTask }}</button>
   </fieldset>
-  <button :id="id" type="button" class="button" @click="add">{{ said.addTask }}</button>
+  <button :id="id" type="button" class="button" @click="add">{{ t.addTask }}</button>
 </template>
 
 <style scoped>

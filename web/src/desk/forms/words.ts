@@ -198,4 +198,4 @@ const en: typeof zh = {
 }
 
 /** The texts of the forms for the steps of cases and orders. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

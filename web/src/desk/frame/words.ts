@@ -25,4 +25,4 @@ const en: typeof zh = {
 }
 
 /** The texts that surround every desk. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

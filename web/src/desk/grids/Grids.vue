@@ -11,7 +11,7 @@ import { useKeys } from '../keys'
 import { communities, nameOfCode, readNames } from '../queue/names'
 import { dayOf } from '../staff'
 import StandIn from './StandIn.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 网格: who is in charge of each, from when to when, and who looks after it while they are away. */
 const grids = read(() => '/grids')
@@ -22,9 +22,9 @@ const typed = ref('')
 const community = ref(account.value?.community ?? '')
 const onlyVacant = ref(false)
 const covered = ref<GridView>()
-const told = ref('')
+const notice = ref('')
 const field = ref<HTMLInputElement>()
-useKeys([{ keys: ['f'], name: () => said.find, does: () => field.value?.focus() }])
+useKeys([{ keys: ['f'], name: () => t.find, does: () => field.value?.focus() }])
 
 const isVacant = ({ in_charge: charges }: GridView) => !charges.some(each => !each.stands_in)
 const isFound = (grid: GridView) =>
@@ -38,52 +38,52 @@ const vacant = computed(() => shown.value.filter(isVacant).length)
 const own = (grid: GridView) => grid.in_charge.filter(each => !each.stands_in)
 const cover = (grid: GridView) => grid.in_charge.filter(each => each.stands_in)
 function periodOf({ first_day: first, last_day: last }: InCharge): string {
-  if (first && last) return said.period(dayOf(first), dayOf(last))
-  return first ? said.future(dayOf(first)) : last ? said.until(dayOf(last)) : said.always
+  if (first && last) return t.period(dayOf(first), dayOf(last))
+  return first ? t.future(dayOf(first)) : last ? t.until(dayOf(last)) : t.always
 }
 
 function done(what: string) {
-  told.value = what
+  notice.value = what
   covered.value = undefined
   void grids.refresh()
 }
 </script>
 
 <template>
-  <Frame :title="said.title">
+  <Frame :title="t.title">
     <div class="grids">
       <div class="tools">
-        <input ref="field" v-model="typed" class="input" type="search" :aria-label="said.find" :placeholder="said.find">
-        <select v-model="community" class="input" :aria-label="said.every">
-          <option value="">{{ said.every }}</option>
+        <input ref="field" v-model="typed" class="input" type="search" :aria-label="t.find" :placeholder="t.find">
+        <select v-model="community" class="input" :aria-label="t.every">
+          <option value="">{{ t.every }}</option>
           <option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </select>
-        <label class="tick"><input v-model="onlyVacant" type="checkbox">{{ said.onlyVacant }}</label>
-        <p class="soft" role="status">{{ told || [said.count(shown.length), vacant && said.vacant(vacant)].filter(Boolean).join(' · ') }}</p>
+        <label class="tick"><input v-model="onlyVacant" type="checkbox">{{ t.onlyVacant }}</label>
+        <p class="soft" role="status">{{ notice || [t.count(shown.length), vacant && t.vacant(vacant)].filter(Boolean).join(' · ') }}</p>
       </div>
-      <Listing :reading="grids" :empty="!shown.length" :nothing="said.nothing">
+      <Listing :reading="grids" :empty="!shown.length" :nothing="t.nothing">
         <table v-if="shown.length">
           <thead>
-            <tr><th scope="col">{{ said.grid }}</th><th scope="col">{{ said.inCharge }}</th><th scope="col">{{ said.standIn }}</th></tr>
+            <tr><th scope="col">{{ t.grid }}</th><th scope="col">{{ t.inCharge }}</th><th scope="col">{{ t.standIn }}</th></tr>
           </thead>
           <tbody v-for="group in groups" :key="group.code">
-            <tr class="community"><th colspan="3" scope="rowgroup">{{ nameOfCode(group.code) }} <span class="soft">{{ said.count(group.grids.length) }}</span></th></tr>
+            <tr class="community"><th colspan="3" scope="rowgroup">{{ nameOfCode(group.code) }} <span class="soft">{{ t.count(group.grids.length) }}</span></th></tr>
             <tr v-for="grid in group.grids" :key="grid.code">
               <th scope="row">{{ nameOf(grid) }} <span class="soft">{{ grid.code }}</span></th>
               <td>
                 <p v-for="each in own(grid)" :key="each.account_id + each.first_day">{{ each.name }} <span class="soft">{{ periodOf(each) }}</span></p>
-                <p v-if="isVacant(grid)" class="vacant">{{ said.nobody }}</p>
+                <p v-if="isVacant(grid)" class="vacant">{{ t.nobody }}</p>
               </td>
               <td>
                 <p v-for="each in cover(grid)" :key="each.account_id + each.first_day">{{ each.name }} <span class="soft">{{ periodOf(each) }}</span></p>
-                <button v-if="may('operator')" type="button" class="button plain" :aria-label="said.arrangeFor(nameOf(grid))" @click="covered = grid">{{ said.arrange }}</button>
+                <button v-if="may('operator')" type="button" class="button plain" :aria-label="t.arrangeFor(nameOf(grid))" @click="covered = grid">{{ t.arrange }}</button>
               </td>
             </tr>
           </tbody>
         </table>
       </Listing>
     </div>
-    <Sheet :model-value="!!covered" :title="covered ? said.arrangeFor(nameOf(covered)) : ''" @update:model-value="covered = undefined">
+    <Sheet :model-value="!!covered" :title="covered ? t.arrangeFor(nameOf(covered)) : ''" @update:model-value="covered = undefined">
       <StandIn v-if="covered" :grid="covered" :grids="all" @done="done" />
     </Sheet>
   </Frame>

@@ -7,7 +7,7 @@ import type { AppointmentGiven, GridView } from '../../api/types'
 import { nameOf } from '../../words/words'
 import { nameOfCode } from '../queue/names'
 import { take } from '../queue/step'
-import { said } from './words'
+import { t } from './words'
 
 /** 代管: a colleague looks after a grid for some days, beside their own. */
 const props = defineProps<{ grid: GridView; grids: GridView[] }>()
@@ -35,29 +35,29 @@ async function arrange() {
     const { appointments } = await api.get(url('/accounts/{account_id}', { account_id: who.value }))
     const cover: AppointmentGiven = { roles: ['grid_worker'], community: props.grid.community, grid: props.grid.code, first_day: first.value, last_day: last.value }
     await take(url('/accounts/{account_id}/change', { account_id: who.value }), { appointments: [...appointments, cover] })
-    emit('done', said.arranged(nameOfWho(), nameOf(props.grid)))
+    emit('done', t.arranged(nameOfWho(), nameOf(props.grid)))
   })
 }
 </script>
 
 <template>
   <form @submit.prevent="arrange">
-    <p class="soft">{{ said.arrangeHow }}</p>
+    <p class="soft">{{ t.arrangeHow }}</p>
     <div class="field">
-      <label for="who">{{ said.who }}</label>
+      <label for="who">{{ t.who }}</label>
       <select id="who" v-model="who" class="input" required autofocus>
-        <option value="" disabled>{{ said.choose }}</option>
+        <option value="" disabled>{{ t.choose }}</option>
         <optgroup v-for="[community, people] in colleagues" :key="community" :label="nameOfCode(community)">
           <option v-for="each in people" :key="each.id" :value="each.id">{{ each.name }}</option>
         </optgroup>
       </select>
     </div>
     <div class="days">
-      <div class="field"><label for="first">{{ said.first }}</label><input id="first" v-model="first" class="input" type="date" required></div>
-      <div class="field"><label for="last">{{ said.last }}</label><input id="last" v-model="last" class="input" type="date" :min="first" required></div>
+      <div class="field"><label for="first">{{ t.first }}</label><input id="first" v-model="first" class="input" type="date" required></div>
+      <div class="field"><label for="last">{{ t.last }}</label><input id="last" v-model="last" class="input" type="date" :min="first" required></div>
     </div>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <button class="button main" :disabled="sending.busy">{{ said.save }}</button>
+    <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
   </form>
 </template>
 

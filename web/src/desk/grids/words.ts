@@ -58,4 +58,4 @@ const en: typeof zh = {
 }
 
 /** The texts of the page of grids. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

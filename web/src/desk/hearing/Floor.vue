@@ -9,7 +9,7 @@ import { uuid } from '../../outbox/ids'
 import ActionForm from '../forms/ActionForm.vue'
 import { minutesAndSeconds } from './floor'
 import { followHearing } from './following'
-import { said } from './words'
+import { t } from './words'
 
 /** The chair leads the speeches: one button for whoever is next, the clock, and a line for a raised hand. */
 const props = defineProps<{ hearingId: string }>()
@@ -22,7 +22,7 @@ const sending = attempt()
 const ids = computed(() => ({ hearing_id: props.hearingId }))
 const speaking = computed(() => floor.value.speaking)
 const next = computed(() => floor.value.waiting[0])
-const nameOf = ({ seat: number, side }: SpeechView) => `${said.seat(number)} · ${said.sides[side]}`
+const nameOf = ({ seat: number, side }: SpeechView) => `${t.seat(number)} · ${t.sides[side]}`
 
 /** Take a step, and show how the hearing stands afterwards, also after a refusal. */
 const chair = (action: () => Promise<unknown>) =>
@@ -32,7 +32,7 @@ const move = (step: MoveHearing['step']) => api.post(url('/hearings/{hearing_id}
 const step = (name: MoveHearing['step']) => chair(() => move(name))
 const personOn = (number: number) => {
   const found = people.answer.value?.items.find(each => each.seat === number && each.present)
-  if (!found) throw new Error(said.noSeat)
+  if (!found) throw new Error(t.noSeat)
   return { registration_id: found.registration_id }
 }
 
@@ -59,42 +59,42 @@ watch(
 </script>
 
 <template>
-  <section class="floor" :aria-label="said.floor">
+  <section class="floor" :aria-label="t.floor">
     <div class="current" :class="{ over: speaking && left <= 0 }">
-      <p class="soft">{{ speaking ? said.speaking : said.free }}</p>
+      <p class="soft">{{ speaking ? t.speaking : t.free }}</p>
       <template v-if="speaking">
         <h3>{{ nameOf(speaking) }}</h3>
-        <p class="time" role="timer">{{ left > 0 ? minutesAndSeconds(left) : said.timeUp }}<span v-if="speaking.paused_at" class="paused">{{ said.paused }}</span></p>
+        <p class="time" role="timer">{{ left > 0 ? minutesAndSeconds(left) : t.timeUp }}<span v-if="speaking.paused_at" class="paused">{{ t.paused }}</span></p>
       </template>
       <div class="ends">
-        <button v-if="next" type="button" class="button main" :disabled="sending.busy" @click="give(next)">{{ said.next(next.seat) }}</button>
+        <button v-if="next" type="button" class="button main" :disabled="sending.busy" @click="give(next)">{{ t.next(next.seat) }}</button>
         <template v-if="speaking">
-          <button type="button" class="button" :disabled="sending.busy" @click="step(speaking.paused_at ? 'resume_speech' : 'pause_speech')">{{ speaking.paused_at ? said.resume : said.pause }}</button>
-          <button type="button" class="button" :disabled="sending.busy" @click="step('end_speech')">{{ said.end }}</button>
+          <button type="button" class="button" :disabled="sending.busy" @click="step(speaking.paused_at ? 'resume_speech' : 'pause_speech')">{{ speaking.paused_at ? t.resume : t.pause }}</button>
+          <button type="button" class="button" :disabled="sending.busy" @click="step('end_speech')">{{ t.end }}</button>
         </template>
       </div>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     </div>
     <div>
-      <h3>{{ said.waiting }}</h3>
+      <h3>{{ t.waiting }}</h3>
       <ol v-if="floor.waiting.length">
         <li v-for="each in floor.waiting" :key="each.asked_at + each.seat">
           <span>{{ nameOf(each) }}</span>
-          <button v-if="floor.free.includes(each)" type="button" class="button plain" :disabled="sending.busy" :aria-label="said.next(each.seat)" @click="give(each)">{{ said.give }}</button>
+          <button v-if="floor.free.includes(each)" type="button" class="button plain" :disabled="sending.busy" :aria-label="t.next(each.seat)" @click="give(each)">{{ t.give }}</button>
         </li>
       </ol>
-      <p v-else class="soft">{{ said.nobodyWaits }}</p>
+      <p v-else class="soft">{{ t.nobodyWaits }}</p>
       <form @submit.prevent="ask">
-        <label for="seat">{{ said.ask }}</label>
-        <input id="seat" v-model="seat" class="input" inputmode="numeric" pattern="[0-9]+" autocomplete="off" required :placeholder="said.askHow">
-        <button class="button" :disabled="sending.busy">{{ said.add }}</button>
+        <label for="seat">{{ t.ask }}</label>
+        <input id="seat" v-model="seat" class="input" inputmode="numeric" pattern="[0-9]+" autocomplete="off" required :placeholder="t.askHow">
+        <button class="button" :disabled="sending.busy">{{ t.add }}</button>
       </form>
     </div>
     <details>
-      <summary>{{ said.late }}</summary>
+      <summary>{{ t.late }}</summary>
       <ActionForm :key="reading.answer.value?.present ?? 0" :view="{ hearing_id: hearingId }" step="hearing.check_in" is-fixed @done="arrived" />
     </details>
-    <p><a :href="`/desk/floor#${hearingId}`" target="_blank" class="button">{{ said.openScreen }}</a> <span class="soft">{{ said.openScreenHow }}</span></p>
+    <p><a :href="`/desk/floor#${hearingId}`" target="_blank" class="button">{{ t.openScreen }}</a> <span class="soft">{{ t.openScreenHow }}</span></p>
   </section>
 </template>
 

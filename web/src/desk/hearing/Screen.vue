@@ -2,19 +2,19 @@
 import { computed, onMounted, onUnmounted } from 'vue'
 import { words } from '../../words/words'
 import { useChoice } from '../choice'
-import { said as ofHearings } from '../decisions/words'
+import { t as ofHearings } from '../decisions/words'
 import { clock } from '../times'
 import { minutesAndSeconds } from './floor'
 import { followHearing } from './following'
-import { said } from './words'
+import { t } from './words'
 
 /** For a projector, read from ten metres: who speaks, how long is left, who is next. Nothing to touch. */
 const { chosen } = useChoice()
 const { reading, floor, left } = followHearing(() => chosen.value)
 const hearing = reading.answer
 const next = computed(() => floor.value.waiting[0])
-const then = computed(() => floor.value.waiting.slice(1, 4).map(({ seat }) => said.seat(seat)))
-const time = computed(() => (left.value > 0 ? minutesAndSeconds(left.value) : said.timeUp))
+const then = computed(() => floor.value.waiting.slice(1, 4).map(({ seat }) => t.seat(seat)))
+const time = computed(() => (left.value > 0 ? minutesAndSeconds(left.value) : t.timeUp))
 
 /** A screen that goes dark in the middle of a speech helps nobody. */
 let lock: WakeLockSentinel | undefined
@@ -35,19 +35,19 @@ onUnmounted(() => {
   <main v-if="hearing" class="screen">
     <header>
       <h1>{{ hearing.title }}</h1>
-      <p v-if="reading.problem.value" class="stale" role="status">{{ said.noNetwork(clock(new Date(reading.at.value).toISOString())) }}</p>
+      <p v-if="reading.problem.value" class="stale" role="status">{{ t.noNetwork(clock(new Date(reading.at.value).toISOString())) }}</p>
     </header>
     <section v-if="floor.speaking" class="speaking" :class="{ over: left <= 0 }">
-      <p class="who"><strong>{{ said.seat(floor.speaking.seat) }}</strong> {{ said.sides[floor.speaking.side] }} <span v-if="floor.speaking.paused_at" class="paused">{{ said.paused }}</span></p>
+      <p class="who"><strong>{{ t.seat(floor.speaking.seat) }}</strong> {{ t.sides[floor.speaking.side] }} <span v-if="floor.speaking.paused_at" class="paused">{{ t.paused }}</span></p>
       <p class="time" role="timer">{{ time }}</p>
     </section>
     <section v-else class="speaking">
-      <p class="free">{{ hearing.state === 'open' ? said.free : ofHearings.hearingStates[hearing.state] }}</p>
-      <p class="who">{{ said.present(hearing.present, hearing.panel) }}</p>
+      <p class="free">{{ hearing.state === 'open' ? t.free : ofHearings.hearingStates[hearing.state] }}</p>
+      <p class="who">{{ t.present(hearing.present, hearing.panel) }}</p>
     </section>
     <footer v-if="next">
-      <p><span>{{ said.nextUp }}</span> <strong>{{ said.seat(next.seat) }}</strong></p>
-      <p v-if="then.length" class="then"><span>{{ said.thenCome }}</span> {{ then.join(' · ') }}</p>
+      <p><span>{{ t.nextUp }}</span> <strong>{{ t.seat(next.seat) }}</strong></p>
+      <p v-if="then.length" class="then"><span>{{ t.thenCome }}</span> {{ then.join(' · ') }}</p>
     </footer>
   </main>
   <main v-else class="screen"><p class="who" role="status">{{ reading.problem.value ? words.unreachable : words.loading }}</p></main>

@@ -6,7 +6,7 @@ import { SignMinutesLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { RegistrationView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
-import { said } from './words'
+import { t } from './words'
 
 /** Who still has to sign the minutes. The window's own registrations are signed for here, as the law has it on paper. */
 const props = defineProps<{ hearingId: string; people: RegistrationView[] }>()
@@ -26,18 +26,18 @@ async function sign({ registration_id }: RegistrationView, signs: boolean) {
 </script>
 
 <template>
-  <section v-if="left.length" :aria-label="said.signatures">
-    <h3>{{ said.signatures }}</h3>
-    <p class="soft">{{ said.signaturesHow }}</p>
+  <section v-if="left.length" :aria-label="t.signatures">
+    <h3>{{ t.signatures }}</h3>
+    <p class="soft">{{ t.signaturesHow }}</p>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <ul>
       <li v-for="each in left" :key="each.registration_id">
-        <span>{{ said.seat(each.seat!) }} <span class="soft">{{ each.name ?? said.onPhone }}</span></span>
-        <button v-if="each.name" type="button" class="button" :disabled="sending.busy" :aria-label="`${said.seat(each.seat!)} ${said.signs}`" @click="sign(each, true)">{{ said.signs }}</button>
-        <button type="button" class="button plain" :aria-expanded="refusing === each.registration_id" :aria-label="`${said.seat(each.seat!)} ${said.refuses}`" @click="refusing = each.registration_id">{{ said.refuses }}</button>
+        <span>{{ t.seat(each.seat!) }} <span class="soft">{{ each.name ?? t.onPhone }}</span></span>
+        <button v-if="each.name" type="button" class="button" :disabled="sending.busy" :aria-label="`${t.seat(each.seat!)} ${t.signs}`" @click="sign(each, true)">{{ t.signs }}</button>
+        <button type="button" class="button plain" :aria-expanded="refusing === each.registration_id" :aria-label="`${t.seat(each.seat!)} ${t.refuses}`" @click="refusing = each.registration_id">{{ t.refuses }}</button>
         <form v-if="refusing === each.registration_id" @submit.prevent="sign(each, false)">
-          <input v-model="reason" class="input" :aria-label="said.why" :placeholder="said.why" v-bind="SignMinutesLimits.reason" required>
-          <button class="button" :disabled="sending.busy">{{ said.refuses }}</button>
+          <input v-model="reason" class="input" :aria-label="t.why" :placeholder="t.why" v-bind="SignMinutesLimits.reason" required>
+          <button class="button" :disabled="sending.busy">{{ t.refuses }}</button>
         </form>
       </li>
     </ul>

@@ -77,4 +77,4 @@ const en: typeof zh = {
 }
 
 /** The texts of a hearing while it is held. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

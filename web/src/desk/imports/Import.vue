@@ -3,9 +3,9 @@ import { onUnmounted, ref } from 'vue'
 import { attempt } from '../../api/attempt'
 import { href, url } from '../../api/routes'
 import { words } from '../../words/words'
-import { begin, checked, doing, follow, isLost, job, leave, recall, type Chosen } from './job'
+import { begin, checked, doing, follow, isLost, job, leave, recall, type ImportFile } from './job'
 import Result from './Result.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** A whole table of people or flats: checked first, then imported while one may do something else. */
 const file = ref<File>()
@@ -27,7 +27,7 @@ function choose(event: Event) {
   sending.fault = ''
 }
 
-async function send(chosen: Chosen, how: { dry_run: boolean; skip_faulty: boolean }) {
+async function send(chosen: ImportFile, how: { dry_run: boolean; skip_faulty: boolean }) {
   await sending.run(async () => {
     await begin(chosen, how)
     void watchIt()
@@ -37,7 +37,7 @@ async function send(chosen: Chosen, how: { dry_run: boolean; skip_faulty: boolea
 async function check() {
   const { name, lastModified } = file.value!
   const bytes = await file.value!.arrayBuffer().catch(() => null)
-  if (!bytes) return void (sending.fault = said.changedFile)
+  if (!bytes) return void (sending.fault = t.changedFile)
   // The right rows are counted although others have errors.
   await send({ file: new File([bytes], name, { lastModified }), kind: kind.value, correct: correct.value }, { dry_run: true, skip_faulty: true })
 }
@@ -54,36 +54,36 @@ function another() {
 <template>
   <article class="page">
     <header>
-      <h2>{{ said.title }}</h2>
-      <p class="soft">{{ said.start }}</p>
+      <h2>{{ t.title }}</h2>
+      <p class="soft">{{ t.start }}</p>
     </header>
     <p v-if="!isReady">{{ words.loading }}</p>
     <section v-else-if="doing" class="way">
-      <div role="status"><h3>{{ said.states[doing] }}</h3></div>
-      <progress :value="job?.handled" :max="job?.rows || 1" :aria-label="said.states[doing]" />
-      <p v-if="job">{{ said.handled(job.handled, job.rows) }}</p>
-      <p v-if="isLost" class="fault">{{ said.lost }}</p>
-      <p class="soft">{{ said.leave }}</p>
+      <div role="status"><h3>{{ t.states[doing] }}</h3></div>
+      <progress :value="job?.handled" :max="job?.rows || 1" :aria-label="t.states[doing]" />
+      <p v-if="job">{{ t.handled(job.handled, job.rows) }}</p>
+      <p v-if="isLost" class="fault">{{ t.lost }}</p>
+      <p class="soft">{{ t.leave }}</p>
     </section>
     <Result v-else-if="job" :job="job" :file="checked?.file.name" :busy="sending.busy" :fault="sending.fault" @take="take" @another="another" />
     <form v-else @submit.prevent="check">
       <fieldset>
-        <legend class="label">{{ said.kind }}</legend>
+        <legend class="label">{{ t.kind }}</legend>
         <div class="choice">
-          <label v-for="(name, value) in said.kinds" :key="value"><input v-model="kind" class="unseen" type="radio" name="kind" :value="value"><span class="button">{{ name }}</span></label>
+          <label v-for="(name, value) in t.kinds" :key="value"><input v-model="kind" class="unseen" type="radio" name="kind" :value="value"><span class="button">{{ name }}</span></label>
         </div>
       </fieldset>
       <div class="field">
-        <label for="file">{{ said.file }}</label>
+        <label for="file">{{ t.file }}</label>
         <input id="file" class="input" type="file" required aria-describedby="file-how" @change="choose">
-        <p id="file-how" class="soft">{{ said.fileHow }} {{ said.needed[kind] }}</p>
-        <p><a :href="href(url('/people/import-samples/{kind}', { kind }))" download>{{ said.sample }}</a></p>
+        <p id="file-how" class="soft">{{ t.fileHow }} {{ t.needed[kind] }}</p>
+        <p><a :href="href(url('/people/import-samples/{kind}', { kind }))" download>{{ t.sample }}</a></p>
       </div>
-      <label v-if="kind === 'persons'" class="tick"><input v-model="correct" type="checkbox"><span>{{ said.correct }}<small class="soft">{{ said.correctHow }}</small></span></label>
+      <label v-if="kind === 'persons'" class="tick"><input v-model="correct" type="checkbox"><span>{{ t.correct }}<small class="soft">{{ t.correctHow }}</small></span></label>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <div class="check">
-        <button class="button main" :disabled="sending.busy">{{ sending.busy ? said.sending : said.check }}</button>
-        <p class="soft">{{ said.checkHow }}</p>
+        <button class="button main" :disabled="sending.busy">{{ sending.busy ? t.sending : t.check }}</button>
+        <p class="soft">{{ t.checkHow }}</p>
       </div>
     </form>
   </article>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import Frame from '../Frame.vue'
 import Import from './Import.vue'
-import { said } from './words'
+import { t } from './words'
 </script>
 
 <template>
-  <Frame :title="said.title"><Import class="import" /></Frame>
+  <Frame :title="t.title"><Import class="import" /></Frame>
 </template>
 
 <style scoped>

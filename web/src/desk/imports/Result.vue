@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { href, url } from '../../api/routes'
 import type { ImportView } from '../../api/types'
 import { inChinese } from '../../words/words'
-import { said } from './words'
+import { t } from './words'
 
 /** What has become of a file: what is wrong row by row, how its columns were read, and what can be done now. */
 const props = defineProps<{ job: ImportView; file: string | undefined; busy: boolean; fault: string }>()
@@ -11,9 +11,9 @@ const emit = defineEmits<{ take: []; another: [] }>()
 
 const heading = computed(() => {
   const { state, dry_run: isOnlyChecked, faulty } = props.job
-  if (state === 'failed') return said.failed
-  if (isOnlyChecked) return said.checked(faulty)
-  return state === 'refused' ? said.refused(faulty) : said.imported(faulty)
+  if (state === 'failed') return t.failed
+  if (isOnlyChecked) return t.checked(faulty)
+  return state === 'refused' ? t.refused(faulty) : t.imported(faulty)
 })
 const counts = computed(() => (['rows', 'new', 'corrected', 'known', 'faulty'] as const).filter(each => each === 'rows' || props.job[each]))
 const hasMore = computed(() => new Set(props.job.faults.map(({ row }) => row)).size < props.job.faulty)
@@ -27,37 +27,37 @@ const passedOver = computed(() => props.job.passed_over.join(inChinese() ? '、'
     <div role="status">
       <h3 class="heading">{{ heading }}</h3>
       <p v-if="file" class="soft name">{{ file }}</p>
-      <p v-if="job.dry_run && job.state === 'done'">{{ isWorthIt ? said.nothingSaved : said.nothingNew }} {{ canTake && !file ? said.chooseAgain : '' }}</p>
+      <p v-if="job.dry_run && job.state === 'done'">{{ isWorthIt ? t.nothingSaved : t.nothingNew }} {{ canTake && !file ? t.chooseAgain : '' }}</p>
     </div>
-    <p v-if="job.state === 'failed'">{{ said.failedHow }}</p>
+    <p v-if="job.state === 'failed'">{{ t.failedHow }}</p>
     <dl v-else class="counts">
-      <div v-for="each in counts" :key="each"><dt class="soft">{{ said.counts[each] }}</dt><dd>{{ job[each] }}</dd></div>
+      <div v-for="each in counts" :key="each"><dt class="soft">{{ t.counts[each] }}</dt><dd>{{ job[each] }}</dd></div>
     </dl>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
     <div class="actions">
-      <button v-if="canTake && file" type="button" class="button main" :disabled="busy" @click="emit('take')">{{ job.faulty ? said.takeRight(job.rows - job.faulty) : said.take }}</button>
-      <button type="button" class="button" :disabled="busy" @click="emit('another')">{{ said.another }}</button>
+      <button v-if="canTake && file" type="button" class="button main" :disabled="busy" @click="emit('take')">{{ job.faulty ? t.takeRight(job.rows - job.faulty) : t.take }}</button>
+      <button type="button" class="button" :disabled="busy" @click="emit('another')">{{ t.another }}</button>
     </div>
 
     <template v-if="job.faulty">
       <div class="save">
-        <a class="button" :href="href(url('/people/import-jobs/{import_id}/file', job))" download>{{ said.download }}</a>
-        <p class="soft">{{ said.downloadHow }}</p>
+        <a class="button" :href="href(url('/people/import-jobs/{import_id}/file', job))" download>{{ t.download }}</a>
+        <p class="soft">{{ t.downloadHow }}</p>
       </div>
       <table>
-        <caption>{{ said.faults }}</caption>
-        <thead><tr><th scope="col">{{ said.row }}</th><th scope="col">{{ said.wrong }}</th></tr></thead>
+        <caption>{{ t.faults }}</caption>
+        <thead><tr><th scope="col">{{ t.row }}</th><th scope="col">{{ t.wrong }}</th></tr></thead>
         <tbody><tr v-for="each in job.faults" :key="`${each.row}.${each.column}.${each.code}`"><td>{{ each.row }}</td><td>{{ each.text }}</td></tr></tbody>
       </table>
-      <p v-if="hasMore">{{ said.more }}</p>
+      <p v-if="hasMore">{{ t.more }}</p>
     </template>
   </section>
   <section v-if="job.columns.length" class="beside">
-    <h3>{{ said.columns }}</h3>
+    <h3>{{ t.columns }}</h3>
     <dl class="columns">
-      <div v-for="(each, index) in job.columns" :key="index"><dt>{{ each.heading }}</dt><dd :class="{ soft: !each.read_as }">{{ each.read_as ? (said.fields[each.read_as] ?? each.read_as) : said.ignored }}</dd></div>
+      <div v-for="(each, index) in job.columns" :key="index"><dt>{{ each.heading }}</dt><dd :class="{ soft: !each.read_as }">{{ each.read_as ? (t.fields[each.read_as] ?? each.read_as) : t.ignored }}</dd></div>
     </dl>
-    <p v-if="passedOver" class="soft">{{ said.passedOver(passedOver) }}</p>
+    <p v-if="passedOver" class="soft">{{ t.passedOver(passedOver) }}</p>
   </section>
 </template>
 

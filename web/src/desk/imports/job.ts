@@ -8,7 +8,7 @@ import { fact, learn } from '../../outbox/store'
 import { inChinese } from '../../words/words'
 
 /** A file with what was said of it. Its bytes are kept: what is imported is what was checked. */
-export interface Chosen {
+export interface ImportFile {
   file: File
   kind: string
   correct: boolean
@@ -30,9 +30,9 @@ export const doing = computed(() => {
 export const isLost = shallowRef(false)
 
 /** What was checked, as long as the page is not loaded anew. */
-export const checked = shallowRef<Chosen>()
+export const checked = shallowRef<ImportFile>()
 
-let unanswered = { asked: '', key: '' }
+let unanswered = { fingerprint: '', key: '' }
 
 const remember = (id: string): Promise<void> => {
   importId.value = id
@@ -50,24 +50,24 @@ export async function recall(): Promise<void> {
 }
 
 /** Hand a file in. Throws: Problem, Unreachable. */
-export async function begin(chosen: Chosen, how: { dry_run: boolean; skip_faulty: boolean }): Promise<void> {
+export async function begin(chosen: ImportFile, how: { dry_run: boolean; skip_faulty: boolean }): Promise<void> {
   const fields = { kind: chosen.kind, correct: chosen.correct, ...how, language: inChinese() ? 'zh' : 'en' }
   const body = new FormData()
   for (const [name, value] of Object.entries(fields)) body.append(name, String(value))
   body.append('file', chosen.file)
   // The same request again, after no answer came, is carried out once.
-  const asked = JSON.stringify([fields, chosen.file.name, chosen.file.size, chosen.file.lastModified])
-  const key = unanswered.asked === asked ? unanswered.key : uuid()
-  unanswered = { asked, key }
+  const fingerprint = JSON.stringify([fields, chosen.file.name, chosen.file.size, chosen.file.lastModified])
+  const key = unanswered.fingerprint === fingerprint ? unanswered.key : uuid()
+  unanswered = { fingerprint, key }
   try {
     const receipt = await api.post('/people/import-jobs', { key, body, timeoutS: UPLOAD_S })
     checked.value = how.dry_run ? chosen : undefined
     await remember(receipt.import_id)
   } catch (error) {
-    if (!(error instanceof Unreachable)) unanswered = { asked: '', key: '' }
+    if (!(error instanceof Unreachable)) unanswered = { fingerprint: '', key: '' }
     throw error
   }
-  unanswered = { asked: '', key: '' }
+  unanswered = { fingerprint: '', key: '' }
 }
 
 /** Ask how far the import is until it has ended or nobody looks any more. */

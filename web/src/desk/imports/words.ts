@@ -107,4 +107,4 @@ const en: typeof zh = {
 }
 
 /** The texts of the page that imports files. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

@@ -7,14 +7,14 @@ import { url } from '../../api/routes'
 import type { CaseMessages, Handling, Operations, TracedMessage } from '../../api/types'
 import { named, words } from '../../words/words'
 import { exactly } from '../times'
-import { said, spoken } from './words'
+import { t, spoken } from './words'
 
 /** The way of one case through the processes: each message, who has handled it, when and in how many tries. */
 const { state } = defineProps<{ state: Operations }>()
 const number = ref('')
 const found = shallowRef<CaseMessages>()
 const problem = ref('')
-const silent = computed(() => (found.value?.silent ?? []).map(nameOf).join(said.and))
+const silent = computed(() => (found.value?.silent ?? []).map(nameOf).join(t.and))
 const nameOf = (code: string) => named(state.names, code)
 
 async function look() {
@@ -22,37 +22,37 @@ async function look() {
   problem.value = words.loading
   try {
     found.value = await api.get(url('/operations/cases/{number}/messages', { number: number.value.trim() }))
-    problem.value = found.value.items.length ? '' : said.noMessages
+    problem.value = found.value.items.length ? '' : t.noMessages
   } catch (error) {
-    problem.value = error instanceof Problem && error.status === 404 ? said.unknownCase : explain(error)
+    problem.value = error instanceof Problem && error.status === 404 ? t.unknownCase : explain(error)
   }
 }
 
 function received(message: TracedMessage, { service, state: progress, at, tries, reason }: Handling): string {
   const seconds = at && ((Date.parse(at) - Date.parse(message.created_at)) / 1000).toFixed(1)
-  const what = said.progress[progress]!
-  const facts = [seconds ? said.after(what, seconds) : what, said.tries(tries), reason && spoken(reason)]
+  const what = t.progress[progress]!
+  const facts = [seconds ? t.after(what, seconds) : what, t.tries(tries), reason && spoken(reason)]
   return [nameOf(service), ...facts.filter(Boolean)].join(' ')
 }
 </script>
 
 <template>
   <section class="card">
-    <h2>{{ said.caseMessages }}</h2>
-    <p class="soft">{{ said.caseHow }}</p>
+    <h2>{{ t.caseMessages }}</h2>
+    <p class="soft">{{ t.caseHow }}</p>
     <form @submit.prevent="look">
-      <label class="field"><span>{{ said.number }}</span><input v-model="number" class="input" required autocomplete="off"></label>
-      <button class="button" :disabled="!number.trim()">{{ said.look }}</button>
+      <label class="field"><span>{{ t.number }}</span><input v-model="number" class="input" required autocomplete="off"></label>
+      <button class="button" :disabled="!number.trim()">{{ t.look }}</button>
     </form>
     <p v-if="problem" role="status">{{ problem }}</p>
-    <p v-if="silent" role="status">{{ said.silent(silent) }}</p>
+    <p v-if="silent" role="status">{{ t.silent(silent) }}</p>
     <ol v-if="found">
       <li v-for="each in found.items" :key="each.id">
         <time :datetime="each.created_at">{{ exactly(each.created_at) }}</time>
         <div>
           <strong>{{ nameOf(each.service) }}</strong> <code>{{ each.type }}</code>
-          <p v-if="!each.sent_at" class="held">{{ said.notSent }}</p>
-          <p v-else-if="each.department" class="soft">{{ said.toDepartment(nameOf(each.department)) }}</p>
+          <p v-if="!each.sent_at" class="held">{{ t.notSent }}</p>
+          <p v-else-if="each.department" class="soft">{{ t.toDepartment(nameOf(each.department)) }}</p>
           <ul v-else>
             <li v-for="one in each.received" :key="one.service" :class="one.state === 'applied' ? 'soft' : 'held'">{{ received(each, one) }}</li>
           </ul>

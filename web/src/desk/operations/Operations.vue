@@ -12,14 +12,14 @@ import Runbook from './Runbook.vue'
 import { readOperations } from './state'
 import Texts from './Texts.vue'
 import Undelivered from './Undelivered.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 运行: how the system itself is. What is wrong comes first, then its parts. */
 const reading = readOperations()
 const state = reading.answer
 const wrong = computed(() => state.value?.problems.filter(({ urgency }) => urgency !== 'early').length ?? 0)
 const early = computed(() => (state.value?.problems.length ?? 0) - wrong.value)
-const headline = computed(() => (wrong.value ? said.wrong(wrong.value) : early.value ? said.early(early.value) : said.well))
+const headline = computed(() => (wrong.value ? t.wrong(wrong.value) : early.value ? t.early(early.value) : t.well))
 /** The most urgent problem comes first. */
 const worst = computed(() => state.value?.problems[0]?.urgency)
 const page = ref('')
@@ -27,14 +27,14 @@ const isOpen = computed({ get: () => !!page.value, set: wanted => !wanted && (pa
 </script>
 
 <template>
-  <Frame :title="said.title">
+  <Frame :title="t.title">
     <div class="operations">
       <p v-if="reading.why()" role="alert" class="card away">{{ reading.why() }}</p>
       <Listing :reading="reading" :empty="false" nothing="">
         <template v-if="state">
           <header>
             <h2 :class="worst"><span role="status">{{ headline }}</span></h2>
-            <p class="soft">{{ said.asOf(clock(state.at)) }}</p>
+            <p class="soft">{{ t.asOf(clock(state.at)) }}</p>
           </header>
           <Problems :state="state" @open="page = $event" />
           <Parked v-if="state.services.some(({ parked }) => parked)" :state="state" />
@@ -45,7 +45,7 @@ const isOpen = computed({ get: () => !!page.value, set: wanted => !wanted && (pa
         </template>
       </Listing>
     </div>
-    <Sheet v-model="isOpen" :title="said.runbook"><Runbook v-if="page" v-model="page" /></Sheet>
+    <Sheet v-model="isOpen" :title="t.runbook"><Runbook v-if="page" v-model="page" /></Sheet>
   </Frame>
 </template>
 

@@ -11,7 +11,7 @@ import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { moment } from '../../words/time'
 import { named } from '../../words/words'
-import { said, spoken } from './words'
+import { t, spoken } from './words'
 
 /** 搁置的消息: what no process could handle, and a way to have it handled again. */
 const { state } = defineProps<{ state: Operations }>()
@@ -23,13 +23,13 @@ onScopeDispose(() => clearInterval(timer))
 
 const chosen = ref<ParkedView>()
 const because = ref('')
-const told = ref('')
+const notice = ref('')
 const sending = attempt()
 let key = ''
 
 function open(message: ParkedView) {
   chosen.value = message
-  because.value = told.value = ''
+  because.value = notice.value = ''
   key = uuid()
 }
 
@@ -38,37 +38,37 @@ async function replay() {
   await sending.run(async () => {
     await api.post(url('/operations/parked/{service}/{key}/replay', { service, key: message }), { key, body: { because: because.value.trim() } })
     chosen.value = undefined
-    told.value = said.asked
+    notice.value = t.asked
     void reading.refresh()
-  }, () => (told.value = sending.fault))
+  }, () => (notice.value = sending.fault))
 }
 </script>
 
 <template>
   <section class="card">
-    <h2>{{ said.parkedMessages }}</h2>
-    <p class="soft">{{ said.parkedHow }}</p>
-    <p v-if="told && !chosen" role="status">{{ told }}</p>
+    <h2>{{ t.parkedMessages }}</h2>
+    <p class="soft">{{ t.parkedHow }}</p>
+    <p v-if="notice && !chosen" role="status">{{ notice }}</p>
     <Listing :reading="reading" :empty="false" nothing="">
       <ul>
         <li v-for="each in reading.answer.value?.items" :key="each.service + each.key">
           <div>
             <strong>{{ named(state.names, each.service) }}</strong> {{ spoken(each.title) }}
-            <span class="soft">{{ [moment(each.parked_at), said.waitFor(each.waiting), each.type].filter(Boolean).join(' · ') }}</span>
-            <p v-if="each.obstacle && said.obstacles[each.obstacle]" class="soft">{{ said.obstacles[each.obstacle] }}</p>
+            <span class="soft">{{ [moment(each.parked_at), t.waitFor(each.waiting), each.type].filter(Boolean).join(' · ') }}</span>
+            <p v-if="each.obstacle && t.obstacles[each.obstacle]" class="soft">{{ t.obstacles[each.obstacle] }}</p>
           </div>
-          <button v-if="!each.obstacle" type="button" class="button" @click="open(each)">{{ said.replay }}</button>
+          <button v-if="!each.obstacle" type="button" class="button" @click="open(each)">{{ t.replay }}</button>
         </li>
       </ul>
-      <p v-if="silent.length" role="status">{{ said.silent(silent.join(said.and)) }}</p>
+      <p v-if="silent.length" role="status">{{ t.silent(silent.join(t.and)) }}</p>
     </Listing>
-    <Sheet :model-value="!!chosen" :title="said.replay" @update:model-value="chosen = undefined">
+    <Sheet :model-value="!!chosen" :title="t.replay" @update:model-value="chosen = undefined">
       <form v-if="chosen" @submit.prevent="replay">
         <p>{{ named(state.names, chosen.service) }}: {{ spoken(chosen.title) }} <span class="soft">{{ chosen.reason }}</span></p>
-        <label class="field">{{ said.because }}<input v-model="because" class="input" required v-bind="ReplayParkedLimits.because"></label>
-        <p class="soft">{{ said.becauseHow }}</p>
-        <p v-if="told" role="alert">{{ told }}</p>
-        <button class="button main" :disabled="sending.busy || !because.trim()">{{ said.replay }}</button>
+        <label class="field">{{ t.because }}<input v-model="because" class="input" required v-bind="ReplayParkedLimits.because"></label>
+        <p class="soft">{{ t.becauseHow }}</p>
+        <p v-if="notice" role="alert">{{ notice }}</p>
+        <button class="button main" :disabled="sending.busy || !because.trim()">{{ t.replay }}</button>
       </form>
     </Sheet>
   </section>

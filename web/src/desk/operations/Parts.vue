@@ -4,7 +4,7 @@ import type { Operations, ProcessView } from '../../api/types'
 import { moment } from '../../words/time'
 import { inChinese, named } from '../../words/words'
 import { date } from '../times'
-import { said, spoken } from './words'
+import { t, spoken } from './words'
 
 /** The parts of the system: departments, processes, messages, storage, and everything that is checked. */
 const { state } = defineProps<{ state: Operations }>()
@@ -16,30 +16,30 @@ const waiting = computed(() => state.departments.filter(each => each.messages))
 const quiet = computed(() => state.departments.filter(each => !each.messages))
 const connected = computed(() => quiet.value.filter(each => each.consumers).length)
 const unconnected = computed(() => quiet.value.length - connected.value)
-const stateOf = ({ up, failing }: ProcessView) => (up ? failing.map(each => said.failing[each] ?? each).join(inChinese() ? '，' : ', ') || said.up : said.down)
+const stateOf = ({ up, failing }: ProcessView) => (up ? failing.map(each => t.failing[each] ?? each).join(inChinese() ? '，' : ', ') || t.up : t.down)
 </script>
 
 <template>
   <div class="parts">
     <section class="card">
-      <h2>{{ said.departments }}</h2>
+      <h2>{{ t.departments }}</h2>
       <table v-if="waiting.length">
-        <thead><tr><th scope="col">{{ said.department }}</th><th scope="col" class="number">{{ said.inQueue }}</th><th scope="col">{{ said.reader }}</th></tr></thead>
+        <thead><tr><th scope="col">{{ t.department }}</th><th scope="col" class="number">{{ t.inQueue }}</th><th scope="col">{{ t.reader }}</th></tr></thead>
         <tbody>
           <tr v-for="each in waiting" :key="each.code">
             <th scope="row">{{ nameOf(each.code) }}</th>
             <td class="number">{{ each.messages }}</td>
-            <td :class="{ gone: !each.consumers }">{{ each.consumers ? said.reads : said.readsNothing(moment(each.unread_since!)) }}</td>
+            <td :class="{ gone: !each.consumers }">{{ each.consumers ? t.reads : t.readsNothing(moment(each.unread_since!)) }}</td>
           </tr>
         </tbody>
       </table>
-      <p v-if="connected" class="soft">{{ said.connected(connected) }}</p>
-      <p v-if="unconnected" class="soft">{{ said.unconnected(unconnected) }}</p>
+      <p v-if="connected" class="soft">{{ t.connected(connected) }}</p>
+      <p v-if="unconnected" class="soft">{{ t.unconnected(unconnected) }}</p>
     </section>
     <section class="card tall">
-      <h2>{{ said.processes }}</h2>
+      <h2>{{ t.processes }}</h2>
       <table>
-        <thead><tr><th scope="col">{{ said.process }}</th><th scope="col">{{ said.state }}</th><th scope="col">{{ said.running }}</th><th scope="col" class="spare">{{ said.version }}</th></tr></thead>
+        <thead><tr><th scope="col">{{ t.process }}</th><th scope="col">{{ t.state }}</th><th scope="col">{{ t.running }}</th><th scope="col" class="spare">{{ t.version }}</th></tr></thead>
         <tbody>
           <tr v-for="each in state.processes" :key="each.code">
             <th scope="row">{{ nameOf(each.code) }}</th>
@@ -51,9 +51,9 @@ const stateOf = ({ up, failing }: ProcessView) => (up ? failing.map(each => said
       </table>
     </section>
     <section class="card">
-      <h2>{{ said.messages }}</h2>
+      <h2>{{ t.messages }}</h2>
       <table>
-        <thead><tr><th scope="col">{{ said.process }}</th><th v-for="each in [said.queued, said.unsent, said.waiting, said.parked]" :key="each" scope="col" class="number">{{ each }}</th></tr></thead>
+        <thead><tr><th scope="col">{{ t.process }}</th><th v-for="each in [t.queued, t.unsent, t.waiting, t.parked]" :key="each" scope="col" class="number">{{ each }}</th></tr></thead>
         <tbody>
           <tr v-for="each in state.services" :key="each.code">
             <th scope="row">{{ nameOf(each.code) }}</th>
@@ -63,22 +63,22 @@ const stateOf = ({ up, failing }: ProcessView) => (up ? failing.map(each => said
       </table>
     </section>
     <section class="card">
-      <h2>{{ said.storage }}</h2>
+      <h2>{{ t.storage }}</h2>
       <table>
         <tbody>
-          <tr v-for="each in state.disks" :key="each.code"><th scope="row">{{ nameOf(each.code) }}</th><td>{{ said.free((each.free_bytes / GB).toFixed(1)) }}</td></tr>
-          <tr><th scope="row">{{ said.backup }}</th><td>{{ state.backed_up_at ? moment(state.backed_up_at) : said.noBackup }}</td></tr>
-          <tr v-if="state.certificate_until"><th scope="row">{{ said.certificate }}</th><td>{{ date(state.certificate_until) }}</td></tr>
+          <tr v-for="each in state.disks" :key="each.code"><th scope="row">{{ nameOf(each.code) }}</th><td>{{ t.free((each.free_bytes / GB).toFixed(1)) }}</td></tr>
+          <tr><th scope="row">{{ t.backup }}</th><td>{{ state.backed_up_at ? moment(state.backed_up_at) : t.noBackup }}</td></tr>
+          <tr v-if="state.certificate_until"><th scope="row">{{ t.certificate }}</th><td>{{ date(state.certificate_until) }}</td></tr>
         </tbody>
       </table>
     </section>
     <section class="card whole">
-      <h2>{{ said.alerts }}</h2>
-      <p class="soft">{{ said.alertsHow }}</p>
+      <h2>{{ t.alerts }}</h2>
+      <p class="soft">{{ t.alertsHow }}</p>
       <ul>
         <li v-for="each in state.alerts" :key="each.alert">
           <button type="button" class="button plain" @click="emit('open', each.page)">{{ spoken(each.title) }}</button>
-          <span :class="each.fires ? 'bad' : 'soft'">{{ each.fires ? said.fires : said.quiet }}</span>
+          <span :class="each.fires ? 'bad' : 'soft'">{{ each.fires ? t.fires : t.quiet }}</span>
         </li>
       </ul>
     </section>

@@ -3,7 +3,7 @@ import type { Operations } from '../../api/types'
 import { moment } from '../../words/time'
 import { named } from '../../words/words'
 import { howLong } from '../times'
-import { said, spoken } from './words'
+import { t, spoken } from './words'
 
 /** What is wrong, the most urgent first: which part, since when, and what to do. */
 const { state } = defineProps<{ state: Operations }>()
@@ -12,16 +12,16 @@ const emit = defineEmits<{ open: [page: string] }>()
 const MINUTE_MS = 60_000
 
 function lasting(since: string): string {
-  if (since === state.watched_since) return said.atLeast(moment(since))
+  if (since === state.watched_since) return t.atLeast(moment(since))
   const ms = Date.parse(state.at) - Date.parse(since)
-  return said.since(moment(since), ms < MINUTE_MS ? '' : howLong(ms))
+  return t.since(moment(since), ms < MINUTE_MS ? '' : howLong(ms))
 }
 </script>
 
 <template>
   <ul class="problems">
     <li v-for="each in state.problems" :key="each.alert" class="card" :class="each.urgency">
-      <h3><span class="urgency">{{ said.urgencies[each.urgency] }}</span>{{ spoken(each.title) }}</h3>
+      <h3><span class="urgency">{{ t.urgencies[each.urgency] }}</span>{{ spoken(each.title) }}</h3>
       <ul class="affected">
         <li v-for="one in each.affected" :key="one.code">
           <strong v-if="one.code">{{ named(state.names, one.code) }}</strong>
@@ -29,8 +29,8 @@ function lasting(since: string): string {
           <span v-if="spoken(one.figure)">{{ spoken(one.figure) }}</span>
         </li>
       </ul>
-      <p><strong>{{ said.whatToDo }}</strong> {{ spoken(each.advice) }}</p>
-      <button type="button" class="button" :aria-label="said.runbookOf(spoken(each.title))" @click="emit('open', each.page)">{{ said.runbook }}</button>
+      <p><strong>{{ t.whatToDo }}</strong> {{ spoken(each.advice) }}</p>
+      <button type="button" class="button" :aria-label="t.runbookOf(spoken(each.title))" @click="emit('open', each.page)">{{ t.runbook }}</button>
     </li>
   </ul>
 </template>

@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import type { TextPreviews } from '../../api/types'
-import { said } from './words'
+import { t } from './words'
 
 /** Every text as people get it, with the key under which its template is named in the settings. */
 const texts = ref<TextPreviews | null>(null)
@@ -14,11 +14,11 @@ const load = () => reading.run(async () => (texts.value ??= await api.get('/oper
 <template>
   <section class="card">
     <details @toggle="load">
-      <summary>{{ said.texts }}</summary>
+      <summary>{{ t.texts }}</summary>
       <p v-if="reading.fault" class="fault" role="alert">{{ reading.fault }}</p>
       <ul>
         <li v-for="each in texts?.items" :key="each.template">
-          <p class="soft"><code>{{ each.template }}</code><br>{{ each.kind ? said.textKinds[each.kind] : said.textKinds.stays }}</p>
+          <p class="soft"><code>{{ each.template }}</code><br>{{ each.kind ? t.textKinds[each.kind] : t.textKinds.stays }}</p>
           <div><p lang="zh-CN">{{ each.text_zh }}</p><p lang="en" class="soft">{{ each.text_en }}</p></div>
         </li>
       </ul>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { read } from '../../api/answers'
 import { moment } from '../../words/time'
-import { said } from './words'
+import { t } from './words'
 
 /** Notifications that did not arrive, with the vendor's own code: it is what their support asks for. */
 const reading = read(() => '/operations/undelivered')
@@ -9,16 +9,16 @@ const reading = read(() => '/operations/undelivered')
 
 <template>
   <section v-if="reading.answer.value?.items.length" class="card">
-    <h2>{{ said.undelivered }}</h2>
-    <p class="soft">{{ said.undeliveredHow }}</p>
+    <h2>{{ t.undelivered }}</h2>
+    <p class="soft">{{ t.undeliveredHow }}</p>
     <ul>
       <li v-for="each in reading.answer.value.items" :key="each.channel + each.state + each.reason">
-        <strong class="count">{{ said.times(each.count) }}</strong>
+        <strong class="count">{{ t.times(each.count) }}</strong>
         <div>
-          <p><b>{{ said.channels[each.channel] }}</b> {{ said.outcomes[each.state] }}</p>
-          <p>{{ said.vendors[each.reason] }} <code>{{ each.reason }}</code></p>
+          <p><b>{{ t.channels[each.channel] }}</b> {{ t.outcomes[each.state] }}</p>
+          <p>{{ t.vendors[each.reason] }} <code>{{ each.reason }}</code></p>
         </div>
-        <p class="soft"><time :datetime="each.last_at">{{ moment(each.last_at) }}</time><template v-if="each.case_number"><br>{{ said.lastCase(each.case_number) }}</template></p>
+        <p class="soft"><time :datetime="each.last_at">{{ moment(each.last_at) }}</time><template v-if="each.case_number"><br>{{ t.lastCase(each.case_number) }}</template></p>
       </li>
     </ul>
   </section>

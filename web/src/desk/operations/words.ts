@@ -198,4 +198,4 @@ const en: typeof zh = {
 export const spoken = ({ zh: chinese, en: english }: Name): string => (inChinese() ? chinese : english)
 
 /** The texts of the page of operators. What an alert says comes from the system. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

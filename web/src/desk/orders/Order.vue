@@ -17,39 +17,39 @@ import { nameOfCode } from '../queue/names'
 import Pictures from '../queue/Pictures.vue'
 import TimeLeft from '../queue/TimeLeft.vue'
 import Work from '../queue/Work.vue'
-import { said as shared } from '../queue/words'
+import { t as shared } from '../queue/words'
 import Slip from './Slip.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** One order of a department: the matter, the time that is left, and what can be done now. */
 const props = defineProps<{ id: string }>()
 const step = defineModel<string>('step', { required: true })
-const emit = defineEmits<{ sign: []; done: [told: string] }>()
+const emit = defineEmits<{ sign: []; done: [notice: string] }>()
 
 const found = read(() => url('/department/orders/{order_id}', { order_id: props.id }))
 const files = read(() => url('/department/orders/{order_id}/evidence', { order_id: props.id })).answer
 const order = found.answer
 
 const place = computed(() => [nameOfCode(order.value?.community), nameOfCode(order.value?.grid), order.value?.case?.address].filter(Boolean).join(' '))
-const state = computed(() => [words.orderStates[order.value!.state], order.value!.sandbox && said.sandbox, order.value!.cycle > 1 && said.cycle(order.value!.cycle)].filter(Boolean).join(' · '))
-const asked = computed(() => {
+const state = computed(() => [words.orderStates[order.value!.state], order.value!.sandbox && t.sandbox, order.value!.cycle > 1 && t.cycle(order.value!.cycle)].filter(Boolean).join(' · '))
+const pendingRequest = computed(() => {
   const request = order.value?.asked
   if (!request) return ''
-  return request.kind === 'extension' ? said.asked.extension(request.days!) : said.asked.suspension(dayOf(request.review_on!))
+  return request.kind === 'extension' ? t.asked.extension(request.days!) : t.asked.suspension(dayOf(request.review_on!))
 })
 const coHandlers = computed(() =>
-  order.value?.parts?.slice(1).map(each => `${nameOfCode(each.department)}（${said.partStates[each.state]}）${each.result_text ? `\n${each.result_text}` : ''}`).join('\n'),
+  order.value?.parts?.slice(1).map(each => `${nameOfCode(each.department)}（${t.partStates[each.state]}）${each.result_text ? `\n${each.result_text}` : ''}`).join('\n'),
 )
 const times = computed(() => {
   const { offered_at: offered, signed_at: signed, completed_at: completed } = order.value!
-  return [[said.offeredAt, offered], [said.signedAt, signed], [said.completedAt, completed]].map(([name, at]) => [name!, at && moment(at)] as [string, string | null])
+  return [[t.offeredAt, offered], [t.signedAt, signed], [t.completedAt, completed]].map(([name, at]) => [name!, at && moment(at)] as [string, string | null])
 })
 const canSign = computed(() => order.value?.actions?.some(each => each.step === 'sign'))
 const print = () => window.print()
 
 async function finish(receipt: unknown) {
   await found.refresh()
-  emit('done', (receipt as OrderReceipt).state === 'completed' ? said.completed : said.taken)
+  emit('done', (receipt as OrderReceipt).state === 'completed' ? t.completed : t.taken)
 }
 </script>
 
@@ -59,11 +59,11 @@ async function finish(receipt: unknown) {
       <template #now>
         <Colleague :id="order.case_id" />
         <TimeLeft :due="order.due_at" :category="order.category" :provisional="order.provisional" />
-        <p v-if="order.review_on">{{ said.review(dayOf(order.review_on)) }}</p>
-        <p v-if="asked" class="request">{{ asked }}</p>
-        <button v-if="canSign" type="button" class="button main" @click="emit('sign')">{{ said.sign }} <Cap of="s" /></button>
+        <p v-if="order.review_on">{{ t.review(dayOf(order.review_on)) }}</p>
+        <p v-if="pendingRequest" class="request">{{ pendingRequest }}</p>
+        <button v-if="canSign" type="button" class="button main" @click="emit('sign')">{{ t.sign }} <Cap of="s" /></button>
         <Actions v-model="step" :view="order" :without="['sign']" :keys="{ complete: 'e' }" @done="finish" />
-        <button type="button" class="button plain print" @click="print">{{ said.print }} <Cap of="p" /></button>
+        <button type="button" class="button plain print" @click="print">{{ t.print }} <Cap of="p" /></button>
       </template>
       <Pictures :files="files" />
       <DangerNotice v-if="order.danger && ['offered', 'signed'].includes(order.state)" />
@@ -73,9 +73,9 @@ async function finish(receipt: unknown) {
           [shared.place, place],
           [shared.reported, order.case && moment(order.case.reported_at)],
           ...times,
-          [said.coHandlers, coHandlers],
-          [said.denied, order.denied_text],
-          [said.ended, order.ending && [order.ending.text, order.ending.legal_basis].filter(Boolean).join('\n')],
+          [t.coHandlers, coHandlers],
+          [t.denied, order.denied_text],
+          [t.ended, order.ending && [order.ending.text, order.ending.legal_basis].filter(Boolean).join('\n')],
           [shared.result, order.result_text],
         ]"
       />

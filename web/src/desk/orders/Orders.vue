@@ -13,10 +13,10 @@ import { useQueue, type Line } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
 import { each, take } from '../queue/step'
 import OrderWork from './Order.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 工单: what a department has to do, by its due time; any number is signed at once. */
-const ASKED: Record<string, Filter<'/department/orders'> & Record<string, string>> = {
+const FILTERS: Record<string, Filter<'/department/orders'> & Record<string, string>> = {
   open: { order: 'due' },
   late: { overdue: 'true', order: 'due' },
   offered: { state: 'offered', order: 'due' },
@@ -25,12 +25,12 @@ const ASKED: Record<string, Filter<'/department/orders'> & Record<string, string
   completed: { state: 'completed' },
   returned: { state: 'returned' },
 }
-const views = Object.fromEntries(Object.entries(ASKED).map(([key, parameters]) => [key, { name: said.views[key]!, parameters }]))
+const views = Object.fromEntries(Object.entries(FILTERS).map(([key, parameters]) => [key, { name: t.views[key]!, parameters }]))
 
-const filter = ref(ASKED.open!)
-const wanted = ref('')
+const filter = ref(FILTERS.open!)
+const search = ref('')
 const field = ref<InstanceType<typeof SearchField>>()
-const orders = readList(() => filteredUrl('/department/orders', wanted.value ? { q: wanted.value } : filter.value), 50)
+const orders = readList(() => filteredUrl('/department/orders', search.value ? { q: search.value } : filter.value), 50)
 const page = orders.answer
 const items = computed(() => page.value?.items ?? [])
 const isToSign = (key: string) => items.value.some(({ order_id, state }) => order_id === key && state === 'offered')
@@ -50,29 +50,29 @@ const step = ref('')
 const queue = useQueue(
   () => lines.value,
   [
-    { keys: ['s'], name: () => said.sign, does: () => void sign() },
-    { keys: ['e'], name: () => said.complete, does: () => (step.value = 'complete') },
-    { keys: ['p'], name: () => said.print, does: () => print() },
-    { keys: ['/'], name: () => said.find, does: () => (field.value?.$el as HTMLElement).focus() },
+    { keys: ['s'], name: () => t.sign, does: () => void sign() },
+    { keys: ['e'], name: () => t.complete, does: () => (step.value = 'complete') },
+    { keys: ['p'], name: () => t.print, does: () => print() },
+    { keys: ['/'], name: () => t.find, does: () => (field.value?.$el as HTMLElement).focus() },
   ],
   true,
 )
-const { chosen, picked, told } = queue
+const { chosen, picked, notice } = queue
 const toSign = computed(() => (picked.value.length ? picked.value : [chosen.value]).filter(isToSign))
 const print = () => window.print()
 
 async function sign() {
-  const asked = toSign.value
-  if (!asked.length) return
-  const failed = await each(asked, id => take(url('/department/orders/{order_id}/signature', { order_id: id }), {}))
+  const orderIds = toSign.value
+  if (!orderIds.length) return
+  const failed = await each(orderIds, id => take(url('/department/orders/{order_id}/signature', { order_id: id }), {}))
   const [why] = failed.values()
-  told.value = [asked.length - failed.size && said.signed(asked.length - failed.size), why && said.notSigned(failed.size, explain(why))].filter(Boolean).join(' ')
+  notice.value = [orderIds.length - failed.size && t.signed(orderIds.length - failed.size), why && t.notSigned(failed.size, explain(why))].filter(Boolean).join(' ')
   picked.value = [...failed.keys()]
   await orders.refresh()
 }
 
 function done(what: string) {
-  told.value = what
+  notice.value = what
   step.value = ''
   queue.advance()
   void orders.refresh()
@@ -80,12 +80,12 @@ function done(what: string) {
 </script>
 
 <template>
-  <Queue :title="said.title" :lines="lines" :queue="queue" :reading="orders" :nothing="wanted ? said.notFound : said.nothing" can-pick>
+  <Queue :title="t.title" :lines="lines" :queue="queue" :reading="orders" :nothing="search ? t.notFound : t.nothing" can-pick>
     <template #tools>
-      <SearchField ref="field" v-model="wanted" :label="said.find" />
-      <Filters v-if="!wanted" v-model="filter" list="department_orders" :views="views" by="community" />
+      <SearchField ref="field" v-model="search" :label="t.find" />
+      <Filters v-if="!search" v-model="filter" list="department_orders" :views="views" by="community" />
     </template>
-    <template #bulk><button type="button" class="button main" :disabled="!toSign.length" @click="sign">{{ said.signAll(toSign.length) }} <Cap of="s" /></button></template>
+    <template #bulk><button type="button" class="button main" :disabled="!toSign.length" @click="sign">{{ t.signAll(toSign.length) }} <Cap of="s" /></button></template>
     <OrderWork v-if="chosen" :id="chosen" :key="chosen" v-model:step="step" @sign="sign" @done="done" />
   </Queue>
 </template>

@@ -5,8 +5,8 @@ import type { DepartmentOrder } from '../../api/types'
 import QrCode from '../../ui/QrCode.vue'
 import { moment } from '../../words/time'
 import { nameOfCode } from '../queue/names'
-import { said as shared } from '../queue/words'
-import { said } from './words'
+import { t as shared } from '../queue/words'
+import { t } from './words'
 
 /** 派遣单: an order on one sheet of paper, for those who go there without a phone, and for the file. Seen in print alone. */
 const props = defineProps<{ order: DepartmentOrder; place: string }>()
@@ -24,29 +24,29 @@ const SIGNED = ['handler', 'head', 'reporter'] as const
     <section class="paper">
       <header>
         <div>
-          <p>{{ said.district }}</p>
-          <h1>{{ said.slip }}</h1>
+          <p>{{ t.district }}</p>
+          <h1>{{ t.slip }}</h1>
           <p class="number">{{ order.number }}</p>
         </div>
         <figure>
           <QrCode :to="`/orders/${order.order_id}`" />
-          <figcaption>{{ said.scan }}</figcaption>
+          <figcaption>{{ t.scan }}</figcaption>
         </figure>
       </header>
       <table>
         <tbody>
-          <tr><th>{{ said.responsible }}</th><td>{{ nameOfCode(order.department) }}</td><th>{{ said.limit }}</th><td><strong>{{ order.due_at ? moment(order.due_at) : shared.stopped }}</strong></td></tr>
-          <tr><th>{{ shared.category }}</th><td>{{ nameOfCode(order.category) }}</td><th>{{ said.reportedAt }}</th><td>{{ order.case ? moment(order.case.reported_at) : '' }}</td></tr>
-          <tr v-if="order.co_handlers.length"><th>{{ said.coHandlers }}</th><td colspan="3">{{ order.co_handlers.map(nameOfCode).join(' ') }}</td></tr>
-          <tr><th>{{ said.where }}</th><td colspan="3"><strong>{{ place }}</strong></td></tr>
-          <tr class="matter"><th>{{ said.matter }}</th><td colspan="3">{{ text }}</td></tr>
-          <tr class="room"><th>{{ said.done }}</th><td colspan="3" /></tr>
+          <tr><th>{{ t.responsible }}</th><td>{{ nameOfCode(order.department) }}</td><th>{{ t.limit }}</th><td><strong>{{ order.due_at ? moment(order.due_at) : shared.stopped }}</strong></td></tr>
+          <tr><th>{{ shared.category }}</th><td>{{ nameOfCode(order.category) }}</td><th>{{ t.reportedAt }}</th><td>{{ order.case ? moment(order.case.reported_at) : '' }}</td></tr>
+          <tr v-if="order.co_handlers.length"><th>{{ t.coHandlers }}</th><td colspan="3">{{ order.co_handlers.map(nameOfCode).join(' ') }}</td></tr>
+          <tr><th>{{ t.where }}</th><td colspan="3"><strong>{{ place }}</strong></td></tr>
+          <tr class="matter"><th>{{ t.matter }}</th><td colspan="3">{{ text }}</td></tr>
+          <tr class="room"><th>{{ t.done }}</th><td colspan="3" /></tr>
         </tbody>
       </table>
       <div class="signed">
-        <p v-for="each in SIGNED" :key="each"><span>{{ said[each] }}</span><span class="day">{{ said.day }}</span></p>
+        <p v-for="each in SIGNED" :key="each"><span>{{ t[each] }}</span><span class="day">{{ t.day }}</span></p>
       </div>
-      <p class="end">{{ said.printedAt(moment(now())) }}</p>
+      <p class="end">{{ t.printedAt(moment(now())) }}</p>
     </section>
   </Teleport>
 </template>

@@ -90,4 +90,4 @@ const en: typeof zh = {
 }
 
 /** The texts of a department's desk. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

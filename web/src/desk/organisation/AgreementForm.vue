@@ -5,7 +5,7 @@ import { DraftAgreementLimits, PledgeLimits } from '../../api/lengths'
 import type { AgreementView } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { take } from '../queue/step'
-import { said } from './words'
+import { t } from './words'
 
 /** Drafts an agreement with its promises, or the one that renews another. */
 const { renews } = defineProps<{ renews: AgreementView | null }>()
@@ -18,7 +18,7 @@ const form = draft(`agreement ${renews?.agreement_id}`, {
   part_time_seat: renews?.part_time_seat ?? false,
   pledges: (renews?.pledges ?? [{ about: '' }]).map(({ about }) => ({ about, due_on: '' })),
 }, [])
-const terms = form.said
+const terms = form.fields
 const sending = attempt()
 
 const save = () => sending.run(async () => {
@@ -31,23 +31,23 @@ const save = () => sending.run(async () => {
 <template>
   <form class="stack" @submit.prevent="save">
     <div class="choice">
-      <label class="field">{{ said.partner }}<input v-model="terms.unit" class="input" v-bind="DraftAgreementLimits.unit" required autofocus></label>
-      <label class="field">{{ said.contact }}<input v-model="terms.contact" class="input" v-bind="DraftAgreementLimits.contact" required></label>
-      <label class="field">{{ said.startsOn }}<input v-model="terms.starts_on" class="input" type="date" required></label>
-      <label class="field">{{ said.endsOn }}<input v-model="terms.ends_on" class="input" type="date" :min="terms.starts_on" required></label>
+      <label class="field">{{ t.partner }}<input v-model="terms.unit" class="input" v-bind="DraftAgreementLimits.unit" required autofocus></label>
+      <label class="field">{{ t.contact }}<input v-model="terms.contact" class="input" v-bind="DraftAgreementLimits.contact" required></label>
+      <label class="field">{{ t.startsOn }}<input v-model="terms.starts_on" class="input" type="date" required></label>
+      <label class="field">{{ t.endsOn }}<input v-model="terms.ends_on" class="input" type="date" :min="terms.starts_on" required></label>
     </div>
-    <label class="tick"><input v-model="terms.part_time_seat" type="checkbox">{{ said.seat }}</label>
+    <label class="tick"><input v-model="terms.part_time_seat" type="checkbox">{{ t.seat }}</label>
     <fieldset class="stack">
-      <legend>{{ said.pledges }}</legend>
+      <legend>{{ t.pledges }}</legend>
       <div v-for="(each, index) in terms.pledges" :key="index" class="pledge">
-        <input v-model="each.about" class="input" v-bind="PledgeLimits.about" required :aria-label="said.pledge" :placeholder="said.pledge">
-        <input v-model="each.due_on" class="input" type="date" :min="terms.starts_on" :max="terms.ends_on" required :aria-label="said.dueOn">
-        <button type="button" class="button plain" :disabled="terms.pledges.length < 2" @click="terms.pledges.splice(index, 1)">{{ said.remove }}</button>
+        <input v-model="each.about" class="input" v-bind="PledgeLimits.about" required :aria-label="t.pledge" :placeholder="t.pledge">
+        <input v-model="each.due_on" class="input" type="date" :min="terms.starts_on" :max="terms.ends_on" required :aria-label="t.dueOn">
+        <button type="button" class="button plain" :disabled="terms.pledges.length < 2" @click="terms.pledges.splice(index, 1)">{{ t.remove }}</button>
       </div>
-      <button type="button" class="button" @click="terms.pledges.push({ about: '', due_on: '' })">{{ said.addPledge }}</button>
+      <button type="button" class="button" @click="terms.pledges.push({ about: '', due_on: '' })">{{ t.addPledge }}</button>
     </fieldset>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <button class="button main" :disabled="sending.busy">{{ said.save }}</button>
+    <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
   </form>
 </template>
 

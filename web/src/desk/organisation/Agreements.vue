@@ -9,16 +9,16 @@ import Sheet from '../../ui/Sheet.vue'
 import { dayOf } from '../../words/time'
 import { daysOf } from '../queue/days'
 import AgreementForm from './AgreementForm.vue'
-import { useAsking } from './asking'
-import { said } from './words'
+import { useStepDialog } from './asking'
+import { t } from './words'
 
 /** 共驻共建: the agreements of one's community, by the names of the units. */
 const reading = read(() => '/agreements')
 const found = reading.answer
 const drafting = shallowRef<{ renews: AgreementView | null } | null>(null)
-const { ask, act } = useAsking()
+const { ask, act } = useStepDialog()
 const pledgeUrl = ({ agreement_id }: AgreementView, { commitment_id }: PledgeView) => url('/agreements/{agreement_id}/pledges/{commitment_id}', { agreement_id, commitment_id })
-const withReason = (title: string, path: Url<'/agreements/{agreement_id}/end' | '/agreements/{agreement_id}/pledges/{commitment_id}'>) => ask({ title, path, fields: [{ name: 'reason', label: said.publicReason }] })
+const withReason = (title: string, path: Url<'/agreements/{agreement_id}/end' | '/agreements/{agreement_id}/pledges/{commitment_id}'>) => ask({ title, path, fields: [{ name: 'reason', label: t.publicReason }] })
 
 function saved() {
   drafting.value = null
@@ -29,39 +29,39 @@ function saved() {
 <template>
   <div class="stack">
     <header class="wrap apart">
-      <div><h2>{{ said.parts.agreements }}</h2><p v-if="found" class="soft">{{ said.agreementsHow(found.kept, found.due) }}</p></div>
-      <button v-if="may('clerk')" type="button" class="button main" @click="drafting = { renews: null }">{{ said.draftAgreement }}</button>
+      <div><h2>{{ t.parts.agreements }}</h2><p v-if="found" class="soft">{{ t.agreementsHow(found.kept, found.due) }}</p></div>
+      <button v-if="may('clerk')" type="button" class="button main" @click="drafting = { renews: null }">{{ t.draftAgreement }}</button>
     </header>
-    <Listing :reading="reading" :empty="!found?.items.length" :nothing="said.noAgreements">
+    <Listing :reading="reading" :empty="!found?.items.length" :nothing="t.noAgreements">
       <ul class="stack">
         <li v-for="each in found?.items" :key="each.agreement_id" class="card">
           <header class="wrap apart">
             <div>
-              <h3>{{ each.unit }} <span class="tag" :class="{ good: each.state === 'running' }">{{ said.agreementStates[each.state] }}</span></h3>
-              <p class="soft">{{ [daysOf(each.starts_on, each.ends_on), each.contact, each.part_time_seat && said.partTime, each.reason].filter(Boolean).join(' · ') }}</p>
+              <h3>{{ each.unit }} <span class="tag" :class="{ good: each.state === 'running' }">{{ t.agreementStates[each.state] }}</span></h3>
+              <p class="soft">{{ [daysOf(each.starts_on, each.ends_on), each.contact, each.part_time_seat && t.partTime, each.reason].filter(Boolean).join(' · ') }}</p>
             </div>
             <div v-if="may('clerk') && ['draft', 'running'].includes(each.state)" class="wrap">
-              <button type="button" class="button plain" @click="withReason(`${said.end} · ${each.unit}`, url('/agreements/{agreement_id}/end', each))">{{ said.end }}</button>
-              <button v-if="each.state === 'draft'" type="button" class="button main" @click="act(url('/agreements/{agreement_id}/signatures', each), {})">{{ said.sign }}</button>
-              <button v-else type="button" class="button" @click="drafting = { renews: each }">{{ said.renew }}</button>
+              <button type="button" class="button plain" @click="withReason(`${t.end} · ${each.unit}`, url('/agreements/{agreement_id}/end', each))">{{ t.end }}</button>
+              <button v-if="each.state === 'draft'" type="button" class="button main" @click="act(url('/agreements/{agreement_id}/signatures', each), {})">{{ t.sign }}</button>
+              <button v-else type="button" class="button" @click="drafting = { renews: each }">{{ t.renew }}</button>
             </div>
           </header>
-          <p v-if="each.days_left !== null" class="notice">{{ said.daysLeft(each.days_left) }}</p>
+          <p v-if="each.days_left !== null" class="notice">{{ t.daysLeft(each.days_left) }}</p>
           <ul class="rows">
             <li v-for="pledge in each.pledges" :key="pledge.commitment_id" class="wrap apart">
-              <p>{{ pledge.about }} <span class="soft">{{ dayOf(pledge.due_on) }}</span> <span v-if="pledge.late" class="tag bad">{{ said.pledgeLate }}</span></p>
-              <span v-if="pledge.state === 'kept'" class="tag good">✓ {{ said.kept }}</span>
+              <p>{{ pledge.about }} <span class="soft">{{ dayOf(pledge.due_on) }}</span> <span v-if="pledge.late" class="tag bad">{{ t.pledgeLate }}</span></p>
+              <span v-if="pledge.state === 'kept'" class="tag good">✓ {{ t.kept }}</span>
               <span v-else-if="pledge.reason" class="soft">{{ pledge.reason }}</span>
               <div v-else-if="may('clerk') && each.state !== 'draft'" class="wrap">
-                <button type="button" class="button plain" @click="withReason(pledge.about, pledgeUrl(each, pledge))">{{ said.drop }}</button>
-                <button type="button" class="button" @click="act(pledgeUrl(each, pledge), {})">{{ said.kept }}</button>
+                <button type="button" class="button plain" @click="withReason(pledge.about, pledgeUrl(each, pledge))">{{ t.drop }}</button>
+                <button type="button" class="button" @click="act(pledgeUrl(each, pledge), {})">{{ t.kept }}</button>
               </div>
             </li>
           </ul>
         </li>
       </ul>
     </Listing>
-    <Sheet :model-value="!!drafting" :title="said.draftAgreement" @update:model-value="drafting = null">
+    <Sheet :model-value="!!drafting" :title="t.draftAgreement" @update:model-value="drafting = null">
       <AgreementForm v-if="drafting" :renews="drafting.renews" @saved="saved" />
     </Sheet>
   </div>

@@ -7,36 +7,36 @@ import Listing from '../../ui/Listing.vue'
 import { dayOf } from '../../words/time'
 import { inWords } from '../../words/words'
 import { nameOfCode } from '../queue/names'
-import { squareMetres, useAsking } from './asking'
+import { squareMetres, useStepDialog } from './asking'
 import History from './History.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 一委一居一中心: every community with its bodies, one's own first. */
 const LEAST_CENTRE = 100 * 100
 const reading = read(() => '/organisation')
-const sought = ref('')
+const search = ref('')
 const shown = computed(() => {
   const isOwn = (code: string): number => Number(code === account.value?.community)
-  const found = reading.answer.value?.items.filter(({ name }) => inWords(name).toLowerCase().includes(sought.value.toLowerCase())) ?? []
+  const found = reading.answer.value?.items.filter(({ name }) => inWords(name).toLowerCase().includes(search.value.toLowerCase())) ?? []
   return found.sort((a, b) => isOwn(b.code) - isOwn(a.code))
 })
-const { ask, sending } = useAsking()
+const { ask, sending } = useStepDialog()
 
 const nameSecretary = () => sending.run(async () => {
   const { items } = await api.get('/organisation/staff')
   const options = items.filter(({ grid }) => !grid).map(each => ({ value: each.account_id, label: `${nameOfCode(each.community ?? each.department)} · ${each.name}` }))
   options.sort((a, b) => a.label.localeCompare(b.label))
-  ask({ title: said.nameSecretary, path: '/party/secretaries', fields: [{ name: 'account_id', label: said.who, kind: 'one', options }] })
+  ask({ title: t.nameSecretary, path: '/party/secretaries', fields: [{ name: 'account_id', label: t.who, kind: 'one', options }] })
 })
 </script>
 
 <template>
   <div class="stack">
     <header class="wrap apart">
-      <div><h2>{{ inWords(reading.answer.value?.district) || said.parts.chart }}</h2><p class="soft">{{ said.chartHow }}</p></div>
+      <div><h2>{{ inWords(reading.answer.value?.district) || t.parts.chart }}</h2><p class="soft">{{ t.chartHow }}</p></div>
       <div class="wrap">
-        <input v-model="sought" class="input" type="search" :aria-label="said.find" :placeholder="said.find">
-        <button v-if="may('dispatcher')" type="button" class="button" @click="nameSecretary">{{ said.nameSecretary }}</button>
+        <input v-model="search" class="input" type="search" :aria-label="t.find" :placeholder="t.find">
+        <button v-if="may('dispatcher')" type="button" class="button" @click="nameSecretary">{{ t.nameSecretary }}</button>
       </div>
     </header>
     <History />
@@ -45,21 +45,21 @@ const nameSecretary = () => sending.run(async () => {
         <li v-for="each in shown" :key="each.code" class="card">
           <header class="wrap apart">
             <h3>{{ inWords(each.name) }}</h3>
-            <span class="soft">{{ each.street_office ? [said.streetOffice, said.people(each.centre_staff)].join(' · ') : said.gridsAndWorkers(each.grids, each.grid_workers) }}</span>
+            <span class="soft">{{ each.street_office ? [t.streetOffice, t.people(each.centre_staff)].join(' · ') : t.gridsAndWorkers(each.grids, each.grid_workers) }}</span>
           </header>
           <template v-if="!each.street_office">
             <dl>
-              <div><dt>{{ said.bodies[0] }}</dt><dd>{{ each.secretary ?? said.noSecretary }}</dd></div>
-              <div><dt>{{ said.bodies[1] }}</dt><dd>{{ said.members(each.committee_members) }}</dd></div>
-              <div><dt>{{ said.bodies[2] }}</dt><dd>{{ [said.people(each.centre_staff), each.centre_hundredths_m2 && said.area(squareMetres(each.centre_hundredths_m2))].filter(Boolean).join(' · ') }}</dd></div>
+              <div><dt>{{ t.bodies[0] }}</dt><dd>{{ each.secretary ?? t.noSecretary }}</dd></div>
+              <div><dt>{{ t.bodies[1] }}</dt><dd>{{ t.members(each.committee_members) }}</dd></div>
+              <div><dt>{{ t.bodies[2] }}</dt><dd>{{ [t.people(each.centre_staff), each.centre_hundredths_m2 && t.area(squareMetres(each.centre_hundredths_m2))].filter(Boolean).join(' · ') }}</dd></div>
             </dl>
-            <p class="soft">{{ each.coverage.map(one => said.covered(said.coverage[one.name]!, one.numerator, one.denominator)).join(' · ') }}</p>
+            <p class="soft">{{ each.coverage.map(one => t.covered(t.coverage[one.name]!, one.numerator, one.denominator)).join(' · ') }}</p>
             <p v-for="branch in each.branches" :key="branch.unit_id" class="soft"><b>{{ branch.name }}</b> {{ branch.places.map(nameOfCode).join(' · ') }}</p>
           </template>
-          <p v-if="each.ends_on" class="notice">{{ said.goesOn(dayOf(each.ends_on)) }}</p>
-          <p v-if="each.closing.length" class="notice">{{ said.closing(each.closing.map(inWords).join(' · ')) }}</p>
-          <p v-if="!each.has_representatives" class="notice">{{ said.noRepresentatives }}</p>
-          <p v-if="each.centre_hundredths_m2 && each.centre_hundredths_m2 < LEAST_CENTRE" class="notice">{{ said.smallCentre }}</p>
+          <p v-if="each.ends_on" class="notice">{{ t.goesOn(dayOf(each.ends_on)) }}</p>
+          <p v-if="each.closing.length" class="notice">{{ t.closing(each.closing.map(inWords).join(' · ')) }}</p>
+          <p v-if="!each.has_representatives" class="notice">{{ t.noRepresentatives }}</p>
+          <p v-if="each.centre_hundredths_m2 && each.centre_hundredths_m2 < LEAST_CENTRE" class="notice">{{ t.smallCentre }}</p>
         </li>
       </ul>
     </Listing>

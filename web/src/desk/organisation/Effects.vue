@@ -3,10 +3,10 @@ import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { Effects, ReorganisationFile, UnitSize } from '../../api/types'
-import { said as care } from '../../phone/care/words'
+import { t as care } from '../../phone/care/words'
 import { inWords } from '../../words/words'
 import { squareMetres, yuan } from './asking'
-import { said } from './words'
+import { t } from './words'
 
 /** What a reorganisation does: the units before and after with equal totals, and who and what goes where. */
 const { file, effects, nameOf } = defineProps<{ file: ReorganisationFile; effects: Effects; nameOf: (code: string) => string }>()
@@ -28,24 +28,24 @@ const tables = computed(() => (['before', 'after'] as const).map(when => {
   return { when, rows, columns, atDistrict, totals }
 }))
 const touched = computed(() => [preview?.value?.open_cases, preview?.value?.open_orders, file.staff.length, effects.premises.length])
-const way = (before: string | null, after: string | null): string => `${before ? nameOf(before) : said.isNew} → ${after ? nameOf(after) : said.ends}`
+const way = (before: string | null, after: string | null): string => `${before ? nameOf(before) : t.isNew} → ${after ? nameOf(after) : t.ends}`
 </script>
 
 <template>
   <dl v-if="preview && !file.public.in_force_on" class="card figures">
-    <div v-for="(label, index) in said.touched" :key="label"><dt class="soft">{{ label }}</dt><dd><b>{{ touched[index] ?? '…' }}</b></dd></div>
+    <div v-for="(label, index) in t.touched" :key="label"><dt class="soft">{{ label }}</dt><dd><b>{{ touched[index] ?? '…' }}</b></dd></div>
   </dl>
   <div class="both">
     <section v-for="{ when, rows, columns, atDistrict, totals } in tables" :key="when" class="card">
-      <h3>{{ said[when] }}</h3>
-      <div class="scrolls" tabindex="0" role="region" :aria-label="said[when]">
+      <h3>{{ t[when] }}</h3>
+      <div class="scrolls" tabindex="0" role="region" :aria-label="t[when]">
         <table>
-          <thead><tr><th>{{ said.unit }}</th><th v-for="column in columns" :key="column" class="number">{{ said.columns[column] }}</th></tr></thead>
+          <thead><tr><th>{{ t.unit }}</th><th v-for="column in columns" :key="column" class="number">{{ t.columns[column] }}</th></tr></thead>
           <tbody>
             <tr v-for="row in rows" :key="row.name"><th scope="row">{{ row.name }}</th><td v-for="column in columns" :key="column" class="number">{{ written(row.numbers[column]!, column) }}</td></tr>
-            <tr v-if="atDistrict"><th scope="row">{{ said.toDistrict }}</th><td v-for="column in columns" :key="column" class="number">{{ column === 2 ? atDistrict : '' }}</td></tr>
+            <tr v-if="atDistrict"><th scope="row">{{ t.toDistrict }}</th><td v-for="column in columns" :key="column" class="number">{{ column === 2 ? atDistrict : '' }}</td></tr>
           </tbody>
-          <tfoot><tr><th scope="row">{{ said.total }}</th><td v-for="column in columns" :key="column" class="number">{{ written(totals[column]!, column) }}</td></tr></tfoot>
+          <tfoot><tr><th scope="row">{{ t.total }}</th><td v-for="column in columns" :key="column" class="number">{{ written(totals[column]!, column) }}</td></tr></tfoot>
         </table>
       </div>
     </section>
@@ -53,20 +53,20 @@ const way = (before: string | null, after: string | null): string => `${before ?
   <slot />
   <section class="card">
     <details v-if="preview?.under_way.length" class="fold" open>
-      <summary>{{ said.underWay }} · {{ preview.under_way.length }}</summary>
-      <ul class="rows"><li v-for="each in preview.under_way" :key="each.about" class="wrap apart"><span>{{ said.kinds[each.kind] }} · {{ each.title }}</span><span class="soft">{{ way(each.community, each.heir) }}</span></li></ul>
+      <summary>{{ t.underWay }} · {{ preview.under_way.length }}</summary>
+      <ul class="rows"><li v-for="each in preview.under_way" :key="each.about" class="wrap apart"><span>{{ t.kinds[each.kind] }} · {{ each.title }}</span><span class="soft">{{ way(each.community, each.heir) }}</span></li></ul>
     </details>
     <details class="fold">
-      <summary>{{ said.grids }} · {{ effects.places.length }}</summary>
+      <summary>{{ t.grids }} · {{ effects.places.length }}</summary>
       <ul class="rows"><li v-for="each in effects.places" :key="each.code" class="wrap apart"><span>{{ inWords(each.name) }}</span><span class="soft">{{ way(each.before, each.after) }}</span></li></ul>
     </details>
     <details class="fold">
-      <summary>{{ said.staff }} · {{ file.staff.length }}</summary>
-      <ul class="rows"><li v-for="each in file.staff" :key="each.account_id" class="wrap apart"><span>{{ each.name }} <span v-if="each.secretary" class="tag good">{{ said.secretary }}</span></span><span class="soft">{{ way(each.before, each.after) }}</span></li></ul>
+      <summary>{{ t.staff }} · {{ file.staff.length }}</summary>
+      <ul class="rows"><li v-for="each in file.staff" :key="each.account_id" class="wrap apart"><span>{{ each.name }} <span v-if="each.secretary" class="tag good">{{ t.secretary }}</span></span><span class="soft">{{ way(each.before, each.after) }}</span></li></ul>
     </details>
     <details class="fold">
-      <summary>{{ said.premises }} · {{ effects.premises.length }}</summary>
-      <ul class="rows"><li v-for="each in effects.premises" :key="each.listing_id" class="wrap apart"><span>{{ each.name }} · {{ said.area(squareMetres(each.area_hundredths_m2)) }}</span><span class="soft">{{ way(each.before, each.after) }} · {{ care.uses[each.use_before] }} → {{ care.uses[each.use_after] }}</span></li></ul>
+      <summary>{{ t.premises }} · {{ effects.premises.length }}</summary>
+      <ul class="rows"><li v-for="each in effects.premises" :key="each.listing_id" class="wrap apart"><span>{{ each.name }} · {{ t.area(squareMetres(each.area_hundredths_m2)) }}</span><span class="soft">{{ way(each.before, each.after) }} · {{ care.uses[each.use_before] }} → {{ care.uses[each.use_after] }}</span></li></ul>
     </details>
   </section>
 </template>

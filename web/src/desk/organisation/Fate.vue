@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Option } from './asking'
-import { said } from './words'
+import { t } from './words'
 
 /** What becomes of something in a plan; `none` names what happens without a choice. */
 defineProps<{ of: string; none: string; options: Option[] }>()
@@ -8,7 +8,7 @@ const choice = defineModel<string | undefined>({ default: '' })
 </script>
 
 <template>
-  <select v-model="choice" class="input" :class="{ chosen: choice }" :aria-label="said.fate(of)">
+  <select v-model="choice" class="input" :class="{ chosen: choice }" :aria-label="t.fate(of)">
     <option value="">{{ none }}</option>
     <option v-for="each in options" :key="each.value" :value="each.value">{{ each.label }}</option>
   </select>

@@ -9,8 +9,8 @@ import Listing from '../../ui/Listing.vue'
 import { dayOf } from '../../words/time'
 import { nameOf } from '../../words/words'
 import { communities, nameOfCode } from '../queue/names'
-import { useAsking, yuan, type Asked } from './asking'
-import { said } from './words'
+import { useStepDialog, yuan, type Field } from './asking'
+import { t } from './words'
 
 /** The accounts of a community in a year. The district grants its budget, and its committee records the rest. */
 const YEARS_BACK = 5
@@ -21,31 +21,31 @@ const code = computed({ get: () => chosen.value ?? communities.value.find(isOffe
 const keepsBooks = computed(() => may('committee') && code.value === account.value?.community)
 const reading = readList(() => url(`/communities/{code}/${keepsBooks.value || may('inspector') ? 'books' : 'accounts'}`, { code: code.value }, { year: year.value }), 50, { isPrivate: true })
 const found = reading.answer
-const { ask, act } = useAsking()
+const { ask, act } = useStepDialog()
 
-const amount = (fen?: number): Asked<'amount_fen'> => ({ name: 'amount_fen', label: said.amount, kind: 'yuan', value: fen && fen / 100 })
-const voucher = (): Asked<'document'> => ({ name: 'document', label: said.document })
+const amount = (fen?: number): Field<'amount_fen'> => ({ name: 'amount_fen', label: t.amount, kind: 'yuan', value: fen && fen / 100 })
+const voucher = (): Field<'document'> => ({ name: 'document', label: t.document })
 const grant = () => ask({
-  title: `${said.grant} · ${nameOfCode(code.value)}`,
+  title: `${t.grant} · ${nameOfCode(code.value)}`,
   path: '/funds/budgets',
-  fields: [amount(), { name: 'party_percent', label: said.partyPercent, kind: 'number', value: 30 }, voucher()],
+  fields: [amount(), { name: 'party_percent', label: t.partyPercent, kind: 'number', value: 30 }, voucher()],
   body: answers => ({ ...answers, community: code.value }),
 })
 function pay() {
-  const tasks = found.value!.tasks.filter(({ left_fen }) => left_fen).map(each => ({ value: each.task_id, label: `${said.funds.task} · ${each.text}` }))
-  const options = [...['work', 'party'].map(value => ({ value, label: said.funds[value]! })), ...tasks]
+  const tasks = found.value!.tasks.filter(({ left_fen }) => left_fen).map(each => ({ value: each.task_id, label: `${t.funds.task} · ${each.text}` }))
+  const options = [...['work', 'party'].map(value => ({ value, label: t.funds[value]! })), ...tasks]
   ask({
-    title: said.pay,
+    title: t.pay,
     path: '/funds/payments',
-    fields: [amount(), { name: 'fund', label: said.fund, kind: 'one', options, value: 'work' }, { name: 'purpose', label: said.purpose }, { name: 'payee', label: said.payee }, { name: 'to_person', label: said.toPerson, kind: 'flag' }, voucher()],
-    body: answers => (said.funds[answers.fund] ? answers : { ...answers, fund: 'task' as const, task_id: answers.fund }),
+    fields: [amount(), { name: 'fund', label: t.fund, kind: 'one', options, value: 'work' }, { name: 'purpose', label: t.purpose }, { name: 'payee', label: t.payee }, { name: 'to_person', label: t.toPerson, kind: 'flag' }, voucher()],
+    body: answers => (t.funds[answers.fund] ? answers : { ...answers, fund: 'task' as const, task_id: answers.fund }),
   })
 }
-const arrive = (task: TaskMoney) => ask({ title: said.arrival, path: url('/tasks/{task_id}/arrivals', task), fields: [amount(task.funding_fen - task.arrived_fen), { name: 'day', label: said.day, kind: 'date', value: localDay() }, voucher()] })
-const giveBack = (task: TaskMoney) => ask({ title: said.giveBack, path: url('/tasks/{task_id}/returns', task), fields: [amount(task.left_fen), voucher()] })
-const reverse = (line: LedgerLine) => ask({ title: `${said.reverse} · ${yuan(line.amount_fen)}`, path: '/funds/reversals', fields: [{ name: 'reason', label: said.reason }], body: answers => ({ ...answers, reverses: line.entry_id }) })
+const arrive = (task: TaskMoney) => ask({ title: t.arrival, path: url('/tasks/{task_id}/arrivals', task), fields: [amount(task.funding_fen - task.arrived_fen), { name: 'day', label: t.day, kind: 'date', value: localDay() }, voucher()] })
+const giveBack = (task: TaskMoney) => ask({ title: t.giveBack, path: url('/tasks/{task_id}/returns', task), fields: [amount(task.left_fen), voucher()] })
+const reverse = (line: LedgerLine) => ask({ title: `${t.reverse} · ${yuan(line.amount_fen)}`, path: '/funds/reversals', fields: [{ name: 'reason', label: t.reason }], body: answers => ({ ...answers, reverses: line.entry_id }) })
 const mayReverse = ({ kind, reverses, is_reversed }: LedgerLine): boolean => !reverses && !is_reversed && (kind === 'budget' ? may('dispatcher') : keepsBooks.value && kind !== 'reorganisation')
-const about = (line: LedgerLine): string => [line.reverses && said.reverse, line.purpose ?? said.entries[line.kind], nameOfCode(line.other), line.payee ?? (line.to_person && said.aPerson)].filter(Boolean).join(' · ')
+const about = (line: LedgerLine): string => [line.reverses && t.reverse, line.purpose ?? t.entries[line.kind], nameOfCode(line.other), line.payee ?? (line.to_person && t.aPerson)].filter(Boolean).join(' · ')
 </script>
 
 <template>
@@ -53,55 +53,55 @@ const about = (line: LedgerLine): string => [line.reverses && said.reverse, line
     <header class="wrap apart">
       <h2>{{ nameOfCode(code) }}</h2>
       <div class="wrap unprinted">
-        <select v-model="code" class="input" :aria-label="said.community"><option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
-        <select v-model="year" class="input" :aria-label="said.year"><option v-for="back in YEARS_BACK" :key="back" :value="thisYear + 1 - back">{{ thisYear + 1 - back }}</option></select>
-        <button v-if="may('dispatcher')" type="button" class="button main" @click="grant">{{ said.grant }}</button>
-        <button v-if="keepsBooks && found" type="button" class="button main" @click="pay">{{ said.pay }}</button>
+        <select v-model="code" class="input" :aria-label="t.community"><option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
+        <select v-model="year" class="input" :aria-label="t.year"><option v-for="back in YEARS_BACK" :key="back" :value="thisYear + 1 - back">{{ thisYear + 1 - back }}</option></select>
+        <button v-if="may('dispatcher')" type="button" class="button main" @click="grant">{{ t.grant }}</button>
+        <button v-if="keepsBooks && found" type="button" class="button main" @click="pay">{{ t.pay }}</button>
       </div>
     </header>
-    <Listing :reading="reading" :empty="!found?.items.length" :nothing="said.noLines">
+    <Listing :reading="reading" :empty="!found?.items.length" :nothing="t.noLines">
       <template v-if="found">
         <div class="both">
           <dl class="card figures">
-            <div><dt class="soft">{{ said.budget }}</dt><dd><b>{{ yuan(found.budget_fen) }}</b><span v-if="found.budget_fen > 0" class="soft">{{ said.partyShare(Math.round((100 * found.party_fen) / found.budget_fen)) }}</span></dd></div>
-            <div><dt class="soft">{{ said.balance }}</dt><dd><b>{{ yuan(found.funds.reduce((sum, each) => sum + each.closing_fen, 0)) }}</b></dd></div>
-            <div v-if="found.due_fen"><dt class="soft">{{ said.onTime }}</dt><dd><b>{{ Math.floor((100 * found.on_time_fen) / found.due_fen) }}%</b><span class="soft">{{ yuan(found.on_time_fen) }} / {{ yuan(found.due_fen) }}</span></dd></div>
+            <div><dt class="soft">{{ t.budget }}</dt><dd><b>{{ yuan(found.budget_fen) }}</b><span v-if="found.budget_fen > 0" class="soft">{{ t.partyShare(Math.round((100 * found.party_fen) / found.budget_fen)) }}</span></dd></div>
+            <div><dt class="soft">{{ t.balance }}</dt><dd><b>{{ yuan(found.funds.reduce((sum, each) => sum + each.closing_fen, 0)) }}</b></dd></div>
+            <div v-if="found.due_fen"><dt class="soft">{{ t.onTime }}</dt><dd><b>{{ Math.floor((100 * found.on_time_fen) / found.due_fen) }}%</b><span class="soft">{{ yuan(found.on_time_fen) }} / {{ yuan(found.due_fen) }}</span></dd></div>
           </dl>
-          <div class="card scrolls" tabindex="0" role="region" :aria-label="said.fund">
+          <div class="card scrolls" tabindex="0" role="region" :aria-label="t.fund">
             <table>
-              <thead><tr><th>{{ said.fund }}</th><th v-for="each in said.statement" :key="each" class="number">{{ each }}</th></tr></thead>
-              <tbody><tr v-for="each in found.funds" :key="each.fund"><th scope="row">{{ said.funds[each.fund] }}</th><td v-for="(fen, index) in [each.opening_fen, each.received_fen, each.paid_fen, each.closing_fen]" :key="index" class="number">{{ yuan(fen) }}</td></tr></tbody>
+              <thead><tr><th>{{ t.fund }}</th><th v-for="each in t.statement" :key="each" class="number">{{ each }}</th></tr></thead>
+              <tbody><tr v-for="each in found.funds" :key="each.fund"><th scope="row">{{ t.funds[each.fund] }}</th><td v-for="(fen, index) in [each.opening_fen, each.received_fen, each.paid_fen, each.closing_fen]" :key="index" class="number">{{ yuan(fen) }}</td></tr></tbody>
             </table>
           </div>
         </div>
         <section v-if="found.tasks.length" class="card">
-          <h3>{{ said.tasks }}</h3>
+          <h3>{{ t.tasks }}</h3>
           <ul class="rows">
             <li v-for="each in found.tasks" :key="each.task_id" class="wrap apart">
               <div>
-                <p>{{ each.text }} <span v-if="each.late" class="tag bad">{{ said.late }}</span> <span v-if="each.paused" class="tag">{{ said.paused }}</span></p>
-                <p class="soft">{{ nameOfCode(each.department) }} · {{ said.promised(yuan(each.funding_fen), dayOf(each.funding_on)) }} · {{ said.arrived(yuan(each.arrived_fen), yuan(each.left_fen)) }}</p>
+                <p>{{ each.text }} <span v-if="each.late" class="tag bad">{{ t.late }}</span> <span v-if="each.paused" class="tag">{{ t.paused }}</span></p>
+                <p class="soft">{{ nameOfCode(each.department) }} · {{ t.promised(yuan(each.funding_fen), dayOf(each.funding_on)) }} · {{ t.arrived(yuan(each.arrived_fen), yuan(each.left_fen)) }}</p>
               </div>
               <div v-if="keepsBooks" class="wrap unprinted">
-                <button v-if="each.late && !each.paused" type="button" class="button" @click="act(url('/tasks/{task_id}/pause', each), {})">{{ said.pause }}</button>
-                <button v-if="each.left_fen" type="button" class="button" @click="giveBack(each)">{{ said.giveBack }}</button>
-                <button v-if="each.arrived_fen < each.funding_fen" type="button" class="button" @click="arrive(each)">{{ said.arrival }}</button>
+                <button v-if="each.late && !each.paused" type="button" class="button" @click="act(url('/tasks/{task_id}/pause', each), {})">{{ t.pause }}</button>
+                <button v-if="each.left_fen" type="button" class="button" @click="giveBack(each)">{{ t.giveBack }}</button>
+                <button v-if="each.arrived_fen < each.funding_fen" type="button" class="button" @click="arrive(each)">{{ t.arrival }}</button>
               </div>
             </li>
           </ul>
         </section>
         <section v-if="found.items.length" class="card">
-          <h3>{{ said.lines }}</h3>
-          <div class="scrolls" tabindex="0" role="region" :aria-label="said.lines">
+          <h3>{{ t.lines }}</h3>
+          <div class="scrolls" tabindex="0" role="region" :aria-label="t.lines">
             <table>
-              <thead><tr><th>{{ said.day }}</th><th>{{ said.what }}</th><th>{{ said.fund }}</th><th class="number">{{ said.amount }}</th><td /></tr></thead>
+              <thead><tr><th>{{ t.day }}</th><th>{{ t.what }}</th><th>{{ t.fund }}</th><th class="number">{{ t.amount }}</th><td /></tr></thead>
               <tbody>
                 <tr v-for="(each, index) in found.items" :key="index">
                   <td class="soft day">{{ each.day }}</td>
                   <td>{{ about(each) }} <span class="soft">{{ each.document }}</span></td>
-                  <td class="day">{{ said.funds[each.fund] }}</td>
+                  <td class="day">{{ t.funds[each.fund] }}</td>
                   <td class="number">{{ each.amount_fen > 0 ? '+' : '' }}{{ yuan(each.amount_fen) }}</td>
-                  <td class="number"><span v-if="each.is_reversed" class="tag">{{ said.reversed }}</span><button v-else-if="mayReverse(each)" type="button" class="button plain unprinted" @click="reverse(each)">{{ said.reverse }}</button></td>
+                  <td class="number"><span v-if="each.is_reversed" class="tag">{{ t.reversed }}</span><button v-else-if="mayReverse(each)" type="button" class="button plain unprinted" @click="reverse(each)">{{ t.reverse }}</button></td>
                 </tr>
               </tbody>
             </table>

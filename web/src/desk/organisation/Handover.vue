@@ -5,8 +5,8 @@ import { url } from '../../api/routes'
 import { localDay } from '../../api/time'
 import type { ElectionRecord, HandoverItem, ReorganisationFile } from '../../api/types'
 import { dayOf } from '../../words/time'
-import { useAsking, type Asked } from './asking'
-import { said } from './words'
+import { useStepDialog, type Field } from './asking'
+import { t } from './words'
 
 /** The elections that new communities need, and what those that have ended hand over. */
 const { file, nameOf } = defineProps<{ file: ReorganisationFile; nameOf: (code: string) => string }>()
@@ -14,27 +14,27 @@ const rowsOf = <Item,>(items: Item[], key: (item: Item) => string): Item[][] => 
 const elections = computed(() => rowsOf(file.public.elections, each => each.community))
 const handover = computed(() => rowsOf(file.handover, each => each.place))
 const short = (day: string): string => day.slice(5)
-const { ask, sending } = useAsking()
+const { ask, sending } = useStepDialog()
 
 const elect = ({ community, body }: ElectionRecord) => sending.run(async () => {
-  const fields: Asked<'document' | 'elected_on' | 'members'>[] = [{ name: 'document', label: said.document }, { name: 'elected_on', label: said.electedOn, kind: 'date', value: localDay() }]
+  const fields: Field<'document' | 'elected_on' | 'members'>[] = [{ name: 'document', label: t.document }, { name: 'elected_on', label: t.electedOn, kind: 'date', value: localDay() }]
   if (body === 'committee') {
     const units = file.public.effects!.units.map(({ code }) => code)
     const { items } = await api.get('/organisation/staff')
     const coming = file.staff.filter(({ after }) => after === community).map(({ account_id }) => account_id)
     const standing = items.filter(each => coming.includes(each.account_id) || (!each.grid && units.includes(each.community ?? '')))
     standing.sort((a, b) => Number(coming.includes(b.account_id)) - Number(coming.includes(a.account_id)))
-    fields.push({ name: 'members', label: said.electedMembers, kind: 'many', options: standing.map(each => ({ value: each.account_id, label: each.name })) })
+    fields.push({ name: 'members', label: t.electedMembers, kind: 'many', options: standing.map(each => ({ value: each.account_id, label: each.name })) })
   }
-  ask({ title: `${nameOf(community)} · ${said.elected[body]}`, path: url('/reorganisations/{reorganisation_id}/elections', file.public), fields, body: answers => ({ ...answers, community, body }) })
+  ask({ title: `${nameOf(community)} · ${t.elected[body]}`, path: url('/reorganisations/{reorganisation_id}/elections', file.public), fields, body: answers => ({ ...answers, community, body }) })
 })
 
 const sign = ({ place, kind }: HandoverItem, row: HandoverItem[]) => {
   const before = row.find(({ day }) => day)
   ask({
-    title: `${nameOf(place)} · ${said.things[kind]}`,
+    title: `${nameOf(place)} · ${t.things[kind]}`,
     path: url('/reorganisations/{reorganisation_id}/handover', file.public),
-    fields: [{ name: 'giver', label: said.giver, value: before?.giver }, { name: 'taker', label: said.taker, value: before?.taker }, { name: 'day', label: said.day, kind: 'date', value: localDay() }],
+    fields: [{ name: 'giver', label: t.giver, value: before?.giver }, { name: 'taker', label: t.taker, value: before?.taker }, { name: 'day', label: t.day, kind: 'date', value: localDay() }],
     body: answers => ({ ...answers, place, kind }),
   })
 }
@@ -43,20 +43,20 @@ const sign = ({ place, kind }: HandoverItem, row: HandoverItem[]) => {
 <template>
   <section v-if="handover.length" class="card">
     <header class="wrap apart">
-      <h3>{{ said.handover }} · {{ file.handover.filter(({ day }) => day).length }} / {{ file.handover.length }}</h3>
-      <span v-if="file.public.handover_overdue" class="tag bad">{{ said.overdue(file.public.handover_overdue) }}</span>
-      <span v-else-if="file.public.handover_open" class="soft">{{ said.handoverBy(dayOf(file.handover_due_on!)) }}</span>
+      <h3>{{ t.handover }} · {{ file.handover.filter(({ day }) => day).length }} / {{ file.handover.length }}</h3>
+      <span v-if="file.public.handover_overdue" class="tag bad">{{ t.overdue(file.public.handover_overdue) }}</span>
+      <span v-else-if="file.public.handover_open" class="soft">{{ t.handoverBy(dayOf(file.handover_due_on!)) }}</span>
     </header>
-    <div class="scrolls" tabindex="0" role="region" :aria-label="said.handover">
+    <div class="scrolls" tabindex="0" role="region" :aria-label="t.handover">
       <table>
-        <thead><tr><th>{{ said.unit }}</th><th v-for="each in handover[0]" :key="each.kind">{{ said.things[each.kind] }}</th></tr></thead>
+        <thead><tr><th>{{ t.unit }}</th><th v-for="each in handover[0]" :key="each.kind">{{ t.things[each.kind] }}</th></tr></thead>
         <tbody>
           <tr v-for="row in handover" :key="row[0]!.place">
             <th scope="row">{{ nameOf(row[0]!.place) }} <span class="soft">→ {{ nameOf(row[0]!.heir) }}</span></th>
             <td v-for="each in row" :key="each.kind">
               <template v-if="each.day"><span class="tag good">✓ {{ short(each.day) }}</span><small class="soft">{{ each.giver }} → {{ each.taker }}</small></template>
-              <button v-else-if="file.steps.includes('sign_handover')" type="button" class="button plain" :aria-label="`${said.record} ${nameOf(each.place)} ${said.things[each.kind]}`" @click="sign(each, row)">{{ said.record }}</button>
-              <span v-else class="soft">{{ said.notYet }}</span>
+              <button v-else-if="file.steps.includes('sign_handover')" type="button" class="button plain" :aria-label="`${t.record} ${nameOf(each.place)} ${t.things[each.kind]}`" @click="sign(each, row)">{{ t.record }}</button>
+              <span v-else class="soft">{{ t.notYet }}</span>
             </td>
           </tr>
         </tbody>
@@ -64,16 +64,16 @@ const sign = ({ place, kind }: HandoverItem, row: HandoverItem[]) => {
     </div>
   </section>
   <section v-if="elections.length" class="card">
-    <h3>{{ said.elections }}</h3>
+    <h3>{{ t.elections }}</h3>
     <table>
-      <thead><tr><th>{{ said.community }}</th><th v-for="each in elections[0]" :key="each.body">{{ said.elected[each.body] }}</th></tr></thead>
+      <thead><tr><th>{{ t.community }}</th><th v-for="each in elections[0]" :key="each.body">{{ t.elected[each.body] }}</th></tr></thead>
       <tbody>
         <tr v-for="row in elections" :key="row[0]!.community">
           <th scope="row">{{ nameOf(row[0]!.community) }}</th>
           <td v-for="each in row" :key="each.body">
             <span v-if="each.elected_on" class="tag good">✓ {{ dayOf(each.elected_on) }}</span>
-            <button v-if="file.steps.includes('record_election') && !(each.elected_on && file.public.in_force_on)" type="button" class="button plain" :aria-label="`${said.record} ${nameOf(each.community)} ${said.elected[each.body]}`" @click="elect(each)">{{ said.record }}</button>
-            <span v-else-if="!each.elected_on" class="soft">{{ said.notYet }}</span>
+            <button v-if="file.steps.includes('record_election') && !(each.elected_on && file.public.in_force_on)" type="button" class="button plain" :aria-label="`${t.record} ${nameOf(each.community)} ${t.elected[each.body]}`" @click="elect(each)">{{ t.record }}</button>
+            <span v-else-if="!each.elected_on" class="soft">{{ t.notYet }}</span>
           </td>
         </tr>
       </tbody>

@@ -7,28 +7,28 @@ import { places } from '../../shell/session'
 import { dayOf } from '../../words/time'
 import { inWords, nameOf } from '../../words/words'
 import { communities } from '../queue/names'
-import { useAsking } from './asking'
-import { said } from './words'
+import { useStepDialog } from './asking'
+import { t } from './words'
 
 /** Which community was responsible for a place, since when. */
 const code = ref('')
 const found = shallowRef<PlaceHistory | null>(null)
-const { sending } = useAsking()
+const { sending } = useStepDialog()
 watch(code, () => sending.run(async () => (found.value = await api.get(url('/reference/places/{code}/history', { code: code.value })))))
 </script>
 
 <template>
   <details class="fold">
-    <summary>{{ said.history }}</summary>
+    <summary>{{ t.history }}</summary>
     <div class="card">
       <div class="wrap">
-        <select v-model="code" class="input" :aria-label="said.place">
-          <option value="" disabled>{{ said.place }}</option>
+        <select v-model="code" class="input" :aria-label="t.place">
+          <option value="" disabled>{{ t.place }}</option>
           <option v-for="each in [...places.filter(({ tier }) => tier === 'grid'), ...communities]" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </select>
       </div>
       <ol v-if="found" class="rows">
-        <li v-for="each in found.items" :key="each.since" class="wrap apart"><b>{{ [each.community_name, each.grid_name].filter(Boolean).map(inWords).join(' · ') }}</b><span class="soft">{{ said.from(dayOf(each.since)) }}</span></li>
+        <li v-for="each in found.items" :key="each.since" class="wrap apart"><b>{{ [each.community_name, each.grid_name].filter(Boolean).map(inWords).join(' · ') }}</b><span class="soft">{{ t.from(dayOf(each.since)) }}</span></li>
       </ol>
     </div>
   </details>

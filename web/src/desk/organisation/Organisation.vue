@@ -7,7 +7,7 @@ import { useChoice } from '../choice'
 import Frame from '../Frame.vue'
 import { readNames } from '../queue/names'
 import Agreements from './Agreements.vue'
-import { provideAsking } from './asking'
+import { provideStepDialog } from './asking'
 import Chart from './Chart.vue'
 import Funds from './Funds.vue'
 import './organisation.css'
@@ -15,7 +15,7 @@ import Party from './Party.vue'
 import Reorganisations from './Reorganisations.vue'
 import StepForm from './StepForm.vue'
 import Tasks from './Tasks.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** The organisation in parts; the address names one, and after a slash what is chosen in it. */
 const PLANNERS = ['dispatcher', 'inspector', 'clerk', 'committee']
@@ -30,7 +30,7 @@ const PARTS: Record<string, [Component, string[]]> = {
 const mine = Object.keys(PARTS).filter(name => PARTS[name]![1].some(may))
 const { chosen, choose } = useChoice()
 const part = computed(() => mine.find(name => name === chosen.value.split('/')[0]) ?? mine[0] ?? 'chart')
-const { step, sending } = provideAsking()
+const { step, sending } = provideStepDialog()
 void readNames(true)
 
 function done() {
@@ -40,10 +40,10 @@ function done() {
 </script>
 
 <template>
-  <Frame :title="said.title">
+  <Frame :title="t.title">
     <div class="stack organisation">
-      <nav class="wrap unprinted" :aria-label="said.title">
-        <button v-for="name in mine" :key="name" type="button" class="button plain" :aria-current="name === part ? 'page' : undefined" @click="choose(name)">{{ said.parts[name] }}</button>
+      <nav class="wrap unprinted" :aria-label="t.title">
+        <button v-for="name in mine" :key="name" type="button" class="button plain" :aria-current="name === part ? 'page' : undefined" @click="choose(name)">{{ t.parts[name] }}</button>
       </nav>
       <p v-if="sending.fault" class="notice bad" role="alert">{{ sending.fault }}</p>
       <Reorganisations v-if="part === 'reorganisations'" :chosen="chosen.split('/').slice(1)" @choose="choose(['reorganisations', ...$event].join('/'))" />

@@ -8,15 +8,15 @@ import type { Listing, MemberOfStaff, PlaceView } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { nameOf } from '../../words/words'
 import { take } from '../queue/step'
-import { COMMUNITY, OFFICE, planOf, type Edited } from './plan'
+import { COMMUNITY, OFFICE, planOf, type PlanFields } from './plan'
 import PlanUnit from './PlanUnit.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** The plan of a reorganisation: what is new, and what becomes of each unit that it concerns. */
-const { id, start, version, places } = defineProps<{ id: string; start: Edited; version: number; places: PlaceView[]; staff: MemberOfStaff[]; listings: Listing[] }>()
+const { id, start, version, places } = defineProps<{ id: string; start: PlanFields; version: number; places: PlaceView[]; staff: MemberOfStaff[]; listings: Listing[] }>()
 const emit = defineEmits<{ left: [id: string] }>()
 const form = draft(`reorganisation ${id} ${version}`, start, [])
-const plan = form.said
+const plan = form.fields
 const sending = attempt()
 
 const standing = (each: PlaceView): boolean => !plan.value.fates[each.code]?.startsWith('end')
@@ -44,36 +44,36 @@ const save = () => sending.run(async () => {
 
 <template>
   <form class="stack" @submit.prevent="save">
-    <h2>{{ id ? said.steps.edit : said.draft }}</h2>
+    <h2>{{ id ? t.steps.edit : t.draft }}</h2>
     <div class="card head">
-      <label class="field">{{ said.planTitle }}<input v-model="plan.title" class="input" v-bind="DraftReorganisationLimits.title" required></label>
-      <label class="field">{{ said.effectiveOn }}<input v-model="plan.effective_on" class="input" type="date" :min="localDay()" required></label>
+      <label class="field">{{ t.planTitle }}<input v-model="plan.title" class="input" v-bind="DraftReorganisationLimits.title" required></label>
+      <label class="field">{{ t.effectiveOn }}<input v-model="plan.effective_on" class="input" type="date" :min="localDay()" required></label>
     </div>
     <section class="card">
-      <header class="wrap apart"><h3>{{ said.founded }}</h3><button type="button" class="button" @click="plan.founded.push({ code: '', name_zh: '', name_en: '', sort: COMMUNITY })">{{ said.addUnit }}</button></header>
+      <header class="wrap apart"><h3>{{ t.founded }}</h3><button type="button" class="button" @click="plan.founded.push({ code: '', name_zh: '', name_en: '', sort: COMMUNITY })">{{ t.addUnit }}</button></header>
       <div v-for="(each, index) in plan.founded" :key="index" class="wrap">
-        <input v-model.trim="each.code" class="input" size="8" v-bind="DefinePlaceLimits.code" required :aria-label="said.code" :placeholder="said.code">
-        <input v-model="each.name_zh" class="input" required :aria-label="said.nameZh" :placeholder="said.nameZh">
-        <input v-model="each.name_en" class="input" size="30" required :aria-label="said.nameEn" :placeholder="said.nameEn">
-        <select v-model="each.sort" class="input" :aria-label="said.sort">
-          <option :value="COMMUNITY">{{ said.community }}</option>
-          <option :value="OFFICE">{{ said.streetOffice }}</option>
-          <option v-for="one in communities.filter(({ value }) => value !== each.code)" :key="one.value" :value="one.value">{{ said.gridOf(one.label) }}</option>
+        <input v-model.trim="each.code" class="input" size="8" v-bind="DefinePlaceLimits.code" required :aria-label="t.code" :placeholder="t.code">
+        <input v-model="each.name_zh" class="input" required :aria-label="t.nameZh" :placeholder="t.nameZh">
+        <input v-model="each.name_en" class="input" size="30" required :aria-label="t.nameEn" :placeholder="t.nameEn">
+        <select v-model="each.sort" class="input" :aria-label="t.sort">
+          <option :value="COMMUNITY">{{ t.community }}</option>
+          <option :value="OFFICE">{{ t.streetOffice }}</option>
+          <option v-for="one in communities.filter(({ value }) => value !== each.code)" :key="one.value" :value="one.value">{{ t.gridOf(one.label) }}</option>
         </select>
-        <button type="button" class="button plain" @click="plan.founded.splice(index, 1)">{{ said.remove }}</button>
+        <button type="button" class="button plain" @click="plan.founded.splice(index, 1)">{{ t.remove }}</button>
       </div>
     </section>
     <header class="wrap apart">
-      <div><h3>{{ said.concerned }}</h3><p class="soft">{{ said.workersHow }}</p></div>
-      <select class="input" :aria-label="said.addConcerned" @change="add"><option value="">{{ said.addConcerned }}</option><option v-for="each in others" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
+      <div><h3>{{ t.concerned }}</h3><p class="soft">{{ t.workersHow }}</p></div>
+      <select class="input" :aria-label="t.addConcerned" @change="add"><option value="">{{ t.addConcerned }}</option><option v-for="each in others" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
     </header>
     <PlanUnit v-for="each in units" :key="each.code" v-model="plan" :unit="each" v-bind="{ places, staff, listings, communities, grids }" />
     <div class="card">
-      <label class="tick"><input v-model="plan.pooled" type="checkbox"><span>{{ said.pooled }}<small class="soft">{{ said.pooledHow }}</small></span></label>
+      <label class="tick"><input v-model="plan.pooled" type="checkbox"><span>{{ t.pooled }}<small class="soft">{{ t.pooledHow }}</small></span></label>
       <p v-if="sending.fault" class="notice bad" role="alert">{{ sending.fault }}</p>
       <div class="wrap">
-        <button class="button main" :disabled="sending.busy">{{ said.preview }}</button>
-        <button type="button" class="button plain" @click="emit('left', id)">{{ said.back }}</button>
+        <button class="button main" :disabled="sending.busy">{{ t.preview }}</button>
+        <button type="button" class="button plain" @click="emit('left', id)">{{ t.back }}</button>
       </div>
     </div>
   </form>

@@ -8,10 +8,10 @@ import Listing from '../../ui/Listing.vue'
 import { dayOf } from '../../words/time'
 import { inWords } from '../../words/words'
 import { nameOfCode, readNames } from '../queue/names'
-import { useAsking } from './asking'
+import { useStepDialog } from './asking'
 import Effects from './Effects.vue'
 import Handover from './Handover.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** One reorganisation: where it stands, the next step, and what it does. */
 const { id } = defineProps<{ id: string }>()
@@ -27,15 +27,15 @@ const nameOf = (code: string): string => {
   const { units = [], places = [] } = shown.value.effects ?? {}
   return inWords([...units, ...places].find(each => each.code === code)?.name) || nameOfCode(code)
 }
-const { ask, act } = useAsking()
+const { ask, act } = useStepDialog()
 
-const consult = () => ask({ title: said.steps.consult!, path: url('/reorganisations/{reorganisation_id}/consultation', ids), fields: [{ name: 'until', label: said.until, kind: 'date', value: [localDay(30), shown.value.effective_on].sort()[0] }], version: file.value!.version })
-const approve = () => ask({ title: said.steps.approve!, path: url('/reorganisations/{reorganisation_id}/approval', ids), fields: [{ name: 'document', label: said.document }, { name: 'opinions', label: said.opinions, kind: 'text' }], version: file.value!.version })
-const withdraw = () => ask({ title: said.steps.withdraw!, path: url('/reorganisations/{reorganisation_id}/withdrawal', ids), fields: [{ name: 'reason', label: said.publicReason }] })
+const consult = () => ask({ title: t.steps.consult!, path: url('/reorganisations/{reorganisation_id}/consultation', ids), fields: [{ name: 'until', label: t.until, kind: 'date', value: [localDay(30), shown.value.effective_on].sort()[0] }], version: file.value!.version })
+const approve = () => ask({ title: t.steps.approve!, path: url('/reorganisations/{reorganisation_id}/approval', ids), fields: [{ name: 'document', label: t.document }, { name: 'opinions', label: t.opinions, kind: 'text' }], version: file.value!.version })
+const withdraw = () => ask({ title: t.steps.withdraw!, path: url('/reorganisations/{reorganisation_id}/withdrawal', ids), fields: [{ name: 'reason', label: t.publicReason }] })
 const undo = () => ask({
-  title: said.steps.undo!,
+  title: t.steps.undo!,
   path: '/reorganisations',
-  fields: [{ name: 'title', label: said.planTitle, value: said.undoing(shown.value.title) }, { name: 'effective_on', label: said.effectiveOn, kind: 'date' }],
+  fields: [{ name: 'title', label: t.planTitle, value: t.undoing(shown.value.title) }, { name: 'effective_on', label: t.effectiveOn, kind: 'date' }],
   body: answers => ({ ...answers, undoes: id }),
   then: receipt => emit('drafted', receipt.reorganisation_id),
 })
@@ -53,23 +53,23 @@ watch(file, (found, before, onCleanup) => {
     <article v-if="file" class="stack">
       <header>
         <h2>{{ shown.title }}</h2>
-        <p class="soft">{{ [said.effective(dayOf(shown.in_force_on ?? shown.effective_on)), shown.document].filter(Boolean).join(' · ') }}</p>
+        <p class="soft">{{ [t.effective(dayOf(shown.in_force_on ?? shown.effective_on)), shown.document].filter(Boolean).join(' · ') }}</p>
       </header>
       <section class="card">
-        <p v-if="shown.reason" class="notice">{{ said.states.withdrawn }} · {{ shown.reason }}</p>
-        <ol v-else class="course" :aria-label="said.course">
-          <li v-for="(each, index) in COURSE" :key="each" :class="{ reached: index <= COURSE.indexOf(shown.state) }" :aria-current="each === shown.state ? 'step' : undefined">{{ said.states[each] }}</li>
+        <p v-if="shown.reason" class="notice">{{ t.states.withdrawn }} · {{ shown.reason }}</p>
+        <ol v-else class="course" :aria-label="t.course">
+          <li v-for="(each, index) in COURSE" :key="each" :class="{ reached: index <= COURSE.indexOf(shown.state) }" :aria-current="each === shown.state ? 'step' : undefined">{{ t.states[each] }}</li>
         </ol>
-        <p v-if="file.obstacle" class="notice bad" role="alert">{{ said.obstacle }}{{ nameOf(file.obstacle.item) }} {{ inWords(file.obstacle.why) }}</p>
+        <p v-if="file.obstacle" class="notice bad" role="alert">{{ t.obstacle }}{{ nameOf(file.obstacle.item) }} {{ inWords(file.obstacle.why) }}</p>
         <div class="wrap apart">
-          <p>{{ said.next[shown.state] }} <template v-if="shown.state === 'consulted'">{{ said.commentsUntil(dayOf(shown.consulted_until!)) }}</template></p>
+          <p>{{ t.next[shown.state] }} <template v-if="shown.state === 'consulted'">{{ t.commentsUntil(dayOf(shown.consulted_until!)) }}</template></p>
           <div class="wrap unprinted">
-            <button v-if="can('withdraw')" type="button" class="button plain" @click="withdraw">{{ said.steps.withdraw }}</button>
-            <button v-if="can('edit')" type="button" class="button" @click="emit('edit')">{{ said.steps.edit }}</button>
-            <button v-if="shown.in_force_on && may('dispatcher')" type="button" class="button plain" @click="undo">{{ said.steps.undo }}</button>
-            <button v-if="can('consult')" type="button" class="button main" @click="consult">{{ said.steps.consult }}</button>
-            <button v-if="can('approve')" type="button" class="button main" @click="approve">{{ said.steps.approve }}</button>
-            <button v-if="can('settle')" type="button" class="button main" @click="act(url('/reorganisations/{reorganisation_id}/settlement', ids), {})">{{ said.steps.settle }}</button>
+            <button v-if="can('withdraw')" type="button" class="button plain" @click="withdraw">{{ t.steps.withdraw }}</button>
+            <button v-if="can('edit')" type="button" class="button" @click="emit('edit')">{{ t.steps.edit }}</button>
+            <button v-if="shown.in_force_on && may('dispatcher')" type="button" class="button plain" @click="undo">{{ t.steps.undo }}</button>
+            <button v-if="can('consult')" type="button" class="button main" @click="consult">{{ t.steps.consult }}</button>
+            <button v-if="can('approve')" type="button" class="button main" @click="approve">{{ t.steps.approve }}</button>
+            <button v-if="can('settle')" type="button" class="button main" @click="act(url('/reorganisations/{reorganisation_id}/settlement', ids), {})">{{ t.steps.settle }}</button>
           </div>
         </div>
         <p v-if="shown.opinions" class="soft">{{ shown.opinions }}</p>

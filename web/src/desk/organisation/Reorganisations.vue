@@ -6,7 +6,7 @@ import Listing from '../../ui/Listing.vue'
 import { dayOf } from '../../words/time'
 import Plan from './Plan.vue'
 import Reorganisation from './Reorganisation.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** The reorganisations, one of them, or the plan of one. `chosen` is its id, and `plan` while that is edited. */
 const { chosen } = defineProps<{ chosen: string[] }>()
@@ -26,18 +26,18 @@ function show(one: string) {
   <Reorganisation v-else-if="id" :id="id" :key="id" @edit="emit('choose', [id, 'plan'])" @drafted="show" />
   <div v-else class="stack">
     <header class="wrap apart">
-      <h2>{{ said.parts.reorganisations }}</h2>
-      <button v-if="may('dispatcher')" type="button" class="button main" @click="emit('choose', [NEW])">{{ said.draft }}</button>
+      <h2>{{ t.parts.reorganisations }}</h2>
+      <button v-if="may('dispatcher')" type="button" class="button main" @click="emit('choose', [NEW])">{{ t.draft }}</button>
     </header>
-    <Listing :reading="reading" :empty="!reading.answer.value?.items.length" :nothing="said.none">
+    <Listing :reading="reading" :empty="!reading.answer.value?.items.length" :nothing="t.none">
       <ul class="stack">
         <li v-for="each in reading.answer.value?.items" :key="each.reorganisation_id" class="card">
           <div class="wrap apart">
             <button type="button" class="button plain" @click="show(each.reorganisation_id)">{{ each.title }}</button>
             <p class="wrap">
-              <span v-if="each.handover_overdue" class="tag bad">{{ said.overdue(each.handover_overdue) }}</span>
-              <span class="soft">{{ said.effective(dayOf(each.in_force_on ?? each.effective_on)) }}</span>
-              <span class="tag" :class="{ good: each.in_force_on }">{{ said.states[each.state] }}</span>
+              <span v-if="each.handover_overdue" class="tag bad">{{ t.overdue(each.handover_overdue) }}</span>
+              <span class="soft">{{ t.effective(dayOf(each.in_force_on ?? each.effective_on)) }}</span>
+              <span class="tag" :class="{ good: each.in_force_on }">{{ t.states[each.state] }}</span>
             </p>
           </div>
         </li>

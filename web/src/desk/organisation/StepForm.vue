@@ -2,18 +2,18 @@
 import { attempt } from '../../api/attempt'
 import { draft } from '../../outbox/draft'
 import { takeUnchecked } from '../queue/step'
-import type { Asked, Step } from './asking'
-import { said } from './words'
+import type { Field, Step } from './asking'
+import { t } from './words'
 
 /** The form of a step. What is typed stays until the step is taken. */
 const { step } = defineProps<{ step: Step }>()
 const emit = defineEmits<{ done: [] }>()
-const blank = ({ kind, value }: Asked): unknown => value ?? (kind === 'many' ? [] : kind === 'flag' ? false : '')
+const blank = ({ kind, value }: Field): unknown => value ?? (kind === 'many' ? [] : kind === 'flag' ? false : '')
 const form = draft<Record<string, any>>(`${step.path} ${step.title}`, Object.fromEntries(step.fields.map(each => [each.name, blank(each)])), [])
-const answers = form.said
+const answers = form.fields
 const sending = attempt()
 
-function sent({ name, kind }: Asked): unknown {
+function sent({ name, kind }: Field): unknown {
   const answer = answers.value[name]
   return answer === '' ? undefined : kind === 'yuan' ? Math.round(100 * answer) : answer
 }
@@ -36,13 +36,13 @@ const submit = () => sending.run(async () => {
         <div class="choice"><label v-for="each in options" :key="each.value" class="tick"><input v-model="answers[name]" type="checkbox" :value="each.value">{{ each.label }}</label></div>
       </fieldset>
       <label v-else class="field">{{ label }}
-        <select v-if="kind === 'one'" v-model="answers[name]" class="input" required :autofocus="!index"><option value="" disabled>{{ said.choose }}</option><option v-for="each in options" :key="each.value" :value="each.value">{{ each.label }}</option></select>
+        <select v-if="kind === 'one'" v-model="answers[name]" class="input" required :autofocus="!index"><option value="" disabled>{{ t.choose }}</option><option v-for="each in options" :key="each.value" :value="each.value">{{ each.label }}</option></select>
         <textarea v-else-if="kind === 'text'" v-model="answers[name]" class="input" required :autofocus="!index" />
         <input v-else-if="kind === 'yuan' || kind === 'number'" v-model="answers[name]" class="input" type="number" min="0" :step="kind === 'yuan' ? 0.01 : 1" :required="!isOptional" :autofocus="!index">
         <input v-else v-model="answers[name]" class="input" :type="kind" :required="!isOptional" :autofocus="!index">
       </label>
     </template>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <button class="button main" :disabled="sending.busy">{{ said.save }}</button>
+    <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
   </form>
 </template>

@@ -10,7 +10,7 @@ export interface Option {
 }
 
 /** A field of a form. `yuan` is typed in yuan and sent in fen; `many` is several of `options`. */
-export interface Asked<Name extends string = string> {
+export interface Field<Name extends string = string> {
   name: Name
   label: string
   kind?: 'text' | 'date' | 'yuan' | 'number' | 'flag' | 'one' | 'many'
@@ -23,7 +23,7 @@ export interface Asked<Name extends string = string> {
 export interface Step {
   title: string
   path: string
-  fields: Asked[]
+  fields: Field[]
   version?: number
   body?: (answers: Record<string, unknown>) => object
   then?: (receipt: unknown) => void
@@ -32,12 +32,12 @@ export interface Step {
 /** A step as a page describes it: its fields are those of the route's body, and `body` adds what they leave out. */
 type CheckedStep<T, Name extends keyof Body<T> & string> = Omit<Step, 'path' | 'fields' | 'body' | 'then'> & {
   path: T
-  fields: Asked<Name>[]
+  fields: Field<Name>[]
   body?: (answers: NoInfer<Pick<Body<T>, Name>>) => NoInfer<Body<T>>
   then?: (receipt: NoInfer<Answer<T, 'post'>>) => void
 } & NoInfer<Pick<Body<T>, Name> extends Body<T> ? unknown : { body: unknown }>
 
-interface Asking {
+interface StepDialog {
   step: ShallowRef<Step | null>
   ask: <T extends Target<'post'>, Name extends keyof Body<T> & string>(step: CheckedStep<T, Name>) => void
   /** Take a step that needs no form. */
@@ -45,23 +45,23 @@ interface Asking {
   sending: ReturnType<typeof attempt>
 }
 
-const KEY: InjectionKey<Asking> = Symbol()
+const KEY: InjectionKey<StepDialog> = Symbol()
 
 /** Let the parts of a page share one dialog for their forms. */
-export function provideAsking(): Asking {
+export function provideStepDialog(): StepDialog {
   const step = shallowRef<Step | null>(null)
   const sending = attempt()
-  const asking: Asking = {
+  const dialog: StepDialog = {
     step,
     sending,
     ask: (one: unknown) => void (step.value = one as Step),
     act: (path, body) => sending.run(() => take<typeof path>(path, body).then(refreshAll)),
   }
-  provide(KEY, asking)
-  return asking
+  provide(KEY, dialog)
+  return dialog
 }
 
-export const useAsking = (): Asking => inject(KEY)!
+export const useStepDialog = (): StepDialog => inject(KEY)!
 
 const YUAN = new Intl.NumberFormat('en', { minimumFractionDigits: 2 })
 

@@ -1,7 +1,7 @@
 import type { Founding, PremisesUse, ReorganisationPlan, ReorganisationPlanGiven } from '../../api/types'
 
 /** A plan as it is edited. A choice is `move CODE`, `end CODE`, `department CODE`, or empty for none. */
-export interface Edited {
+export interface PlanFields {
   title: string
   effective_on: string
   /** The units that are shown. */
@@ -23,7 +23,7 @@ export const OFFICE = ' office'
 const chosen = (choices: Record<string, string>, verb: string): [string, string][] =>
   Object.entries(choices).flatMap(([key, choice]) => (choice.startsWith(`${verb} `) ? [[key, choice.slice(verb.length + 1)]] : []))
 
-export function edited(title: string, effective_on: string, units: string[], plan?: ReorganisationPlan | null): Edited {
+export function edited(title: string, effective_on: string, units: string[], plan?: ReorganisationPlan | null): PlanFields {
   const { founded = [], moved = [], renamed = [], ended = [], staff = [], premises = [], pooled = false } = plan ?? {}
   return {
     title,
@@ -40,7 +40,7 @@ export function edited(title: string, effective_on: string, units: string[], pla
   }
 }
 
-export function planOf({ founded, fates, names, posts, secretaries, rooms, uses, pooled }: Edited): ReorganisationPlanGiven {
+export function planOf({ founded, fates, names, posts, secretaries, rooms, uses, pooled }: PlanFields): ReorganisationPlanGiven {
   return {
     founded: founded.map(({ sort, ...named }) => ({ ...named, street_office: sort === OFFICE, community: sort === OFFICE || sort === COMMUNITY ? null : sort })),
     moved: chosen(fates, 'move').map(([place, to]) => ({ place, to })),

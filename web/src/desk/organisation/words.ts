@@ -357,4 +357,4 @@ const en: typeof zh = {
 }
 
 /** The texts of the organisation: its chart, reorganisations, money, agreements and Party work. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

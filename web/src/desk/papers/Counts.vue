@@ -6,7 +6,7 @@ import { url } from '../../api/routes'
 import type { Slips } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { may } from '../../shell/session'
-import { said } from './words'
+import { t } from './words'
 
 /** How many paper ballots were handed out and have come back, and how far they have been entered. */
 const props = defineProps<{ slips: Slips }>()
@@ -15,10 +15,10 @@ const typed = ref<number | ''>('')
 const isOpen = ref(false)
 const sending = attempt()
 const counts = computed(() => [
-  { name: said.returned, count: props.slips.handed_in },
-  { name: said.settled, count: props.slips.settled },
-  { name: said.invalid, count: props.slips.invalid ?? 0 },
-  { name: said.differing, count: props.slips.items.filter(({ stage }) => stage === 'disputed').length },
+  { name: t.returned, count: props.slips.handed_in },
+  { name: t.settled, count: props.slips.settled },
+  { name: t.invalid, count: props.slips.invalid ?? 0 },
+  { name: t.differing, count: props.slips.items.filter(({ stage }) => stage === 'disputed').length },
 ])
 
 async function record() {
@@ -26,22 +26,22 @@ async function record() {
     await api.post(url('/votes/{vote_id}/hand-outs', props.slips), { key: uuid(), body: { handed_out: Number(typed.value) } })
     isOpen.value = false
     emit('recorded')
-  }, () => (sending.fault += ` ${said.atLeast(props.slips.handed_in)}`))
+  }, () => (sending.fault += ` ${t.atLeast(props.slips.handed_in)}`))
 }
 </script>
 
 <template>
-  <section :aria-label="said.counts">
+  <section :aria-label="t.counts">
     <dl>
-      <div><dt>{{ said.handedOut }}</dt><dd>{{ slips.handed_out ?? '–' }}</dd></div>
+      <div><dt>{{ t.handedOut }}</dt><dd>{{ slips.handed_out ?? '–' }}</dd></div>
       <div v-for="{ name, count } in counts" :key="name"><dt>{{ name }}</dt><dd>{{ count }}</dd></div>
     </dl>
     <template v-if="may('clerk')">
       <form v-if="isOpen" @submit.prevent="record">
-        <input v-model="typed" class="input" type="number" min="0" max="1000000" :aria-label="said.record" :placeholder="said.handedOut" required>
-        <button class="button">{{ said.save }}</button>
+        <input v-model="typed" class="input" type="number" min="0" max="1000000" :aria-label="t.record" :placeholder="t.handedOut" required>
+        <button class="button">{{ t.save }}</button>
       </form>
-      <button v-else type="button" class="button plain" @click="isOpen = true">{{ said.record }}</button>
+      <button v-else type="button" class="button plain" @click="isOpen = true">{{ t.record }}</button>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     </template>
   </section>

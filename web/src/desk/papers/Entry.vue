@@ -10,7 +10,7 @@ import Lines from './Lines.vue'
 import Readings from './Readings.vue'
 import Scan from './Scan.vue'
 import { numbered, type Scans } from './scans'
-import { said } from './words'
+import { t } from './words'
 
 /** Enter slips one after another: the scan on the left, a line for it on the right, nothing but the number keys. */
 const props = defineProps<{ vote: VoteView; slips: Reading<Slips> }>()
@@ -81,38 +81,38 @@ function goBack(event: KeyboardEvent) {
 <template>
   <section class="entry">
     <div class="tools">
-      <label class="scans"><input class="unseen" type="file" multiple accept="image/*,application/pdf" aria-describedby="scans-how" @change="take"><span class="button" :class="{ main: !scans.size }">{{ said.scans }}</span></label>
-      <p id="scans-how" class="soft">{{ scans.size ? said.scansTaken(scans.size) : said.scansHow }}</p>
+      <label class="scans"><input class="unseen" type="file" multiple accept="image/*,application/pdf" aria-describedby="scans-how" @change="take"><span class="button" :class="{ main: !scans.size }">{{ t.scans }}</span></label>
+      <p id="scans-how" class="soft">{{ scans.size ? t.scansTaken(scans.size) : t.scansHow }}</p>
       <fieldset v-if="differing.length || isResolving" class="ways">
-        <legend class="unseen">{{ said.entering }}</legend>
-        <label><input v-model="isResolving" class="unseen" type="radio" name="way" :value="false"><span class="button">{{ said.toEnter(open.length) }}</span></label>
-        <label><input v-model="isResolving" class="unseen" type="radio" name="way" :value="true"><span class="button">{{ said.toResolve(differing.length) }}</span></label>
+        <legend class="unseen">{{ t.entering }}</legend>
+        <label><input v-model="isResolving" class="unseen" type="radio" name="way" :value="false"><span class="button">{{ t.toEnter(open.length) }}</span></label>
+        <label><input v-model="isResolving" class="unseen" type="radio" name="way" :value="true"><span class="button">{{ t.toResolve(differing.length) }}</span></label>
       </fieldset>
     </div>
-    <p v-if="scans.size && missing.length" class="missing">{{ said.scansMissing(missing.join('、')) }}</p>
+    <p v-if="scans.size && missing.length" class="missing">{{ t.scansMissing(missing.join('、')) }}</p>
     <div v-if="current" class="slip">
       <Scan :number="current" :file="scans.get(current)!" />
       <div class="now">
-        <ol class="keys" :aria-label="said.choice(current)">
+        <ol class="keys" :aria-label="t.choice(current)">
           <li v-for="(option, index) in vote.options" :key="option"><Cap :of="String(index + 1)" alone /> {{ optionName(vote, option) }}</li>
-          <li><Cap of="0" alone /> {{ said.invalidSlip }}</li>
+          <li><Cap of="0" alone /> {{ t.invalidSlip }}</li>
         </ol>
         <Readings v-if="entries" :vote="vote" :entries="entries" />
         <form class="line" @submit.prevent="submit">
-          <label for="choice">{{ said.number(current) }}</label>
-          <input id="choice" ref="field" v-model="typed" class="input" inputmode="numeric" autocomplete="off" :aria-label="said.choice(current)" aria-describedby="choice-how" :aria-invalid="!!fault" @keydown.backspace="goBack">
+          <label for="choice">{{ t.number(current) }}</label>
+          <input id="choice" ref="field" v-model="typed" class="input" inputmode="numeric" autocomplete="off" :aria-label="t.choice(current)" aria-describedby="choice-how" :aria-invalid="!!fault" @keydown.backspace="goBack">
           <output for="choice">{{ preview }}</output>
         </form>
         <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-        <p id="choice-how" class="soft">{{ said.keysHow }}</p>
+        <p id="choice-how" class="soft">{{ t.keysHow }}</p>
         <Lines :vote="vote" :lines="lines" />
       </div>
     </div>
     <template v-else>
       <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
       <div v-if="!numbers.length" class="done">
-        <h3>{{ said.allEntered }}</h3>
-        <p class="soft">{{ said.allEnteredHow }}</p>
+        <h3>{{ t.allEntered }}</h3>
+        <p class="soft">{{ t.allEnteredHow }}</p>
         <Lines :vote="vote" :lines="lines" />
       </div>
     </template>

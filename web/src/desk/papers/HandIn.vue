@@ -8,7 +8,7 @@ import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { find, type Matches, type OnRoll } from '../decisions/onRoll'
-import { said } from './words'
+import { t } from './words'
 
 /** Register the envelopes that come in: type the address, Enter finds the flat on the roll, Enter registers it. */
 const props = defineProps<{ vote: VoteView }>()
@@ -16,7 +16,7 @@ const emit = defineEmits<{ registered: [] }>()
 const address = ref('')
 const channel = ref<'paper' | 'counter'>('paper')
 const found = ref<Matches | null>(null)
-const told = ref('')
+const notice = ref('')
 const sending = attempt()
 const field = ref<HTMLInputElement>()
 const list = ref<HTMLElement>()
@@ -24,11 +24,11 @@ const list = ref<HTMLElement>()
 const last = ref<OnRoll | null>(null)
 const reason = ref('')
 /** Pressed again after a time-out, an envelope is still registered once. */
-let tried = { id: '', key: '' }
+let pending = { id: '', key: '' }
 
 const run = (action: () => Promise<void>) =>
   sending.run(() => {
-    told.value = ''
+    notice.value = ''
     return action()
   })
 
@@ -41,16 +41,16 @@ async function search() {
 async function register(entry: OnRoll) {
   await run(async () => {
     const { id, name } = entry
-    if (tried.id !== id + channel.value) tried = { id: id + channel.value, key: uuid() }
+    if (pending.id !== id + channel.value) pending = { id: id + channel.value, key: uuid() }
     try {
-      await api.post(url('/votes/{vote_id}/hand-ins', props.vote), { key: tried.key, body: { entitlement_id: id, channel: channel.value } })
+      await api.post(url('/votes/{vote_id}/hand-ins', props.vote), { key: pending.key, body: { entitlement_id: id, channel: channel.value } })
     } catch (error) {
       last.value = error instanceof Problem && error.code === 'participated' ? entry : null
       throw error
     }
     last.value = entry
-    tried.id = ''
-    ;[told.value, address.value, found.value] = [said.registered(name), '', null]
+    pending.id = ''
+    ;[notice.value, address.value, found.value] = [t.registered(name), '', null]
     emit('registered')
   })
   field.value?.focus()
@@ -60,39 +60,39 @@ const undo = () =>
   run(async () => {
     const { id, name } = last.value!
     await api.post(url('/votes/{vote_id}/hand-ins/corrections', props.vote), { key: uuid(), body: { entitlement_id: id, reason: reason.value } })
-    ;[last.value, reason.value, told.value] = [null, '', said.undone(name)]
+    ;[last.value, reason.value, notice.value] = [null, '', t.undone(name)]
     emit('registered')
   })
 </script>
 
 <template>
   <section>
-    <h3>{{ said.handIn }}</h3>
+    <h3>{{ t.handIn }}</h3>
     <fieldset class="ways">
-      <legend class="soft">{{ said.how }}</legend>
-      <label v-for="(name, key) in said.channels" :key="key"><input v-model="channel" class="unseen" type="radio" name="channel" :value="key"><span class="button">{{ name }}</span></label>
+      <legend class="soft">{{ t.how }}</legend>
+      <label v-for="(name, key) in t.channels" :key="key"><input v-model="channel" class="unseen" type="radio" name="channel" :value="key"><span class="button">{{ name }}</span></label>
     </fieldset>
     <form role="search" @submit.prevent="search">
-      <input ref="field" v-model="address" class="input" type="search" :aria-label="said.address" :placeholder="said.address" v-bind="HomeSearchLimits.address" autocomplete="off" required>
-      <button class="button main" :disabled="sending.busy">{{ said.find }}</button>
+      <input ref="field" v-model="address" class="input" type="search" :aria-label="t.address" :placeholder="t.address" v-bind="HomeSearchLimits.address" autocomplete="off" required>
+      <button class="button main" :disabled="sending.busy">{{ t.find }}</button>
     </form>
-    <p v-if="told" class="told" role="status">{{ told }}</p>
+    <p v-if="notice" class="told" role="status">{{ notice }}</p>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <details v-if="last" :key="last.id">
-      <summary>{{ said.wrong(last.name) }}</summary>
+      <summary>{{ t.wrong(last.name) }}</summary>
       <form @submit.prevent="undo">
-        <input v-model="reason" class="input" :aria-label="said.why" :placeholder="said.why" v-bind="CorrectHandInLimits.reason" required>
-        <button class="button" :disabled="sending.busy">{{ said.undo }}</button>
+        <input v-model="reason" class="input" :aria-label="t.why" :placeholder="t.why" v-bind="CorrectHandInLimits.reason" required>
+        <button class="button" :disabled="sending.busy">{{ t.undo }}</button>
       </form>
     </details>
-    <p v-if="found && !found.items.length && !found.hasMore" role="status">{{ said.notFound }}</p>
+    <p v-if="found && !found.items.length && !found.hasMore" role="status">{{ t.notFound }}</p>
     <ul v-else-if="found?.items.length" ref="list">
       <li v-for="each in found.items" :key="each.id">
         <span><strong>{{ each.name }}</strong> <span class="soft">{{ each.electors }}</span></span>
-        <button type="button" class="button" :disabled="sending.busy" :aria-label="`${said.register} ${each.name}`" @click="register(each)">{{ said.register }}</button>
+        <button type="button" class="button" :disabled="sending.busy" :aria-label="`${t.register} ${each.name}`" @click="register(each)">{{ t.register }}</button>
       </li>
     </ul>
-    <p v-if="found?.hasMore" class="soft">{{ said.more }}</p>
+    <p v-if="found?.hasMore" class="soft">{{ t.more }}</p>
   </section>
 </template>
 

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { VoteView } from '../../api/types'
 import { choiceName } from './choices'
 import type { Line } from './entering'
-import { said } from './words'
+import { t } from './words'
 
 /** What its reader has entered last, and whatever was refused. */
 const props = defineProps<{ vote: VoteView; lines: Line[] }>()
@@ -14,10 +14,10 @@ const shown = computed(() => props.lines.filter(({ state }, index) => index < LA
 <template>
   <ol>
     <li v-for="line in shown" :key="line.key" :class="line.state">
-      <span>{{ said.number(line.number) }}</span>
+      <span>{{ t.number(line.number) }}</span>
       <span>{{ choiceName(vote, line.choice) }}</span>
-      <span v-if="line.state === 'refused'" class="why">{{ said.refused }}：{{ line.why }}</span>
-      <span v-else class="why">{{ line.state === 'sent' ? '✓' : said.sending }}</span>
+      <span v-if="line.state === 'refused'" class="why">{{ t.refused }}：{{ line.why }}</span>
+      <span v-else class="why">{{ line.state === 'sent' ? '✓' : t.sending }}</span>
     </li>
   </ol>
 </template>

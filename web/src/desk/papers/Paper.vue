@@ -6,7 +6,7 @@ import Listing from '../../ui/Listing.vue'
 import Counts from './Counts.vue'
 import Entry from './Entry.vue'
 import HandIn from './HandIn.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** The paper ballots of one vote: envelopes are registered while it is open, slips are entered afterwards. */
 const props = defineProps<{ voteId: string }>()
@@ -25,12 +25,12 @@ onScopeDispose(() => clearInterval(polling))
   <Listing v-if="!vote || !slips.answer.value" :reading="vote ? slips : found" :empty="false" nothing="" />
   <article v-else class="paper">
     <header>
-      <p class="soft">{{ said.states[vote.state] }}</p>
+      <p class="soft">{{ t.states[vote.state] }}</p>
       <h2>{{ vote.title }}</h2>
     </header>
     <Counts :slips="slips.answer.value" @recorded="slips.refresh" />
     <HandIn v-if="isOpen" :vote="vote" @registered="slips.refresh" />
-    <p v-if="vote.mode === 'open'" class="soft">{{ said.openMode }}</p>
+    <p v-if="vote.mode === 'open'" class="soft">{{ t.openMode }}</p>
     <Entry v-else-if="!isOpen" :vote="vote" :slips="slips" />
   </article>
 </template>

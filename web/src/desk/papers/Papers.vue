@@ -9,24 +9,24 @@ import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
 import { date } from '../times'
 import Paper from './Paper.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 纸质选票: the votes of a community whose envelopes are handed in, or whose slips are entered. */
 const { chosen, choose } = useChoice()
 const votes = readList(url('/votes', { community: account.value?.community }), 100)
 const rows = computed<Row[]>(() =>
   (votes.answer.value?.items ?? [])
-    .filter(({ state }) => state in said.states)
-    .map(({ vote_id, title, closes_at, state }) => ({ key: vote_id, name: title, hint: closes_at ? said.until(date(closes_at)) : '', state: said.states[state]!, waits: ['closed', 'counting'].includes(state) })),
+    .filter(({ state }) => state in t.states)
+    .map(({ vote_id, title, closes_at, state }) => ({ key: vote_id, name: title, hint: closes_at ? t.until(date(closes_at)) : '', state: t.states[state]!, waits: ['closed', 'counting'].includes(state) })),
 )
 </script>
 
 <template>
-  <Panes :title="said.title" :chosen="!!chosen" @back="choose('')">
+  <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
     <template #list>
-      <Listing :reading="votes" :empty="!rows.length" :nothing="said.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
+      <Listing :reading="votes" :empty="!rows.length" :nothing="t.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
     </template>
     <Paper v-if="chosen" :key="chosen" :vote-id="chosen" />
-    <p v-else class="aside">{{ said.choose }}</p>
+    <p v-else class="aside">{{ t.choose }}</p>
   </Panes>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Entered, VoteView } from '../../api/types'
 import { choiceName } from './choices'
-import { said } from './words'
+import { t } from './words'
 
 /** What two people have read from the same slip, side by side. */
 defineProps<{ vote: VoteView; entries: Entered[] }>()
@@ -9,9 +9,9 @@ defineProps<{ vote: VoteView; entries: Entered[] }>()
 
 <template>
   <dl>
-    <div v-for="({ choice }, index) in entries" :key="index"><dt>{{ said.readings[index] }}</dt><dd>{{ choiceName(vote, choice) }}</dd></div>
+    <div v-for="({ choice }, index) in entries" :key="index"><dt>{{ t.readings[index] }}</dt><dd>{{ choiceName(vote, choice) }}</dd></div>
   </dl>
-  <p v-if="new Set(entries.map(each => each.scan_sha256)).size > 1" class="soft">{{ said.filesDiffer }}</p>
+  <p v-if="new Set(entries.map(each => each.scan_sha256)).size > 1" class="soft">{{ t.filesDiffer }}</p>
 </template>
 
 <style scoped>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { onScopeDispose, ref, watch } from 'vue'
-import { said } from './words'
+import { t } from './words'
 
 /** The scan of a slip, as large as there is room for it. */
 const props = defineProps<{ number: number; file: File }>()
@@ -20,8 +20,8 @@ onScopeDispose(forget)
 
 <template>
   <figure>
-    <img v-if="address" :src="address" :alt="said.scan(number)">
-    <p v-else class="soft">{{ said.notShown }}</p>
+    <img v-if="address" :src="address" :alt="t.scan(number)">
+    <p v-else class="soft">{{ t.notShown }}</p>
   </figure>
 </template>
 

@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
-import { said } from './words'
+import { t } from './words'
 
 /** The scan of each slip, by the number that was stamped on it. */
 export type Scans = ReadonlyMap<number, File>
@@ -12,8 +12,8 @@ export function numbered(files: Iterable<File>): Scans {
   const scans = new Map<number, File>()
   for (const file of files) {
     const number = Number(LAST_NUMBER.exec(file.name.replace(/\.\w+$/, ''))?.[1])
-    if (!number) throw new Error(said.scansUnnumbered(file.name))
-    if (scans.has(number)) throw new Error(said.scansTwice(number))
+    if (!number) throw new Error(t.scansUnnumbered(file.name))
+    if (scans.has(number)) throw new Error(t.scansTwice(number))
     scans.set(number, file)
   }
   return scans

@@ -121,4 +121,4 @@ const en: typeof zh = {
 }
 
 /** The texts of the desk for paper ballots. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

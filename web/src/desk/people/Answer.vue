@@ -8,7 +8,7 @@ import type { DataRequestItem } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { account } from '../../shell/session'
 import { moment } from '../../words/time'
-import { said } from './words'
+import { t } from './words'
 
 /** What somebody asks about their data, and the answer. A deletion takes two members of staff. */
 const props = defineProps<{ request: DataRequestItem }>()
@@ -20,15 +20,15 @@ const isDeletion = computed(() => props.request.kind === 'deletion')
 const isMine = computed(() => props.request.checked_by === account.value?.account_id)
 /** Nothing stands against a deletion, and this person may agree to it. */
 const isFree = computed(() => !isMine.value && !props.request.still_needed.length)
-const agree = computed(() => (!isDeletion.value ? said.isCorrected : props.request.state === 'checked' ? said.confirmDeletion : said.agreeToDeletion))
+const agree = computed(() => (!isDeletion.value ? t.isCorrected : props.request.state === 'checked' ? t.confirmDeletion : t.agreeToDeletion))
 
 async function answer(agreed: boolean) {
-  if (!agreed && !text.value.trim()) return void (sending.fault = said.sayWhy)
+  if (!agreed && !text.value.trim()) return void (sending.fault = t.sayWhy)
   const { person_id: person, request_id: request } = props.request
   await sending.run(async () => {
     const { state } = await api.post(url('/people/{person_id}/data-requests/{request_id}/answer', { person_id: person, request_id: request }), { key: uuid(), body: { agreed, answer: text.value.trim() } })
     const isDeleted = isDeletion.value && state === 'done'
-    emit('answered', isDeleted ? said.isDeleted : state === 'checked' ? said.isChecked : said.isAnswered, isDeleted)
+    emit('answered', isDeleted ? t.isDeleted : state === 'checked' ? t.isChecked : t.isAnswered, isDeleted)
   })
 }
 </script>
@@ -36,20 +36,20 @@ async function answer(agreed: boolean) {
 <template>
   <form class="asked" @submit.prevent="answer(true)">
     <div>
-      <h3>{{ said.wishes[request.kind] }}</h3>
+      <h3>{{ t.wishes[request.kind] }}</h3>
       <p v-if="request.text">{{ request.text }}</p>
       <p class="soft">{{ moment(request.asked_at) }}</p>
     </div>
-    <p v-for="each in request.still_needed" :key="each" class="needed">{{ said.needed[each] }}</p>
-    <p v-if="isDeletion && !request.still_needed.length" class="soft">{{ isMine ? said.otherConfirms : request.state === 'checked' ? said.confirmHow : said.deletionHow }}</p>
+    <p v-for="each in request.still_needed" :key="each" class="needed">{{ t.needed[each] }}</p>
+    <p v-if="isDeletion && !request.still_needed.length" class="soft">{{ isMine ? t.otherConfirms : request.state === 'checked' ? t.confirmHow : t.deletionHow }}</p>
     <button v-if="isDeletion && isFree" class="button main" :disabled="sending.busy">{{ agree }}</button>
     <div class="field">
-      <label :for="`answer-${request.request_id}`">{{ isDeletion ? said.whyNot : said.answerThem }}</label>
+      <label :for="`answer-${request.request_id}`">{{ isDeletion ? t.whyNot : t.answerThem }}</label>
       <textarea :id="`answer-${request.request_id}`" v-model="text" class="input" rows="2" v-bind="AnswerDataRequestLimits.answer" />
     </div>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <button v-if="!isDeletion" class="button main" :disabled="sending.busy">{{ agree }}</button>
-    <button type="button" class="button" :disabled="sending.busy" @click="answer(false)">{{ said.decline }}</button>
+    <button type="button" class="button" :disabled="sending.busy" @click="answer(false)">{{ t.decline }}</button>
   </form>
 </template>
 

@@ -6,7 +6,7 @@ import { NoteDataRequestLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { DataWish, PersonView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
-import { said } from './words'
+import { t } from './words'
 
 /** Somebody at the window asks to have their data corrected or deleted. */
 const props = defineProps<{ person: PersonView }>()
@@ -20,7 +20,7 @@ const key = uuid()
 async function note() {
   await sending.run(async () => {
     await api.post(url('/people/{person_id}/data-requests', props.person), { key, body: { kind: kind.value, text: text.value.trim() } })
-    emit('done', said.isNoted)
+    emit('done', t.isNoted)
   })
 }
 </script>
@@ -28,20 +28,20 @@ async function note() {
 <template>
   <form @submit.prevent="note">
     <div>
-      <h3>{{ said.noteRequest }}</h3>
-      <p class="soft">{{ said.noteHow }}</p>
+      <h3>{{ t.noteRequest }}</h3>
+      <p class="soft">{{ t.noteHow }}</p>
     </div>
     <fieldset>
-      <legend class="unseen">{{ said.noteRequest }}</legend>
-      <label v-for="(name, value) in said.wishes" :key="value" class="tick"><input v-model="kind" type="radio" name="wish" :value="value">{{ name }}</label>
+      <legend class="unseen">{{ t.noteRequest }}</legend>
+      <label v-for="(name, value) in t.wishes" :key="value" class="tick"><input v-model="kind" type="radio" name="wish" :value="value">{{ name }}</label>
     </fieldset>
     <div class="field">
-      <label for="wish-text">{{ said.theirWords }}</label>
+      <label for="wish-text">{{ t.theirWords }}</label>
       <textarea id="wish-text" v-model="text" class="input" rows="3" v-bind="NoteDataRequestLimits.text" :required="kind === 'correction'" />
     </div>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <button class="button main" :disabled="sending.busy">{{ said.note }}</button>
-    <button type="button" class="button plain" @click="emit('cancel')">{{ said.cancel }}</button>
+    <button class="button main" :disabled="sending.busy">{{ t.note }}</button>
+    <button type="button" class="button plain" @click="emit('cancel')">{{ t.cancel }}</button>
   </form>
 </template>
 

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { HomeView } from '../../api/types'
 import { nameOf } from '../../words/words'
-import { said } from './words'
+import { t } from './words'
 
 /** The flats of a building, doorway by doorway, with how many people live in each. */
 const props = defineProps<{ homes: HomeView[] }>()
@@ -32,7 +32,7 @@ const doorways = computed(() =>
         <li v-for="each in households" :key="each.code">
           <button type="button" class="button" :class="{ empty: !each.residents }" @click="emit('choose', each.code)">
             <span>{{ shortOf(each, doorway) }}</span>
-            <small>{{ each.residents ? said.count(each.residents) : said.nobodyHome }}</small>
+            <small>{{ each.residents ? t.count(each.residents) : t.nobodyHome }}</small>
           </button>
         </li>
       </ul>

@@ -7,7 +7,7 @@ import { url } from '../../api/routes'
 import type { PersonView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import HomeField from './HomeField.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** A correction: only what is filled in changes. */
 const props = defineProps<{ person: PersonView }>()
@@ -16,7 +16,7 @@ const emit = defineEmits<{ done: [what: string]; cancel: [] }>()
 const TEXTS = { name: 'text', birthday: 'date', phone: 'tel', id_number: 'text', address: 'text', died_on: 'date' } as const
 const REMOVABLE = ['phone', 'id_number', 'address', 'died_on'] as const
 
-const given = ref({ name: '', birthday: '', phone: '', id_number: '', address: '', died_on: '', household: '', relation: '', since: '' })
+const fields = ref({ name: '', birthday: '', phone: '', id_number: '', address: '', died_on: '', household: '', relation: '', since: '' })
 const removed = ref<(typeof REMOVABLE)[number][]>([])
 const reason = ref('')
 const sending = attempt()
@@ -24,12 +24,12 @@ const sending = attempt()
 const isKnown = (field: (typeof REMOVABLE)[number]) => !!props.person[field]
 
 async function correct() {
-  const changed = Object.fromEntries(Object.entries(given.value).flatMap(([field, value]) => (value.trim() ? [[field, value.trim()]] : [])))
-  if (!Object.keys(changed).length && !removed.value.length) return void (sending.fault = said.nothing)
+  const changed = Object.fromEntries(Object.entries(fields.value).flatMap(([field, value]) => (value.trim() ? [[field, value.trim()]] : [])))
+  if (!Object.keys(changed).length && !removed.value.length) return void (sending.fault = t.nothing)
   await sending.run(async () => {
     const body = { ...changed, remove: removed.value, reason: reason.value.trim() }
     await api.post(url('/people/{person_id}/corrections', props.person), { key: uuid(), body })
-    emit('done', said.saved)
+    emit('done', t.saved)
   })
 }
 </script>
@@ -37,40 +37,40 @@ async function correct() {
 <template>
   <form @submit.prevent="correct">
     <div>
-      <h3>{{ said.correct }}</h3>
-      <p class="soft">{{ said.correctHow }}</p>
+      <h3>{{ t.correct }}</h3>
+      <p class="soft">{{ t.correctHow }}</p>
     </div>
     <div v-for="(type, field) in TEXTS" :key="field" class="field">
-      <label :for="`new-${field}`">{{ said.fields[field] }}</label>
-      <input :id="`new-${field}`" v-model="given[field]" class="input" :type="type" v-bind="CorrectPersonLimits[field as keyof typeof CorrectPersonLimits]" autocomplete="off" :disabled="removed.includes(field)">
+      <label :for="`new-${field}`">{{ t.fields[field] }}</label>
+      <input :id="`new-${field}`" v-model="fields[field]" class="input" :type="type" v-bind="CorrectPersonLimits[field as keyof typeof CorrectPersonLimits]" autocomplete="off" :disabled="removed.includes(field)">
     </div>
     <template v-if="person.household">
       <div class="field">
-        <label for="new-relation">{{ said.fields.relation }}</label>
-        <select id="new-relation" v-model="given.relation" class="input">
+        <label for="new-relation">{{ t.fields.relation }}</label>
+        <select id="new-relation" v-model="fields.relation" class="input">
           <option value="" />
-          <option v-for="(name, value) in said.relations" :key="value" :value="value">{{ name }}</option>
+          <option v-for="(name, value) in t.relations" :key="value" :value="value">{{ name }}</option>
         </select>
       </div>
       <details>
-        <summary>{{ said.move }}</summary>
+        <summary>{{ t.move }}</summary>
         <div class="home">
-          <HomeField v-model="given.household" />
-          <div class="field"><label for="new-since">{{ said.fields.since }}</label><input id="new-since" v-model="given.since" class="input" type="date"></div>
+          <HomeField v-model="fields.household" />
+          <div class="field"><label for="new-since">{{ t.fields.since }}</label><input id="new-since" v-model="fields.since" class="input" type="date"></div>
         </div>
       </details>
     </template>
     <template v-for="field in REMOVABLE" :key="field">
-      <label v-if="isKnown(field)" class="tick"><input v-model="removed" type="checkbox" :value="field">{{ said.remove(said.fields[field]!) }}</label>
+      <label v-if="isKnown(field)" class="tick"><input v-model="removed" type="checkbox" :value="field">{{ t.remove(t.fields[field]!) }}</label>
     </template>
     <div class="field">
-      <label for="reason">{{ said.reason(CorrectPersonLimits.reason.minlength) }}</label>
+      <label for="reason">{{ t.reason(CorrectPersonLimits.reason.minlength) }}</label>
       <input id="reason" v-model="reason" class="input" v-bind="CorrectPersonLimits.reason" required aria-describedby="reason-how">
-      <p id="reason-how" class="soft">{{ said.reasonHow }}</p>
+      <p id="reason-how" class="soft">{{ t.reasonHow }}</p>
     </div>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <button class="button main" :disabled="sending.busy">{{ said.saveCorrection }}</button>
-    <button type="button" class="button plain" @click="emit('cancel')">{{ said.cancel }}</button>
+    <button class="button main" :disabled="sending.busy">{{ t.saveCorrection }}</button>
+    <button type="button" class="button plain" @click="emit('cancel')">{{ t.cancel }}</button>
   </form>
 </template>
 

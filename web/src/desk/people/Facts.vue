@@ -7,7 +7,7 @@ import { url } from '../../api/routes'
 import type { PersonRevealed, PersonView } from '../../api/types'
 import { dayOf } from '../staff'
 import { isKeeper } from './found'
-import { said } from './words'
+import { t } from './words'
 
 /** What is on record of somebody. Each value is behind a mask until there is a reason to see it, which is recorded. */
 const props = defineProps<{ person: PersonView; home: string }>()
@@ -17,19 +17,19 @@ const HIDDEN = ['name', 'birthday', 'phone', 'id_number', 'address'] as const
 type Hidden = (typeof HIDDEN)[number]
 
 const plain = ref<Partial<PersonRevealed>>({})
-const asked = ref<Hidden>()
+const fieldToReveal = ref<Hidden>()
 /** One reason often does for several values. Each of them is recorded. */
 const reason = ref('')
 const sending = attempt()
 
 const masked = computed<Record<Hidden, string | null>>(() => {
   const { name, born_in: year, phone, id_number: number, address } = props.person
-  return { name, birthday: said.born(year), phone, id_number: number, address }
+  return { name, birthday: t.born(year), phone, id_number: number, address }
 })
 const shown = (field: Hidden) => (field === 'birthday' && plain.value.birthday ? dayOf(plain.value.birthday) : (plain.value[field] ?? masked.value[field]))
 const known = computed(() => {
   const { relation, since, died_on: died } = props.person
-  return { relation: relation && said.relations[relation], since: since && dayOf(since), died_on: died && dayOf(died) }
+  return { relation: relation && t.relations[relation], since: since && dayOf(since), died_on: died && dayOf(died) }
 })
 watch(
   () => props.person,
@@ -37,7 +37,7 @@ watch(
 )
 
 async function ask(field: Hidden) {
-  asked.value = field
+  fieldToReveal.value = field
   sending.fault = ''
   await nextTick()
   document.getElementById('why')?.focus()
@@ -45,9 +45,9 @@ async function ask(field: Hidden) {
 
 async function reveal() {
   await sending.run(async () => {
-    const found = await api.post(url('/people/{person_id}/reveal', props.person), { body: { fields: [asked.value!], reason: reason.value.trim() } })
+    const found = await api.post(url('/people/{person_id}/reveal', props.person), { body: { fields: [fieldToReveal.value!], reason: reason.value.trim() } })
     plain.value = { ...plain.value, ...found }
-    asked.value = undefined
+    fieldToReveal.value = undefined
     emit('revealed')
   })
 }
@@ -55,32 +55,32 @@ async function reveal() {
 
 <template>
   <dl>
-    <div v-for="field in HIDDEN" :key="field" :class="{ plain: plain[field], asked: asked === field }">
-      <dt class="soft">{{ said.fields[field] }}</dt>
+    <div v-for="field in HIDDEN" :key="field" :class="{ plain: plain[field], asked: fieldToReveal === field }">
+      <dt class="soft">{{ t.fields[field] }}</dt>
       <dd>
-        <span class="value">{{ shown(field) ?? said.none }}</span>
-        <button v-if="isKeeper() && masked[field] && !plain[field] && asked !== field" type="button" class="button plain" :aria-label="said.show(said.fields[field]!)" @click="ask(field)">{{ said.reveal }}</button>
-        <form v-if="asked === field" @submit.prevent="reveal">
-          <label for="why">{{ said.whyReveal(RevealLimits.reason.minlength) }}</label>
-          <input id="why" v-model="reason" class="input" v-bind="RevealLimits.reason" autocomplete="off" required aria-describedby="why-how" @keydown.esc="asked = undefined">
-          <p id="why-how" class="soft">{{ said.revealHow }}</p>
+        <span class="value">{{ shown(field) ?? t.none }}</span>
+        <button v-if="isKeeper() && masked[field] && !plain[field] && fieldToReveal !== field" type="button" class="button plain" :aria-label="t.show(t.fields[field]!)" @click="ask(field)">{{ t.reveal }}</button>
+        <form v-if="fieldToReveal === field" @submit.prevent="reveal">
+          <label for="why">{{ t.whyReveal(RevealLimits.reason.minlength) }}</label>
+          <input id="why" v-model="reason" class="input" v-bind="RevealLimits.reason" autocomplete="off" required aria-describedby="why-how" @keydown.esc="fieldToReveal = undefined">
+          <p id="why-how" class="soft">{{ t.revealHow }}</p>
           <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
           <p class="steps">
-            <button class="button main" :disabled="sending.busy">{{ said.show(said.fields[field]!) }}</button>
-            <button type="button" class="button plain" @click="asked = undefined">{{ said.cancel }}</button>
+            <button class="button main" :disabled="sending.busy">{{ t.show(t.fields[field]!) }}</button>
+            <button type="button" class="button plain" @click="fieldToReveal = undefined">{{ t.cancel }}</button>
           </p>
         </form>
       </dd>
     </div>
     <div>
-      <dt class="soft">{{ said.fields.household }}</dt>
+      <dt class="soft">{{ t.fields.household }}</dt>
       <dd>
         <button v-if="person.household" type="button" class="button plain home" @click="emit('home')">{{ home }}</button>
-        <span v-else>{{ said.away }}</span>
+        <span v-else>{{ t.away }}</span>
       </dd>
     </div>
     <template v-for="(value, field) in known" :key="field">
-      <div v-if="value"><dt class="soft">{{ said.fields[field] }}</dt><dd>{{ value }}</dd></div>
+      <div v-if="value"><dt class="soft">{{ t.fields[field] }}</dt><dd>{{ value }}</dd></div>
     </template>
   </dl>
 </template>

@@ -5,7 +5,7 @@ import { download } from '../../api/client'
 import { HandOutLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { PersonView } from '../../api/types'
-import { said } from './words'
+import { t } from './words'
 
 /** Somebody at the window gets a file with everything that the system knows of them. */
 const props = defineProps<{ person: PersonView }>()
@@ -17,7 +17,7 @@ const sending = attempt()
 async function handOut() {
   await sending.run(async () => {
     await download(url('/people/{person_id}/data', props.person), { body: { reason: reason.value.trim() } })
-    emit('done', said.handedOut)
+    emit('done', t.handedOut)
   })
 }
 </script>
@@ -25,16 +25,16 @@ async function handOut() {
 <template>
   <form @submit.prevent="handOut">
     <div>
-      <h3>{{ said.handOut }}</h3>
-      <p class="soft">{{ said.handOutHow }}</p>
+      <h3>{{ t.handOut }}</h3>
+      <p class="soft">{{ t.handOutHow }}</p>
     </div>
     <div class="field">
-      <label for="reason">{{ said.handOutWhy(HandOutLimits.reason.minlength) }}</label>
+      <label for="reason">{{ t.handOutWhy(HandOutLimits.reason.minlength) }}</label>
       <input id="reason" v-model="reason" class="input" v-bind="HandOutLimits.reason" required>
     </div>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <button class="button main" :disabled="sending.busy">{{ said.saveFile }}</button>
-    <button type="button" class="button plain" @click="emit('cancel')">{{ said.cancel }}</button>
+    <button class="button main" :disabled="sending.busy">{{ t.saveFile }}</button>
+    <button type="button" class="button plain" @click="emit('cancel')">{{ t.cancel }}</button>
   </form>
 </template>
 

@@ -5,7 +5,7 @@ import { url } from '../../api/routes'
 import type { PlaceView } from '../../api/types'
 import { account, isOffered, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
-import { said } from './words'
+import { t } from './words'
 
 /** A home of one's own community: its building, its doorway and its household; the smallest that was chosen. */
 const code = defineModel<string>({ required: true })
@@ -37,23 +37,23 @@ watch([building, doorway, household], () => (code.value = household.value || doo
 
 <template>
   <div class="field">
-    <label :for="`${id}building`">{{ said.building }}</label>
+    <label :for="`${id}building`">{{ t.building }}</label>
     <select :id="`${id}building`" v-model="building" class="input">
-      <option value="">{{ said.choosePlace }}</option>
+      <option value="">{{ t.choosePlace }}</option>
       <option v-for="each in buildings" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
     </select>
   </div>
   <div v-if="doorways.length" class="field">
-    <label :for="`${id}doorway`">{{ said.doorway }}</label>
+    <label :for="`${id}doorway`">{{ t.doorway }}</label>
     <select :id="`${id}doorway`" v-model="doorway" class="input">
-      <option value="">{{ said.anyOf }}</option>
+      <option value="">{{ t.anyOf }}</option>
       <option v-for="each in doorways" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
     </select>
   </div>
   <div v-if="households.length" class="field">
-    <label :for="`${id}household`">{{ said.household }}</label>
+    <label :for="`${id}household`">{{ t.household }}</label>
     <select :id="`${id}household`" v-model="household" class="input">
-      <option value="">{{ said.anyOf }}</option>
+      <option value="">{{ t.anyOf }}</option>
       <option v-for="each in households" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
     </select>
   </div>

@@ -11,7 +11,7 @@ import { buildingOf, isKeeper } from './found'
 import Newcomer from './Newcomer.vue'
 import Persons from './Persons.vue'
 import Units from './Units.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** A household with who lives there and who owns it; or a building with its flats. */
 const props = defineProps<{ code: string }>()
@@ -30,7 +30,7 @@ const above = computed(() => (home.value?.tier === 'building' ? undefined : buil
 const about = computed(() => {
   const households = homes.value.filter(({ tier }) => tier === 'household')
   const residents = households.reduce((all, each) => all + (each.residents ?? 0), 0)
-  return isHousehold.value ? said.count(residents) : said.homes(households.length, residents)
+  return isHousehold.value ? t.count(residents) : t.homes(households.length, residents)
 })
 
 // Persons are not kept on the device, so this does not use `read`.
@@ -61,19 +61,19 @@ function added() {
     <template v-if="isHousehold">
       <section>
         <header>
-          <h3>{{ said.residents }}</h3>
-          <button v-if="isKeeper() && !adding" type="button" class="button" @click="adding = true">{{ said.register }}</button>
+          <h3>{{ t.residents }}</h3>
+          <button v-if="isKeeper() && !adding" type="button" class="button" @click="adding = true">{{ t.register }}</button>
         </header>
         <Newcomer v-if="adding" :household="code" @added="added" @cancel="adding = false" />
         <Persons v-if="people.length" :people="people" @choose="emit('choose', $event)" />
-        <p v-else class="soft">{{ said.empty }}</p>
+        <p v-else class="soft">{{ t.empty }}</p>
       </section>
     </template>
     <Building v-else :homes="homes" @choose="emit('choose', $event)" />
     <section v-if="units.length || isHousehold">
-      <header><h3>{{ said.property }}</h3></header>
+      <header><h3>{{ t.property }}</h3></header>
       <Units v-if="units.length" :units="units" @choose="emit('choose', $event)" />
-      <p v-else class="soft">{{ said.noUnits }}</p>
+      <p v-else class="soft">{{ t.noUnits }}</p>
     </section>
   </article>
   <p v-else class="aside" :role="loading.fault ? 'alert' : 'status'">{{ loading.fault || words.loading }}</p>

@@ -5,7 +5,7 @@ import { url } from '../../api/routes'
 import type { PersonView, RegisterPerson } from '../../api/types'
 import { take } from '../queue/step'
 import HomeField from './HomeField.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** Somebody lives elsewhere from a day on: in another home of this community, or outside the district. */
 const props = defineProps<{ person: PersonView }>()
@@ -18,30 +18,30 @@ const on = ref('')
 const sending = attempt()
 
 async function move() {
-  if (!leaves.value && !household.value) return void (sending.fault = said.chooseHome)
+  if (!leaves.value && !household.value) return void (sending.fault = t.chooseHome)
   await sending.run(async () => {
     const home = leaves.value ? {} : { household: household.value, relation: relation.value }
     await take(url('/people/{person_id}/residence', props.person), { ...home, on: on.value })
-    emit('done', said.moved)
+    emit('done', t.moved)
   })
 }
 </script>
 
 <template>
   <form @submit.prevent="move">
-    <h3>{{ said.moveOut }}</h3>
-    <label class="tick"><input v-model="leaves" type="checkbox">{{ said.leaves }}</label>
+    <h3>{{ t.moveOut }}</h3>
+    <label class="tick"><input v-model="leaves" type="checkbox">{{ t.leaves }}</label>
     <template v-if="!leaves">
       <HomeField v-model="household" />
       <div class="field">
-        <label for="new-relation">{{ said.fields.relation }}</label>
-        <select id="new-relation" v-model="relation" class="input"><option v-for="(name, value) in said.relations" :key="value" :value="value">{{ name }}</option></select>
+        <label for="new-relation">{{ t.fields.relation }}</label>
+        <select id="new-relation" v-model="relation" class="input"><option v-for="(name, value) in t.relations" :key="value" :value="value">{{ name }}</option></select>
       </div>
     </template>
-    <div class="field"><label for="on">{{ said.movesOn }}</label><input id="on" v-model="on" class="input" type="date" required></div>
+    <div class="field"><label for="on">{{ t.movesOn }}</label><input id="on" v-model="on" class="input" type="date" required></div>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <button class="button main" :disabled="sending.busy">{{ said.save }}</button>
-    <button type="button" class="button plain" @click="emit('cancel')">{{ said.cancel }}</button>
+    <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
+    <button type="button" class="button plain" @click="emit('cancel')">{{ t.cancel }}</button>
   </form>
 </template>
 

@@ -4,19 +4,19 @@ import { attempt } from '../../api/attempt'
 import { RegisterPersonLimits } from '../../api/lengths'
 import type { RegisterPerson } from '../../api/types'
 import { take } from '../queue/step'
-import { said } from './words'
+import { t } from './words'
 
 /** Somebody who is not on record yet, in the household where they live. */
 const props = defineProps<{ household: string }>()
 const emit = defineEmits<{ added: []; cancel: [] }>()
 
 const OPTIONAL = { id_number: 'text', phone: 'tel', address: 'text' } as const
-const given = ref({ name: '', birthday: '', relation: 'other' as RegisterPerson['relation'], since: '', id_number: '', phone: '', address: '' })
+const fields = ref({ name: '', birthday: '', relation: 'other' as RegisterPerson['relation'], since: '', id_number: '', phone: '', address: '' })
 const sending = attempt()
 
 async function register() {
   await sending.run(async () => {
-    const { name, birthday, relation, since, ...optional } = given.value
+    const { name, birthday, relation, since, ...optional } = fields.value
     const known = Object.fromEntries(Object.entries(optional).flatMap(([field, text]) => (text.trim() ? [[field, text.trim()]] : [])))
     await take('/people', { household: props.household, name: name.trim(), birthday, relation, since, ...known })
     emit('added')
@@ -26,20 +26,20 @@ async function register() {
 
 <template>
   <form @submit.prevent="register">
-    <div class="field"><label for="name">{{ said.fields.name }}</label><input id="name" v-model="given.name" class="input" v-bind="RegisterPersonLimits.name" autocomplete="off" required autofocus></div>
+    <div class="field"><label for="name">{{ t.fields.name }}</label><input id="name" v-model="fields.name" class="input" v-bind="RegisterPersonLimits.name" autocomplete="off" required autofocus></div>
     <div class="field">
-      <label for="relation">{{ said.fields.relation }}</label>
-      <select id="relation" v-model="given.relation" class="input"><option v-for="(name, value) in said.relations" :key="value" :value="value">{{ name }}</option></select>
+      <label for="relation">{{ t.fields.relation }}</label>
+      <select id="relation" v-model="fields.relation" class="input"><option v-for="(name, value) in t.relations" :key="value" :value="value">{{ name }}</option></select>
     </div>
-    <div class="field"><label for="birthday">{{ said.fields.birthday }}</label><input id="birthday" v-model="given.birthday" class="input" type="date" required></div>
-    <div class="field"><label for="since">{{ said.fields.since }}</label><input id="since" v-model="given.since" class="input" type="date" required></div>
+    <div class="field"><label for="birthday">{{ t.fields.birthday }}</label><input id="birthday" v-model="fields.birthday" class="input" type="date" required></div>
+    <div class="field"><label for="since">{{ t.fields.since }}</label><input id="since" v-model="fields.since" class="input" type="date" required></div>
     <div v-for="(type, field) in OPTIONAL" :key="field" class="field">
-      <label :for="field">{{ said.ifKnown(said.fields[field]!) }}</label>
-      <input :id="field" v-model="given[field]" class="input" :type="type" v-bind="RegisterPersonLimits[field]" autocomplete="off">
+      <label :for="field">{{ t.ifKnown(t.fields[field]!) }}</label>
+      <input :id="field" v-model="fields[field]" class="input" :type="type" v-bind="RegisterPersonLimits[field]" autocomplete="off">
     </div>
     <div class="steps">
-      <button class="button main" :disabled="sending.busy">{{ said.register }}</button>
-      <button type="button" class="button plain" @click="emit('cancel')">{{ said.cancel }}</button>
+      <button class="button main" :disabled="sending.busy">{{ t.register }}</button>
+      <button type="button" class="button plain" @click="emit('cancel')">{{ t.cancel }}</button>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     </div>
   </form>

@@ -16,7 +16,7 @@ import { communities, readNames } from '../queue/names'
 import { buildingOf, communityOf, find, isKeeper, type Found } from './found'
 import HomePage from './HomePage.vue'
 import PersonPage from './PersonPage.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 居民: the homes of a community, who lives in them, and who owns them. */
 const keeps = isKeeper()
@@ -47,8 +47,8 @@ const asking = computed<Row[]>(() =>
   [...new Map(requests.value.map(each => [each.person_id, each])).values()].map(each => ({
     key: each.person_id,
     name: each.name,
-    hint: `${said.wishes[each.kind]} · ${moment(each.asked_at)}`,
-    state: said.waits[each.state] ?? '',
+    hint: `${t.wishes[each.kind]} · ${moment(each.asked_at)}`,
+    state: t.waits[each.state] ?? '',
     waits: true,
   })),
 )
@@ -63,12 +63,12 @@ const buildings = computed<Row[]>(() => {
 const groups = computed(() =>
   found.value
     ? [
-        { name: said.people, rows: found.value.people },
-        { name: said.addresses, rows: found.value.homes },
+        { name: t.people, rows: found.value.people },
+        { name: t.addresses, rows: found.value.homes },
       ].filter(({ rows }) => rows.length)
     : [
-        { name: said.requests, rows: asking.value },
-        { name: keeps ? said.buildings : said.allBuildings, rows: buildings.value },
+        { name: t.requests, rows: asking.value },
+        { name: keeps ? t.buildings : t.allBuildings, rows: buildings.value },
       ].filter(({ rows }, at) => at || rows.length),
 )
 const rows = computed(() => groups.value.flatMap(group => group.rows))
@@ -87,7 +87,7 @@ const search = () =>
 const read = () => loading.run(async () => void (person.value = await api.get(url('/people/{person_id}', { person_id: chosen.value }))))
 const refresh = () => Promise.all([read(), readRequests()])
 function leave() {
-  deleted.value = said.isDeleted
+  deleted.value = t.isDeleted
   found.value = null
   choose('')
   void readRequests()
@@ -116,28 +116,28 @@ function move(by: number) {
   void nextTick(() => document.querySelector('.found [aria-current=true]')?.scrollIntoView({ block: 'nearest' }))
 }
 useKeys([
-  { keys: ['j', 'arrowdown'], name: () => said.next, does: () => move(1) },
-  { keys: ['k', 'arrowup'], name: () => said.previous, does: () => move(-1) },
-  ...(keeps ? [{ keys: ['f'], name: () => said.search, does: () => field.value?.focus() }] : []),
+  { keys: ['j', 'arrowdown'], name: () => t.next, does: () => move(1) },
+  { keys: ['k', 'arrowup'], name: () => t.previous, does: () => move(-1) },
+  ...(keeps ? [{ keys: ['f'], name: () => t.search, does: () => field.value?.focus() }] : []),
 ])
 </script>
 
 <template>
-  <Panes :title="said.title" :chosen="!!chosen" @back="choose('')">
+  <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
     <template #list>
       <div class="tools">
         <form v-if="keeps" class="search" role="search" @submit.prevent="search">
-          <input ref="field" v-model="typed" class="input" type="search" :aria-label="said.find" :placeholder="said.find" v-bind="HomeSearchLimits.address" autocomplete="off" required>
-          <button class="button main" :disabled="loading.busy">{{ said.search }}</button>
+          <input ref="field" v-model="typed" class="input" type="search" :aria-label="t.find" :placeholder="t.find" v-bind="HomeSearchLimits.address" autocomplete="off" required>
+          <button class="button main" :disabled="loading.busy">{{ t.search }}</button>
         </form>
-        <select v-else v-model="community" class="input" :aria-label="said.community"><option v-for="each in offered" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
-        <p class="soft">{{ keeps ? said.findHow : said.masked }}</p>
+        <select v-else v-model="community" class="input" :aria-label="t.community"><option v-for="each in offered" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
+        <p class="soft">{{ keeps ? t.findHow : t.masked }}</p>
       </div>
       <p v-if="loading.fault && !isPerson" class="aside fault" role="alert">{{ loading.fault }}</p>
-      <p v-else-if="!rows.length" class="aside" role="status">{{ keeps ? said.nobody : said.noBuildings }}</p>
+      <p v-else-if="!rows.length" class="aside" role="status">{{ keeps ? t.nobody : t.noBuildings }}</p>
       <div v-else class="found">
         <div v-for="group in groups" :key="group.name">
-          <h2>{{ group.name }} <span class="soft">{{ group.rows.length }}{{ group.name === said.addresses && found?.hasMore ? '+' : '' }}</span></h2>
+          <h2>{{ group.name }} <span class="soft">{{ group.rows.length }}{{ group.name === t.addresses && found?.hasMore ? '+' : '' }}</span></h2>
           <Rows :rows="group.rows" :chosen="current" @choose="choose" />
         </div>
       </div>
@@ -145,7 +145,7 @@ useKeys([
 
     <PersonPage v-if="isPerson && person" :person="person" :requests="requests.filter(each => each.person_id === chosen)" @changed="refresh" @deleted="leave" @choose="choose" />
     <HomePage v-else-if="chosen && !isPerson" :key="chosen" :code="chosen" @choose="choose" />
-    <p v-else class="aside" role="status">{{ !chosen && deleted ? deleted : chosen ? loading.fault || words.loading : keeps ? said.start : said.startMasked }}</p>
+    <p v-else class="aside" role="status">{{ !chosen && deleted ? deleted : chosen ? loading.fault || words.loading : keeps ? t.start : t.startMasked }}</p>
   </Panes>
 </template>
 

@@ -14,7 +14,7 @@ import HandOut from './HandOut.vue'
 import { isKeeper } from './found'
 import Move from './Move.vue'
 import SignOut from './SignOut.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** What is on record of somebody, what it was before, who has seen it without a mask; a correction, a move. */
 const props = defineProps<{ person: PersonView; requests: DataRequestItem[] }>()
@@ -29,8 +29,8 @@ const home = ref('')
 const done = ref('')
 
 const was = (field: string, value: string | null) =>
-  !value ? said.none : field === 'relation' ? (said.relations[value] ?? value) : /^\d{4}-\d\d-\d\d$/.test(value) ? dayOf(value) : value
-const fieldsOf = (fields: string[]) => fields.map(each => said.fields[each] ?? each).join(inChinese() ? '、' : ', ')
+  !value ? t.none : field === 'relation' ? (t.relations[value] ?? value) : /^\d{4}-\d\d-\d\d$/.test(value) ? dayOf(value) : value
+const fieldsOf = (fields: string[]) => fields.map(each => t.fields[each] ?? each).join(inChinese() ? '、' : ', ')
 
 async function readReveals() {
   reveals.value = (await api.get(url('/people/{person_id}/reveals', props.person)).catch(() => null))?.items ?? reveals.value
@@ -66,10 +66,10 @@ function finish(what: string, isDeleted = false) {
     <header>
       <button v-if="person.household" type="button" class="button plain above" @click="emit('choose', person.household)">‹ {{ home }}</button>
       <h2>{{ person.name }}</h2>
-      <p class="soft">{{ person.died_on ? said.died : person.household ? [said.relations[person.relation ?? ''], said.born(person.born_in)].filter(Boolean).join(' · ') : said.away }}</p>
+      <p class="soft">{{ person.died_on ? t.died : person.household ? [t.relations[person.relation ?? ''], t.born(person.born_in)].filter(Boolean).join(' · ') : t.away }}</p>
     </header>
     <section>
-      <h3>{{ said.onRecord }}</h3>
+      <h3>{{ t.onRecord }}</h3>
       <Facts :person="person" :home="home" @revealed="readReveals" @home="emit('choose', person.household!)" />
     </section>
     <aside v-if="isKeeper()">
@@ -77,33 +77,33 @@ function finish(what: string, isDeleted = false) {
       <component :is="STEPS[step]" v-if="step" :person="person" @done="finish" @cancel="step = undefined" />
       <template v-else>
         <Answer v-for="each in requests" :key="each.request_id + each.state" :request="each" @answered="finish" />
-        <button type="button" class="button" @click="step = 'correct'">{{ said.correct }}</button>
-        <button v-if="!person.died_on" type="button" class="button" @click="step = 'move'">{{ said.moveOut }}</button>
-        <button type="button" class="button" @click="step = 'handOut'">{{ said.handOut }}</button>
-        <button type="button" class="button" @click="step = 'ask'">{{ said.noteRequest }}</button>
-        <button v-if="!person.died_on" type="button" class="button" @click="step = 'signOut'">{{ said.signOut }}</button>
+        <button type="button" class="button" @click="step = 'correct'">{{ t.correct }}</button>
+        <button v-if="!person.died_on" type="button" class="button" @click="step = 'move'">{{ t.moveOut }}</button>
+        <button type="button" class="button" @click="step = 'handOut'">{{ t.handOut }}</button>
+        <button type="button" class="button" @click="step = 'ask'">{{ t.noteRequest }}</button>
+        <button v-if="!person.died_on" type="button" class="button" @click="step = 'signOut'">{{ t.signOut }}</button>
       </template>
     </aside>
     <section v-if="corrections.length">
-      <h3>{{ said.history }}</h3>
+      <h3>{{ t.history }}</h3>
       <ol>
         <li v-for="each in corrections" :key="each.at">
-          <p v-for="earlier in each.earlier" :key="earlier.field">{{ said.was(said.fields[earlier.field] ?? earlier.field, was(earlier.field, earlier.value)) }}</p>
+          <p v-for="earlier in each.earlier" :key="earlier.field">{{ t.was(t.fields[earlier.field] ?? earlier.field, was(earlier.field, earlier.value)) }}</p>
           <p class="soft">{{ moment(each.at) }} · {{ each.reason }}</p>
         </li>
       </ol>
     </section>
     <section v-if="signOuts.length">
-      <h3>{{ said.signOuts }}</h3>
+      <h3>{{ t.signOuts }}</h3>
       <ol>
         <li v-for="each in signOuts" :key="each.at">
-          <p>{{ said.signOutCauses[each.cause] }}</p>
+          <p>{{ t.signOutCauses[each.cause] }}</p>
           <p class="soft">{{ [moment(each.at), each.name].filter(Boolean).join(' · ') }}</p>
         </li>
       </ol>
     </section>
     <section v-if="reveals.length">
-      <h3>{{ said.seen }}</h3>
+      <h3>{{ t.seen }}</h3>
       <ol>
         <li v-for="each in reveals" :key="each.at">
           <p><b v-if="each.name">{{ each.name }}</b> {{ fieldsOf(each.fields) }}</p>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { PersonView } from '../../api/types'
 import { dayOf } from '../staff'
-import { said } from './words'
+import { t } from './words'
 
 /** Who lives in a household, behind masks. */
 defineProps<{ people: PersonView[] }>()
@@ -13,10 +13,10 @@ const emit = defineEmits<{ choose: [key: string] }>()
     <li v-for="each in people" :key="each.person_id">
       <button type="button" @click="emit('choose', each.person_id)">
         <strong>{{ each.name }}</strong>
-        <span>{{ said.relations[each.relation ?? ''] }}</span>
-        <span>{{ said.born(each.born_in) }}</span>
-        <span class="number">{{ each.phone ?? said.noPhone }}</span>
-        <span class="soft">{{ each.since && said.livesSince(dayOf(each.since)) }}</span>
+        <span>{{ t.relations[each.relation ?? ''] }}</span>
+        <span>{{ t.born(each.born_in) }}</span>
+        <span class="number">{{ each.phone ?? t.noPhone }}</span>
+        <span class="soft">{{ each.since && t.livesSince(dayOf(each.since)) }}</span>
       </button>
     </li>
   </ul>

@@ -3,7 +3,7 @@ import { attempt } from '../../api/attempt'
 import { url } from '../../api/routes'
 import type { PersonView } from '../../api/types'
 import { take } from '../queue/step'
-import { said } from './words'
+import { t } from './words'
 
 /** Somebody has lost their phone, or another person uses their account. */
 const props = defineProps<{ person: PersonView }>()
@@ -14,19 +14,19 @@ const sending = attempt()
 async function signOut() {
   await sending.run(async () => {
     await take(url('/people/{person_id}/sign-outs', props.person), {})
-    emit('done', said.isSignedOut)
+    emit('done', t.isSignedOut)
   })
 }
 </script>
 
 <template>
   <form @submit.prevent="signOut">
-    <h3>{{ said.signOut }}</h3>
-    <p>{{ said.signOutHow }}</p>
-    <p class="soft">{{ said.signOutPhone }}</p>
+    <h3>{{ t.signOut }}</h3>
+    <p>{{ t.signOutHow }}</p>
+    <p class="soft">{{ t.signOutPhone }}</p>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <button class="button main" :disabled="sending.busy">{{ said.confirmSignOut }}</button>
-    <button type="button" class="button plain" @click="emit('cancel')">{{ said.cancel }}</button>
+    <button class="button main" :disabled="sending.busy">{{ t.confirmSignOut }}</button>
+    <button type="button" class="button plain" @click="emit('cancel')">{{ t.cancel }}</button>
   </form>
 </template>
 

@@ -2,7 +2,7 @@
 import type { UnitView } from '../../api/types'
 import { inChinese } from '../../words/words'
 import { dayOf } from '../staff'
-import { said } from './words'
+import { t } from './words'
 
 /** Flats, shops and parking spaces, each with its area and its owners. */
 defineProps<{ units: UnitView[] }>()
@@ -15,12 +15,12 @@ const areaOf = (hundredths: number) =>
 <template>
   <ul>
     <li v-for="each in units" :key="each.unit_id">
-      <p class="unit"><strong>{{ said.uses[each.use] }}</strong> <span>{{ areaOf(each.area_hundredths_m2) }}</span> <span class="soft">{{ each.code }}</span></p>
+      <p class="unit"><strong>{{ t.uses[each.use] }}</strong> <span>{{ areaOf(each.area_hundredths_m2) }}</span> <span class="soft">{{ each.code }}</span></p>
       <ul>
         <li v-for="owner in each.owners" :key="owner.owner_id" class="owner">
           <span v-if="owner.organisation">{{ owner.name }}</span>
           <button v-else type="button" class="button plain" @click="emit('choose', owner.owner_id)">{{ owner.name }}</button>
-          <span class="soft">{{ said.ownsSince(dayOf(owner.since)) }}</span>
+          <span class="soft">{{ t.ownsSince(dayOf(owner.since)) }}</span>
         </li>
       </ul>
     </li>

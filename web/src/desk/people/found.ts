@@ -3,7 +3,7 @@ import type { Homes, PersonPage, PlaceView } from '../../api/types'
 import { may, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
 import type { Row } from '../Rows.vue'
-import { said } from './words'
+import { t } from './words'
 
 const DIGITS = { phone: [7, 14], id_number: [15, 18] } as const
 const NUMBER = /^[+\d\s-]+[xX]?$/
@@ -27,14 +27,14 @@ function kindOf(text: string): 'phone' | 'id_number' | 'address' | 'words' {
 }
 
 export const homeRows = ({ items }: Homes): Row[] =>
-  items.map(each => ({ key: each.code, name: nameOf(each), hint: each.residents === null ? said.tiers[each.tier]! : each.residents ? said.count(each.residents) : said.nobodyHome }))
+  items.map(each => ({ key: each.code, name: nameOf(each), hint: each.residents === null ? t.tiers[each.tier]! : each.residents ? t.count(each.residents) : t.nobodyHome }))
 
 export const personRows = ({ items }: PersonPage): Row[] =>
   items.map(each => ({
     key: each.person_id,
     name: each.name,
-    hint: [said.born(each.born_in), each.relation && said.relations[each.relation], each.phone].filter(Boolean).join(' · '),
-    state: each.died_on ? said.died : each.household ? '' : said.away,
+    hint: [t.born(each.born_in), each.relation && t.relations[each.relation], each.phone].filter(Boolean).join(' · '),
+    state: each.died_on ? t.died : each.household ? '' : t.away,
   }))
 
 /** Find homes and people. What is looked for is personal: it goes in the body, never in an address. */

@@ -239,4 +239,4 @@ const en: typeof zh = {
 }
 
 /** The texts of the pages of residents. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

@@ -7,7 +7,7 @@ import { caseTitle } from '../../words/title'
 import Facts from './Facts.vue'
 import { nameOfCode } from './names'
 import Pictures from './Pictures.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** The case behind something else that is decided. */
 const props = defineProps<{ id: string; short?: boolean }>()
@@ -21,8 +21,8 @@ const place = computed(() => [nameOfCode(view.value?.community), nameOfCode(view
     <h3>{{ caseTitle(view.text, view.category) }}</h3>
     <template v-if="!short">
       <Pictures :files="files" />
-      <Facts :items="[[said.place, place], [said.category, nameOfCode(view.category)], [said.reported, moment(view.reported_at)]]" />
-      <a :href="`/cases/${id}`">{{ said.openCase }}</a>
+      <Facts :items="[[t.place, place], [t.category, nameOfCode(view.category)], [t.reported, moment(view.reported_at)]]" />
+      <a :href="`/cases/${id}`">{{ t.openCase }}</a>
     </template>
   </section>
 </template>

@@ -13,7 +13,7 @@ import { nameOfCode } from './names'
 import Pictures from './Pictures.vue'
 import TimeLeft from './TimeLeft.vue'
 import Work from './Work.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** A case that waits at a desk: the report, what was done about it, and what the desk adds. */
 const props = defineProps<{ id: string }>()
@@ -37,7 +37,7 @@ const result = computed(() => orders.value?.items.find(({ result_text: text }) =
         <Colleague :id="id" />
         <TimeLeft :due="view.due_at" :provisional="view.provisional" />
         <slot name="now" :view="view" :refresh="found.refresh" />
-        <a class="soft" :href="`/cases/${id}`">{{ said.openCase }}</a>
+        <a class="soft" :href="`/cases/${id}`">{{ t.openCase }}</a>
       </template>
       <div v-if="result" class="result">
         <h3>{{ nameOfCode(result.department) }}</h3>
@@ -45,7 +45,7 @@ const result = computed(() => orders.value?.items.find(({ result_text: text }) =
       </div>
       <Pictures :files="files" />
       <slot :view="view" />
-      <Facts :items="[[said.place, place], [said.reported, moment(view.reported_at)]]" />
+      <Facts :items="[[t.place, place], [t.reported, moment(view.reported_at)]]" />
     </Work>
   </Listing>
 </template>

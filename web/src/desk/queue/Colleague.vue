@@ -2,7 +2,7 @@
 import { onScopeDispose, ref } from 'vue'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import { said } from './words'
+import { t } from './words'
 
 /** Say that somebody is at work on the open case, and name the colleague who is at it already. */
 const props = defineProps<{ id: string }>()
@@ -29,7 +29,7 @@ onScopeDispose(() => {
 })
 </script>
 
-<template><p v-if="heldBy" role="status">{{ said.heldBy(heldBy) }}</p></template>
+<template><p v-if="heldBy" role="status">{{ t.heldBy(heldBy) }}</p></template>
 
 <style scoped>
 p {

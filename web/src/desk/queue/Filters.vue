@@ -10,7 +10,7 @@ import { account, categories, isOffered, places } from '../../shell/session'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
 import { communities, readNames } from './names'
-import { said } from './words'
+import { t } from './words'
 
 /** What a list shows: one of its views, a place, a category; and what somebody has saved of these. */
 const props = defineProps<{
@@ -90,36 +90,36 @@ function clear() {
 
 <template>
   <div class="filters">
-    <select v-model="selected" class="input" :aria-label="said.filters">
+    <select v-model="selected" class="input" :aria-label="t.filters">
       <option v-for="(each, key) in views" :key="key" :value="key">{{ each.name }}</option>
-      <optgroup v-if="saved.length" :label="said.savedFilters">
+      <optgroup v-if="saved.length" :label="t.savedFilters">
         <option v-for="each in saved" :key="each.name" :value="SAVED + each.name">{{ each.name }}</option>
       </optgroup>
     </select>
-    <button type="button" class="button" :class="{ narrow: isNarrow }" @click="narrowing = true">{{ said.filters }}</button>
-    <Sheet v-model="narrowing" :title="said.filters">
+    <button type="button" class="button" :class="{ narrow: isNarrow }" @click="narrowing = true">{{ t.filters }}</button>
+    <Sheet v-model="narrowing" :title="t.filters">
       <div class="fields">
-        <select v-model="place" class="input" :aria-label="said.place">
-          <option value="">{{ by === 'community' ? said.everyCommunity : said.everyPlace }}</option>
+        <select v-model="place" class="input" :aria-label="t.place">
+          <option value="">{{ by === 'community' ? t.everyCommunity : t.everyPlace }}</option>
           <option v-for="each in offered" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </select>
-        <select v-model="category" class="input" :aria-label="said.category">
-          <option value="">{{ said.everyCategory }}</option>
+        <select v-model="category" class="input" :aria-label="t.category">
+          <option value="">{{ t.everyCategory }}</option>
           <option v-for="each in kinds" :key="each.code" :value="each.code">{{ nameOf(each) }}　{{ each.code }}</option>
         </select>
-        <button v-if="isNarrow" type="button" class="button plain clear" @click="clear">{{ said.clear }}</button>
+        <button v-if="isNarrow" type="button" class="button plain clear" @click="clear">{{ t.clear }}</button>
       </div>
-      <h3>{{ said.savedFilters }}</h3>
-      <p v-if="!saved.length" class="soft">{{ said.noSaved }}</p>
+      <h3>{{ t.savedFilters }}</h3>
+      <p v-if="!saved.length" class="soft">{{ t.noSaved }}</p>
       <ul v-else>
         <li v-for="each in saved" :key="each.name">
           <button type="button" class="button plain" @click="open(SAVED + each.name), (narrowing = false)">{{ each.name }}</button>
-          <button type="button" class="button plain" :aria-label="said.forget(each.name)" @click="forget(each.name)">×</button>
+          <button type="button" class="button plain" :aria-label="t.forget(each.name)" @click="forget(each.name)">×</button>
         </li>
       </ul>
       <form @submit.prevent="save">
-        <input v-model="name" class="input" :aria-label="said.saveAs" :placeholder="said.filterNameHow(SavedFilterLimits.name.maxlength)" v-bind="SavedFilterLimits.name" required>
-        <button class="button">{{ said.saveAs }}</button>
+        <input v-model="name" class="input" :aria-label="t.saveAs" :placeholder="t.filterNameHow(SavedFilterLimits.name.maxlength)" v-bind="SavedFilterLimits.name" required>
+        <button class="button">{{ t.saveAs }}</button>
       </form>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     </Sheet>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { EvidenceFiles } from '../../api/types'
-import { said } from './words'
+import { t } from './words'
 
 /** The files of a case: what was reported on the left, what was done on the right. */
 const props = defineProps<{ files: EvidenceFiles | null }>()
 
-const STAGES: Record<string, () => string> = { report: () => said.before, result: () => said.after, check: () => said.checked }
+const STAGES: Record<string, () => string> = { report: () => t.before, result: () => t.after, check: () => t.checked }
 const groups = computed(() =>
   Object.entries(STAGES)
     .map(([stage, name]) => ({ stage, name: name(), files: props.files?.items.filter(each => each.stage === stage && each.url) ?? [] }))
@@ -19,13 +19,13 @@ const groups = computed(() =>
     <figure v-for="group in groups" :key="group.stage">
       <figcaption class="soft">{{ group.name }}</figcaption>
       <a v-for="(file, index) in group.files" :key="file.media_id" :href="file.url!" target="_blank" rel="noreferrer">
-        <img v-if="file.kind !== 'document'" :src="file.poster_url ?? file.url!" :alt="said.photo(group.name, index + 1)" loading="lazy">
-        <span v-else class="paper">{{ said.file }}</span>
-        <span v-if="file.kind === 'video'" class="film">{{ said.video }}</span>
+        <img v-if="file.kind !== 'document'" :src="file.poster_url ?? file.url!" :alt="t.photo(group.name, index + 1)" loading="lazy">
+        <span v-else class="paper">{{ t.file }}</span>
+        <span v-if="file.kind === 'video'" class="film">{{ t.video }}</span>
       </a>
     </figure>
   </div>
-  <p v-else-if="files" class="soft">{{ said.noPhotos }}</p>
+  <p v-else-if="files" class="soft">{{ t.noPhotos }}</p>
 </template>
 
 <style scoped>

@@ -5,7 +5,7 @@ import Listing from '../../ui/Listing.vue'
 import Panes from '../Panes.vue'
 import { readNames } from './names'
 import type { Line, Queue } from './queue'
-import { said } from './words'
+import { t } from './words'
 
 /** A list of what waits, and beside it what is open. */
 const props = defineProps<{
@@ -17,7 +17,7 @@ const props = defineProps<{
   canPick?: boolean
 }>()
 
-const { chosen, picked, told, choose, pick } = props.queue
+const { chosen, picked, notice, choose, pick } = props.queue
 void readNames()
 const late = computed(() => props.lines.filter(({ due }) => due?.isLate).length)
 const hasAll = computed(() => !!props.lines.length && picked.value.length === props.lines.length)
@@ -30,18 +30,18 @@ const pickAll = () => (picked.value = hasAll.value ? [] : props.lines.map(({ key
       <div class="tools">
         <slot name="tools" />
         <div class="count">
-          <label v-if="canPick && lines.length"><input type="checkbox" :checked="hasAll" @change="pickAll"> {{ said.pickAll }}</label>
-          <span class="soft" role="status">{{ reading.answer.value ? said.count(lines.length, !!reading.hasMore?.()) : '' }}<b v-if="late" class="late"> · {{ said.lateCount(late) }}</b></span>
+          <label v-if="canPick && lines.length"><input type="checkbox" :checked="hasAll" @change="pickAll"> {{ t.pickAll }}</label>
+          <span class="soft" role="status">{{ reading.answer.value ? t.count(lines.length, !!reading.hasMore?.()) : '' }}<b v-if="late" class="late"> · {{ t.lateCount(late) }}</b></span>
         </div>
       </div>
       <div class="queue">
         <div class="rows">
-          <Listing :reading="reading" :empty="!lines.length" :nothing="nothing ?? said.allDone">
+          <Listing :reading="reading" :empty="!lines.length" :nothing="nothing ?? t.allDone">
             <ol>
               <li v-for="each in lines" :key="each.key" :class="{ canPick }">
-                <label v-if="canPick" class="pick"><input type="checkbox" :checked="picked.includes(each.key)" :aria-label="said.pick(each.title)" @change="pick(each.key)"></label>
+                <label v-if="canPick" class="pick"><input type="checkbox" :checked="picked.includes(each.key)" :aria-label="t.pick(each.title)" @change="pick(each.key)"></label>
                 <button type="button" :aria-current="each.key === chosen" @click="choose(each.key)">
-                  <span class="title"><b v-if="each.isDanger" class="danger">{{ said.danger }}</b> {{ each.title }}</span>
+                  <span class="title"><b v-if="each.isDanger" class="danger">{{ t.danger }}</b> {{ each.title }}</span>
                   <span v-if="each.waits" class="waits">{{ each.waits }}</span>
                   <span class="soft note">{{ each.note }}</span>
                   <span v-if="each.due" class="due" :class="{ late: each.due.isLate }">{{ each.due.text }}</span>
@@ -50,11 +50,11 @@ const pickAll = () => (picked.value = hasAll.value ? [] : props.lines.map(({ key
             </ol>
           </Listing>
         </div>
-        <footer v-if="picked.length"><span>{{ said.picked(picked.length) }}</span><slot name="bulk" /></footer>
+        <footer v-if="picked.length"><span>{{ t.picked(picked.length) }}</span><slot name="bulk" /></footer>
       </div>
     </template>
     <slot />
-    <Teleport to="body"><p class="told" role="status">{{ told }}</p></Teleport>
+    <Teleport to="body"><p class="told" role="status">{{ notice }}</p></Teleport>
   </Panes>
 </template>
 

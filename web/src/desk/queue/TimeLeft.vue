@@ -3,23 +3,23 @@ import { computed } from 'vue'
 import { categories } from '../../shell/session'
 import { moment } from '../../words/time'
 import { dueOf } from './due'
-import { said } from './words'
+import { t } from './words'
 
 /** How much time is left, until when, and why. */
 const props = defineProps<{ due: string | null | undefined; category?: string | null; provisional?: boolean | undefined }>()
 const left = computed(() => dueOf(props.due))
 const why = computed(() => {
   const [, n, unit] = /^(\d+)(\D+)$/.exec(categories.value.find(({ code }) => code === props.category)?.limit ?? '') ?? []
-  return n && unit ? said.limit(n, unit) : ''
+  return n && unit ? t.limit(n, unit) : ''
 })
 </script>
 
 <template>
   <div v-if="left">
     <p class="left" :class="{ late: left.isLate }">{{ left.text }}</p>
-    <p>{{ said.dueAt(moment(due!)) }}</p>
+    <p>{{ t.dueAt(moment(due!)) }}</p>
     <p v-if="why" class="soft">{{ why }}</p>
-    <p v-if="provisional" class="soft">{{ said.provisional }}</p>
+    <p v-if="provisional" class="soft">{{ t.provisional }}</p>
   </div>
 </template>
 

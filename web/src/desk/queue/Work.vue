@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { titleOf } from '../case/course'
-import { said } from './words'
+import { t } from './words'
 
 /** One thing that waits: what it is about, and beside it what can be done now; on narrow screens that comes first. */
 const props = defineProps<{ number: string; title: string; about?: string }>()
@@ -18,7 +18,7 @@ const isLong = computed(() => props.title.length > LONGEST_HEADING)
       <h2>{{ isLong ? titleOf(title) : title }}</h2>
       <p v-if="about" class="soft">{{ about }}</p>
     </header>
-    <section class="now" :aria-label="said.now"><slot name="now" /></section>
+    <section class="now" :aria-label="t.now"><slot name="now" /></section>
     <div class="facts"><p v-if="isLong" class="whole">{{ title }}</p><slot /></div>
   </article>
 </template>

@@ -1,5 +1,5 @@
 import { inChinese } from '../../words/words'
-import { said } from './words'
+import { t } from './words'
 
 /** Days have no zone. */
 const write = (day: string, how: Intl.DateTimeFormatOptions): string =>
@@ -15,5 +15,5 @@ const MONTH = 7
 export function daysOf(first: string, last: string): string {
   const isWithin = (length: number): boolean => inChinese() && first.slice(0, length) === last.slice(0, length)
   const rest = isWithin(MONTH) ? write(last, { day: 'numeric' }) : isWithin(YEAR) ? write(last, { month: 'long', day: 'numeric' }) : dayOf(last)
-  return said.days(dayOf(first), rest)
+  return t.days(dayOf(first), rest)
 }

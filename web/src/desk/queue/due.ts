@@ -1,6 +1,6 @@
 import { now } from '../../api/time'
 import { formatter } from '../../words/time'
-import { said } from './words'
+import { t } from './words'
 
 const MINUTE_MS = 60_000
 const UNITS = [
@@ -24,5 +24,5 @@ export interface Due {
 export function dueOf(at: string | null | undefined): Due | null {
   if (!at) return null
   const left = Date.parse(at) - now()
-  return left < 0 ? { text: said.lateBy(howLong(-left)), isLate: true } : { text: said.dueIn(howLong(left)), isLate: false }
+  return left < 0 ? { text: t.lateBy(howLong(-left)), isLate: true } : { text: t.dueIn(howLong(left)), isLate: false }
 }

@@ -1,7 +1,7 @@
 import { computed, nextTick, onMounted, ref, watch, type Ref } from 'vue'
 import { useChoice } from '../choice'
 import { useKeys, type Key } from '../keys'
-import { said } from './words'
+import { t } from './words'
 
 /** One thing that waits: what it is, where, since when, until when. */
 export interface Line {
@@ -20,14 +20,14 @@ export interface Queue {
   /** What is selected for a step that is taken for many at once. */
   picked: Ref<string[]>
   /** What has just been done, for a moment. */
-  told: Ref<string>
+  notice: Ref<string>
   choose: (key: string) => void
   pick: (key: string) => void
   /** Open what follows: the open one has been done. */
   advance: () => void
 }
 
-const TOLD_MS = 8000
+const NOTICE_MS = 8000
 const wide = matchMedia('(min-width: 60rem)')
 
 /** Work through a list by keyboard. `J` and `K` move, `X` selects where `canPick`, and a page adds its own keys. */
@@ -35,11 +35,11 @@ export function useQueue(lines: () => Line[], further: Key[] = [], canPick = fal
   const { chosen, choose } = useChoice()
   const keys = computed(() => lines().map(({ key }) => key))
   const picked = ref<string[]>([])
-  const told = ref('')
+  const notice = ref('')
   let timer: ReturnType<typeof setTimeout> | undefined
-  watch(told, text => {
+  watch(notice, text => {
     clearTimeout(timer)
-    if (text) timer = setTimeout(() => (told.value = ''), TOLD_MS)
+    if (text) timer = setTimeout(() => (notice.value = ''), NOTICE_MS)
   })
 
   /** Moving through a list is no step that Back returns from. */
@@ -72,9 +72,9 @@ export function useQueue(lines: () => Line[], further: Key[] = [], canPick = fal
   onMounted(openFirst)
   useKeys([
     ...further,
-    { keys: ['j', 'arrowdown'], name: () => said.next, does: () => move(1) },
-    { keys: ['k', 'arrowup'], name: () => said.previous, does: () => move(-1) },
-    ...(canPick ? [{ keys: ['x'], name: () => said.pickIt, does: () => chosen.value && pick(chosen.value) }] : []),
+    { keys: ['j', 'arrowdown'], name: () => t.next, does: () => move(1) },
+    { keys: ['k', 'arrowup'], name: () => t.previous, does: () => move(-1) },
+    ...(canPick ? [{ keys: ['x'], name: () => t.pickIt, does: () => chosen.value && pick(chosen.value) }] : []),
   ] as Key[])
-  return { chosen, picked, told, choose, pick, advance }
+  return { chosen, picked, notice, choose, pick, advance }
 }

@@ -92,4 +92,4 @@ const en: typeof zh = {
 }
 
 /** The texts that the lists of all desks share. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

@@ -3,7 +3,7 @@ import type { ReferenceChange } from '../../api/types'
 import { nameOf } from '../../words/words'
 import { dayOf, staff } from '../staff'
 import { nameOfCode } from './data'
-import { said } from './words'
+import { t } from './words'
 
 /** Changes, each with the day from which it holds and what became of each field. */
 defineProps<{ changes: ReferenceChange[]; named?: boolean }>()
@@ -11,15 +11,15 @@ defineProps<{ changes: ReferenceChange[]; named?: boolean }>()
 const isFlag = (field: string) => ['small', 'photos', 'fictional'].includes(field)
 
 function shown(field: string, value: string | null): string {
-  if (!value) return said.none
-  if (isFlag(field)) return said.yes
-  const names = { urgency: said.urgencies, kind: said.caseKinds, tier: said.tiers }[field]
+  if (!value) return t.none
+  if (isFlag(field)) return t.yes
+  const names = { urgency: t.urgencies, kind: t.caseKinds, tier: t.tiers }[field]
   if (names) return names[value] ?? value
   if (field === 'department') return nameOfCode('department', value)
   if (field === 'parent' || field === 'successor') return nameOfCode('place', value)
   return field === 'valid_to' ? dayOf(value) : value
 }
-const byWhom = (id: string) => (id === 'system' ? said.system : (staff.value?.find(each => each.account_id === id)?.display_name ?? ''))
+const byWhom = (id: string) => (id === 'system' ? t.system : (staff.value?.find(each => each.account_id === id)?.display_name ?? ''))
 </script>
 
 <template>
@@ -28,13 +28,13 @@ const byWhom = (id: string) => (id === 'system' ? said.system : (staff.value?.fi
       <p v-if="named"><strong>{{ nameOf(each) }}</strong> <span class="soft">{{ each.code }}</span></p>
       <p v-else>
         <time :datetime="each.on">{{ dayOf(each.on) }}</time>
-        <span :class="each.version ? 'soft' : 'planned'">{{ each.version ? said.inForce(each.version) : said.notYet }}</span>
+        <span :class="each.version ? 'soft' : 'planned'">{{ each.version ? t.inForce(each.version) : t.notYet }}</span>
         <span class="soft">{{ byWhom(each.by) }}</span>
       </p>
       <dl>
         <div v-for="field in each.fields" :key="field.field">
-          <dt class="soft">{{ said.fields[field.field] ?? field.field }}</dt>
-          <dd><del v-if="field.before">{{ shown(field.field, field.before) }}</del> <span class="unseen">{{ said.to }}</span> {{ shown(field.field, field.after) }}</dd>
+          <dt class="soft">{{ t.fields[field.field] ?? field.field }}</dt>
+          <dd><del v-if="field.before">{{ shown(field.field, field.before) }}</del> <span class="unseen">{{ t.to }}</span> {{ shown(field.field, field.after) }}</dd>
         </div>
       </dl>
     </li>

@@ -7,7 +7,7 @@ import { dayOf } from '../staff'
 import Changes from './Changes.vue'
 import { changes, today, years } from './data'
 import Touched from './Touched.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** The hours of every working day, from a day on. */
 const emit = defineEmits<{ saved: [] }>()
@@ -22,7 +22,7 @@ async function save() {
   done.value = ''
   await sending.run(async () => {
     await api.post('/reference/working-hours', { key: uuid(), body: { on: on.value, hours: hours.value.trim().replaceAll('，', ',') } })
-    done.value = said.saved(dayOf(on.value))
+    done.value = t.saved(dayOf(on.value))
     emit('saved')
   })
 }
@@ -30,25 +30,25 @@ async function save() {
 
 <template>
   <article class="page">
-    <header><h2>{{ said.hours }}</h2></header>
+    <header><h2>{{ t.hours }}</h2></header>
     <Touched kind="time" code="" />
     <form @submit.prevent="save">
       <div class="field">
-        <label for="hours">{{ said.hours }}</label>
+        <label for="hours">{{ t.hours }}</label>
         <input id="hours" v-model="hours" class="input" aria-describedby="hours-how" required>
-        <p id="hours-how" class="soft">{{ said.hoursHow }}</p>
+        <p id="hours-how" class="soft">{{ t.hoursHow }}</p>
       </div>
       <div class="field">
-        <label for="on">{{ said.from }}</label>
+        <label for="on">{{ t.from }}</label>
         <input id="on" v-model="on" class="input" type="date" :min="today()" required aria-describedby="on-how">
-        <p id="on-how" class="soft">{{ said.fromHow }}</p>
+        <p id="on-how" class="soft">{{ t.fromHow }}</p>
       </div>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <p v-if="done" role="status">{{ done }}</p>
-      <button class="button main" :disabled="sending.busy">{{ said.save }}</button>
+      <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
     </form>
     <section v-if="own.length" class="history">
-      <h3>{{ said.history }}</h3>
+      <h3>{{ t.history }}</h3>
       <Changes :changes="own" />
     </section>
   </article>

@@ -5,7 +5,7 @@ import type { CategoryView, DepartmentView, PlaceView } from '../../api/types'
 import { nameOf } from '../../words/words'
 import { items, valuesOf, type Kind } from './data'
 import type { Fields } from './form'
-import { said } from './words'
+import { t } from './words'
 
 const props = defineProps<{ kind: Kind; isNew: boolean }>()
 const fields = defineModel<Fields>({ required: true })
@@ -28,59 +28,59 @@ function chooseTier(tier: string) {
 <template>
   <template v-if="isNew">
     <div v-if="kind === 'place'" class="field">
-      <label for="tier">{{ said.fields.tier }}</label>
+      <label for="tier">{{ t.fields.tier }}</label>
       <select id="tier" class="input" :value="fields.tier" @change="chooseTier(($event.target as HTMLSelectElement).value)">
-        <option value="grid">{{ said.tiers.grid }}</option>
-        <option value="community">{{ said.tiers.community }}</option>
+        <option value="grid">{{ t.tiers.grid }}</option>
+        <option value="community">{{ t.tiers.community }}</option>
       </select>
     </div>
     <div v-if="kind === 'place' && fields.tier === 'grid'" class="field">
-      <label for="parent">{{ said.fields.parent }}</label>
+      <label for="parent">{{ t.fields.parent }}</label>
       <select id="parent" v-model="fields.parent" class="input" required>
         <option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
       </select>
     </div>
     <div class="field">
-      <label for="code">{{ said.code }}</label>
+      <label for="code">{{ t.code }}</label>
       <input id="code" v-model="fields.code" class="input" v-bind="DefinePlaceLimits.code" autocapitalize="off" autocomplete="off" aria-describedby="code-how" required>
-      <p id="code-how" class="soft">{{ kind === 'category' ? (firstLevel ? nameOf(firstLevel) : said.codeHow.category) : said.codeHow.place }}</p>
+      <p id="code-how" class="soft">{{ kind === 'category' ? (firstLevel ? nameOf(firstLevel) : t.codeHow.category) : t.codeHow.place }}</p>
     </div>
   </template>
-  <div class="field"><label for="name-zh">{{ said.fields.name_zh }}</label><input id="name-zh" v-model="fields.name_zh" class="input" v-bind="DefinePlaceLimits.name_zh" required></div>
-  <div class="field"><label for="name-en">{{ said.fields.name_en }}</label><input id="name-en" v-model="fields.name_en" class="input" v-bind="DefinePlaceLimits.name_en" required></div>
+  <div class="field"><label for="name-zh">{{ t.fields.name_zh }}</label><input id="name-zh" v-model="fields.name_zh" class="input" v-bind="DefinePlaceLimits.name_zh" required></div>
+  <div class="field"><label for="name-en">{{ t.fields.name_en }}</label><input id="name-en" v-model="fields.name_en" class="input" v-bind="DefinePlaceLimits.name_en" required></div>
   <template v-if="hasTask">
     <div class="field">
-      <label for="department">{{ said.fields.department }}</label>
+      <label for="department">{{ t.fields.department }}</label>
       <select id="department" v-model="fields.department" class="input" required>
         <option v-for="each in departments" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
       </select>
     </div>
     <div class="field">
-      <label for="limit">{{ said.fields.limit }}</label>
-      <input id="limit" v-model="fields.limit" class="input" pattern="\d{1,4}(h|wh|wd|d)" :title="said.limitHow" aria-describedby="limit-how" required>
-      <p id="limit-how" class="soft">{{ said.limitHow }}</p>
+      <label for="limit">{{ t.fields.limit }}</label>
+      <input id="limit" v-model="fields.limit" class="input" pattern="\d{1,4}(h|wh|wd|d)" :title="t.limitHow" aria-describedby="limit-how" required>
+      <p id="limit-how" class="soft">{{ t.limitHow }}</p>
     </div>
     <div class="field">
-      <label for="kind">{{ said.fields.kind }}</label>
+      <label for="kind">{{ t.fields.kind }}</label>
       <select id="kind" v-model="fields.kind" class="input" required>
-        <option v-for="(name, value) in said.caseKinds" :key="value" :value="value">{{ name }}</option>
+        <option v-for="(name, value) in t.caseKinds" :key="value" :value="value">{{ name }}</option>
       </select>
     </div>
     <div class="field">
-      <label for="urgency">{{ said.fields.urgency }}</label>
+      <label for="urgency">{{ t.fields.urgency }}</label>
       <select id="urgency" v-model="fields.urgency" class="input" required>
-        <option v-for="(name, value) in said.urgencies" :key="value" :value="value">{{ name }}</option>
+        <option v-for="(name, value) in t.urgencies" :key="value" :value="value">{{ name }}</option>
       </select>
     </div>
-    <label class="tick"><input v-model="fields.small" type="checkbox">{{ said.fields.small }}</label>
-    <label class="tick"><input v-model="fields.photos" type="checkbox">{{ said.fields.photos }}</label>
+    <label class="tick"><input v-model="fields.small" type="checkbox">{{ t.fields.small }}</label>
+    <label class="tick"><input v-model="fields.photos" type="checkbox">{{ t.fields.photos }}</label>
   </template>
   <template v-if="!isNew && kind !== 'department'">
-    <label class="tick"><input v-model="fields.closed" type="checkbox"><span>{{ said.close }}<small class="soft">{{ said.closeHow }}</small></span></label>
+    <label class="tick"><input v-model="fields.closed" type="checkbox"><span>{{ t.close }}<small class="soft">{{ t.closeHow }}</small></span></label>
     <div v-if="kind === 'place' && fields.closed" class="field">
-      <label for="successor">{{ said.fields.successor }}</label>
+      <label for="successor">{{ t.fields.successor }}</label>
       <select id="successor" v-model="fields.successor" class="input">
-        <option value="">{{ said.noSuccessor }}</option>
+        <option value="">{{ t.noSuccessor }}</option>
         <option v-for="each in successors" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
       </select>
     </div>

@@ -8,7 +8,7 @@ import { changes, today, type Item, type Kind } from './data'
 import { differences, fieldsOf, send } from './form'
 import ItemFields from './ItemFields.vue'
 import Touched from './Touched.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** A category, a department or a place: how it is, what a change touches, and what was changed. */
 const props = defineProps<{ kind: Kind; item: Item | undefined }>()
@@ -24,10 +24,10 @@ async function save() {
   sending.fault = done.value = ''
   const code = fields.value.code.trim()
   const changed = differences(props.kind, props.item, fields.value)
-  if (!Object.keys(changed).length) return void (done.value = said.unchanged)
+  if (!Object.keys(changed).length) return void (done.value = t.unchanged)
   await sending.run(async () => {
     await send(props.kind, code, on.value, changed)
-    done.value = said.saved(dayOf(on.value))
+    done.value = t.saved(dayOf(on.value))
     emit('saved', code)
   })
 }
@@ -36,23 +36,23 @@ async function save() {
 <template>
   <article class="page">
     <header>
-      <h2>{{ item ? nameOf(item.value) : said.add }}</h2>
-      <p class="soft">{{ said.kinds[kind] }}<template v-if="item"> · {{ item.value.code }}</template><template v-if="item?.isClosed"> · {{ said.closed }}</template></p>
+      <h2>{{ item ? nameOf(item.value) : t.add }}</h2>
+      <p class="soft">{{ t.kinds[kind] }}<template v-if="item"> · {{ item.value.code }}</template><template v-if="item?.isClosed"> · {{ t.closed }}</template></p>
     </header>
     <Touched v-if="item" :kind="kind" :code="item.value.code" />
     <form @submit.prevent="save">
       <ItemFields v-model="fields" :kind="kind" :is-new="!item" />
       <div class="field">
-        <label for="on">{{ said.from }}</label>
+        <label for="on">{{ t.from }}</label>
         <input id="on" v-model="on" class="input" type="date" :min="today()" required aria-describedby="on-how">
-        <p id="on-how" class="soft">{{ said.fromHow }}</p>
+        <p id="on-how" class="soft">{{ t.fromHow }}</p>
       </div>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <p v-if="done" role="status">{{ done }}</p>
-      <button class="button main" :disabled="sending.busy">{{ said.save }}</button>
+      <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
     </form>
     <section v-if="own.length" class="history">
-      <h3>{{ said.history }}</h3>
+      <h3>{{ t.history }}</h3>
       <Changes :changes="own" />
     </section>
   </article>

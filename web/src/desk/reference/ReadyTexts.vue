@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { WriteReplyLimits } from '../../api/lengths'
 import ReplyList from '../forms/ReplyList.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 常用语: the texts that all staff of the district find ready when they write. */
 const text = ref('')
@@ -11,12 +11,12 @@ const text = ref('')
 <template>
   <article class="page">
     <header>
-      <h2>{{ said.replies }}</h2>
-      <p class="soft">{{ said.repliesHow }}</p>
+      <h2>{{ t.replies }}</h2>
+      <p class="soft">{{ t.repliesHow }}</p>
     </header>
     <form @submit.prevent>
       <div class="field">
-        <label for="reply">{{ said.newReply }}</label>
+        <label for="reply">{{ t.newReply }}</label>
         <textarea id="reply" v-model="text" class="input" v-bind="WriteReplyLimits.text" />
       </div>
       <ReplyList :text="text" @chosen="text = $event" />

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { touchedBy } from './data'
-import { said } from './words'
+import { t } from './words'
 
 /** What a change would touch: open cases, and those who work there. */
 const props = defineProps<{ kind: string; code: string }>()
@@ -12,16 +12,16 @@ const touched = computed(() => touchedBy(props.kind, props.code))
 
 <template>
   <section class="beside">
-    <h3>{{ said.touches }}</h3>
-    <p v-if="touched.cases"><strong>{{ said.cases(touched.cases) }}</strong><br><span class="soft">{{ said.casesStay[kind] }}</span></p>
-    <p v-else>{{ said.noCases }}</p>
+    <h3>{{ t.touches }}</h3>
+    <p v-if="touched.cases"><strong>{{ t.cases(touched.cases) }}</strong><br><span class="soft">{{ t.casesStay[kind] }}</span></p>
+    <p v-else>{{ t.noCases }}</p>
     <template v-if="touched.people.length">
-      <p class="label">{{ said.people }}</p>
+      <p class="label">{{ t.people }}</p>
       <ul>
         <li v-for="each in touched.people.slice(0, MOST)" :key="each.id"><a :href="`/accounts#${each.id}`">{{ each.name }}</a></li>
-        <li v-if="touched.people.length > MOST" class="soft">{{ said.more(touched.people.length) }}</li>
+        <li v-if="touched.people.length > MOST" class="soft">{{ t.more(touched.people.length) }}</li>
       </ul>
-      <p v-if="kind === 'place'" class="soft">{{ said.peopleHow }}</p>
+      <p v-if="kind === 'place'" class="soft">{{ t.peopleHow }}</p>
     </template>
   </section>
 </template>

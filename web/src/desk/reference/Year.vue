@@ -7,7 +7,7 @@ import type { CalendarView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { monthsOf, isWeekend } from './days'
 import Touched from './Touched.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** Which days of a year are worked: chosen one by one or read from a file, and then published. */
 const props = defineProps<{ year: CalendarView }>()
@@ -22,7 +22,7 @@ const months = computed(() => monthsOf(props.year.year))
 const state = (day: string) => (unusual.value.has(day) ? (isWeekend(day) ? 'worked' : 'free') : '')
 function name(day: string) {
   const worked = isWeekend(day) === unusual.value.has(day)
-  return `${Number(day.slice(8))} ${worked ? said.works : said.rests}`
+  return `${Number(day.slice(8))} ${worked ? t.works : t.rests}`
 }
 
 function toggle(day: string) {
@@ -39,7 +39,7 @@ const publish = () =>
     const days = [...unusual.value].sort()
     const body = { holidays: days.filter(day => !isWeekend(day)), working_weekends: days.filter(isWeekend) }
     await api.post(url('/calendar/{year}', props.year), { key: uuid(), body })
-    done.value = said.publishedNow
+    done.value = t.publishedNow
     emit('saved')
   })
 
@@ -51,7 +51,7 @@ const readFile = (event: Event) =>
     body.append('file', input.files![0]!)
     input.value = ''
     const found = await api.post('/calendar', { key: uuid(), body })
-    if (found.year !== props.year.year) return void (sending.fault = said.otherYear(found.year))
+    if (found.year !== props.year.year) return void (sending.fault = t.otherYear(found.year))
     unusual.value = new Set([...found.holidays, ...found.working_weekends])
   })
 </script>
@@ -59,18 +59,18 @@ const readFile = (event: Event) =>
 <template>
   <article class="page">
     <header>
-      <h2>{{ said.days(year.year) }}</h2>
-      <p class="soft">{{ year.provisional ? said.provisional : said.published }} · {{ said.workingDays(year.working_days) }}</p>
+      <h2>{{ t.days(year.year) }}</h2>
+      <p class="soft">{{ year.provisional ? t.provisional : t.published }} · {{ t.workingDays(year.working_days) }}</p>
     </header>
     <Touched kind="time" code="" />
     <form @submit.prevent="publish">
-      <p class="soft">{{ said.daysHow }}</p>
-      <ul class="legend soft"><li><i class="free" />{{ said.off }}</li><li><i class="worked" />{{ said.makeUp }}</li></ul>
+      <p class="soft">{{ t.daysHow }}</p>
+      <ul class="legend soft"><li><i class="free" />{{ t.off }}</li><li><i class="worked" />{{ t.makeUp }}</li></ul>
       <div class="months">
-        <section v-for="month in months" :key="month.number" :aria-label="said.month(month.number)">
-          <h3>{{ said.month(month.number) }}</h3>
+        <section v-for="month in months" :key="month.number" :aria-label="t.month(month.number)">
+          <h3>{{ t.month(month.number) }}</h3>
           <div class="days">
-            <span v-for="each in said.weekdays" :key="each" class="soft" aria-hidden="true">{{ each }}</span>
+            <span v-for="each in t.weekdays" :key="each" class="soft" aria-hidden="true">{{ each }}</span>
             <button
               v-for="(day, index) in month.days"
               :key="day"
@@ -86,13 +86,13 @@ const readFile = (event: Event) =>
         </section>
       </div>
       <div class="field">
-        <label for="year-file">{{ said.yearFile }}</label>
+        <label for="year-file">{{ t.yearFile }}</label>
         <input id="year-file" type="file" class="input" :disabled="sending.busy" aria-describedby="year-file-how" @change="readFile">
-        <p id="year-file-how" class="soft">{{ said.yearFileHow }}</p>
+        <p id="year-file-how" class="soft">{{ t.yearFileHow }}</p>
       </div>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <p v-if="done" role="status">{{ done }}</p>
-      <button class="button main" :disabled="sending.busy">{{ said.publish }}</button>
+      <button class="button main" :disabled="sending.busy">{{ t.publish }}</button>
     </form>
   </article>
 </template>

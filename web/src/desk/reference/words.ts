@@ -194,4 +194,4 @@ const en: typeof zh = {
 }
 
 /** The texts of the pages of reference data. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { GroupWork } from '../../api/types'
 import { nameOfCode } from '../queue/names'
-import { said } from './words'
+import { t } from './words'
 
 /** The work of communities or of departments, those with the most late cases first. */
 const props = defineProps<{ title: string; groups: GroupWork[] }>()
@@ -14,7 +14,7 @@ const width = (n: number): string => `${(100 * n) / most.value}%`
 <template>
   <table>
     <caption>{{ title }}</caption>
-    <thead><tr><th scope="col"><span class="unseen">{{ title }}</span></th><th scope="col">{{ said.reported }}</th><th scope="col">{{ said.closed }}</th><th scope="col" class="wide">{{ said.lateOf }}</th></tr></thead>
+    <thead><tr><th scope="col"><span class="unseen">{{ title }}</span></th><th scope="col">{{ t.reported }}</th><th scope="col">{{ t.closed }}</th><th scope="col" class="wide">{{ t.lateOf }}</th></tr></thead>
     <tbody>
       <tr v-for="each in sorted" :key="each.group">
         <th scope="row">{{ nameOfCode(each.group) }}</th>

@@ -12,7 +12,7 @@ import { daysOf } from '../queue/days'
 import { howLong } from '../queue/due'
 import { readNames } from '../queue/names'
 import Groups from './Groups.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 周报: what came in, what was closed, what is late and where; on the screen and on paper. */
 const DAY_MS = 86_400_000
@@ -48,7 +48,7 @@ const districtBefore = computed(() => sumOf(before.value))
 
 const rates = computed(() =>
   (figures.value?.groups[0]?.figures ?? [])
-    .filter(({ figure, denominator }) => said.figures[figure] && denominator)
+    .filter(({ figure, denominator }) => t.figures[figure] && denominator)
     .map(({ figure, numerator, denominator }) => ({ figure, numerator, denominator, percent: percentOf(numerator, denominator) })),
 )
 /** Rounded down, so that only all is 100%. */
@@ -65,36 +65,36 @@ const print = () => window.print()
 </script>
 
 <template>
-  <Frame :title="said.title">
+  <Frame :title="t.title">
     <article class="report">
       <header>
         <div>
-          <p class="soft">{{ said.title }}</p>
+          <p class="soft">{{ t.title }}</p>
           <h2>{{ daysOf(monday, plus(monday, WEEK_DAYS - 1)) }}</h2>
         </div>
         <div class="ways">
-          <button type="button" class="button" @click="monday = plus(monday, -WEEK_DAYS)">{{ said.earlier }}</button>
-          <button type="button" class="button" :disabled="monday === thisMonday" @click="monday = plus(monday, WEEK_DAYS)">{{ said.later }}</button>
-          <button type="button" class="button main" @click="print">{{ said.print }}</button>
+          <button type="button" class="button" @click="monday = plus(monday, -WEEK_DAYS)">{{ t.earlier }}</button>
+          <button type="button" class="button" :disabled="monday === thisMonday" @click="monday = plus(monday, WEEK_DAYS)">{{ t.later }}</button>
+          <button type="button" class="button main" @click="print">{{ t.print }}</button>
         </div>
       </header>
       <Listing :reading="found" :empty="false" nothing="">
         <template v-if="work">
           <dl class="numbers">
-            <div><dt>{{ said.reported }}</dt><dd>{{ district.reported }}</dd><dd v-if="before" class="soft">{{ said.before(districtBefore.reported) }}</dd></div>
-            <div><dt>{{ said.closed }}</dt><dd>{{ district.closed }}</dd><dd v-if="before" class="soft">{{ said.before(districtBefore.closed) }}</dd></div>
-            <div><dt>{{ said.openNow }}</dt><dd>{{ district.open }}</dd></div>
-            <div><dt>{{ said.lateNow }}</dt><dd :class="{ by: district.late }">{{ district.late }}</dd></div>
+            <div><dt>{{ t.reported }}</dt><dd>{{ district.reported }}</dd><dd v-if="before" class="soft">{{ t.before(districtBefore.reported) }}</dd></div>
+            <div><dt>{{ t.closed }}</dt><dd>{{ district.closed }}</dd><dd v-if="before" class="soft">{{ t.before(districtBefore.closed) }}</dd></div>
+            <div><dt>{{ t.openNow }}</dt><dd>{{ district.open }}</dd></div>
+            <div><dt>{{ t.lateNow }}</dt><dd :class="{ by: district.late }">{{ district.late }}</dd></div>
           </dl>
           <div class="groups">
-            <Groups :title="said.communities" :groups="work.communities" />
-            <div><Groups :title="said.departments" :groups="work.departments" /><p class="soft how">{{ said.departmentsHow }}</p></div>
+            <Groups :title="t.communities" :groups="work.communities" />
+            <div><Groups :title="t.departments" :groups="work.departments" /><p class="soft how">{{ t.departmentsHow }}</p></div>
           </div>
           <section>
-            <h3>{{ said.longest }} <span v-if="longest.length" class="soft">{{ said.longestOf(longest.length, allLate) }}</span></h3>
-            <p v-if="late && !longest.length" class="soft">{{ said.nothingLate }}</p>
+            <h3>{{ t.longest }} <span v-if="longest.length" class="soft">{{ t.longestOf(longest.length, allLate) }}</span></h3>
+            <p v-if="late && !longest.length" class="soft">{{ t.nothingLate }}</p>
             <table v-else>
-              <thead><tr><th scope="col">{{ said.by }}</th><th scope="col">{{ said.matter }}</th><th scope="col">{{ said.place }}</th><th scope="col">{{ said.department }}</th></tr></thead>
+              <thead><tr><th scope="col">{{ t.by }}</th><th scope="col">{{ t.matter }}</th><th scope="col">{{ t.place }}</th><th scope="col">{{ t.department }}</th></tr></thead>
               <tbody>
                 <tr v-for="each in longest" :key="each.order_id">
                   <td class="by">{{ howLong(now() - Date.parse(each.due_at!)) }}</td>
@@ -106,13 +106,13 @@ const print = () => window.print()
             </table>
           </section>
           <section v-if="figures">
-            <h3>{{ said.rates }}</h3>
-            <p class="soft">{{ said.ratesHow(daysOf(figures.since, plus(figures.until, -1))) }}</p>
+            <h3>{{ t.rates }}</h3>
+            <p class="soft">{{ t.ratesHow(daysOf(figures.since, plus(figures.until, -1))) }}</p>
             <dl class="numbers small">
-              <div v-for="each in rates" :key="each.figure"><dt>{{ said.figures[each.figure] }}</dt><dd>{{ each.percent }}</dd><dd class="soft">{{ each.numerator }}/{{ each.denominator }}</dd></div>
+              <div v-for="each in rates" :key="each.figure"><dt>{{ t.figures[each.figure] }}</dt><dd>{{ each.percent }}</dd><dd class="soft">{{ each.numerator }}/{{ each.denominator }}</dd></div>
             </dl>
           </section>
-          <p class="soft">{{ said.asOf(moment(work.at)) }}</p>
+          <p class="soft">{{ t.asOf(moment(work.at)) }}</p>
         </template>
       </Listing>
     </article>

@@ -55,4 +55,4 @@ const en: typeof zh = {
 }
 
 /** The texts of the weekly report. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

@@ -11,9 +11,9 @@ import { nameOf } from '../../words/words'
 import Cap from '../Cap.vue'
 import { useKeys } from '../keys'
 import { communities } from '../queue/names'
-import { asked, askFor, isRestricted, savedOf, type Asked } from './asked'
+import { criteria, searchFor, isRestricted, savedOf, type Criteria } from './asked'
 import { source } from './found'
-import { said } from './words'
+import { t } from './words'
 
 /** What restricts the search, and the restrictions that somebody has saved. */
 const saved = read(() => '/me/filters', { canWait: true })
@@ -33,58 +33,58 @@ async function save() {
 }
 
 const remove = (which: string) => api.delete(url('/me/filters/{name}', { name: which })).then(saved.refresh, saved.refresh)
-const open = (at: number) => own.value[at] && askFor(own.value[at].parameters as Partial<Asked>)
-useKeys([{ keys: ['1', '2', '3'], name: () => said.openSaved, does: key => open(Number(key) - 1) }])
+const open = (at: number) => own.value[at] && searchFor(own.value[at].parameters as Partial<Criteria>)
+useKeys([{ keys: ['1', '2', '3'], name: () => t.openSaved, does: key => open(Number(key) - 1) }])
 </script>
 
 <template>
   <div class="filters">
     <div class="field">
-      <label for="state">{{ said.state }}</label>
-      <select id="state" v-model="asked.state" class="input"><option value="">{{ said.any }}</option><option v-for="(text, value) in states()" :key="value" :value="value">{{ text }}</option></select>
+      <label for="state">{{ t.state }}</label>
+      <select id="state" v-model="criteria.state" class="input"><option value="">{{ t.any }}</option><option v-for="(text, value) in states()" :key="value" :value="value">{{ text }}</option></select>
     </div>
     <div class="field">
-      <label for="category">{{ said.category }}</label>
-      <select id="category" v-model="asked.category" class="input">
-        <option value="">{{ said.any }}</option>
+      <label for="category">{{ t.category }}</label>
+      <select id="category" v-model="criteria.category" class="input">
+        <option value="">{{ t.any }}</option>
         <option v-for="each in categories.filter(({ parent }) => parent)" :key="each.code" :value="each.code">{{ each.code }} {{ nameOf(each) }}</option>
       </select>
     </div>
     <div class="field">
-      <label for="community">{{ said.community }}</label>
-      <select id="community" v-model="asked.community" class="input"><option value="">{{ said.any }}</option><option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
+      <label for="community">{{ t.community }}</label>
+      <select id="community" v-model="criteria.community" class="input"><option value="">{{ t.any }}</option><option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
     </div>
-    <div v-if="hasPeriod" class="field"><label for="since">{{ said.since }}</label><input id="since" v-model="asked.since" class="input" type="date"></div>
-    <div v-if="hasPeriod" class="field"><label for="until">{{ said.until }}</label><input id="until" v-model="asked.until" class="input" type="date"></div>
+    <div v-if="hasPeriod" class="field"><label for="since">{{ t.since }}</label><input id="since" v-model="criteria.since" class="input" type="date"></div>
+    <div v-if="hasPeriod" class="field"><label for="until">{{ t.until }}</label><input id="until" v-model="criteria.until" class="input" type="date"></div>
     <div class="field">
-      <label for="order">{{ said.order }}</label>
-      <select id="order" v-model="asked.order" class="input"><option value="newest">{{ said.newest }}</option><option value="oldest">{{ said.oldest }}</option></select>
+      <label for="order">{{ t.order }}</label>
+      <select id="order" v-model="criteria.order" class="input"><option value="newest">{{ t.newest }}</option><option value="oldest">{{ t.oldest }}</option></select>
     </div>
     <div v-if="isRestricted()" class="both">
-      <button type="button" class="button" @click="saving = true">{{ said.save }}</button>
-      <button type="button" class="button plain" @click="askFor({ q: asked.q })">{{ said.clear }}</button>
+      <button type="button" class="button" @click="saving = true">{{ t.save }}</button>
+      <button type="button" class="button plain" @click="searchFor({ q: criteria.q })">{{ t.clear }}</button>
     </div>
 
-    <section :aria-label="said.saved">
-      <h2>{{ said.saved }}</h2>
-      <p v-if="saved.answer.value && !own.length" class="soft">{{ said.none }}</p>
+    <section :aria-label="t.saved">
+      <h2>{{ t.saved }}</h2>
+      <p v-if="saved.answer.value && !own.length" class="soft">{{ t.none }}</p>
       <ul>
         <li v-for="(each, index) in own" :key="each.name">
           <button type="button" class="button plain" @click="open(index)">{{ each.name }} <Cap v-if="index < 3" :of="`${index + 1}`" /></button>
-          <button type="button" class="button plain" :aria-label="said.remove(each.name)" @click="remove(each.name)">×</button>
+          <button type="button" class="button plain" :aria-label="t.remove(each.name)" @click="remove(each.name)">×</button>
         </li>
       </ul>
     </section>
 
-    <Sheet v-model="saving" :title="said.save">
+    <Sheet v-model="saving" :title="t.save">
       <form @submit.prevent="save">
         <div class="field">
-          <label for="filter-name">{{ said.name }}</label>
+          <label for="filter-name">{{ t.name }}</label>
           <input id="filter-name" v-model="name" class="input" v-bind="SavedFilterLimits.name" aria-describedby="name-how" autocomplete="off" required autofocus>
-          <p id="name-how" class="soft">{{ said.nameHow }}</p>
+          <p id="name-how" class="soft">{{ t.nameHow }}</p>
         </div>
         <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-        <button class="button main">{{ said.save }}</button>
+        <button class="button main">{{ t.save }}</button>
       </form>
     </Sheet>
   </div>

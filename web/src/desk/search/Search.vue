@@ -10,14 +10,14 @@ import { moment, since } from '../../words/time'
 import Frame from '../Frame.vue'
 import { useKeys } from '../keys'
 import { communities, readNames } from '../queue/names'
-import { asked, queryOf } from './asked'
+import { criteria, queryOf } from './asked'
 import Filters from './Filters.vue'
 import { source } from './found'
-import { said } from './words'
+import { t } from './words'
 
 /** One search over everything that somebody may see. */
 void readNames()
-const hasEnded = (): boolean => communities.value.some(each => each.code === asked.community && !isOffered(each))
+const hasEnded = (): boolean => communities.value.some(each => each.code === criteria.community && !isOffered(each))
 const found = readList(() => filteredUrl(source().path, queryOf(hasEnded() ? source().ended : 'community')))
 const items = computed(() => (found.answer.value ? source().foundIn(found.answer.value) : []))
 const at = ref(-1)
@@ -34,23 +34,23 @@ function move(by: number) {
 onMounted(focus)
 watch(() => queryOf(), () => (at.value = -1))
 useKeys([
-  { keys: ['/'], name: () => said.focus, does: focus },
-  { keys: ['j', 'arrowdown'], name: () => said.next, does: () => move(1) },
-  { keys: ['k', 'arrowup'], name: () => said.previous, does: () => move(-1) },
-  { keys: ['enter', 'o'], name: () => said.open, does: () => items.value[at.value] && go(items.value[at.value]!.to) },
+  { keys: ['/'], name: () => t.focus, does: focus },
+  { keys: ['j', 'arrowdown'], name: () => t.next, does: () => move(1) },
+  { keys: ['k', 'arrowup'], name: () => t.previous, does: () => move(-1) },
+  { keys: ['enter', 'o'], name: () => t.open, does: () => items.value[at.value] && go(items.value[at.value]!.to) },
 ])
 </script>
 
 <template>
-  <Frame :title="said.title">
+  <Frame :title="t.title">
     <div class="search">
-      <section class="asked" :aria-label="said.title"><Filters /></section>
-      <section class="found" :aria-label="said.results">
+      <section class="asked" :aria-label="t.title"><Filters /></section>
+      <section class="found" :aria-label="t.results">
         <div ref="field" class="words" @keydown.down.prevent="move(1)" @keydown.esc="leave">
-          <SearchField v-model="asked.q" :label="said.find" />
-          <p class="soft">{{ said.findHow }}</p>
+          <SearchField v-model="criteria.q" :label="t.find" />
+          <p class="soft">{{ t.findHow }}</p>
         </div>
-        <Listing :reading="found" :empty="!items.length" :nothing="said.nothing">
+        <Listing :reading="found" :empty="!items.length" :nothing="t.nothing">
           <ul class="results">
             <li v-for="(each, index) in items" :key="each.id">
               <a :href="each.to" :data-at="index === at ? '' : undefined" @focus="at = index">

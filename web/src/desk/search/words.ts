@@ -73,4 +73,4 @@ const en: typeof zh = {
 }
 
 /** The texts of the search. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

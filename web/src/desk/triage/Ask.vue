@@ -2,13 +2,13 @@
 import { AskReporterLimits } from '../../api/lengths'
 import { draft } from '../../outbox/draft'
 import Cap from '../Cap.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** A question to the reporter. It stays on this device until it is sent. */
 const props = defineProps<{ about: string }>()
 const emit = defineEmits<{ ask: [question: string] }>()
 
-const { said: written, clear } = draft(`question ${props.about}`, { question: '' }, [])
+const { fields: written, clear } = draft(`question ${props.about}`, { question: '' }, [])
 
 function send() {
   const question = written.value.question.trim()
@@ -21,11 +21,11 @@ function send() {
 <template>
   <form @submit.prevent="send" @keydown.ctrl.enter="send" @keydown.meta.enter="send">
     <div class="field">
-      <label for="question">{{ said.question }}</label>
+      <label for="question">{{ t.question }}</label>
       <textarea id="question" v-model="written.question" class="input" rows="4" v-bind="AskReporterLimits.question" aria-describedby="question-how" autofocus required />
-      <p id="question-how" class="soft">{{ said.questionHow }}</p>
+      <p id="question-how" class="soft">{{ t.questionHow }}</p>
     </div>
-    <button class="button main">{{ said.send }} <Cap of="ctrl+enter" /></button>
+    <button class="button main">{{ t.send }} <Cap of="ctrl+enter" /></button>
   </form>
 </template>
 

@@ -5,9 +5,9 @@ import type { TriageItem, TriagePage } from '../../api/types'
 import { since } from '../../words/time'
 import { caseTitle } from '../../words/title'
 import { named } from '../../words/words'
-import { said as ofConfidential } from '../confidential/words'
+import { t as ofConfidential } from '../confidential/words'
 import { refusals } from './decisions'
-import { said } from './words'
+import { t } from './words'
 
 /** What waits to be decided: danger first, then in the order in which it is due. */
 const props = defineProps<{ items: TriageItem[]; names: TriagePage['names']; current: string; selected: ReadonlySet<string> }>()
@@ -17,7 +17,7 @@ const placeOf = ({ address, grid }: TriageItem): string => address || named(prop
 const isLate = ({ due_at: due }: TriageItem): boolean => !!due && Date.parse(due) < now()
 const dueOf = (item: TriageItem): string => {
   if (!item.due_at) return ''
-  return (isLate(item) ? said.late : said.dueIn)(since(Date.parse(item.due_at)))
+  return (isLate(item) ? t.late : t.dueIn)(since(Date.parse(item.due_at)))
 }
 
 watch(
@@ -29,14 +29,14 @@ watch(
 <template>
   <ol class="queue">
     <li v-for="each in items" :key="each.case_id" :data-waiting="each.case_id" :class="{ selected: selected.has(each.case_id) }">
-      <input type="checkbox" tabindex="-1" :checked="selected.has(each.case_id)" :aria-label="`${said.select} ${each.number}`" @change="emit('select', each.case_id)">
+      <input type="checkbox" tabindex="-1" :checked="selected.has(each.case_id)" :aria-label="`${t.select} ${each.number}`" @change="emit('select', each.case_id)">
       <button type="button" tabindex="-1" :aria-current="each.case_id === current" @click="emit('choose', each.case_id)">
         <span class="text">{{ caseTitle(each.excerpt, each.category) }}</span>
         <span class="soft place">{{ placeOf(each) }}</span>
-        <span v-if="refusals.has(each.case_id)" class="mark late">{{ said.returned }}</span>
-        <span v-else-if="each.danger" class="mark danger">{{ said.danger }}</span>
+        <span v-if="refusals.has(each.case_id)" class="mark late">{{ t.returned }}</span>
+        <span v-else-if="each.danger" class="mark danger">{{ t.danger }}</span>
         <span v-else-if="each.confidential && !each.held_by && !isLate(each)" class="mark held">{{ ofConfidential.confidential }}</span>
-        <span v-else-if="each.held_by" class="mark held">{{ said.heldBy(each.held_by) }}</span>
+        <span v-else-if="each.held_by" class="mark held">{{ t.heldBy(each.held_by) }}</span>
         <span v-else class="mark" :class="{ late: isLate(each) }">{{ dueOf(each) }}</span>
       </button>
     </li>

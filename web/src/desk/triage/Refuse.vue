@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import type { RefuseCase } from '../../api/types'
 import Cap from '../Cap.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 不予受理: why, and which office is responsible. A figure chooses the reason, and with it the office that it usually leads to. */
 const emit = defineEmits<{ refuse: [body: RefuseCase] }>()
@@ -33,22 +33,22 @@ function press(event: KeyboardEvent) {
 <template>
   <form @submit.prevent="emit('refuse', { reason, channel })" @keydown="press">
     <fieldset>
-      <legend class="label">{{ said.reason }}</legend>
+      <legend class="label">{{ t.reason }}</legend>
       <div class="reasons">
         <label v-for="(each, index) in reasons" :key="each">
           <input :id="`reason-${each}`" class="unseen" type="radio" name="reason" :value="each" :checked="each === reason" :autofocus="!index" @change="choose(each)">
-          <span class="button">{{ said.reasons[each] }} <kbd>{{ index + 1 }}</kbd></span>
+          <span class="button">{{ t.reasons[each] }} <kbd>{{ index + 1 }}</kbd></span>
         </label>
       </div>
     </fieldset>
     <div class="field">
-      <label for="channel">{{ said.lawfulChannel }}</label>
+      <label for="channel">{{ t.lawfulChannel }}</label>
       <select id="channel" v-model="channel" class="input">
-        <option v-for="(name, value) in said.lawfulChannels" :key="value" :value="value">{{ name }}</option>
+        <option v-for="(name, value) in t.lawfulChannels" :key="value" :value="value">{{ name }}</option>
       </select>
-      <p class="soft">{{ said.refuseHow }}</p>
+      <p class="soft">{{ t.refuseHow }}</p>
     </div>
-    <button class="button main">{{ said.refuse }} <Cap of="enter" /></button>
+    <button class="button main">{{ t.refuse }} <Cap of="enter" /></button>
   </form>
 </template>
 

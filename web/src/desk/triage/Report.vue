@@ -3,11 +3,11 @@ import { computed } from 'vue'
 import type { TriageItem, TriagePage } from '../../api/types'
 import { since, moment } from '../../words/time'
 import { named, words } from '../../words/words'
-import type { Opened } from './opened'
-import { said } from './words'
+import type { CaseDetails } from './opened'
+import { t } from './words'
 
 /** One report, as large as it has to be read. */
-const props = defineProps<{ item: TriageItem; names: TriagePage['names']; opened: Opened | undefined }>()
+const props = defineProps<{ item: TriageItem; names: TriagePage['names']; opened: CaseDetails | undefined }>()
 
 const text = computed(() => props.item.text || props.opened?.view.text || props.item.excerpt)
 const files = computed(() => props.opened?.files.filter(({ url }) => url) ?? [])
@@ -18,11 +18,11 @@ const place = computed(() => [props.item.community, props.item.grid].map(code =>
   <article :data-case="item.case_id">
     <header class="soft">
       <a :href="`/cases/${item.case_id}`">{{ item.number }}</a>
-      <time :datetime="item.reported_at" :title="moment(item.reported_at)">{{ said.reported }} {{ since(Date.parse(item.reported_at)) }}</time>
+      <time :datetime="item.reported_at" :title="moment(item.reported_at)">{{ t.reported }} {{ since(Date.parse(item.reported_at)) }}</time>
       <template v-if="opened">
-        <span class="channel">{{ said.channels[opened.view.channel] ?? opened.view.channel }}</span>
-        <span v-if="opened.view.anonymous">{{ said.anonymous }}</span>
-        <span v-if="opened.view.supporters">{{ said.supporters(opened.view.supporters) }}</span>
+        <span class="channel">{{ t.channels[opened.view.channel] ?? opened.view.channel }}</span>
+        <span v-if="opened.view.anonymous">{{ t.anonymous }}</span>
+        <span v-if="opened.view.supporters">{{ t.supporters(opened.view.supporters) }}</span>
       </template>
     </header>
     <p class="words">{{ text || words.noWords }}</p>
@@ -33,7 +33,7 @@ const place = computed(() => [props.item.community, props.item.grid].map(code =>
         <a v-else :href="file.url!" target="_blank"><img :src="file.url!" :alt="words.photoOf(index + 1)" :width="file.width ?? undefined" :height="file.height ?? undefined"></a>
       </li>
     </ul>
-    <p v-else-if="opened" class="soft">{{ said.noPictures }}</p>
+    <p v-else-if="opened" class="soft">{{ t.noPictures }}</p>
   </article>
 </template>
 

@@ -4,31 +4,31 @@ import { moment } from '../../words/time'
 import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
 import Cap from '../Cap.vue'
-import type { Opened } from './opened'
-import { said } from './words'
+import type { CaseDetails } from './opened'
+import { t } from './words'
 
 /** Open cases that may be the same, beside each other; one of them is the one to merge into. */
-defineProps<{ cases: SimilarCase[]; opened: Map<string, Opened> }>()
+defineProps<{ cases: SimilarCase[]; opened: Map<string, CaseDetails> }>()
 const marked = defineModel<number>({ required: true })
 const emit = defineEmits<{ merge: [] }>()
 
-const pictureOf = (found: Opened | undefined): string | null | undefined => found?.files.map(({ kind, url, poster_url: poster }) => (kind === 'video' ? poster : kind === 'photo' ? url : null)).find(Boolean)
+const pictureOf = (found: CaseDetails | undefined): string | null | undefined => found?.files.map(({ kind, url, poster_url: poster }) => (kind === 'video' ? poster : kind === 'photo' ? url : null)).find(Boolean)
 </script>
 
 <template>
-  <section :aria-label="said.similar">
-    <h2>{{ said.similar }}<span class="soft">{{ said.similarHow }}</span></h2>
+  <section :aria-label="t.similar">
+    <h2>{{ t.similar }}<span class="soft">{{ t.similarHow }}</span></h2>
     <ul>
       <li v-for="(each, index) in cases" :key="each.case_id" :class="{ marked: index === marked }">
         <button type="button" class="card" :aria-pressed="index === marked" @click="marked = index">
           <img v-if="pictureOf(opened.get(each.case_id))" :src="pictureOf(opened.get(each.case_id))!" alt="">
           <span class="text">{{ caseTitle(opened.get(each.case_id)?.view.text ?? each.excerpt, opened.get(each.case_id)?.view.category) }}</span>
           <span class="soft">
-            {{ each.distance_m === null ? '' : said.away(words.metres(each.distance_m)) }}
+            {{ each.distance_m === null ? '' : t.away(words.metres(each.distance_m)) }}
             <template v-if="opened.get(each.case_id)">{{ moment(opened.get(each.case_id)!.view.reported_at) }} · {{ words.states[opened.get(each.case_id)!.view.state] }}</template>
           </span>
         </button>
-        <button v-if="index === marked" type="button" class="button" @click="emit('merge')">{{ said.mergeInto }} <Cap of="m" /></button>
+        <button v-if="index === marked" type="button" class="button" @click="emit('merge')">{{ t.mergeInto }} <Cap of="m" /></button>
       </li>
     </ul>
   </section>

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { Suggestion, TriagePage } from '../../api/types'
 import { named } from '../../words/words'
 import Cap from '../Cap.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** What can be decided about the open report, or about those that are selected. */
 const props = defineProps<{ suggestions: readonly Suggestion[]; names: TriagePage['names']; selected: number; canSplit: boolean }>()
@@ -15,18 +15,18 @@ const isLikely = computed(() => (props.suggestions[0]?.share ?? 0) >= LIKELY_SHA
 
 <template>
   <footer>
-    <p v-if="selected" class="chosen" role="status">{{ said.selected(selected) }} <button type="button" class="button plain" @click="emit('clear')">{{ said.clear }} <Cap of="escape" /></button></p>
-    <div class="likely" role="group" :aria-label="said.suggested">
-      <button v-for="(each, index) in suggestions" :key="each.category" type="button" class="button" :class="{ main: isLikely && !index }" :title="said.suggestedHow" @click="emit('classify', each.category)">
-        <span>{{ named(names, each.category) }}<small>{{ said.goesTo(named(names, each.lead)) }}</small></span> <Cap :of="`${index + 1}`" />
+    <p v-if="selected" class="chosen" role="status">{{ t.selected(selected) }} <button type="button" class="button plain" @click="emit('clear')">{{ t.clear }} <Cap of="escape" /></button></p>
+    <div class="likely" role="group" :aria-label="t.suggested">
+      <button v-for="(each, index) in suggestions" :key="each.category" type="button" class="button" :class="{ main: isLikely && !index }" :title="t.suggestedHow" @click="emit('classify', each.category)">
+        <span>{{ named(names, each.category) }}<small>{{ t.goesTo(named(names, each.lead)) }}</small></span> <Cap :of="`${index + 1}`" />
       </button>
-      <button type="button" class="button" :class="{ main: !isLikely }" @click="emit('choose')">{{ suggestions.length ? said.more : said.choose }} <Cap of="enter" /></button>
+      <button type="button" class="button" :class="{ main: !isLikely }" @click="emit('choose')">{{ suggestions.length ? t.more : t.choose }} <Cap of="enter" /></button>
     </div>
     <div class="others">
-      <button v-if="selected > 1" type="button" class="button plain" @click="emit('merge')">{{ said.mergeSelected }} <Cap of="m" /></button>
-      <button v-if="canSplit" type="button" class="button plain" @click="emit('split')">{{ said.split }} <Cap of="s" /></button>
-      <button type="button" class="button plain" @click="emit('ask')">{{ said.ask }} <Cap of="a" /></button>
-      <button type="button" class="button plain" @click="emit('refuse')">{{ said.refuse }} <Cap of="r" /></button>
+      <button v-if="selected > 1" type="button" class="button plain" @click="emit('merge')">{{ t.mergeSelected }} <Cap of="m" /></button>
+      <button v-if="canSplit" type="button" class="button plain" @click="emit('split')">{{ t.split }} <Cap of="s" /></button>
+      <button type="button" class="button plain" @click="emit('ask')">{{ t.ask }} <Cap of="a" /></button>
+      <button type="button" class="button plain" @click="emit('refuse')">{{ t.refuse }} <Cap of="r" /></button>
     </div>
   </footer>
 </template>

@@ -12,7 +12,7 @@ import { nameOf, words } from '../../words/words'
 import Cap from '../Cap.vue'
 import AtTriage from '../confidential/AtTriage.vue'
 import Waiting from '../confidential/Waiting.vue'
-import { said as ofConfidential } from '../confidential/words'
+import { t as ofConfidential } from '../confidential/words'
 import Dangers from '../danger/Dangers.vue'
 import ActionForm from '../forms/ActionForm.vue'
 import Frame from '../Frame.vue'
@@ -27,29 +27,29 @@ import Refuse from './Refuse.vue'
 import Report from './Report.vue'
 import Similar from './Similar.vue'
 import Steps from './Steps.vue'
-import { said } from './words'
+import { t } from './words'
 
 const { reading, items, current, isGone, choose, move, after } = useQueue()
 const departments = read(() => '/reference/departments')
 onMounted(resume)
 
-type Asking = 'category' | 'refusal' | 'question' | 'split'
-const asking = ref<Asking | null>(null)
-const isAsking = (what: Asking) => computed({ get: () => asking.value === what, set: open => (asking.value = open ? what : null) })
-const [choosing, refusing, questioning, splitting] = [isAsking('category'), isAsking('refusal'), isAsking('question'), isAsking('split')]
+type Dialog = 'category' | 'refusal' | 'question' | 'split'
+const dialog = ref<Dialog | null>(null)
+const isOpen = (what: Dialog) => computed({ get: () => dialog.value === what, set: open => (dialog.value = open ? what : null) })
+const [choosing, refusing, questioning, splitting] = [isOpen('category'), isOpen('refusal'), isOpen('question'), isOpen('split')]
 
 const selected = shallowReactive(new Set<string>())
 const marked = ref(0)
-const told = ref('')
-const TOLD_MS = 8000
-watch(told, (_new, _old, onCleanup) => {
-  const timer = setTimeout(() => (told.value = ''), TOLD_MS)
+const notice = ref('')
+const NOTICE_MS = 8000
+watch(notice, (_new, _old, onCleanup) => {
+  const timer = setTimeout(() => (notice.value = ''), NOTICE_MS)
   onCleanup(() => clearTimeout(timer))
 })
 
 const heading = computed(() => {
   if (!reading.answer.value) return reading.problem.value ? words.unreachable : words.loading
-  return said.waiting(items.value.length, !!reading.answer.value.next_cursor)
+  return t.waiting(items.value.length, !!reading.answer.value.next_cursor)
 })
 /** What the system knows of the open case, once it has been fetched. */
 const view = computed(() => opened.get(current.value?.case_id ?? '')?.view)
@@ -75,7 +75,7 @@ watch(reading.answer, page => {
   const left = new Set(page?.items.map(each => each.case_id))
   for (const [id, { decision, problem }] of refusals) {
     if (left.has(id)) continue
-    told.value = said.wasFaster(decision.number, explain(problem))
+    notice.value = t.wasFaster(decision.number, explain(problem))
     refusals.delete(id)
   }
 })
@@ -85,14 +85,14 @@ const answered = ref('')
 watch([isGone, answered], () => isGone.value && current.value?.case_id === answered.value && choose(after(new Set([answered.value]))?.case_id))
 
 function take<S extends Step>(step: S, body: StepBody<S>, what: string, on: readonly TriageItem[] = targets.value) {
-  asking.value = null
+  dialog.value = null
   if (!on.length) return
   const leaving = new Set(on.map(each => each.case_id))
   const next = isGone.value || leaving.has(current.value!.case_id) ? after(leaving) : current.value
-  if (isGone.value && !selected.size) told.value = said.gone(current.value!.number)
+  if (isGone.value && !selected.size) notice.value = t.gone(current.value!.number)
   else {
     decide(on.map(({ case_id: caseId, number, version }) => ({ caseId, number, version, step, body })))
-    told.value = on.length > 1 ? said.several(what, on.length) : what
+    notice.value = on.length > 1 ? t.several(what, on.length) : what
   }
   selected.clear()
   choose(next?.case_id)
@@ -103,31 +103,31 @@ const confidentiality = ref<InstanceType<typeof AtTriage>>()
 /** A confidential report gets its version for the department first, unless help cannot wait. */
 function classify(category: string) {
   const chosen = categories.value.find(({ code }) => code === category)
-  const send = (on?: TriageItem[]) => take('classification', { category }, said.done.classification(nameOf(chosen) || category), on)
+  const send = (on?: TriageItem[]) => take('classification', { category }, t.done.classification(nameOf(chosen) || category), on)
   const item = current.value
   if (selected.size || isGone.value || !item?.confidential || view.value?.redaction || item.danger || chosen?.urgency === 'U') return send()
-  asking.value = null
+  dialog.value = null
   confidentiality.value?.write(version => send([{ ...item, version }]))
 }
 
 function merge() {
   if (selected.size > 1) {
     const [master, ...others] = [...targets.value].sort((a, b) => a.reported_at.localeCompare(b.reported_at))
-    return take('merge', { master: master!.case_id }, said.done.merge(), others)
+    return take('merge', { master: master!.case_id }, t.done.merge(), others)
   }
   const master = similar.value[marked.value]
-  if (master) take('merge', { master: master.case_id }, said.done.merge())
+  if (master) take('merge', { master: master.case_id }, t.done.merge())
 }
 
 function finishSplit() {
-  asking.value = null
-  told.value = said.isSplit
+  dialog.value = null
+  notice.value = t.isSplit
   refreshAll()
 }
 
 function takeBack() {
   const [first] = undo()
-  told.value = first ? said.undone : said.tooLate
+  notice.value = first ? t.undone : t.tooLate
   if (first) choose(first)
 }
 
@@ -135,50 +135,50 @@ function select(id: string | undefined) {
   if (id && !selected.delete(id)) selected.add(id)
 }
 
-const ask = (what: Asking) => () => void (targets.value.length && (asking.value = what))
+const ask = (what: Dialog) => () => void (targets.value.length && (dialog.value = what))
 useKeys([
-  { keys: ['1', '2', '3'], name: () => said.takeSuggestion, does: key => suggestions.value[Number(key) - 1] && classify(suggestions.value[Number(key) - 1]!.category) },
-  { keys: ['enter', 'c'], name: () => said.more, does: ask('category') },
-  { keys: ['m'], name: () => said.merge, does: merge },
-  { keys: ['n'], name: () => said.nextSimilar, does: () => (marked.value = (marked.value + 1) % (similar.value.length || 1)) },
-  { keys: ['a'], name: () => said.ask, does: ask('question') },
-  { keys: ['r'], name: () => said.refuse, does: ask('refusal') },
-  { keys: ['s'], name: () => said.split, does: () => canSplit.value && (splitting.value = true) },
+  { keys: ['1', '2', '3'], name: () => t.takeSuggestion, does: key => suggestions.value[Number(key) - 1] && classify(suggestions.value[Number(key) - 1]!.category) },
+  { keys: ['enter', 'c'], name: () => t.more, does: ask('category') },
+  { keys: ['m'], name: () => t.merge, does: merge },
+  { keys: ['n'], name: () => t.nextSimilar, does: () => (marked.value = (marked.value + 1) % (similar.value.length || 1)) },
+  { keys: ['a'], name: () => t.ask, does: ask('question') },
+  { keys: ['r'], name: () => t.refuse, does: ask('refusal') },
+  { keys: ['s'], name: () => t.split, does: () => canSplit.value && (splitting.value = true) },
   { keys: ['w'], name: () => ofConfidential.write, does: () => current.value?.confidential && confidentiality.value?.write() },
-  { keys: ['z'], name: () => said.undo, does: takeBack },
-  { keys: ['j', 'arrowdown'], name: () => said.next, does: () => move(1) },
-  { keys: ['k', 'arrowup'], name: () => said.previous, does: () => move(-1) },
-  { keys: ['x'], name: () => said.select, does: () => select(current.value?.case_id) },
-  { keys: ['escape'], name: () => said.clear, does: () => selected.clear() },
-  { keys: ['o'], name: () => said.openCase, does: () => current.value && go(`/cases/${current.value.case_id}`) },
+  { keys: ['z'], name: () => t.undo, does: takeBack },
+  { keys: ['j', 'arrowdown'], name: () => t.next, does: () => move(1) },
+  { keys: ['k', 'arrowup'], name: () => t.previous, does: () => move(-1) },
+  { keys: ['x'], name: () => t.select, does: () => select(current.value?.case_id) },
+  { keys: ['escape'], name: () => t.clear, does: () => selected.clear() },
+  { keys: ['o'], name: () => t.openCase, does: () => current.value && go(`/cases/${current.value.case_id}`) },
 ])
 </script>
 
 <template>
-  <Frame :title="said.title">
+  <Frame :title="t.title">
     <div class="triage">
       <Dangers class="first" @answered="answered = $event" />
-      <section class="list" :aria-label="said.title">
+      <section class="list" :aria-label="t.title">
         <header>
           <h2><span role="status">{{ heading }}</span></h2>
-          <button type="button" class="button plain" :aria-label="said.previous" @click="move(-1)">↑ <Cap of="k" /></button>
-          <button type="button" class="button plain" :aria-label="said.next" @click="move(1)">↓ <Cap of="j" /></button>
+          <button type="button" class="button plain" :aria-label="t.previous" @click="move(-1)">↑ <Cap of="k" /></button>
+          <button type="button" class="button plain" :aria-label="t.next" @click="move(1)">↓ <Cap of="j" /></button>
         </header>
         <Waiting />
         <List :items="items" :names="names" :current="current?.case_id ?? ''" :selected="selected" @choose="choose" @select="select" />
-        <a class="button plain rules" href="/desk/danger-rules">{{ said.dangerRules }}</a>
+        <a class="button plain rules" href="/desk/danger-rules">{{ t.dangerRules }}</a>
       </section>
 
-      <section class="detail" :aria-label="current?.number ?? said.title">
+      <section class="detail" :aria-label="current?.number ?? t.title">
         <div v-if="current" class="open" :class="{ compared: similar.length }">
-          <p v-if="refusal" class="notice late" role="alert"><strong>{{ said.returned }}</strong> {{ explain(refusal.problem) }}</p>
-          <p v-if="isGone" class="notice" role="status">{{ said.gone(current.number) }}</p>
+          <p v-if="refusal" class="notice late" role="alert"><strong>{{ t.returned }}</strong> {{ explain(refusal.problem) }}</p>
+          <p v-if="isGone" class="notice" role="status">{{ t.gone(current.number) }}</p>
           <Colleague v-else :id="current.case_id" :key="current.case_id" />
           <Report :item="current" :names="names" :opened="opened.get(current.case_id)" />
           <Similar v-if="similar.length" v-model="marked" :cases="similar" :opened="opened" @merge="merge" />
           <AtTriage :id="current.case_id" ref="confidentiality" :key="`of ${current.case_id}`" :view="view" />
         </div>
-        <div v-else-if="reading.answer.value && !reading.answer.value.next_cursor" class="done"><h2>{{ said.allDone }}</h2><p class="soft">{{ said.allDoneHow }}</p></div>
+        <div v-else-if="reading.answer.value && !reading.answer.value.next_cursor" class="done"><h2>{{ t.allDone }}</h2><p class="soft">{{ t.allDoneHow }}</p></div>
 
         <Steps
           v-if="current"
@@ -197,12 +197,12 @@ useKeys([
       </section>
     </div>
 
-    <p class="told" role="status"><template v-if="stuck.size">{{ said.sendingLater(stuck.size) }}</template><template v-else-if="told">{{ told }} <button v-if="waiting.size" type="button" @click="takeBack">{{ said.undo }} <Cap of="z" /></button></template></p>
+    <p class="told" role="status"><template v-if="stuck.size">{{ t.sendingLater(stuck.size) }}</template><template v-else-if="notice">{{ notice }} <button v-if="waiting.size" type="button" @click="takeBack">{{ t.undo }} <Cap of="z" /></button></template></p>
 
-    <Sheet v-model="choosing" :title="said.choose"><Finder :items="offered" :label="said.category" @chosen="classify($event.key)" /></Sheet>
-    <Sheet v-model="refusing" :title="said.refuse"><Refuse @refuse="take('refusal', $event, said.done.refusal())" /></Sheet>
-    <Sheet v-model="questioning" :title="said.ask"><Ask :about="targets[0]?.case_id ?? ''" @ask="take('question', { question: $event }, said.done.question())" /></Sheet>
-    <Sheet v-model="splitting" :title="said.split">
+    <Sheet v-model="choosing" :title="t.choose"><Finder :items="offered" :label="t.category" @chosen="classify($event.key)" /></Sheet>
+    <Sheet v-model="refusing" :title="t.refuse"><Refuse @refuse="take('refusal', $event, t.done.refusal())" /></Sheet>
+    <Sheet v-model="questioning" :title="t.ask"><Ask :about="targets[0]?.case_id ?? ''" @ask="take('question', { question: $event }, t.done.question())" /></Sheet>
+    <Sheet v-model="splitting" :title="t.split">
       <blockquote>{{ current?.text }}</blockquote>
       <ActionForm v-if="view" :view="view" step="split" @done="finishSplit" @cancel="splitting = false" />
     </Sheet>

@@ -26,7 +26,7 @@ export interface Decision {
   madeAt: number
 }
 
-export type Made = Pick<Decision, 'caseId' | 'number' | 'version' | 'step' | 'body'>
+export type NewDecision = Pick<Decision, 'caseId' | 'number' | 'version' | 'step' | 'body'>
 
 /** Nobody is told of a decision before this time has passed: a slip of the hand can be undone. */
 export const UNDO_MS = 5000
@@ -49,7 +49,7 @@ export const stuck = shallowReactive(new Set<string>())
 const nameOf = ({ key }: Decision): string => `decision ${callerId()} ${key}`
 
 /** Keep decisions, and send them once they can no longer be undone. */
-export function decide(made: readonly Made[]): void {
+export function decide(made: readonly NewDecision[]): void {
   const together = uuid()
   for (const each of made) {
     const decision = { ...each, key: uuid(), together, madeAt: Date.now() }

@@ -4,15 +4,15 @@ import { url } from '../../api/routes'
 import type { CaseView, EvidenceFile, TriageItem } from '../../api/types'
 
 /** What is known of a report beyond the list. */
-export interface Opened {
+export interface CaseDetails {
   view: CaseView
   files: EvidenceFile[]
 }
 
-export const opened = shallowReactive(new Map<string, Opened>())
+export const opened = shallowReactive(new Map<string, CaseDetails>())
 
 /** Which version of each case has been asked for. */
-const asked = new Map<string, number>()
+const versions = new Map<string, number>()
 
 type Known = Pick<TriageItem, 'case_id' | 'version'> & { picture?: string | null }
 
@@ -20,16 +20,16 @@ type Known = Pick<TriageItem, 'case_id' | 'version'> & { picture?: string | null
 export function fetchAhead(cases: readonly Known[]): void {
   for (const known of cases) {
     const { case_id: id, version } = known
-    if (asked.get(id) === version) continue
-    asked.set(id, version)
+    if (versions.get(id) === version) continue
+    versions.set(id, version)
     void open(known).then(
       found => opened.set(id, found),
-      () => asked.delete(id),
+      () => versions.delete(id),
     )
   }
 }
 
-async function open({ case_id: id, picture }: Known): Promise<Opened> {
+async function open({ case_id: id, picture }: Known): Promise<CaseDetails> {
   const [view, files] = await Promise.all([
     api.get(url('/cases/{case_id}', { case_id: id })),
     picture === null ? [] : api.get(url('/cases/{case_id}/evidence', { case_id: id })).then(({ items }) => items),

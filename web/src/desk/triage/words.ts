@@ -175,4 +175,4 @@ const en: typeof zh = {
 }
 
 /** The texts of the triage desk. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

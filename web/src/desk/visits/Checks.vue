@@ -7,27 +7,27 @@ import { linesOf } from '../queue/cases'
 import CaseWork from '../queue/CaseWork.vue'
 import { useQueue } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 核查: whether what a department has answered is so, for a grid worker who has been there. */
 const cases = readList(url('/desks/checks', { order: 'due' }), 50)
 const lines = computed(() => linesOf(cases.answer.value))
 const step = ref('')
 const queue = useQueue(() => lines.value, [
-  { keys: ['y'], name: () => said.checks.pass, does: () => (step.value = 'pass_check') },
-  { keys: ['n'], name: () => said.checks.fail, does: () => (step.value = 'fail_check') },
+  { keys: ['y'], name: () => t.checks.pass, does: () => (step.value = 'pass_check') },
+  { keys: ['n'], name: () => t.checks.fail, does: () => (step.value = 'fail_check') },
 ])
-const { chosen, told } = queue
+const { chosen, notice } = queue
 
 function done() {
-  told.value = said.checks.done
+  notice.value = t.checks.done
   queue.advance()
   void cases.refresh()
 }
 </script>
 
 <template>
-  <Queue :title="said.checks.title" :lines="lines" :queue="queue" :reading="cases" :nothing="said.checks.nothing">
+  <Queue :title="t.checks.title" :lines="lines" :queue="queue" :reading="cases" :nothing="t.checks.nothing">
     <CaseWork v-if="chosen" :id="chosen" :key="chosen">
       <template #now="{ view }"><Actions v-model="step" :view="view" :without="['support']" :keys="{ pass_check: 'y', fail_check: 'n' }" @done="done" /></template>
     </CaseWork>

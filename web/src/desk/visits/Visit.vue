@@ -10,11 +10,11 @@ import Cap from '../Cap.vue'
 import Actions from '../forms/Actions.vue'
 import CaseWork from '../queue/CaseWork.vue'
 import { take } from '../queue/step'
-import { said } from './words'
+import { t } from './words'
 
 /** One return visit: the number to call, then what the reporter says. */
 const props = defineProps<{ id: string }>()
-const emit = defineEmits<{ done: [told: string] }>()
+const emit = defineEmits<{ done: [notice: string] }>()
 
 const work = ref<InstanceType<typeof CaseWork>>()
 const view = computed(() => work.value?.view)
@@ -30,16 +30,16 @@ const reveal = () =>
     person.value ??= await api.post(url('/cases/{case_id}/contact', { case_id: props.id }))
   })
 
-const record = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, told: string) =>
+const record = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, notice: string) =>
   sending.run(async () => {
     await take<T>(path, body, view.value!.version)
-    emit('done', told)
+    emit('done', notice)
   })
 
 const satisfied = (score: number) =>
-  record(url('/cases/{case_id}/visits/satisfied', { case_id: props.id }), { resolved: true, score, channel: channel.value }, said.closed(said.scores[score - 1]!))
+  record(url('/cases/{case_id}/visits/satisfied', { case_id: props.id }), { resolved: true, score, channel: channel.value }, t.closed(t.scores[score - 1]!))
 const nobody = () =>
-  record(url('/cases/{case_id}/visits/attempts', { case_id: props.id }), { channel: channel.value, at: new Date(now()).toISOString() }, said.noted((view.value!.attempts ?? 0) + 1))
+  record(url('/cases/{case_id}/visits/attempts', { case_id: props.id }), { channel: channel.value, at: new Date(now()).toISOString() }, t.noted((view.value!.attempts ?? 0) + 1))
 
 /** A key records what was heard, so it does nothing before the number to call was shown. */
 function press(key: string) {
@@ -55,35 +55,35 @@ defineExpose({ reveal, press })
   <CaseWork :id="id" ref="work">
     <template #now="{ view: shown }">
       <div v-if="person" class="person">
-        <p>{{ said.calling(person.name ?? '') }}</p>
+        <p>{{ t.calling(person.name ?? '') }}</p>
         <a :href="`tel:${person.phone}`">{{ person.phone }}</a>
       </div>
       <div v-else-if="steps.has('record_attempt')">
-        <button type="button" class="button main" :disabled="sending.busy" @click="reveal">{{ said.call }} <Cap of="t" /></button>
-        <p class="soft how">{{ said.callHow }}</p>
+        <button type="button" class="button main" :disabled="sending.busy" @click="reveal">{{ t.call }} <Cap of="t" /></button>
+        <p class="soft how">{{ t.callHow }}</p>
       </div>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <template v-if="steps.has('record_satisfied') && !step">
         <fieldset class="ways">
-          <legend class="soft">{{ said.channel }}</legend>
-          <label v-for="(name, key) in said.channels" :key="key"><input v-model="channel" class="unseen" type="radio" name="channel" :value="key"><span class="button">{{ name }}</span></label>
+          <legend class="soft">{{ t.channel }}</legend>
+          <label v-for="(name, key) in t.channels" :key="key"><input v-model="channel" class="unseen" type="radio" name="channel" :value="key"><span class="button">{{ name }}</span></label>
         </fieldset>
         <section class="heard">
-          <h3>{{ said.solved }}</h3>
-          <button v-for="score in [5, 4, 3, 2, 1]" :key="score" type="button" class="button" :disabled="sending.busy" @click="satisfied(score)">{{ said.scores[score - 1] }} <Cap :of="String(score)" /></button>
+          <h3>{{ t.solved }}</h3>
+          <button v-for="score in [5, 4, 3, 2, 1]" :key="score" type="button" class="button" :disabled="sending.busy" @click="satisfied(score)">{{ t.scores[score - 1] }} <Cap :of="String(score)" /></button>
         </section>
         <div class="heard">
-          <button type="button" class="button" :disabled="sending.busy" @click="step = 'record_dissatisfied'">{{ said.notSolved }} <Cap of="n" /></button>
-          <button type="button" class="button" :disabled="sending.busy" @click="nobody">{{ said.nobody }} <Cap of="0" /></button>
-          <button v-if="steps.has('record_unreachable')" type="button" class="button" :disabled="sending.busy" @click="record(url('/cases/{case_id}/visits/unreachable', { case_id: props.id }), {}, said.unreachable)">{{ said.unreachable }}</button>
+          <button type="button" class="button" :disabled="sending.busy" @click="step = 'record_dissatisfied'">{{ t.notSolved }} <Cap of="n" /></button>
+          <button type="button" class="button" :disabled="sending.busy" @click="nobody">{{ t.nobody }} <Cap of="0" /></button>
+          <button v-if="steps.has('record_unreachable')" type="button" class="button" :disabled="sending.busy" @click="record(url('/cases/{case_id}/visits/unreachable', { case_id: props.id }), {}, t.unreachable)">{{ t.unreachable }}</button>
         </div>
       </template>
-      <Actions v-if="step" v-model="step" :view="shown" @done="emit('done', said.reopened)" />
+      <Actions v-if="step" v-model="step" :view="shown" @done="emit('done', t.reopened)" />
     </template>
     <template #default="{ view: shown }">
       <section v-if="shown.tried?.length">
-        <h3>{{ said.attempts }}</h3>
-        <ul><li v-for="each in shown.tried" :key="each.at">{{ moment(each.at) }} <span class="soft">{{ said.channels[each.channel] ?? each.channel }}</span></li></ul>
+        <h3>{{ t.attempts }}</h3>
+        <ul><li v-for="each in shown.tried" :key="each.at">{{ moment(each.at) }} <span class="soft">{{ t.channels[each.channel] ?? each.channel }}</span></li></ul>
       </section>
     </template>
   </CaseWork>

@@ -7,35 +7,35 @@ import { linesOf } from '../queue/cases'
 import Filters from '../queue/Filters.vue'
 import { useQueue } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
-import { said } from './words'
+import { t } from './words'
 import Visit from './Visit.vue'
 
 /** 回访: whom the clerk asks about the result, call by call; each outcome is one key. */
 const own = account.value?.community
-const ASKED = { state: 'checked', order: 'due', confidential: 'false', ...(own && { community: own }) } satisfies Filter<'/cases'>
-const VIEWS = { all: { name: said.views.all, parameters: ASKED } }
-const filter = ref<Record<string, string>>(ASKED)
+const FILTER = { state: 'checked', order: 'due', confidential: 'false', ...(own && { community: own }) } satisfies Filter<'/cases'>
+const VIEWS = { all: { name: t.views.all, parameters: FILTER } }
+const filter = ref<Record<string, string>>(FILTER)
 const cases = readList(() => filteredUrl('/cases', filter.value), 50)
-const lines = computed(() => linesOf(cases.answer.value, ({ attempts = 0 }) => (attempts ? said.tried(attempts) : '')))
+const lines = computed(() => linesOf(cases.answer.value, ({ attempts = 0 }) => (attempts ? t.tried(attempts) : '')))
 
 const visit = ref<InstanceType<typeof Visit>>()
 const queue = useQueue(() => lines.value, [
-  { keys: ['t'], name: () => said.call, does: () => visit.value?.reveal() },
-  { keys: ['1', '2', '3', '4', '5'], name: () => said.scoreKey, does: key => visit.value?.press(key) },
-  { keys: ['0'], name: () => said.nobody, does: key => visit.value?.press(key) },
-  { keys: ['n'], name: () => said.notSolved, does: key => visit.value?.press(key) },
+  { keys: ['t'], name: () => t.call, does: () => visit.value?.reveal() },
+  { keys: ['1', '2', '3', '4', '5'], name: () => t.scoreKey, does: key => visit.value?.press(key) },
+  { keys: ['0'], name: () => t.nobody, does: key => visit.value?.press(key) },
+  { keys: ['n'], name: () => t.notSolved, does: key => visit.value?.press(key) },
 ])
-const { chosen, told } = queue
+const { chosen, notice } = queue
 
 function done(what: string) {
-  told.value = what
+  notice.value = what
   queue.advance()
   void cases.refresh()
 }
 </script>
 
 <template>
-  <Queue :title="said.title" :lines="lines" :queue="queue" :reading="cases" :nothing="said.nothing">
+  <Queue :title="t.title" :lines="lines" :queue="queue" :reading="cases" :nothing="t.nothing">
     <template #tools><Filters v-model="filter" list="cases" :views="VIEWS" by="grid" /></template>
     <Visit v-if="chosen" :id="chosen" ref="visit" :key="chosen" @done="done" />
   </Queue>

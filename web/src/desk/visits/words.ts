@@ -61,4 +61,4 @@ const en: typeof zh = {
 }
 
 /** The texts of the return visits and the checks. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { said as care } from '../../phone/care/words'
-import { said as round } from '../../phone/round/words'
-import { said } from './words'
+import { t as care } from '../../phone/care/words'
+import { t as round } from '../../phone/round/words'
+import { t } from './words'
 
 /** Blank forms, one a page, which ask what the screens ask. */
 const ticks = (choices: object): string => Object.values(choices).map(each => `□ ${each}`).join('　')
 const forms = computed(() => [
-  { title: said.title, lines: [said.address, ticks(said.kinds), said.text] },
-  { title: said.visit, lines: [said.address, ticks(round.metHow), round.heard, `${round.speaker}　${ticks([round.confidential])}`, round.promise, round.promiseBy] },
-  { title: round.authorisation, note: round.authorise('＿＿＿＿', '＿＿＿＿'), lines: [said.address, round.matter, round.scope, round.until, round.originals, round.copies, ticks([round.returned])] },
-  { title: care.agree, note: `${said.byPhone} ${care.rescue}`, lines: [care.elder, ...care.neighbours, `${care.days}　${ticks(care.weekdays)}`, care.hour, care.sign, care.kin] },
-  { title: care.volunteers, lines: [said.address, care.teams, ticks([care.join, care.quit, care.signUp]), ...care.columns] },
+  { title: t.title, lines: [t.address, ticks(t.kinds), t.text] },
+  { title: t.visit, lines: [t.address, ticks(round.metHow), round.heard, `${round.speaker}　${ticks([round.confidential])}`, round.promise, round.promiseBy] },
+  { title: round.authorisation, note: round.authorise('＿＿＿＿', '＿＿＿＿'), lines: [t.address, round.matter, round.scope, round.until, round.originals, round.copies, ticks([round.returned])] },
+  { title: care.agree, note: `${t.byPhone} ${care.rescue}`, lines: [care.elder, ...care.neighbours, `${care.days}　${ticks(care.weekdays)}`, care.hour, care.sign, care.kin] },
+  { title: care.volunteers, lines: [t.address, care.teams, ticks([care.join, care.quit, care.signUp]), ...care.columns] },
 ])
 </script>
 
@@ -20,7 +20,7 @@ const forms = computed(() => [
     <section v-for="each in forms" :key="each.title" class="blank">
       <h1>{{ each.title }}</h1>
       <p>{{ each.note }}</p>
-      <ul><li v-for="line in [...each.lines, said.signature]" :key="line">{{ line }}</li></ul>
+      <ul><li v-for="line in [...each.lines, t.signature]" :key="line">{{ line }}</li></ul>
     </section>
   </Teleport>
 </template>

@@ -6,65 +6,65 @@ import { ReportCaseLimits } from '../../api/lengths'
 import { draft } from '../../outbox/draft'
 import Person from '../../phone/care/Person.vue'
 import Watches from '../../phone/care/Watches.vue'
-import { said as care } from '../../phone/care/words'
+import { t as care } from '../../phone/care/words'
 import Item from '../../phone/decide/Item.vue'
 import Nearby from '../../phone/Nearby.vue'
-import { said as ofRound } from '../../phone/round/words'
+import { t as ofRound } from '../../phone/round/words'
 import { dayOf } from '../../words/time'
-import { said as ofCalls } from '../calls/words'
+import { t as ofCalls } from '../calls/words'
 import Frame from '../Frame.vue'
 import { blank, takeMatter } from './matter'
 import PaperForms from './PaperForms.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 前台一口受理: one form for whatever somebody comes with, and beside it what is open for their household. */
 const form = draft('window', blank(), [])
-const given = form.said
-const homes = read(() => '/round/homes', { isTold: true }).answer
+const fields = form.fields
+const homes = read(() => '/round/homes', { isPushed: true }).answer
 const round = read(() => '/round').answer
-const home = computed(() => homes.value?.items.find(({ code }) => code === given.value.household))
+const home = computed(() => homes.value?.items.find(({ code }) => code === fields.value.household))
 const open = computed(() => round.value?.items.filter(each => home.value && each.household === home.value.code) ?? [])
 const taken = ref('')
 const sending = attempt()
 
 const submit = () => sending.run(async () => {
   taken.value = ''
-  if (!home.value || !given.value.person) throw new Error(said.needsWho)
-  const receipt = await takeMatter(given.value, home.value)
-  taken.value = [said.taken(receipt?.number ?? ''), receipt?.danger && ofCalls.dangerHeard].filter(Boolean).join(' ')
+  if (!home.value || !fields.value.person) throw new Error(t.needsWho)
+  const receipt = await takeMatter(fields.value, home.value)
+  taken.value = [t.taken(receipt?.number ?? ''), receipt?.danger && ofCalls.dangerHeard].filter(Boolean).join(' ')
   form.clear()
 })
 const print = () => window.print()
 </script>
 
 <template>
-  <Frame :title="said.title" class="unprinted">
+  <Frame :title="t.title" class="unprinted">
     <article class="page">
       <header>
-        <h2>{{ said.title }}</h2>
-        <p class="soft">{{ said.how }} <a href="/desk/calls">{{ said.stranger }}</a></p>
+        <h2>{{ t.title }}</h2>
+        <p class="soft">{{ t.how }} <a href="/desk/calls">{{ t.stranger }}</a></p>
       </header>
       <form @submit.prevent="submit">
-        <Person v-model="given.person" v-model:household="given.household" :label="said.who" />
+        <Person v-model="fields.person" v-model:household="fields.household" :label="t.who" />
         <fieldset class="field">
-          <legend>{{ said.kind }}</legend>
+          <legend>{{ t.kind }}</legend>
           <div class="wrap">
-            <label v-for="(name, code) in said.kinds" :key="code"><input v-model="given.kind" class="unseen" type="radio" name="kind" :value="code"><span class="button">{{ name }}</span></label>
+            <label v-for="(name, code) in t.kinds" :key="code"><input v-model="fields.kind" class="unseen" type="radio" name="kind" :value="code"><span class="button">{{ name }}</span></label>
           </div>
-          <p class="soft">{{ said.next[given.kind] }}</p>
+          <p class="soft">{{ t.next[fields.kind] }}</p>
         </fieldset>
         <div class="field">
-          <label for="text">{{ said.text }}</label>
-          <textarea id="text" v-model="given.text" class="input" rows="3" v-bind="ReportCaseLimits.text" required />
+          <label for="text">{{ t.text }}</label>
+          <textarea id="text" v-model="fields.text" class="input" rows="3" v-bind="ReportCaseLimits.text" required />
         </div>
-        <label class="tick"><input v-model="given.settled" type="checkbox"><span>{{ said.settled }}</span></label>
-        <label v-if="!given.settled && !['help', 'errand'].includes(given.kind)" class="tick"><input v-model="given.confidential" type="checkbox"><span>{{ said.confidential }}</span></label>
+        <label class="tick"><input v-model="fields.settled" type="checkbox"><span>{{ t.settled }}</span></label>
+        <label v-if="!fields.settled && !['help', 'errand'].includes(fields.kind)" class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ t.confidential }}</span></label>
         <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-        <div class="wrap"><button class="button main" :disabled="sending.busy">{{ said.save }}</button><p role="status">{{ given.household ? '' : taken }}</p></div>
+        <div class="wrap"><button class="button main" :disabled="sending.busy">{{ t.save }}</button><p role="status">{{ fields.household ? '' : taken }}</p></div>
       </form>
       <section class="beside">
-        <h3>{{ said.now }}</h3>
-        <p v-if="!home" class="soft">{{ said.nothingOpen }}</p>
+        <h3>{{ t.now }}</h3>
+        <p v-if="!home" class="soft">{{ t.nothingOpen }}</p>
         <Watches :of="home ? { household: home.code } : {}" />
         <ul class="stack">
           <Item
@@ -76,16 +76,16 @@ const print = () => window.print()
             :state="each.errand?.office ? ofRound.withOffice(each.errand.office) : dayOf(each.due_on)"
           />
         </ul>
-        <Nearby v-if="given.kind === 'report'" :category="null" :point="null" :grid="home?.grid ?? null" :text="given.text" />
+        <Nearby v-if="fields.kind === 'report'" :category="null" :point="null" :grid="home?.grid ?? null" :text="fields.text" />
       </section>
       <section class="history">
-        <h3>{{ said.fromPaper }}</h3>
+        <h3>{{ t.fromPaper }}</h3>
         <div class="wrap">
-          <a class="button" href="/diary/new">{{ said.visit }}</a>
+          <a class="button" href="/diary/new">{{ t.visit }}</a>
           <a class="button" href="/errands/new">{{ ofRound.authorisation }}</a>
           <a class="button" href="/watches/new">{{ care.agree }}</a>
           <a class="button" href="/volunteers">{{ care.volunteers }}</a>
-          <button type="button" class="button plain" @click="print">{{ said.printForms }}</button>
+          <button type="button" class="button plain" @click="print">{{ t.printForms }}</button>
         </div>
       </section>
     </article>

@@ -10,14 +10,14 @@ type Matter = ReturnType<typeof blank>
 /** Without a category, the centre finds one. */
 const CATEGORIES: Record<string, string> = { question: '0706', complaint: '1106' }
 /** What was sent without an answer: it is sent again as it was, so that it is carried out once. */
-let tried: { said: string; key: string; count: string; at: string } | null = null
+let pending: { content: string; key: string; count: string; at: string } | null = null
 
 /** Pass a matter on to where it belongs, and count it. Return the receipt of its case, if it has become one. */
 export async function takeMatter(matter: Matter, home: Doorstep): Promise<CaseReceipt | undefined> {
-  const said = JSON.stringify(matter)
-  if (tried?.said !== said) tried = { said, key: uuid(), count: uuid(), at: new Date(now()).toISOString() }
+  const content = JSON.stringify(matter)
+  if (pending?.content !== content) pending = { content, key: uuid(), count: uuid(), at: new Date(now()).toISOString() }
   const { household, person, kind, text, settled } = matter
-  const { key, count, at } = tried
+  const { key, count, at } = pending
   let receipt: CaseReceipt | undefined
   if (settled) await api.post('/diary', { key, body: { household, person_id: person, heard: text } })
   else if (kind === 'help') await api.post('/volunteers/tasks', { key, body: { place: household, about: text, on: localDay(3) } })
@@ -26,7 +26,7 @@ export async function takeMatter(matter: Matter, home: Doorstep): Promise<CaseRe
     receipt = await api.post('/cases', { key, body })
   }
   await api.post('/window/contacts', { key: count, body: { settled } })
-  tried = null
+  pending = null
   if (kind === 'errand' && !settled) goWith('/errands/new', { household, person, about: text })
   return receipt
 }

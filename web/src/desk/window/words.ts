@@ -49,4 +49,4 @@ const en: typeof zh = {
 }
 
 /** The texts of the one window and of its paper forms. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

@@ -6,7 +6,7 @@ import { id } from '../../shell/router'
 import Listing from '../../ui/Listing.vue'
 import { inWords } from '../../words/words'
 import Frame from '../Frame.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** Where the code at a doorway leads, for anybody. */
 const code = id.value
@@ -19,9 +19,9 @@ const card = reading.answer
     <Listing :reading="reading" :empty="false" nothing="">
       <div v-if="card" class="stack">
         <h1>{{ inWords(card.doorway) }}</h1>
-        <div class="card"><div><p class="soft">{{ said.yourWorker }}</p><h2>{{ card.workers.join(' · ') || said.centre }}</h2></div></div>
-        <button type="button" class="button main" @click="goWith('/', { grid: card.building, address: card.doorway.zh })">{{ said.reportHere }}</button>
-        <a class="button" href="/near">{{ said.near }}</a>
+        <div class="card"><div><p class="soft">{{ t.yourWorker }}</p><h2>{{ card.workers.join(' · ') || t.centre }}</h2></div></div>
+        <button type="button" class="button main" @click="goWith('/', { grid: card.building, address: card.doorway.zh })">{{ t.reportHere }}</button>
+        <a class="button" href="/near">{{ t.near }}</a>
       </div>
     </Listing>
   </Frame>

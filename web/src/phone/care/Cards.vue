@@ -4,7 +4,7 @@ import Listing from '../../ui/Listing.vue'
 import QrCode from '../../ui/QrCode.vue'
 import { inWords } from '../../words/words'
 import Frame from '../Frame.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 服务卡, to be printed and cut out. */
 const reading = read(() => '/round/cards')
@@ -14,16 +14,16 @@ const print = () => window.print()
 <template>
   <Frame back="/today">
     <header class="stack unprinted">
-      <h1>{{ said.cards }}</h1>
-      <p class="soft">{{ said.cardsHow }}</p>
-      <button type="button" class="button main" @click="print">{{ said.print }}</button>
+      <h1>{{ t.cards }}</h1>
+      <p class="soft">{{ t.cardsHow }}</p>
+      <button type="button" class="button main" @click="print">{{ t.print }}</button>
     </header>
-    <Listing :reading="reading" :empty="!reading.answer.value?.items.length" :nothing="said.nothingListed">
+    <Listing :reading="reading" :empty="!reading.answer.value?.items.length" :nothing="t.nothingListed">
       <ul>
         <li v-for="each in reading.answer.value?.items" :key="each.code" class="card">
           <a class="label" :href="`/card/${each.code}`">{{ inWords(each.doorway) }}</a>
           <QrCode :to="`/card/${each.code}`" />
-          <p>{{ said.scan }}</p>
+          <p>{{ t.scan }}</p>
         </li>
       </ul>
     </Listing>

@@ -8,7 +8,7 @@ import { id } from '../../shell/router'
 import { dayOf } from '../../words/time'
 import { inWords, words } from '../../words/words'
 import Frame from '../Frame.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** A volunteer's certificate, for paper. It has a full name, so it is not kept on the device. */
 const found = shallowRef<Certificate>()
@@ -21,17 +21,17 @@ const print = () => window.print()
 <template>
   <Frame back="/volunteers">
     <article class="card">
-      <h1>{{ said.certificate }}</h1>
-      <p v-if="!found?.lines.length" role="status">{{ found ? said.noService : reading.fault || words.loading }}</p>
+      <h1>{{ t.certificate }}</h1>
+      <p v-if="!found?.lines.length" role="status">{{ found ? t.noService : reading.fault || words.loading }}</p>
       <template v-else>
-        <p>{{ said.certifies(found.name, hours(found.lines.reduce((sum, { minutes }) => sum + minutes, 0))) }}</p>
+        <p>{{ t.certifies(found.name, hours(found.lines.reduce((sum, { minutes }) => sum + minutes, 0))) }}</p>
         <table>
-          <thead><tr><th v-for="each in said.columns" :key="each" scope="col">{{ each }}</th></tr></thead>
+          <thead><tr><th v-for="each in t.columns" :key="each" scope="col">{{ each }}</th></tr></thead>
           <tbody><tr v-for="(each, at) in found.lines" :key="at"><td>{{ each.on }}</td><td>{{ each.task }}</td><td>{{ hours(each.minutes) }}</td><td>{{ inWords(each.issuer) }}</td></tr></tbody>
         </table>
-        <p class="seal">{{ said.seal }} {{ inWords(found.lines[found.lines.length - 1]!.issuer) }}</p>
-        <p class="soft">{{ said.issued(found.number, dayOf(found.issued_on)) }}</p>
-        <button type="button" class="button main unprinted" @click="print">{{ said.print }}</button>
+        <p class="seal">{{ t.seal }} {{ inWords(found.lines[found.lines.length - 1]!.issuer) }}</p>
+        <p class="soft">{{ t.issued(found.number, dayOf(found.issued_on)) }}</p>
+        <button type="button" class="button main unprinted" @click="print">{{ t.print }}</button>
       </template>
     </article>
   </Frame>

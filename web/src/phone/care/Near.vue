@@ -8,7 +8,7 @@ import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 import { offset, wayTo, whereAmI } from '../place'
 import { described } from './listings'
-import { said } from './words'
+import { t } from './words'
 
 /** 便民服务, for anybody. The nearest comes first; where the phone is never leaves it. */
 const HOUSEHOLD_SERVICES = '1106'
@@ -17,7 +17,7 @@ const kind = ref('shop')
 const here = ref<Point | null>(null)
 void whereAmI().then(found => (here.value = found))
 
-const kinds = computed(() => ({ ...said.kinds, provider: said.sorts.provider, premises: said.sorts.premises }))
+const kinds = computed(() => ({ ...fields.kinds, provider: t.sorts.provider, premises: t.sorts.premises }))
 const kindOf = ({ facility, provider }: Entry) => facility?.kind ?? (provider ? 'provider' : 'premises')
 const distance = ({ facility }: Entry) => (here.value && facility ? Math.hypot(...offset(here.value, facility.point)) : 0)
 const shown = computed(() => (reading.answer.value?.items ?? []).filter(each => kindOf(each) === kind.value).sort((one, other) => distance(one) - distance(other)))
@@ -26,12 +26,12 @@ const shown = computed(() => (reading.answer.value?.items ?? []).filter(each => 
 <template>
   <Frame back="/">
     <div class="stack">
-      <h1>{{ said.near }}</h1>
-      <div class="wrap" role="radiogroup" :aria-label="said.near">
+      <h1>{{ t.near }}</h1>
+      <div class="wrap" role="radiogroup" :aria-label="t.near">
         <label v-for="(name, code) in kinds" :key="code"><input v-model="kind" class="unseen" type="radio" name="kind" :value="code"><span class="button">{{ name }}</span></label>
       </div>
-      <p v-if="kind === 'provider'" class="soft">{{ said.providersHow }}</p>
-      <Listing :reading="reading" :empty="!shown.length" :nothing="said.nothingListed">
+      <p v-if="kind === 'provider'" class="soft">{{ t.providersHow }}</p>
+      <Listing :reading="reading" :empty="!shown.length" :nothing="t.nothingListed">
         <ul class="stack">
           <li v-for="each in shown" :key="each.listing_id" class="card">
             <div>
@@ -42,7 +42,7 @@ const shown = computed(() => (reading.answer.value?.items ?? []).filter(each => 
             </div>
             <div v-if="each.provider" class="wrap">
               <a class="button" :href="`tel:${each.provider.phone}`">{{ each.provider.phone }}</a>
-              <button type="button" class="button plain" @click="goWith('/', { category: HOUSEHOLD_SERVICES, text: said.complaint(each.name) })">{{ said.complain }}</button>
+              <button type="button" class="button plain" @click="goWith('/', { category: HOUSEHOLD_SERVICES, text: t.complaint(each.name) })">{{ t.complain }}</button>
             </div>
           </li>
         </ul>

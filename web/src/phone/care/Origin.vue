@@ -6,7 +6,7 @@ import type { DiaryPage } from '../../api/types'
 import { may } from '../../shell/session'
 import Entries from '../round/Entries.vue'
 import Watches from './Watches.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** What a case was made of, for those who may see it: a watch with its address, or an entry of the diary. */
 const { caseId } = defineProps<{ caseId: string; urgent: boolean }>()
@@ -17,7 +17,7 @@ if (may('grid_worker') || may('clerk')) watchEffect(async () => (diary.value = a
 <template>
   <Watches v-if="urgent" :of="{ case_id: caseId }" />
   <details v-if="diary?.items.length" class="fold">
-    <summary>{{ said.fromDiary }}</summary>
+    <summary>{{ t.fromDiary }}</summary>
     <Entries :items="diary.items" places />
   </details>
 </template>

@@ -10,7 +10,7 @@ import { dayOf } from '../../words/time'
 import { inWords } from '../../words/words'
 import End from '../round/End.vue'
 import { nameOfDweller } from './dwellers'
-import { said } from './words'
+import { t } from './words'
 
 /** A request or a task with its next step. Staff sign up the `person` who has asked them to. */
 const { shown, person } = defineProps<{ shown: HelpView; teams: TeamView[]; person: string | null }>()
@@ -29,21 +29,21 @@ const given = computed(() => Object.entries(hours.value).flatMap(([person_id, ea
   <li class="card">
     <div>
       <p class="label">{{ shown.about }}</p>
-      <p class="soft">{{ [said.taskStates[shown.state], dayOf(shown.on), inWords(shown.address)].filter(Boolean).join(' · ') }}</p>
-      <p v-if="shown.joined && !shown.address" role="status">{{ said.addressLater }}</p>
-      <p v-if="unaccepted && shown.state === 'offered'" class="soft">{{ said.unaccepted(unaccepted) }}</p>
+      <p class="soft">{{ [t.taskStates[shown.state], dayOf(shown.on), inWords(shown.address)].filter(Boolean).join(' · ') }}</p>
+      <p v-if="shown.joined && !shown.address" role="status">{{ t.addressLater }}</p>
+      <p v-if="unaccepted && shown.state === 'offered'" class="soft">{{ t.unaccepted(unaccepted) }}</p>
     </div>
     <form v-if="isCarer && shown.state === 'open'" class="stack" @submit.prevent="step(url('/volunteers/tasks/{commitment_id}/offer', shown), offer)">
-      <label class="field">{{ said.team }}<select v-model="offer.team_id" class="input" required><option v-for="each in teams" :key="each.team_id" :value="each.team_id">{{ each.name }}</option></select></label>
-      <label class="field">{{ said.task }}<input v-model="offer.task" class="input" v-bind="OfferTaskLimits.task" required></label>
-      <button class="button main">{{ said.offer }}</button>
+      <label class="field">{{ t.team }}<select v-model="offer.team_id" class="input" required><option v-for="each in teams" :key="each.team_id" :value="each.team_id">{{ each.name }}</option></select></label>
+      <label class="field">{{ t.task }}<input v-model="offer.task" class="input" v-bind="OfferTaskLimits.task" required></label>
+      <button class="button main">{{ t.offer }}</button>
     </form>
-    <button v-if="shown.state === 'offered' && (isCarer ? person : !shown.own)" type="button" class="button" :class="{ main: !isIn }" @click="step(url('/volunteers/tasks/{commitment_id}/volunteers', shown), { joins: !isIn, person_id: person })">{{ isIn ? said.withdraw : said.signUp }}</button>
+    <button v-if="shown.state === 'offered' && (isCarer ? person : !shown.own)" type="button" class="button" :class="{ main: !isIn }" @click="step(url('/volunteers/tasks/{commitment_id}/volunteers', shown), { joins: !isIn, person_id: person })">{{ isIn ? t.withdraw : t.signUp }}</button>
     <details v-if="shown.volunteers.length && shown.state !== 'ended'" class="fold" :open="shown.state === 'offered'">
-      <summary>{{ said.record }}</summary>
+      <summary>{{ t.record }}</summary>
       <form class="stack" @submit.prevent="step(url('/volunteers/tasks/{commitment_id}/hours', shown), { given })">
-        <label v-for="each in shown.volunteers" :key="each.person_id" class="field">{{ said.hoursOf(said.person(each.name, each.age)) }}<input v-model="hours[each.person_id]" class="input" type="number" min="0" max="12" step="0.25"></label>
-        <button class="button" :disabled="!given.length">{{ said.save }}</button>
+        <label v-for="each in shown.volunteers" :key="each.person_id" class="field">{{ t.hoursOf(t.person(each.name, each.age)) }}<input v-model="hours[each.person_id]" class="input" type="number" min="0" max="12" step="0.25"></label>
+        <button class="button" :disabled="!given.length">{{ t.save }}</button>
       </form>
     </details>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>

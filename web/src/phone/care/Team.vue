@@ -6,7 +6,7 @@ import type { MemberView, TeamView } from '../../api/types'
 import { take } from '../../desk/queue/step'
 import { may } from '../../shell/session'
 import { nameOfDweller } from './dwellers'
-import { said } from './words'
+import { t } from './words'
 
 /** A team. Its leader and clerks accept members; staff sign up the `person` who has asked them to. */
 const { team, person } = defineProps<{ team: TeamView; person: string | null }>()
@@ -14,39 +14,39 @@ const emit = defineEmits<{ changed: [] }>()
 const isCarer = may('grid_worker') || may('clerk')
 const waiting = computed(() => team.roster?.filter(each => !each.accepted) ?? [])
 const accepted = computed(() => team.roster?.filter(each => each.accepted) ?? [])
-const leader = computed(() => (team.leads ? said.youLead : team.leader ? said.ledBy(nameOfDweller(team.leader)) : (team.joined || may('clerk')) && said.noLeader))
+const leader = computed(() => (team.leads ? t.youLead : team.leader ? t.ledBy(nameOfDweller(team.leader)) : (team.joined || may('clerk')) && t.noLeader))
 const sending = attempt()
 
 const step = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) => sending.run(() => take<T>(path, body).then(() => emit('changed')))
 const join = (joins: boolean) => step(url('/volunteers/teams/{team_id}/members', team), { joins, person_id: person })
 const accept = (member: MemberView) => step(url('/volunteers/teams/{team_id}/acceptance', team), { person_id: member.person.person_id })
-const remove = (member: MemberView) => confirm(said.reallyRemove(nameOfDweller(member.person))) && step(url('/volunteers/teams/{team_id}/acceptance', team), { person_id: member.person.person_id, accepts: false })
+const remove = (member: MemberView) => confirm(t.reallyRemove(nameOfDweller(member.person))) && step(url('/volunteers/teams/{team_id}/acceptance', team), { person_id: member.person.person_id, accepts: false })
 </script>
 
 <template>
   <li class="card">
     <div class="wrap">
-      <div class="name"><p class="label">{{ team.name }}</p><p class="soft">{{ [said.members(team.members), leader].filter(Boolean).join(' · ') }}</p></div>
-      <button v-if="isCarer ? person : !team.joined" type="button" class="button" @click="join(true)">{{ said.join }}</button>
-      <button v-if="isCarer ? person : team.joined" type="button" class="button plain" @click="join(false)">{{ said.quit }}</button>
+      <div class="name"><p class="label">{{ team.name }}</p><p class="soft">{{ [t.members(team.members), leader].filter(Boolean).join(' · ') }}</p></div>
+      <button v-if="isCarer ? person : !team.joined" type="button" class="button" @click="join(true)">{{ t.join }}</button>
+      <button v-if="isCarer ? person : team.joined" type="button" class="button plain" @click="join(false)">{{ t.quit }}</button>
     </div>
-    <p v-if="team.joined && !team.accepted" role="status">{{ team.leader ? said.awaitsLeader : said.awaitsCentre }}</p>
+    <p v-if="team.joined && !team.accepted" role="status">{{ team.leader ? t.awaitsLeader : t.awaitsCentre }}</p>
     <template v-if="waiting.length">
-      <p class="soft">{{ said.acceptHow }}</p>
+      <p class="soft">{{ t.acceptHow }}</p>
       <div v-for="each in waiting" :key="each.person.person_id" class="wrap" role="group" :aria-label="nameOfDweller(each.person)">
         <p class="name">{{ nameOfDweller(each.person) }}</p>
-        <button type="button" class="button main" @click="accept(each)">{{ said.accept }}</button>
-        <button type="button" class="button plain" @click="remove(each)">{{ said.decline }}</button>
+        <button type="button" class="button main" @click="accept(each)">{{ t.accept }}</button>
+        <button type="button" class="button plain" @click="remove(each)">{{ t.decline }}</button>
       </div>
     </template>
     <details v-if="accepted.length" class="fold">
-      <summary>{{ said.accepted(accepted.length) }}</summary>
+      <summary>{{ t.accepted(accepted.length) }}</summary>
       <div v-for="each in accepted" :key="each.person.person_id" class="wrap" role="group" :aria-label="nameOfDweller(each.person)">
         <p class="name">{{ nameOfDweller(each.person) }}</p>
-        <p v-if="each.person.person_id === team.leader?.person_id" class="soft">{{ said.leader }}</p>
+        <p v-if="each.person.person_id === team.leader?.person_id" class="soft">{{ t.leader }}</p>
         <template v-else>
-          <button v-if="may('clerk')" type="button" class="button plain" @click="step(url('/volunteers/teams/{team_id}/leader', team), { person_id: each.person.person_id })">{{ said.makeLeader }}</button>
-          <button type="button" class="button plain" @click="remove(each)">{{ said.remove }}</button>
+          <button v-if="may('clerk')" type="button" class="button plain" @click="step(url('/volunteers/teams/{team_id}/leader', team), { person_id: each.person.person_id })">{{ t.makeLeader }}</button>
+          <button type="button" class="button plain" @click="remove(each)">{{ t.remove }}</button>
         </template>
       </div>
     </details>

@@ -13,14 +13,14 @@ import Frame from '../Frame.vue'
 import Person from './Person.vue'
 import Task from './Task.vue'
 import Team from './Team.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 志愿服务: residents ask, join and sign up; staff organise, and do the same for whoever comes to them. */
 const isCarer = may('grid_worker') || may('clerk')
 const reading = read(() => '/volunteers')
 const found = reading.answer
 const form = draft('help', { about: '', on: localDay(1) }, [])
-const wish = form.said
+const wish = form.fields
 const household = ref<string | null>(null)
 const person = ref<string | null>(null)
 const name = ref('')
@@ -40,32 +40,32 @@ const ask = () => send('/volunteers/tasks', { ...wish.value, ...(isCarer && { pl
 <template>
   <Frame :back="isCarer ? '/today' : '/'">
     <div class="stack">
-      <h1>{{ said.volunteers }}</h1>
-      <Person v-if="isCarer" v-model="person" v-model:household="household" :label="said.forWhom" />
+      <h1>{{ t.volunteers }}</h1>
+      <Person v-if="isCarer" v-model="person" v-model:household="household" :label="t.forWhom" />
       <details v-if="!may('clerk') || household" class="fold">
-        <summary>{{ said.ask }}</summary>
+        <summary>{{ t.ask }}</summary>
         <form class="card" @submit.prevent="ask">
-          <label class="field">{{ said.askWhat }}<textarea v-model="wish.about" class="input" v-bind="AskForHelpLimits.about" required /><span class="soft">{{ said.askHow }}</span></label>
-          <label class="field">{{ said.askOn }}<input v-model="wish.on" class="input" type="date" :min="localDay()" required></label>
-          <button class="button main">{{ said.save }}</button>
+          <label class="field">{{ t.askWhat }}<textarea v-model="wish.about" class="input" v-bind="AskForHelpLimits.about" required /><span class="soft">{{ t.askHow }}</span></label>
+          <label class="field">{{ t.askOn }}<input v-model="wish.on" class="input" type="date" :min="localDay()" required></label>
+          <button class="button main">{{ t.save }}</button>
         </form>
       </details>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-      <p v-else-if="isDone" role="status">{{ said.done }}</p>
-      <h2>{{ said.tasks }}</h2>
-      <Listing :reading="reading" :empty="!found?.tasks.length" :nothing="said.noTasks">
+      <p v-else-if="isDone" role="status">{{ t.done }}</p>
+      <h2>{{ t.tasks }}</h2>
+      <Listing :reading="reading" :empty="!found?.tasks.length" :nothing="t.noTasks">
         <ul v-if="found?.tasks.length" class="stack"><Task v-for="each in found.tasks" :key="each.commitment_id" :shown="each" :teams="found.teams" :person="person" @changed="reading.refresh" /></ul>
       </Listing>
       <template v-if="found?.teams.length">
-        <h2>{{ said.teams }}</h2>
+        <h2>{{ t.teams }}</h2>
         <ul class="stack"><Team v-for="each in found.teams" :key="each.team_id" :team="each" :person="person" @changed="reading.refresh" /></ul>
       </template>
       <form v-if="may('clerk')" class="wrap" @submit.prevent="send('/volunteers/teams', { name }, () => (name = ''))">
-        <input v-model="name" class="input team" v-bind="FoundTeamLimits.name" required :aria-label="said.newTeam" :placeholder="said.newTeam">
-        <button class="button">{{ said.found }}</button>
+        <input v-model="name" class="input team" v-bind="FoundTeamLimits.name" required :aria-label="t.newTeam" :placeholder="t.newTeam">
+        <button class="button">{{ t.found }}</button>
       </form>
-      <a v-if="!isCarer || (may('clerk') && person)" class="button" :href="`/certificate/${person ?? 'mine'}`">{{ said.certificate }}</a>
-      <a v-if="may('resident')" class="button" href="/party">{{ said.party }}</a>
+      <a v-if="!isCarer || (may('clerk') && person)" class="button" :href="`/certificate/${person ?? 'mine'}`">{{ t.certificate }}</a>
+      <a v-if="may('resident')" class="button" href="/party">{{ t.party }}</a>
     </div>
   </Frame>
 </template>

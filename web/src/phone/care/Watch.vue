@@ -3,12 +3,12 @@ import { computed, ref, watch } from 'vue'
 import { url, type Target } from '../../api/routes'
 import { localDay } from '../../api/time'
 import type { WatchView } from '../../api/types'
-import { entries, keep, type Made } from '../../outbox/outbox'
+import { entries, keep, type Submission } from '../../outbox/outbox'
 import { account, may, renewing } from '../../shell/session'
 import { dayOf, moment } from '../../words/time'
 import { inWords } from '../../words/words'
 import End from '../round/End.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** One watch: a tap says that all is well, also without a network. */
 const { shown } = defineProps<{ shown: WatchView }>()
@@ -22,47 +22,47 @@ const isOwn = shown.role === 'person'
 const isLong = computed(() => until.value > (shown.short_absence_until ?? localDay()))
 const isUnproven = computed(() => !!account.value?.shared_phone)
 const status = computed(() => {
-  if (isMissed.value) return said.missedSince(moment(shown.expected_at))
-  if (isAway.value) return said.awayUntil(dayOf(shown.away_until!))
-  return (isOwn ? said.ownExpected : said.expected)(moment(shown.expected_at))
+  if (isMissed.value) return t.missedSince(moment(shown.expected_at))
+  if (isAway.value) return t.awayUntil(dayOf(shown.away_until!))
+  return (isOwn ? t.ownExpected : t.expected)(moment(shown.expected_at))
 })
 const unsent = computed(() => entries.value.filter(each => each.path.startsWith(path) && each.state !== 'arrived'))
 const isWaiting = computed(() => unsent.value.some(({ state }) => state === 'waiting'))
 watch(isWaiting, waits => waits || emit('changed'))
 
-const tell = <T extends Target<'post'>>(step: T, body: Made<NoInfer<T>>['body'], times: Record<string, number> = { done_at: Date.now() }) => keep<T>({ kind: 'watch', path: step, title: inWords(shown.address), body, times })
-const leave = () => confirm(isOwn ? said.reallyWithdraw : shown.role === 'neighbour' ? said.reallyLeave : said.reallyLeaveKin) && tell(url('/watches/{commitment_id}/leave', shown), {}, {})
+const tell = <T extends Target<'post'>>(step: T, body: Submission<NoInfer<T>>['body'], times: Record<string, number> = { done_at: Date.now() }) => keep<T>({ kind: 'watch', path: step, title: inWords(shown.address), body, times })
+const leave = () => confirm(isOwn ? t.reallyWithdraw : shown.role === 'neighbour' ? t.reallyLeave : t.reallyLeaveKin) && tell(url('/watches/{commitment_id}/leave', shown), {}, {})
 </script>
 
 <template>
   <li class="card" :class="{ missed: isMissed }">
     <div>
-      <p class="soft">{{ [said.watch, said.states[shown.state]].filter(Boolean).join(' · ') }}</p>
+      <p class="soft">{{ [t.watch, t.states[shown.state]].filter(Boolean).join(' · ') }}</p>
       <p class="address">{{ inWords(shown.address) }}</p>
       <p class="when" role="status">{{ status }}</p>
-      <p v-if="isAway && shown.away_reported_by" class="soft">{{ said.awayBy[shown.away_reported_by] }}</p>
-      <p v-else class="soft">{{ said.lookFor(shown.about) }}</p>
-      <p v-if="isCarer && shown.neighbours < 2">{{ said.short }} <a href="/watches/new">{{ said.agreeAgain }}</a></p>
-      <p v-if="isMissed" class="soft">{{ said.rescue }}</p>
-      <p v-for="each in unsent" :key="each.key" :class="{ fault: each.problem }" role="status">{{ each.problem ? `${each.problem.title} ${each.problem.detail}` : said.noted }}</p>
+      <p v-if="isAway && shown.away_reported_by" class="soft">{{ t.awayBy[shown.away_reported_by] }}</p>
+      <p v-else class="soft">{{ t.lookFor(shown.about) }}</p>
+      <p v-if="isCarer && shown.neighbours < 2">{{ t.short }} <a href="/watches/new">{{ t.agreeAgain }}</a></p>
+      <p v-if="isMissed" class="soft">{{ t.rescue }}</p>
+      <p v-for="each in unsent" :key="each.key" :class="{ fault: each.problem }" role="status">{{ each.problem ? `${each.problem.title} ${each.problem.detail}` : t.noted }}</p>
     </div>
     <div v-if="!isWaiting && (isCarer || may('resident'))">
       <div class="choice">
-        <button type="button" class="button" :class="{ main: isMissed || Date.parse(shown.expected_at) < Date.parse(`${localDay(1)}T00:00+08:00`) }" @click="tell(url('/watches/{commitment_id}/signs', shown), {})">{{ isAway ? said.back : said.well }}</button>
-        <button v-if="!isAway" type="button" class="button" @click="tell(url('/watches/{commitment_id}/absence', shown), { until: localDay() })">{{ said.away }}</button>
+        <button type="button" class="button" :class="{ main: isMissed || Date.parse(shown.expected_at) < Date.parse(`${localDay(1)}T00:00+08:00`) }" @click="tell(url('/watches/{commitment_id}/signs', shown), {})">{{ isAway ? t.back : t.well }}</button>
+        <button v-if="!isAway" type="button" class="button" @click="tell(url('/watches/{commitment_id}/absence', shown), { until: localDay() })">{{ t.away }}</button>
       </div>
       <details class="fold">
-        <summary>{{ said.more }}</summary>
+        <summary>{{ t.more }}</summary>
         <div class="stack">
-          <label class="field">{{ said.awayLonger }}<input v-model="until" class="input" type="date" :min="localDay()" :max="localDay(90)"></label>
-          <p v-if="isLong && !isUnproven && !may('grid_worker')" class="soft">{{ said.longAbsence }}</p>
-          <button type="button" class="button" :disabled="!until || (isLong && isUnproven)" @click="tell(url('/watches/{commitment_id}/absence', shown), { until })">{{ said.save }}</button>
+          <label class="field">{{ t.awayLonger }}<input v-model="until" class="input" type="date" :min="localDay()" :max="localDay(90)"></label>
+          <p v-if="isLong && !isUnproven && !may('grid_worker')" class="soft">{{ t.longAbsence }}</p>
+          <button type="button" class="button" :disabled="!until || (isLong && isUnproven)" @click="tell(url('/watches/{commitment_id}/absence', shown), { until })">{{ t.save }}</button>
           <End v-if="isCarer" :id="shown.commitment_id" :title="inWords(shown.address)" />
           <template v-else-if="isUnproven">
-            <p>{{ said.proofNeeded }}</p>
-            <button type="button" class="button" @click="renewing = true">{{ said.signInAgain }}</button>
+            <p>{{ t.proofNeeded }}</p>
+            <button type="button" class="button" @click="renewing = true">{{ t.signInAgain }}</button>
           </template>
-          <button v-else type="button" class="button plain" @click="leave">{{ isOwn ? said.withdrawWatch : said.leave }}</button>
+          <button v-else type="button" class="button plain" @click="leave">{{ isOwn ? t.withdrawWatch : t.leave }}</button>
         </div>
       </details>
     </div>

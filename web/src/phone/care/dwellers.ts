@@ -5,11 +5,11 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { Dweller, GridLedger } from '../../api/types'
 import { may } from '../../shell/session'
-import { said } from './words'
+import { t } from './words'
 
 /** Read who lives in a grid worker's grids. The answer stays on the phone, for use without a network. */
 export const readGridLedger = (canWait = false): Reading<GridLedger> | null =>
-  may('grid_worker') ? read(() => '/round/people', { isTold: true, canWait }) : null
+  may('grid_worker') ? read(() => '/round/people', { isPushed: true, canWait }) : null
 
 /** Read who lives in a household: from the grid's ledger, or for a clerk from the system. */
 export function readDwellers(household: () => string | null): { people: ComputedRef<Dweller[]>; fault: Ref<string> } {
@@ -32,4 +32,4 @@ export function readDwellers(household: () => string | null): { people: Computed
 
 /** Name somebody so that they can be told from the others at home. */
 export const nameOfDweller = ({ name, age, relation }: Dweller): string =>
-  [said.person(name, age), relation && said.relations[relation]].filter(Boolean).join(' · ')
+  [t.person(name, age), relation && t.relations[relation]].filter(Boolean).join(' · ')

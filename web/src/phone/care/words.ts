@@ -239,4 +239,4 @@ const en: typeof zh = {
 }
 
 /** The texts of watches, volunteers, what is near, and service cards. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

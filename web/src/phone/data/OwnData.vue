@@ -7,7 +7,7 @@ import { dayOf, moment } from '../../words/time'
 import { inChinese, words } from '../../words/words'
 import Frame from '../Frame.vue'
 import Requests from './Requests.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** What the system knows of me, and who has looked at it. It is never stored on the phone, which others may use. */
 const data = ref<OwnData>()
@@ -23,8 +23,8 @@ const known = computed(() =>
 )
 const places = computed(() => (['homes', 'property'] as const).map(kind => ({ kind, items: data.value?.record[kind] ?? [] })).filter(({ items }) => items.length))
 
-const period = ({ since, until }: { since: string; until: string | null }) => (until ? said.between(dayOf(since), dayOf(until)) : said.since(dayOf(since)))
-const fieldsOf = (fields: string[]) => fields.map(each => said.fields[each] ?? each).join(inChinese() ? '、' : ', ')
+const period = ({ since, until }: { since: string; until: string | null }) => (until ? t.between(dayOf(since), dayOf(until)) : t.since(dayOf(since)))
+const fieldsOf = (fields: string[]) => fields.map(each => t.fields[each] ?? each).join(inChinese() ? '、' : ', ')
 
 const read = () => sending.run(async () => (data.value = await api.get('/me/data')))
 
@@ -47,59 +47,59 @@ void read()
       <button v-if="!data" type="button" class="button" @click="read">{{ words.tryAgain }}</button>
     </div>
     <template v-if="data">
-      <p>{{ said.how }}</p>
+      <p>{{ t.how }}</p>
       <section>
-        <h2>{{ said.seen }}</h2>
-        <p class="soft">{{ said.seenHow }}</p>
+        <h2>{{ t.seen }}</h2>
+        <p class="soft">{{ t.seenHow }}</p>
         <ul v-if="data.record.seen_by?.length">
           <li v-for="each in data.record.seen_by" :key="each.at">
             <p><b v-if="each.name">{{ each.name }}</b> {{ fieldsOf(each.fields) }}</p>
             <p class="soft">{{ moment(each.at) }} · {{ each.reason }}</p>
           </li>
         </ul>
-        <p v-else class="nothing">{{ said.unseen }}</p>
+        <p v-else class="nothing">{{ t.unseen }}</p>
       </section>
       <section>
-        <h2>{{ said.register }}</h2>
+        <h2>{{ t.register }}</h2>
         <dl v-if="known.length">
-          <div v-for="{ field, value } in known" :key="field"><dt class="soft">{{ said.fields[field] }}</dt><dd>{{ value }}</dd></div>
+          <div v-for="{ field, value } in known" :key="field"><dt class="soft">{{ t.fields[field] }}</dt><dd>{{ value }}</dd></div>
         </dl>
-        <p v-else class="nothing">{{ said.notRegistered }}</p>
+        <p v-else class="nothing">{{ t.notRegistered }}</p>
       </section>
       <section v-for="{ kind, items } in places" :key="kind">
-        <h2>{{ said[kind] }}</h2>
+        <h2>{{ t[kind] }}</h2>
         <ul>
           <li v-for="each in items" :key="each.since + each.address.zh"><p>{{ inChinese() ? each.address.zh : each.address.en }}</p><p class="soft">{{ period(each) }}</p></li>
         </ul>
       </section>
       <section v-if="data.record.notes?.length">
-        <h2>{{ said.fields.home_notes }}</h2>
-        <p class="soft">{{ said.notesHow }}</p>
+        <h2>{{ t.fields.home_notes }}</h2>
+        <p class="soft">{{ t.notesHow }}</p>
         <ul>
           <li v-for="(each, at) in data.record.notes" :key="at"><p>{{ each.text }}</p><p class="soft">{{ moment(each.at) }}</p></li>
         </ul>
       </section>
       <Requests :requests="data.record.requests ?? []" @asked="read" />
       <section>
-        <h2>{{ said.votes }}</h2>
-        <p class="soft">{{ said.votesHow }}</p>
+        <h2>{{ t.votes }}</h2>
+        <p class="soft">{{ t.votesHow }}</p>
         <ul v-if="data.votes.length">
-          <li v-for="each in data.votes" :key="each.entitlement_id"><a :href="`/votes/${each.vote_id}`">{{ each.title }}</a><p class="soft">{{ each.used ? said.used : said.unused }}</p></li>
+          <li v-for="each in data.votes" :key="each.entitlement_id"><a :href="`/votes/${each.vote_id}`">{{ each.title }}</a><p class="soft">{{ each.used ? t.used : t.unused }}</p></li>
         </ul>
-        <p v-else class="nothing">{{ said.noVotes }}</p>
+        <p v-else class="nothing">{{ t.noVotes }}</p>
       </section>
       <section>
-        <h2>{{ said.more }}</h2>
+        <h2>{{ t.more }}</h2>
         <ul>
-          <li><a href="/records">{{ said.reports(data.reports.length) }}</a></li>
-          <li v-if="data.statements.length"><a href="/decide">{{ said.statements(data.statements.length) }}</a></li>
-          <li><a href="/messages">{{ said.messages(data.messages.length) }}</a></li>
+          <li><a href="/records">{{ t.reports(data.reports.length) }}</a></li>
+          <li v-if="data.statements.length"><a href="/decide">{{ t.statements(data.statements.length) }}</a></li>
+          <li><a href="/messages">{{ t.messages(data.messages.length) }}</a></li>
         </ul>
       </section>
       <section class="save">
-        <button type="button" class="button main" :disabled="state === 'saving'" aria-describedby="save-how" @click="saveAll">{{ said.save }}</button>
-        <p id="save-how" class="soft">{{ said.saveHow }}</p>
-        <p role="status">{{ state === 'saved' ? said.saved : '' }}</p>
+        <button type="button" class="button main" :disabled="state === 'saving'" aria-describedby="save-how" @click="saveAll">{{ t.save }}</button>
+        <p id="save-how" class="soft">{{ t.saveHow }}</p>
+        <p role="status">{{ state === 'saved' ? t.saved : '' }}</p>
       </section>
     </template>
   </Frame>

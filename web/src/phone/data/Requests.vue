@@ -6,7 +6,7 @@ import { AskAboutOwnDataLimits } from '../../api/lengths'
 import type { DataRequestView, DataWish } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { moment } from '../../words/time'
-import { said } from './words'
+import { t } from './words'
 
 /** What I have asked about my data, and what became of it. I can ask for a correction, or for the deletion. */
 const props = defineProps<{ requests: DataRequestView[] }>()
@@ -37,30 +37,30 @@ async function ask() {
 
 <template>
   <section>
-    <h2>{{ said.requests }}</h2>
+    <h2>{{ t.requests }}</h2>
     <ul v-if="requests.length">
       <li v-for="each in requests" :key="each.request_id">
-        <p><b>{{ said.kinds[each.kind] }}</b> <span class="state" :class="each.state">{{ said.states[each.state] }}</span></p>
+        <p><b>{{ t.kinds[each.kind] }}</b> <span class="state" :class="each.state">{{ t.states[each.state] }}</span></p>
         <p v-if="each.text">{{ each.text }}</p>
-        <p v-if="each.answer" class="answer">{{ said.answer(each.answer) }}</p>
+        <p v-if="each.answer" class="answer">{{ t.answer(each.answer) }}</p>
         <p class="soft">{{ moment(each.asked_at) }}</p>
       </li>
     </ul>
     <form v-if="kind" @submit.prevent="ask">
-      <h3>{{ said.ask[kind] }}</h3>
+      <h3>{{ t.ask[kind] }}</h3>
       <ul v-if="kind === 'deletion'" class="what">
-        <li v-for="each in said.deletion" :key="each">{{ each }}</li>
+        <li v-for="each in t.deletion" :key="each">{{ each }}</li>
       </ul>
       <div class="field">
-        <label for="asked">{{ kind === 'correction' ? said.whatIsWrong : said.remark }}</label>
+        <label for="asked">{{ kind === 'correction' ? t.whatIsWrong : t.remark }}</label>
         <textarea id="asked" v-model="text" class="input" rows="3" v-bind="AskAboutOwnDataLimits.text" :required="kind === 'correction'" />
       </div>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-      <button class="button main" :disabled="sending.busy">{{ said.send[kind] }}</button>
-      <button type="button" class="button plain" @click="begin()">{{ said.cancel }}</button>
+      <button class="button main" :disabled="sending.busy">{{ t.send[kind] }}</button>
+      <button type="button" class="button plain" @click="begin()">{{ t.cancel }}</button>
     </form>
     <div v-else class="offered">
-      <button v-for="wish in offered" :key="wish" type="button" class="button" @click="begin(wish)">{{ said.ask[wish] }}</button>
+      <button v-for="wish in offered" :key="wish" type="button" class="button" @click="begin(wish)">{{ t.ask[wish] }}</button>
     </div>
   </section>
 </template>

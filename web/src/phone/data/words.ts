@@ -104,4 +104,4 @@ const en: typeof zh = {
 }
 
 /** The texts of the page of one's own data. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

@@ -4,18 +4,18 @@ import { attempt } from '../../api/attempt'
 import { Problem } from '../../api/call'
 import type { EntitlementView, VoteView } from '../../api/types'
 import { moment, since } from '../../words/time'
-import { cast, NotKept, type Kept } from './ballots'
-import { said } from './words'
+import { cast, NotKept, type StoredBallot } from './ballots'
+import { t } from './words'
 
 /** One question: read and choose, look at it once more, cast it. */
 const props = defineProps<{ vote: VoteView; entitlement: EntitlementView }>()
-const emit = defineEmits<{ cast: [kept: Kept]; refused: [] }>()
+const emit = defineEmits<{ cast: [kept: StoredBallot]; refused: [] }>()
 
 const chosen = ref<string[]>([])
 const isSure = ref(false)
 const sending = attempt()
 const heading = ref<HTMLElement>()
-const nameOf = (option: string): string => props.vote.candidates.find(({ code }) => code === option)?.name ?? said.options[option] ?? option
+const nameOf = (option: string): string => props.vote.candidates.find(({ code }) => code === option)?.name ?? t.options[option] ?? option
 const options = computed(() => props.vote.options.map(option => ({ option, name: nameOf(option) })))
 
 function choose(option: string) {
@@ -25,8 +25,8 @@ function choose(option: string) {
 
 function turn(confirming: boolean) {
   sending.fault = ''
-  if (confirming && !chosen.value.length) sending.fault = said.chooseOne
-  else if (chosen.value.length > props.vote.seats) sending.fault = said.tooMany(props.vote.seats)
+  if (confirming && !chosen.value.length) sending.fault = t.chooseOne
+  else if (chosen.value.length > props.vote.seats) sending.fault = t.tooMany(props.vote.seats)
   if (sending.fault) return
   isSure.value = confirming
   scrollTo(0, 0)
@@ -39,8 +39,8 @@ async function send() {
   }, error => {
     const { co_owner: other } = props.entitlement
     const isSettled = other && error instanceof Problem && error.code === 'participated'
-    if (error instanceof NotKept) sending.fault = said.notKept
-    else if (isSettled) sending.fault = said.refusedBy[other]
+    if (error instanceof NotKept) sending.fault = t.notKept
+    else if (isSettled) sending.fault = t.refusedBy[other]
     emit('refused')
   })
 }
@@ -48,35 +48,35 @@ async function send() {
 
 <template>
   <section v-if="isSure">
-    <h1 ref="heading" tabindex="-1">{{ said.youChoose }}</h1>
+    <h1 ref="heading" tabindex="-1">{{ t.youChoose }}</h1>
     <div class="paper">
       <p>{{ vote.title }}</p>
       <strong v-for="option in chosen" :key="option">{{ nameOf(option) }}</strong>
     </div>
-    <p v-if="!entitlement.co_owner">{{ said.final }}</p>
+    <p v-if="!entitlement.co_owner">{{ t.final }}</p>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <button type="button" class="button main" :disabled="sending.busy" @click="send">{{ said.cast }}</button>
-    <button type="button" class="button plain" :disabled="sending.busy" @click="turn(false)">{{ said.chooseAgain }}</button>
+    <button type="button" class="button main" :disabled="sending.busy" @click="send">{{ t.cast }}</button>
+    <button type="button" class="button plain" :disabled="sending.busy" @click="turn(false)">{{ t.chooseAgain }}</button>
   </section>
   <form v-else novalidate @submit.prevent="turn(true)">
     <h1 ref="heading" tabindex="-1">{{ vote.title }}</h1>
     <p class="text">{{ vote.text }}</p>
     <dl>
-      <div><dt>{{ said.who }}</dt><dd>{{ said.electors[vote.roll_kind] }}</dd></div>
-      <div v-if="vote.closes_at"><dt>{{ said.untilWhen }}</dt><dd>{{ moment(vote.closes_at) }} <strong class="left">{{ since(Date.parse(vote.closes_at)) }}</strong></dd></div>
-      <div><dt>{{ said.modes[vote.mode] }}</dt><dd>{{ said.protects[vote.mode] }}<span>{{ said.doesNot[vote.mode] }}</span></dd></div>
+      <div><dt>{{ t.who }}</dt><dd>{{ t.electors[vote.roll_kind] }}</dd></div>
+      <div v-if="vote.closes_at"><dt>{{ t.untilWhen }}</dt><dd>{{ moment(vote.closes_at) }} <strong class="left">{{ since(Date.parse(vote.closes_at)) }}</strong></dd></div>
+      <div><dt>{{ t.modes[vote.mode] }}</dt><dd>{{ t.protects[vote.mode] }}<span>{{ t.doesNot[vote.mode] }}</span></dd></div>
     </dl>
-    <p v-if="entitlement.by_mandate" class="note">{{ said.byMandate }}</p>
-    <p v-if="entitlement.co_owner" class="note">{{ said.answerHow[entitlement.co_owner] }}</p>
+    <p v-if="entitlement.by_mandate" class="note">{{ t.byMandate }}</p>
+    <p v-if="entitlement.co_owner" class="note">{{ t.answerHow[entitlement.co_owner] }}</p>
     <fieldset :aria-describedby="sending.fault ? 'fault' : undefined">
-      <legend>{{ said.choice }}<small v-if="vote.seats > 1" class="soft">{{ said.upTo(vote.seats) }}</small></legend>
+      <legend>{{ t.choice }}<small v-if="vote.seats > 1" class="soft">{{ t.upTo(vote.seats) }}</small></legend>
       <label v-for="{ option, name } in options" :key="option">
         <input v-model="chosen" class="unseen" :type="vote.seats > 1 ? 'checkbox' : 'radio'" name="choice" :value="option" @change="choose(option)">
         <span>{{ name }}</span>
       </label>
     </fieldset>
     <p v-if="sending.fault" id="fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <button class="button main">{{ said.goOn }}</button>
+    <button class="button main">{{ t.goOn }}</button>
   </form>
 </template>
 

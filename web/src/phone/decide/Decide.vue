@@ -9,11 +9,11 @@ import Listing from '../../ui/Listing.vue'
 import { moment, since } from '../../words/time'
 import { words } from '../../words/words'
 import Frame from '../Frame.vue'
-import Kept from '../Kept.vue'
-import { said as meetings } from '../topics/words'
+import StoredBallot from '../Kept.vue'
+import { t as meetings } from '../topics/words'
 import Item from './Item.vue'
 import { isOpen, votesOfMine } from './open'
-import { said } from './words'
+import { t } from './words'
 
 /** What the community decides, and what one can do about it now. */
 const { votes, waiting } = votesOfMine()
@@ -28,8 +28,8 @@ const isEmpty = computed(() => ![shown, kept].some(({ value }) => value.length) 
 watch(() => kept.value.length, () => void topics.refresh())
 
 const timeOf = (vote: VoteSummary): string => {
-  if (vote.state === 'noticed' && vote.opens_at) return said.opens(moment(vote.opens_at))
-  return isOpen(vote) && vote.closes_at ? said.until(moment(vote.closes_at), since(Date.parse(vote.closes_at))) : ''
+  if (vote.state === 'noticed' && vote.opens_at) return t.opens(moment(vote.opens_at))
+  return isOpen(vote) && vote.closes_at ? t.until(moment(vote.closes_at), since(Date.parse(vote.closes_at))) : ''
 }
 const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: TopicView): string =>
   state === 'admitted' && needsOne && !hearing ? meetings.hearingNext : meetings.topicStates[state]
@@ -40,7 +40,7 @@ const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: Top
     <h1>{{ words.decide }}</h1>
     <Listing :reading="votes" :empty="isEmpty" :nothing="meetings.nothing">
       <section v-if="shown.length">
-        <h2>{{ said.votes }}</h2>
+        <h2>{{ t.votes }}</h2>
         <ul>
           <Item
             v-for="vote in shown"
@@ -48,7 +48,7 @@ const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: Top
             :href="`/votes/${vote.vote_id}`"
             :title="vote.title"
             :note="timeOf(vote)"
-            :state="waiting.includes(vote) ? said.voteNow : (said.states[vote.state] ?? vote.state)"
+            :state="waiting.includes(vote) ? t.voteNow : (t.states[vote.state] ?? vote.state)"
             :waits="waiting.includes(vote)"
           />
         </ul>

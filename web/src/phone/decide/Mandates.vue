@@ -4,23 +4,23 @@ import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
 import { account } from '../../shell/session'
 import { acting } from '../topics/acting'
-import { said } from './words'
+import { t } from './words'
 
 /** 委托投票: who votes for whom. The list is public; whoever has given a mandate can take it back. */
 const props = defineProps<{ vote: VoteView }>()
 const path = url('/votes/{vote_id}/mandates', props.vote)
 const found = read(() => path)
 const { act, sending } = acting(() => void found.refresh())
-const retract = () => confirm(said.reallyRetract) && act(url('/votes/{vote_id}/mandates/revocations', props.vote), { giver: account.value!.account_id })
+const retract = () => confirm(t.reallyRetract) && act(url('/votes/{vote_id}/mandates/revocations', props.vote), { giver: account.value!.account_id })
 </script>
 
 <template>
   <section v-if="found.answer.value?.items.length" class="card">
-    <h2>{{ said.mandates }}</h2>
+    <h2>{{ t.mandates }}</h2>
     <ul>
-      <li v-for="{ giver, holder } in found.answer.value.items" :key="giver">{{ said.mandate(giver, holder) }}</li>
+      <li v-for="{ giver, holder } in found.answer.value.items" :key="giver">{{ t.mandate(giver, holder) }}</li>
     </ul>
-    <button type="button" class="button" :disabled="sending.busy" @click="retract">{{ said.retractMandate }}</button>
+    <button type="button" class="button" :disabled="sending.busy" @click="retract">{{ t.retractMandate }}</button>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
   </section>
 </template>

@@ -7,7 +7,7 @@ import type { VoteView } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { moment } from '../../words/time'
 import { acting } from '../topics/acting'
-import { said } from './words'
+import { t } from './words'
 
 /** 异议 to the roll or to the result, and what was answered to one's own. */
 const props = defineProps<{ vote: VoteView }>()
@@ -15,7 +15,7 @@ const path = url('/votes/{vote_id}/objections', props.vote)
 const found = read(() => path)
 const own = computed(() => found.answer.value?.items.filter(({ mine }) => mine) ?? [])
 const form = draft(`objection ${props.vote.vote_id}`, { text: '' }, [])
-const typed = form.said
+const fields = form.fields
 const { act, sending } = acting(() => void found.refresh())
 
 const about = computed(() => (props.vote.state === 'published' ? 'result' : 'roll'))
@@ -25,25 +25,25 @@ const mayObject = computed(() => {
 })
 
 async function submit() {
-  if (!(await act(path, { text: typed.value.text.trim() }))) form.clear()
+  if (!(await act(path, { text: fields.value.text.trim() }))) form.clear()
 }
 </script>
 
 <template>
   <section v-if="mayObject || own.length" class="card">
-    <h2>{{ said.objections }}</h2>
+    <h2>{{ t.objections }}</h2>
     <div v-for="each in own" :key="each.objection_id">
       <p class="text">{{ each.text }}</p>
-      <p v-if="each.upheld === null" class="soft">{{ each.due_at ? said.answerBy(moment(each.due_at)) : said.unanswered }}</p>
-      <p v-else class="answer"><strong>{{ each.upheld ? said.upheld : said.dismissed }}</strong> {{ each.reason }}</p>
+      <p v-if="each.upheld === null" class="soft">{{ each.due_at ? t.answerBy(moment(each.due_at)) : t.unanswered }}</p>
+      <p v-else class="answer"><strong>{{ each.upheld ? t.upheld : t.dismissed }}</strong> {{ each.reason }}</p>
     </div>
     <details v-if="mayObject">
-      <summary>{{ said.object[about] }}</summary>
+      <summary>{{ t.object[about] }}</summary>
       <form @submit.prevent="submit">
-        <label for="objection">{{ said.objectHow[about] }}</label>
-        <textarea id="objection" v-model="typed.text" class="input" required v-bind="ObjectToVoteLimits.text" />
+        <label for="objection">{{ t.objectHow[about] }}</label>
+        <textarea id="objection" v-model="fields.text" class="input" required v-bind="ObjectToVoteLimits.text" />
         <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-        <button class="button" :disabled="sending.busy">{{ said.handIn }}</button>
+        <button class="button" :disabled="sending.busy">{{ t.handIn }}</button>
       </form>
     </details>
   </section>

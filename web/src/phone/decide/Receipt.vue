@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { attempt } from '../../api/attempt'
-import type { Kept } from './ballots'
+import type { StoredBallot } from './ballots'
 import type { Answer } from './check'
-import { said } from './words'
+import { t } from './words'
 
 /** What became of a ballot that was cast on this device. */
-const props = defineProps<{ kept: Kept; published: boolean; contested?: boolean }>()
+const props = defineProps<{ kept: StoredBallot; published: boolean; contested?: boolean }>()
 defineEmits<{ agree: [] }>()
 /** Whoever has agreed with a co-owner has no ballot of their own to look for. */
 const isCheckable = computed(() => props.published && props.kept.state !== 'agreed')
@@ -22,17 +22,17 @@ const check = () =>
 
 <template>
   <section class="card" :data-state="kept.state">
-    <h2>{{ said.standings[kept.state] }}</h2>
-    <p v-if="!isCheckable">{{ said.meanings[kept.state] }}</p>
-    <button v-if="contested" type="button" class="button main" @click="$emit('agree')">{{ said.agree }}</button>
-    <button v-if="isCheckable && !answer" type="button" class="button main" :disabled="checking.busy" @click="check">{{ checking.busy ? said.checking : said.check }}</button>
+    <h2>{{ t.standings[kept.state] }}</h2>
+    <p v-if="!isCheckable">{{ t.meanings[kept.state] }}</p>
+    <button v-if="contested" type="button" class="button main" @click="$emit('agree')">{{ t.agree }}</button>
+    <button v-if="isCheckable && !answer" type="button" class="button main" :disabled="checking.busy" @click="check">{{ checking.busy ? t.checking : t.check }}</button>
     <div v-if="answer" role="status" :class="['answer', answer]">
-      <p>{{ answer === 'missing' && kept.state === 'unsure' ? said.missingUnsure : said.answers[answer] }}</p>
-      <button v-if="answer === 'unknown'" type="button" class="button" :disabled="checking.busy" @click="check">{{ said.check }}</button>
+      <p>{{ answer === 'missing' && kept.state === 'unsure' ? t.missingUnsure : t.answers[answer] }}</p>
+      <button v-if="answer === 'unknown'" type="button" class="button" :disabled="checking.busy" @click="check">{{ t.check }}</button>
     </div>
     <details v-if="kept.state !== 'sending' && kept.state !== 'agreed'">
-      <summary>{{ said.receipt }} {{ kept.receipt.slice(0, 8) }}</summary>
-      <p class="soft">{{ said.receiptHow }}</p>
+      <summary>{{ t.receipt }} {{ kept.receipt.slice(0, 8) }}</summary>
+      <p class="soft">{{ t.receiptHow }}</p>
       <code>{{ kept.receipt }}</code>
     </details>
   </section>

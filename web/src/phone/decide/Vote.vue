@@ -9,18 +9,18 @@ import Listing from '../../ui/Listing.vue'
 import { moment } from '../../words/time'
 import Frame from '../Frame.vue'
 import Ballot from './Ballot.vue'
-import { keptBallots, sendKept, type Kept } from './ballots'
+import { keptBallots, sendKept, type StoredBallot } from './ballots'
 import Mandates from './Mandates.vue'
 import Objection from './Objection.vue'
 import Receipt from './Receipt.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** One vote: the ballot while it is open, then the receipt and the result. */
 const of = id.value
 const AGAIN_AFTER_MS = 5000
 const found = read(() => url('/votes/{vote_id}', { vote_id: of }))
 const mine = read(() => url('/votes/{vote_id}/entitlements', { vote_id: of }))
-const kept = shallowRef<Kept[] | null>(null)
+const kept = shallowRef<StoredBallot[] | null>(null)
 /** After a ballot its receipt comes first, also if there is another one to cast. */
 const hasCast = shallowRef(false)
 
@@ -31,7 +31,7 @@ const isUnproven = computed(() => !!account.value?.shared_phone)
 const isKept = (entitlement: string): boolean => !!kept.value?.some(each => each.entitlement === entitlement)
 const coOwnerOf = (entitlement: string) => mine.answer.value?.items.find(each => each.entitlement_id === entitlement)?.co_owner
 /** What a co-owner does later changes how one's own ballot stands. */
-function standing(each: Kept): Kept {
+function standing(each: StoredBallot): StoredBallot {
   if (coOwnerOf(each.entitlement) === 'disagrees') return { ...each, state: 'quarantined' }
   return each.state === 'quarantined' && mine.answer.value ? { ...each, state: 'counted' } : each
 }
@@ -76,13 +76,13 @@ onScopeDispose(() => clearInterval(timer))
         <Ballot v-else-if="isOpen && answering" :vote="vote" :entitlement="answering" @cast="taken" @refused="refused" />
         <template v-else>
           <header>
-            <p class="state">{{ said.states[vote.state] ?? vote.state }}</p>
+            <p class="state">{{ t.states[vote.state] ?? vote.state }}</p>
             <h1>{{ vote.title }}</h1>
-            <p v-if="vote.opens_at && vote.state === 'noticed'" class="soft">{{ said.opens(moment(vote.opens_at)) }}</p>
+            <p v-if="vote.opens_at && vote.state === 'noticed'" class="soft">{{ t.opens(moment(vote.opens_at)) }}</p>
           </header>
           <section v-if="isOpen && unused && isUnproven" class="card">
-            <p>{{ said.proofNeeded }}</p>
-            <button type="button" class="button main" @click="renewing = true">{{ said.signInAgain }}</button>
+            <p>{{ t.proofNeeded }}</p>
+            <button type="button" class="button main" @click="renewing = true">{{ t.signInAgain }}</button>
           </section>
           <Receipt
             v-for="each in kept"
@@ -92,20 +92,20 @@ onScopeDispose(() => clearInterval(timer))
             :contested="isOpen && coOwnerOf(each.entitlement) === 'disagrees'"
             @agree="answer(each.entitlement)"
           />
-          <button v-if="isOpen && unused && hasCast" type="button" class="button main" @click="hasCast = false">{{ said.next }}</button>
+          <button v-if="isOpen && unused && hasCast" type="button" class="button main" @click="hasCast = false">{{ t.next }}</button>
           <section v-else-if="isOpen && contradictable && !isUnproven" class="card">
-            <h2>{{ said.coOwnerVoted }}</h2>
-            <p>{{ said.coOwnerVotedHow }}</p>
-            <button type="button" class="button" @click="answering = contradictable">{{ said.contradict }}</button>
+            <h2>{{ t.coOwnerVoted }}</h2>
+            <p>{{ t.coOwnerVotedHow }}</p>
+            <button type="button" class="button" @click="answering = contradictable">{{ t.contradict }}</button>
           </section>
           <section v-else-if="isOpen && !kept.length && !unused && mine.answer.value" class="card">
-            <h2>{{ mine.answer.value.items.length ? said.usedTitle : said.notOnRoll }}</h2>
-            <p>{{ mine.answer.value.items.length ? said.used : said.notOnRollHow }}</p>
+            <h2>{{ mine.answer.value.items.length ? t.usedTitle : t.notOnRoll }}</h2>
+            <p>{{ mine.answer.value.items.length ? t.used : t.notOnRollHow }}</p>
           </section>
           <p class="text">{{ vote.text }}</p>
           <Objection v-if="may('resident')" :vote="vote" />
           <Mandates v-if="vote.subject !== 'question' && !isPublished" :vote="vote" />
-          <a v-if="isPublished" class="button" :href="`/recount/${of}`">{{ said.seeAll }}</a>
+          <a v-if="isPublished" class="button" :href="`/recount/${of}`">{{ t.seeAll }}</a>
         </template>
       </article>
     </Listing>

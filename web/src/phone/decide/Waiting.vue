@@ -2,11 +2,11 @@
 import type { VoteSummary } from '../../api/types'
 import { moment, since } from '../../words/time'
 import { votesOfMine } from './open'
-import { said } from './words'
+import { t } from './words'
 
 /** On the first page: what one can vote on now. */
 const { waiting } = votesOfMine()
-const until = ({ closes_at: end }: VoteSummary): string => (end ? said.until(moment(end), since(Date.parse(end))) : '')
+const until = ({ closes_at: end }: VoteSummary): string => (end ? t.until(moment(end), since(Date.parse(end))) : '')
 </script>
 
 <template>
@@ -14,7 +14,7 @@ const until = ({ closes_at: end }: VoteSummary): string => (end ? said.until(mom
     <li v-for="vote in waiting" :key="vote.vote_id">
       <a :href="`/votes/${vote.vote_id}`">
         <span><strong>{{ vote.title }}</strong><small>{{ until(vote) }}</small></span>
-        <span class="go">{{ said.voteNow }}</span>
+        <span class="go">{{ t.voteNow }}</span>
       </a>
     </li>
   </ul>

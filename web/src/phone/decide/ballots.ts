@@ -15,7 +15,7 @@ type Leaf = { ballot_id: string; choice: string[]; nonce: string; entitlement_id
  * What this device keeps of a ballot. Not in the outbox, which keeps and lists what was sent for a month: here the choice
  * is deleted as soon as the system has answered, and the receipt alone says nothing before the ballots are published.
  */
-export interface Kept {
+export interface StoredBallot {
   vote: string
   entitlement: string
   receipt: string
@@ -25,12 +25,12 @@ export interface Kept {
   state: 'sending' | 'unsure' | Standing
 }
 
-const nameOf = ({ vote, entitlement }: Pick<Kept, 'vote' | 'entitlement'>): string => `ballot ${callerId()} ${vote} ${entitlement}`
+const nameOf = ({ vote, entitlement }: Pick<StoredBallot, 'vote' | 'entitlement'>): string => `ballot ${callerId()} ${vote} ${entitlement}`
 
 /** Return what this device keeps of the caller's ballots, of one vote or of all. */
-export async function keptBallots(vote = ''): Promise<Kept[]> {
+export async function keptBallots(vote = ''): Promise<StoredBallot[]> {
   const names = await factsOf(`ballot ${callerId()} ${vote}`)
-  const found = await Promise.all(names.map(name => fact<Kept>(name)))
+  const found = await Promise.all(names.map(name => fact<StoredBallot>(name)))
   return found.filter(each => !!each)
 }
 
@@ -42,16 +42,16 @@ export class NotKept extends Error {}
  * Whoever agrees with a co-owner gets no receipt, so nothing is kept before.
  * Throws: NotKept, Unreachable, Problem; after the last one there is no ballot.
  */
-export async function cast(vote: VoteView, entitlement: EntitlementView, choice: string[]): Promise<Kept> {
+export async function cast(vote: VoteView, entitlement: EntitlementView, choice: string[]): Promise<StoredBallot> {
   const { entitlement_id, area_hundredths_m2, co_owner } = entitlement
   const weight = vote.mode === 'open' ? { entitlement_id, area_hundredths_m2 } : {}
   const leaf: Leaf = { ballot_id: uuid(), choice, nonce: hex(crypto.getRandomValues(new Uint8Array(32))), ...weight }
-  const made: Kept = { vote: vote.vote_id, entitlement: entitlement_id, receipt: hex(leafHash(leaf as never)), leaf, state: 'sending' }
-  if (co_owner === 'disagrees') return settle(made, await post(made, leaf))
-  const kept = await claim(nameOf(made), made).catch(() => {
+  const ballot: StoredBallot = { vote: vote.vote_id, entitlement: entitlement_id, receipt: hex(leafHash(leaf as never)), leaf, state: 'sending' }
+  if (co_owner === 'disagrees') return settle(ballot, await post(ballot, leaf))
+  const kept = await claim(nameOf(ballot), ballot).catch(() => {
     throw new NotKept()
   })
-  return deliver(kept, kept.receipt === made.receipt, !!co_owner)
+  return deliver(kept, kept.receipt === ballot.receipt, !!co_owner)
 }
 
 /** Send again what has had no answer yet. It is the same ballot, which counts once. */
@@ -59,22 +59,22 @@ export async function sendKept(): Promise<void> {
   for (const kept of await keptBallots()) if (kept.state === 'sending') await deliver(kept, false).catch(() => {})
 }
 
-const underWay = new Map<string, Promise<Kept>>()
+const underWay = new Map<string, Promise<StoredBallot>>()
 
-function deliver(kept: Kept, isNew: boolean, isSecond = false): Promise<Kept> {
+function deliver(kept: StoredBallot, isNew: boolean, isSecond = false): Promise<StoredBallot> {
   const name = nameOf(kept)
   if (!underWay.has(name)) underWay.set(name, send(kept, isNew, isSecond).finally(() => underWay.delete(name)))
   return underWay.get(name)!
 }
 
-async function post(kept: Kept, { ballot_id, choice, nonce }: Leaf): Promise<Standing> {
+async function post(kept: StoredBallot, { ballot_id, choice, nonce }: Leaf): Promise<Standing> {
   // A key of its own each time: the system keeps nothing of a ballot by which it could answer a repeat.
   const body = { entitlement_id: kept.entitlement, ballot_id, choice, nonce }
   return (await api.post(url('/votes/{vote_id}/ballots', { vote_id: kept.vote }), { key: uuid(), body })).standing
 }
 
 /** `isSecond`: a co-owner has voted, and there is no ballot if this one is refused. */
-async function send(kept: Kept, isNew: boolean, isSecond: boolean): Promise<Kept> {
+async function send(kept: StoredBallot, isNew: boolean, isSecond: boolean): Promise<StoredBallot> {
   if (!kept.leaf) return kept
   try {
     return await settle(kept, await post(kept, kept.leaf))
@@ -87,9 +87,9 @@ async function send(kept: Kept, isNew: boolean, isSecond: boolean): Promise<Kept
   }
 }
 
-async function settle(kept: Kept, state: Kept['state']): Promise<Kept> {
+async function settle(kept: StoredBallot, state: StoredBallot['state']): Promise<StoredBallot> {
   // Another tab may know more.
-  const known = state === 'unsure' && (await fact<Kept>(nameOf(kept)))
+  const known = state === 'unsure' && (await fact<StoredBallot>(nameOf(kept)))
   if (known && known.state !== 'sending') return known
   const settled = { ...kept, state, leaf: null }
   await learn(nameOf(kept), settled)

@@ -182,4 +182,4 @@ const en: typeof zh = {
   signInAgain: 'Sign in again',
 }
 
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

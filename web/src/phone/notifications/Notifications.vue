@@ -10,7 +10,7 @@ import { go, id } from '../../shell/router'
 import Switch from '../../ui/Switch.vue'
 import { words } from '../../words/words'
 import Frame from '../Frame.vue'
-import { said } from './words'
+import { t } from './words'
 
 type Channel = NotificationSettings['channels'][number]
 
@@ -64,12 +64,12 @@ const unlink = (channel: Channel) => update(async () => contacts.take(await api.
 
 /** WeChat has led back here with a code. */
 async function comeBack() {
-  const given = new URLSearchParams(location.search)
-  const authorization_code = given.get('code')
+  const query = new URLSearchParams(location.search)
+  const authorization_code = query.get('code')
   if (!id.value || !authorization_code) return
   const path = url('/me/contacts/{channel}/accept', { channel: id.value })
   go('/notifications', 'replaceState')
-  await update(async () => contacts.take(await api.post(path, { body: { authorization_code, state: given.get('state') ?? '' } })))
+  await update(async () => contacts.take(await api.post(path, { body: { authorization_code, state: query.get('state') ?? '' } })))
 }
 
 void comeBack()
@@ -78,46 +78,46 @@ void comeBack()
 <template>
   <Frame back="/me">
     <h1>{{ words.notifications }}</h1>
-    <p class="how">{{ said.how }}</p>
+    <p class="how">{{ t.how }}</p>
     <p v-if="!now || !contacts.answer.value" class="soft" role="status">{{ problem ? explain(problem) : words.loading }}</p>
     <template v-else>
       <section>
-        <h2>{{ said.channels }}</h2>
-        <p v-if="channels.length > 1" class="soft">{{ said.order }}</p>
+        <h2>{{ t.channels }}</h2>
+        <p v-if="channels.length > 1" class="soft">{{ t.order }}</p>
         <ul>
           <li v-for="({ channel, address, on }, position) in channels" :key="channel">
             <div>
-              <p class="label">{{ said.names[channel] }}</p>
+              <p class="label">{{ t.names[channel] }}</p>
               <p v-if="address" class="soft">{{ address }}</p>
-              <button v-else type="button" class="link" @click="unlink(channel)">{{ said.unlink }}</button>
+              <button v-else type="button" class="link" @click="unlink(channel)">{{ t.unlink }}</button>
             </div>
-            <button v-if="on && position" type="button" class="button plain" :aria-label="said.first(said.names[channel] ?? channel)" @click="toFront(channel)">{{ said.toFront }}</button>
-            <Switch :on="on" :label="said.names[channel] ?? channel" @toggle="toggle(channel, on)" />
+            <button v-if="on && position" type="button" class="button plain" :aria-label="t.first(t.names[channel] ?? channel)" @click="toFront(channel)">{{ t.toFront }}</button>
+            <Switch :on="on" :label="t.names[channel] ?? channel" @toggle="toggle(channel, on)" />
           </li>
           <li v-for="channel in toLink" :key="channel">
-            <div><p class="label">{{ said.names[channel] }}</p><p v-if="browser !== channel" class="soft">{{ said.openThere(said.names[channel] ?? channel) }}</p></div>
-            <button v-if="browser === channel" type="button" class="button" @click="link(channel)">{{ said.link }}</button>
+            <div><p class="label">{{ t.names[channel] }}</p><p v-if="browser !== channel" class="soft">{{ t.openThere(t.names[channel] ?? channel) }}</p></div>
+            <button v-if="browser === channel" type="button" class="button" @click="link(channel)">{{ t.link }}</button>
           </li>
-          <li v-if="!channels.length && !toLink.length"><p>{{ said.nowhere }}</p></li>
+          <li v-if="!channels.length && !toLink.length"><p>{{ t.nowhere }}</p></li>
         </ul>
       </section>
       <section v-if="channels.length">
-        <h2>{{ said.what }}</h2>
+        <h2>{{ t.what }}</h2>
         <ul>
           <li>
-            <div><p class="label">{{ said.optional }}</p><p class="soft">{{ said.optionalHow }}</p></div>
-            <Switch :on="now.optional" :label="said.optional" @toggle="change({ optional: !now.optional })" />
+            <div><p class="label">{{ t.optional }}</p><p class="soft">{{ t.optionalHow }}</p></div>
+            <Switch :on="now.optional" :label="t.optional" @toggle="change({ optional: !now.optional })" />
           </li>
           <li v-if="now.optional">
-            <div><p class="label">{{ said.daily }}</p><p class="soft">{{ said.dailyHow }}</p></div>
-            <Switch :on="now.daily" :label="said.daily" @toggle="change({ daily: !now.daily })" />
+            <div><p class="label">{{ t.daily }}</p><p class="soft">{{ t.dailyHow }}</p></div>
+            <Switch :on="now.daily" :label="t.daily" @toggle="change({ daily: !now.daily })" />
           </li>
         </ul>
-        <p class="soft">{{ said.always }}</p>
-        <p class="soft">{{ said.night }}</p>
+        <p class="soft">{{ t.always }}</p>
+        <p class="soft">{{ t.night }}</p>
       </section>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-      <p class="soft" role="status">{{ isSaved ? said.saved : '' }}</p>
+      <p class="soft" role="status">{{ isSaved ? t.saved : '' }}</p>
     </template>
   </Frame>
 </template>

@@ -43,4 +43,4 @@ const en: typeof zh = {
 }
 
 /** The texts of the page about notifications. */
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

@@ -6,7 +6,7 @@ import { url } from '../../api/routes'
 import type { DiaryEntryView } from '../../api/types'
 import { take } from '../../desk/queue/step'
 import Speaker from './Speaker.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** 更正: the text of an entry, who spoke, and whether it is confidential. */
 const { entry } = defineProps<{ entry: DiaryEntryView }>()
@@ -25,14 +25,14 @@ const save = () => sending.run(async () => {
 
 <template>
   <details class="fold" :open="isOpen" @toggle="isOpen = ($event.target as HTMLDetailsElement).open">
-    <summary>{{ said.correct }}</summary>
+    <summary>{{ t.correct }}</summary>
     <form v-if="isOpen" class="stack" @submit.prevent="save">
-      <textarea v-model="form.heard" class="input" rows="3" v-bind="CorrectEntryLimits.heard" :required="!!entry.heard" :aria-label="said.heard" />
+      <textarea v-model="form.heard" class="input" rows="3" v-bind="CorrectEntryLimits.heard" :required="!!entry.heard" :aria-label="t.heard" />
       <Speaker v-if="entry.household" v-model="form.person_id" :household="entry.household" :named="entry.speaker" :confidential="form.confidential" />
-      <label class="tick"><input v-model="form.confidential" type="checkbox"><span>{{ said.confidential }}<small class="soft">{{ said.confidentialHow }}</small></span></label>
-      <p class="soft">{{ said.earlierStays }}</p>
+      <label class="tick"><input v-model="form.confidential" type="checkbox"><span>{{ t.confidential }}<small class="soft">{{ t.confidentialHow }}</small></span></label>
+      <p class="soft">{{ t.earlierStays }}</p>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-      <button class="button" :disabled="sending.busy">{{ said.save }}</button>
+      <button class="button" :disabled="sending.busy">{{ t.save }}</button>
     </form>
   </details>
 </template>

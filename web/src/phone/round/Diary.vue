@@ -9,7 +9,7 @@ import Frame from '../Frame.vue'
 import { withoutConfidential } from './confidential'
 import Correction from './Correction.vue'
 import Entries from './Entries.vue'
-import { said } from './words'
+import { t } from './words'
 
 const diary = readList('/diary', undefined, { stored: withoutConfidential })
 const sending = attempt()
@@ -17,10 +17,10 @@ const sending = attempt()
 
 <template>
   <Frame back="/today">
-    <h1>{{ said.diary }}</h1>
-    <button type="button" class="button plain" @click="sending.run(() => download(url('/diary/file', { since: localDay(-90) })))">{{ said.export }}</button>
+    <h1>{{ t.diary }}</h1>
+    <button type="button" class="button plain" @click="sending.run(() => download(url('/diary/file', { since: localDay(-90) })))">{{ t.export }}</button>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <Listing :reading="diary" :empty="!diary.answer.value?.items.length" :nothing="said.nothingWritten">
+    <Listing :reading="diary" :empty="!diary.answer.value?.items.length" :nothing="t.nothingWritten">
       <Entries v-slot="{ entry }" :items="diary.answer.value?.items ?? []" places>
         <Correction v-if="entry.correctable" :key="entry.corrected_at ?? ''" :entry="entry" @corrected="diary.refresh" />
       </Entries>

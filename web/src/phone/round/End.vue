@@ -5,23 +5,23 @@ import { EndCommitmentLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import { keep } from '../../outbox/outbox'
 import { go } from '../../shell/router'
-import { said } from './words'
+import { t } from './words'
 
 /** Ends visits, a promise or an errand, with the reason. */
 const props = defineProps<{ id: string; title: string }>()
 const reason = ref<string | null>(null)
 
 async function end() {
-  await keep({ kind: 'visits', path: url('/round/{commitment_id}/end', { commitment_id: props.id }), title: [said.end, props.title].join(' · '), body: { reason: reason.value!.trim() } })
+  await keep({ kind: 'visits', path: url('/round/{commitment_id}/end', { commitment_id: props.id }), title: [t.end, props.title].join(' · '), body: { reason: reason.value!.trim() } })
   go('/today')
 }
 </script>
 
 <template>
-  <button v-if="reason === null" type="button" class="button plain" @click="reason = ''">{{ said.noLonger }}</button>
+  <button v-if="reason === null" type="button" class="button plain" @click="reason = ''">{{ t.noLonger }}</button>
   <div v-else class="card">
-    <label for="reason" class="label">{{ said.whyEnd }}</label>
+    <label for="reason" class="label">{{ t.whyEnd }}</label>
     <input id="reason" v-model="reason" class="input" v-bind="EndCommitmentLimits.reason">
-    <button type="button" class="button" :disabled="isTooShort(reason, EndCommitmentLimits.reason)" @click="end">{{ said.end }}</button>
+    <button type="button" class="button" :disabled="isTooShort(reason, EndCommitmentLimits.reason)" @click="end">{{ t.end }}</button>
   </div>
 </template>

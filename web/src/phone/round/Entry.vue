@@ -7,7 +7,7 @@ import { localDay } from '../../api/time'
 import { PlanVisitsLimits, WriteEntryLimits } from '../../api/lengths'
 import type { WriteEntry } from '../../api/types'
 import { draft } from '../../outbox/draft'
-import { keep, pendingCaseUrl, type Made } from '../../outbox/outbox'
+import { keep, pendingCaseUrl, type Submission } from '../../outbox/outbox'
 import { go, id } from '../../shell/router'
 import { account } from '../../shell/session'
 import { nameOf } from '../../words/words'
@@ -18,7 +18,7 @@ import End from './End.vue'
 import Entries from './Entries.vue'
 import Home from './Home.vue'
 import Speaker from './Speaker.vue'
-import { said as text } from './words'
+import { t } from './words'
 
 /** One entry of the diary: a visit to a household, or what somebody has heard on the way. */
 const PERIODS = [7, 30, 90]
@@ -39,43 +39,43 @@ const form = draft(`diary ${id.value} ${promised ?? ''}`, {
   everyDays: null as number | null,
   why: '',
 }, [])
-const { said } = form
+const { fields } = form
 const fault = ref('')
 
 const homes = read(() => '/round/homes')
 const round = read(() => '/round')
-const earlier = read(() => url('/diary', { limit: 3, household: said.value.household || null }), { stored: withoutConfidential })
-const home = computed(() => homes.answer.value?.items.find(({ code }) => code === said.value.household))
+const earlier = read(() => url('/diary', { limit: 3, household: fields.value.household || null }), { stored: withoutConfidential })
+const home = computed(() => homes.answer.value?.items.find(({ code }) => code === fields.value.household))
 const promise = computed(() => round.answer.value?.items.find(({ commitment_id: each }) => each === promised))
 /** What this page can end: the promise, or the regular visits. */
 const ending = computed(() => promised ?? (household && home.value?.visits))
-const visits = computed(() => round.answer.value?.items.find(each => each.kind === 'visit' && each.household === said.value.household))
-const isConfidential = computed(() => said.value.confidential || !!promise.value?.confidential)
+const visits = computed(() => round.answer.value?.items.find(each => each.kind === 'visit' && each.household === fields.value.household))
+const isConfidential = computed(() => fields.value.confidential || !!promise.value?.confidential)
 
 function faultOf(reports: boolean): string {
-  const { met, heard, isKept, promises, promise: owed, promiseBy, everyDays, why } = said.value
-  if (reports && !heard.trim()) return text.needsReportWords
-  if (promises && (isTooShort(owed, WriteEntryLimits.promise) || !promiseBy)) return text.needsPromise
-  if (everyDays && isTooShort(why, PlanVisitsLimits.about)) return text.needsWhy
-  return met || promises || isKept || heard.trim() ? '' : text.needsSomething
+  const { met, heard, isKept, promises, promise: owed, promiseBy, everyDays, why } = fields.value
+  if (reports && !heard.trim()) return t.needsReportWords
+  if (promises && (isTooShort(owed, WriteEntryLimits.promise) || !promiseBy)) return t.needsPromise
+  if (everyDays && isTooShort(why, PlanVisitsLimits.about)) return t.needsWhy
+  return met || promises || isKept || heard.trim() ? '' : t.needsSomething
 }
 
 async function submit(reports: boolean) {
   fault.value = faultOf(reports)
   if (fault.value) return
-  const { met, heard, isKept, promises, promise: owed, promiseBy, everyDays, why } = said.value
+  const { met, heard, isKept, promises, promise: owed, promiseBy, everyDays, why } = fields.value
   // Keeping the entry clears the form.
-  const [visited, address] = [said.value.household, nameOf(home.value)]
+  const [visited, address] = [fields.value.household, nameOf(home.value)]
   const confidential = isConfidential.value
-  const title = heard.trim() || promise.value?.about || text.metHow[met!] || owed.trim()
-  const entry: Omit<Made<'/diary'>, 'path' | 'next'> = {
+  const title = heard.trim() || promise.value?.about || t.metHow[met!] || owed.trim()
+  const entry: Omit<Submission<'/diary'>, 'path' | 'next'> = {
     kind: 'diary',
-    title: confidential ? text.confidentialEntry : [address, title].filter(Boolean).join(' · '),
+    title: confidential ? t.confidentialEntry : [address, title].filter(Boolean).join(' · '),
     body: {
-      heard: heard.trim() || (isKept ? text.isKept : ''),
-      ...(said.value.household && { household: said.value.household }),
-      ...(met && said.value.household && { met }),
-      ...(said.value.person && { person_id: said.value.person }),
+      heard: heard.trim() || (isKept ? t.isKept : ''),
+      ...(fields.value.household && { household: fields.value.household }),
+      ...(met && fields.value.household && { met }),
+      ...(fields.value.person && { person_id: fields.value.person }),
       ...(confidential && { confidential }),
       ...(promises && { promise: owed.trim(), promise_by: promiseBy }),
       ...(isKept && { keeps: promised }),
@@ -88,7 +88,7 @@ async function submit(reports: boolean) {
     await keep({
       kind: 'report',
       path: '/cases',
-      title: confidential ? text.confidentialEntry : heard.trim(),
+      title: confidential ? t.confidentialEntry : heard.trim(),
       body: { grid, text: heard.trim(), category: null, channel: 'app', ...(address && { address }), ...(confidential && { confidential }) },
       isPrivate: confidential,
       times: { occurred_at: Date.now() },
@@ -97,8 +97,8 @@ async function submit(reports: boolean) {
     })
   } else await keep({ ...entry, path: '/diary', draft: form })
   if (everyDays) {
-    const asked = { household: visited!, every_days: everyDays, about: why.trim() }
-    await keep({ kind: 'visits', path: '/round/visits', title: [address, why.trim()].join(' · '), body: asked })
+    const plan = { household: visited!, every_days: everyDays, about: why.trim() }
+    await keep({ kind: 'visits', path: '/round/visits', title: [address, why.trim()].join(' · '), body: plan })
   }
   go('/today')
 }
@@ -108,55 +108,55 @@ async function submit(reports: boolean) {
   <Frame back="/today">
     <form novalidate @submit.prevent="submit($event.submitter?.id === 'report')">
       <header>
-        <h1>{{ nameOf(home) || text.write }}</h1>
+        <h1>{{ nameOf(home) || t.write }}</h1>
         <p v-if="visits" class="soft">{{ visits.about }}</p>
       </header>
-      <p v-if="promise" class="card"><label class="tick"><input v-model="said.isKept" type="checkbox"><span>{{ text.isKept }}<small class="soft">{{ promise.about }}</small></span></label></p>
-      <Home v-if="!household" v-model="said.household" none @update:model-value="said.person = null" />
-      <fieldset v-if="said.household && !promised" class="field">
-        <legend>{{ text.met }}</legend>
+      <p v-if="promise" class="card"><label class="tick"><input v-model="fields.isKept" type="checkbox"><span>{{ t.isKept }}<small class="soft">{{ promise.about }}</small></span></label></p>
+      <Home v-if="!household" v-model="fields.household" none @update:model-value="fields.person = null" />
+      <fieldset v-if="fields.household && !promised" class="field">
+        <legend>{{ t.met }}</legend>
         <div class="choice">
-          <label v-for="(name, code) in text.metHow" :key="code">
-            <input v-model="said.met" class="unseen" type="radio" name="met" :value="code"><span class="button">{{ name }}</span>
+          <label v-for="(name, code) in t.metHow" :key="code">
+            <input v-model="fields.met" class="unseen" type="radio" name="met" :value="code"><span class="button">{{ name }}</span>
           </label>
         </div>
       </fieldset>
       <div class="field">
-        <label for="heard">{{ text.heard }}</label>
-        <textarea id="heard" v-model="said.heard" class="input" rows="3" v-bind="WriteEntryLimits.heard" :placeholder="text.heardHow" />
+        <label for="heard">{{ t.heard }}</label>
+        <textarea id="heard" v-model="fields.heard" class="input" rows="3" v-bind="WriteEntryLimits.heard" :placeholder="t.heardHow" />
       </div>
-      <Speaker v-if="said.household" v-model="said.person" :household="said.household" :confidential="isConfidential" />
+      <Speaker v-if="fields.household" v-model="fields.person" :household="fields.household" :confidential="isConfidential" />
       <label class="tick">
-        <input type="checkbox" :checked="isConfidential" :disabled="promise?.confidential" @change="said.confidential = !said.confidential">
-        <span>{{ text.confidential }}<small class="soft">{{ text.confidentialHow }}</small></span>
+        <input type="checkbox" :checked="isConfidential" :disabled="promise?.confidential" @change="fields.confidential = !fields.confidential">
+        <span>{{ t.confidential }}<small class="soft">{{ t.confidentialHow }}</small></span>
       </label>
       <div class="field">
-        <label class="tick"><input v-model="said.promises" type="checkbox"><span>{{ text.promise }}</span></label>
-        <div v-if="said.promises" class="promise">
-          <input v-model="said.promise" class="input" v-bind="WriteEntryLimits.promise" :aria-label="text.promise" :placeholder="text.promiseHow">
-          <input v-model="said.promiseBy" class="input" type="date" :aria-label="text.promiseBy">
+        <label class="tick"><input v-model="fields.promises" type="checkbox"><span>{{ t.promise }}</span></label>
+        <div v-if="fields.promises" class="promise">
+          <input v-model="fields.promise" class="input" v-bind="WriteEntryLimits.promise" :aria-label="t.promise" :placeholder="t.promiseHow">
+          <input v-model="fields.promiseBy" class="input" type="date" :aria-label="t.promiseBy">
         </div>
       </div>
-      <fieldset v-if="said.household && !home?.visits && !promised" class="field">
-        <legend>{{ text.visitAgain }}</legend>
+      <fieldset v-if="fields.household && !home?.visits && !promised" class="field">
+        <legend>{{ t.visitAgain }}</legend>
         <div class="periods">
           <label v-for="days in PERIODS" :key="days">
-            <input v-model="said.everyDays" class="unseen" type="radio" name="every" :value="days"><span class="button">{{ text.everyDays[days] }}</span>
+            <input v-model="fields.everyDays" class="unseen" type="radio" name="every" :value="days"><span class="button">{{ t.everyDays[days] }}</span>
           </label>
         </div>
-        <input v-if="said.everyDays" v-model="said.why" class="input" v-bind="PlanVisitsLimits.about" :aria-label="text.why" :placeholder="text.whyHow">
-        <p v-if="said.everyDays && isConfidential" class="soft">{{ text.whyIsOpen }}</p>
+        <input v-if="fields.everyDays" v-model="fields.why" class="input" v-bind="PlanVisitsLimits.about" :aria-label="t.why" :placeholder="t.whyHow">
+        <p v-if="fields.everyDays && isConfidential" class="soft">{{ t.whyIsOpen }}</p>
       </fieldset>
-      <p v-if="isConfidential && !promised" class="soft">{{ text.reportedInConfidence }}</p>
+      <p v-if="isConfidential && !promised" class="soft">{{ t.reportedInConfidence }}</p>
       <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
       <div class="last">
-        <button class="button main">{{ text.save }}</button>
-        <button v-if="!promised" id="report" class="button">{{ text.saveAndReport }}</button>
+        <button class="button main">{{ t.save }}</button>
+        <button v-if="!promised" id="report" class="button">{{ t.saveAndReport }}</button>
       </div>
-      <Watches v-if="said.household" :of="{ household: said.household }" />
+      <Watches v-if="fields.household" :of="{ household: fields.household }" />
       <End v-if="ending" :id="ending" :title="promise?.about ?? nameOf(home)" />
       <section v-if="earlier.answer.value?.items.length">
-        <h2>{{ text.earlier }}</h2>
+        <h2>{{ t.earlier }}</h2>
         <Entries :items="earlier.answer.value.items" />
       </section>
     </form>

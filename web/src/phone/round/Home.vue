@@ -4,7 +4,7 @@ import { read } from '../../api/answers'
 import Finder from '../../ui/Finder.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf, words } from '../../words/words'
-import { said } from './words'
+import { t } from './words'
 
 /** One of the households that somebody looks after; all are at hand without a network. */
 const props = defineProps<{ none?: boolean; label?: string }>()
@@ -14,7 +14,7 @@ const homes = read(() => '/round/homes')
 const isChoosing = ref(false)
 const home = computed(() => homes.answer.value?.items.find(({ code }) => code === household.value))
 const items = computed(() => [
-  ...(props.none ? [{ key: '', name: said.noHome, hint: '' }] : []),
+  ...(props.none ? [{ key: '', name: t.noHome, hint: '' }] : []),
   ...(homes.answer.value?.items ?? []).map(each => ({ key: each.code, name: nameOf(each), hint: '' })),
 ])
 
@@ -26,9 +26,9 @@ function choose({ key }: { key: string }) {
 
 <template>
   <div v-if="homes.answer.value?.items.length" class="field">
-    <p class="label">{{ label ?? said.home }}</p>
-    <button type="button" class="button" @click="isChoosing = true">{{ nameOf(home) || said.chooseHome }}</button>
-    <Sheet v-model="isChoosing" :title="said.chooseHome"><Finder :items="items" :label="words.search" @chosen="choose" /></Sheet>
+    <p class="label">{{ label ?? t.home }}</p>
+    <button type="button" class="button" @click="isChoosing = true">{{ nameOf(home) || t.chooseHome }}</button>
+    <Sheet v-model="isChoosing" :title="t.chooseHome"><Finder :items="items" :label="words.search" @chosen="choose" /></Sheet>
   </div>
 </template>
 

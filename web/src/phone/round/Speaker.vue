@@ -2,7 +2,7 @@
 import { computed, useId } from 'vue'
 import type { Dweller } from '../../api/types'
 import { nameOfDweller, readDwellers } from '../care/dwellers'
-import { said } from './words'
+import { t } from './words'
 
 /** Who spoke at a household. Nobody is chosen in advance: whoever is named can read the entry. `named` may have left since. */
 const { household, named } = defineProps<{ household: string; named?: Dweller | null | undefined; confidential: boolean }>()
@@ -14,14 +14,14 @@ const name = useId()
 
 <template>
   <fieldset v-if="choices.length" class="field">
-    <legend>{{ said.speaker }}</legend>
+    <legend>{{ t.speaker }}</legend>
     <div class="wrap">
       <label v-for="each in choices" :key="each.person_id">
         <input v-model="person" class="unseen" type="radio" :name="name" :value="each.person_id"><span class="button">{{ nameOfDweller(each) }}</span>
       </label>
-      <label><input v-model="person" class="unseen" type="radio" :name="name" :value="null"><span class="button">{{ said.noSpeaker }}</span></label>
+      <label><input v-model="person" class="unseen" type="radio" :name="name" :value="null"><span class="button">{{ t.noSpeaker }}</span></label>
     </div>
-    <p v-if="!confidential" class="soft">{{ person ? said.speakerReads : said.nobodyReads }}</p>
+    <p v-if="!confidential" class="soft">{{ person ? t.speakerReads : t.nobodyReads }}</p>
   </fieldset>
-  <p v-else-if="fault" class="soft" role="status">{{ said.speakerLater }}</p>
+  <p v-else-if="fault" class="soft" role="status">{{ t.speakerLater }}</p>
 </template>

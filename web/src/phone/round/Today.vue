@@ -11,12 +11,12 @@ import { dayOf } from '../../words/time'
 import { inWords, words } from '../../words/words'
 import { readGridLedger } from '../care/dwellers'
 import Watches from '../care/Watches.vue'
-import { said as care } from '../care/words'
+import { t as care } from '../care/words'
 import CheckRows from '../CheckRows.vue'
 import Item from '../decide/Item.vue'
 import Frame from '../Frame.vue'
 import Kept from '../Kept.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** What a grid worker has to do today: places to check, households to visit, promises to keep. */
 const checks = may('grid_worker') ? readList(url('/desks/checks', { order: 'due' })) : null
@@ -35,11 +35,11 @@ const items = computed(() => round.answer.value?.items.filter(each => !isWritten
 const due = computed(() => items.value.filter(({ kind }) => kind !== 'errand'))
 const errands = computed(() => items.value.filter(({ kind }) => kind === 'errand'))
 
-const DAYS = [said.today, said.tomorrow, said.dayAfter]
+const DAYS = [t.today, t.tomorrow, t.dayAfter]
 const daysUntil = ({ due_on: day }: CommitmentView) => (Date.parse(day) - Date.parse(round.answer.value!.today)) / 86_400_000
-const whenOf = (each: CommitmentView) => (daysUntil(each) < 0 ? said.late : DAYS[daysUntil(each)] ?? dayOf(each.due_on))
+const whenOf = (each: CommitmentView) => (daysUntil(each) < 0 ? t.late : DAYS[daysUntil(each)] ?? dayOf(each.due_on))
 const noteOf = ({ kind, seen_on: seen, household, confidential }: CommitmentView, address: string) =>
-  kind === 'visit' ? (seen ? said.seen(dayOf(seen)) : said.neverSeen) : [said.promised, confidential && said.confidential, household && address].filter(Boolean).join(' · ')
+  kind === 'visit' ? (seen ? t.seen(dayOf(seen)) : t.neverSeen) : [t.promised, confidential && t.confidential, household && address].filter(Boolean).join(' · ')
 const named = ({ address }: CommitmentView) => inWords(address)
 const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) => `/diary/${household ?? 'new'}${kind === 'promise' ? `#${id}` : ''}`
 </script>
@@ -47,7 +47,7 @@ const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) => `/
 <template>
   <Frame>
     <h1>{{ words.today }}</h1>
-    <p v-if="round.answer.value?.written.entries" class="soft">{{ said.done(round.answer.value.written) }}</p>
+    <p v-if="round.answer.value?.written.entries" class="soft">{{ t.done(round.answer.value.written) }}</p>
     <Watches />
     <Kept :entries="written" />
     <section v-if="checks && (checks.answer.value?.items.length || wide.matches)">
@@ -55,8 +55,8 @@ const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) => `/
       <CheckRows :page="checks.answer.value" />
     </section>
     <section>
-      <h2>{{ said.due }}</h2>
-      <Listing :reading="round" :empty="!due.length" :nothing="said.nothingDue">
+      <h2>{{ t.due }}</h2>
+      <Listing :reading="round" :empty="!due.length" :nothing="t.nothingDue">
         <ul>
           <Item
             v-for="each in due"
@@ -72,7 +72,7 @@ const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) => `/
       </Listing>
     </section>
     <section v-if="errands.length">
-      <h2>{{ said.errands }}</h2>
+      <h2>{{ t.errands }}</h2>
       <ul>
         <Item
           v-for="each in errands"
@@ -80,15 +80,15 @@ const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) => `/
           :href="`/errands/${each.commitment_id}`"
           :title="each.about"
           :note="named(each)"
-          :state="each.lapsed ? said.lapsed : each.errand?.office ? said.withOffice(each.errand.office) : said.untilDay(dayOf(each.due_on))"
+          :state="each.lapsed ? t.lapsed : each.errand?.office ? t.withOffice(each.errand.office) : t.untilDay(dayOf(each.due_on))"
           :late="!each.errand?.office && daysUntil(each) < 0"
         />
       </ul>
     </section>
     <div class="last">
-      <a class="button main" href="/diary/new">{{ said.write }}</a>
-      <a class="button" href="/errands/new">{{ said.takeErrand }}</a>
-      <a class="button plain" href="/diary">{{ said.diary }}</a>
+      <a class="button main" href="/diary/new">{{ t.write }}</a>
+      <a class="button" href="/errands/new">{{ t.takeErrand }}</a>
+      <a class="button plain" href="/diary">{{ t.diary }}</a>
       <a class="button plain" href="/watches/new">{{ care.agree }}</a>
       <a class="button plain" href="/volunteers">{{ care.volunteers }}<template v-if="requests"> ({{ requests }})</template></a>
       <a class="button plain" href="/cards">{{ care.cards }}</a>

@@ -185,4 +185,4 @@ const en: typeof zh = {
   signedOn: 'Date:',
 }
 
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

@@ -11,11 +11,11 @@ import { moment } from '../../words/time'
 import Frame from '../Frame.vue'
 import Opinions from './Opinions.vue'
 import Part from './Part.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** One hearing: when and where, what I can do now, what was answered. */
 const of = id.value
-const people = read(() => url('/hearings/{hearing_id}/registrations', { hearing_id: of }), { isTold: true })
+const people = read(() => url('/hearings/{hearing_id}/registrations', { hearing_id: of }), { isPushed: true })
 /** Read together with one's own registration, or whoever is drawn would first be told that they are not. */
 async function readBoth(address: Url<'/hearings/{hearing_id}'>): Promise<HearingView> {
   const answer = await api.get(address)
@@ -32,21 +32,21 @@ const own = computed(() => people.answer.value?.items[0] ?? null)
     <Listing :reading="found" :empty="false" nothing="">
       <article v-if="hearing">
         <header>
-          <p class="state">{{ said.hearingStates[hearing.state] }}</p>
+          <p class="state">{{ t.hearingStates[hearing.state] }}</p>
           <h1>{{ hearing.title }}</h1>
         </header>
         <dl>
-          <div v-if="hearing.held_at"><dt>{{ said.when }}</dt><dd>{{ moment(hearing.held_at) }}</dd></div>
-          <div><dt>{{ said.where }}</dt><dd>{{ hearing.venue }}</dd></div>
+          <div v-if="hearing.held_at"><dt>{{ t.when }}</dt><dd>{{ moment(hearing.held_at) }}</dd></div>
+          <div><dt>{{ t.where }}</dt><dd>{{ hearing.venue }}</dd></div>
           <div v-if="hearing.registration_until && ['noticed', 'registration'].includes(hearing.state)">
-            <dt>{{ said.registerBy }}</dt><dd>{{ moment(hearing.registration_until) }}</dd>
+            <dt>{{ t.registerBy }}</dt><dd>{{ moment(hearing.registration_until) }}</dd>
           </div>
         </dl>
         <Part v-if="may('resident') && people.answer.value" :hearing="hearing" :own="own" @acted="found.refresh" />
         <Opinions v-if="hearing.opinions.length" :opinions="hearing.opinions" :seat="own?.seat ?? null" />
-        <section v-if="hearing.minutes" class="card"><h2>{{ said.minutes }}</h2><p class="text">{{ hearing.minutes }}</p></section>
-        <section v-if="hearing.report" class="card"><h2>{{ said.report }}</h2><p class="text">{{ hearing.report }}</p></section>
-        <section v-if="hearing.reason" class="card"><h2>{{ said.outcome }}</h2><p class="text">{{ hearing.reason }}</p></section>
+        <section v-if="hearing.minutes" class="card"><h2>{{ t.minutes }}</h2><p class="text">{{ hearing.minutes }}</p></section>
+        <section v-if="hearing.report" class="card"><h2>{{ t.report }}</h2><p class="text">{{ hearing.report }}</p></section>
+        <section v-if="hearing.reason" class="card"><h2>{{ t.outcome }}</h2><p class="text">{{ hearing.reason }}</p></section>
       </article>
     </Listing>
   </Frame>

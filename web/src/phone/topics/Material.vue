@@ -7,7 +7,7 @@ import { entries, keep } from '../../outbox/outbox'
 import { unready } from '../../outbox/photo'
 import Photos from '../../ui/Photos.vue'
 import { words } from '../../words/words'
-import { said } from './words'
+import { t } from './words'
 
 /** 提交材料: photos of a written statement or of documents. They are kept and sent like those of a report. */
 const props = defineProps<{ hearing: HearingView }>()
@@ -20,8 +20,8 @@ const send = () => keep({ kind: 'statement', path, title: props.hearing.title, b
 </script>
 
 <template>
-  <p class="soft">{{ said.materialHow }}</p>
-  <Photos v-model="shots" :label="said.material" compact />
-  <button v-if="shots.length" type="button" class="button" :disabled="unready > 0" @click="send">{{ said.hand }}</button>
+  <p class="soft">{{ t.materialHow }}</p>
+  <Photos v-model="shots" :label="t.material" compact />
+  <button v-if="shots.length" type="button" class="button" :disabled="unready > 0" @click="send">{{ t.hand }}</button>
   <p v-for="entry in sent" :key="entry.key" role="status">{{ words.entryKinds[entry.kind] }} · {{ entry.problem ? `${entry.problem.title} ${entry.problem.detail}` : words.entryStates[entry.state] }}</p>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { OpinionView } from '../../api/types'
-import { said } from './words'
+import { t } from './words'
 
 /** Every opinion with its answer; one's own is marked. */
 defineProps<{ opinions: OpinionView[]; seat: number | null }>()
@@ -8,12 +8,12 @@ defineProps<{ opinions: OpinionView[]; seat: number | null }>()
 
 <template>
   <section class="card">
-    <h2>{{ said.opinions }}</h2>
+    <h2>{{ t.opinions }}</h2>
     <ul>
       <li v-for="each in opinions" :key="each.opinion_id">
-        <p class="soft">{{ said.opinionOf(each.seat, said.sides[each.side]) }}<strong v-if="each.seat === seat"> · {{ said.own }}</strong></p>
+        <p class="soft">{{ t.opinionOf(each.seat, t.sides[each.side]) }}<strong v-if="each.seat === seat"> · {{ t.own }}</strong></p>
         <p class="text">{{ each.text }}</p>
-        <p class="answer"><strong>{{ each.answer ? said.answers[each.answer] : said.unanswered }}</strong> {{ each.reason }}</p>
+        <p class="answer"><strong>{{ each.answer ? t.answers[each.answer] : t.unanswered }}</strong> {{ each.reason }}</p>
       </li>
     </ul>
   </section>

@@ -5,7 +5,7 @@ import { url } from '../../api/routes'
 import type { HearingView, RegisterForHearing, RegistrationView } from '../../api/types'
 import { acting } from './acting'
 import Material from './Material.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** What a resident can do at a hearing now: sign up, come, speak, hand something in, sign. */
 const props = defineProps<{ hearing: HearingView; own: RegistrationView | null }>()
@@ -24,42 +24,42 @@ const isDrawn = computed(() => props.hearing.panel > 0)
 
 <template>
   <form v-if="!own && hearing.state === 'registration'" class="card" @submit.prevent="act(url('/hearings/{hearing_id}/registrations', hearing), { capacity: capacity!, side: side! })">
-    <h2>{{ said.register }}</h2>
-    <p>{{ said.registerHow }}</p>
-    <p class="soft">{{ said.registered(hearing.registered, hearing.seats) }}</p>
+    <h2>{{ t.register }}</h2>
+    <p>{{ t.registerHow }}</p>
+    <p class="soft">{{ t.registered(hearing.registered, hearing.seats) }}</p>
     <fieldset>
-      <legend class="label">{{ said.capacity }}</legend>
+      <legend class="label">{{ t.capacity }}</legend>
       <div class="choice">
-        <label v-for="(name, code) in said.capacities" :key="code"><input v-model="capacity" class="unseen" type="radio" name="capacity" required :value="code"><span class="button">{{ name }}</span></label>
+        <label v-for="(name, code) in t.capacities" :key="code"><input v-model="capacity" class="unseen" type="radio" name="capacity" required :value="code"><span class="button">{{ name }}</span></label>
       </div>
     </fieldset>
     <fieldset>
-      <legend class="label">{{ said.side }}</legend>
+      <legend class="label">{{ t.side }}</legend>
       <div class="choice three">
-        <label v-for="(name, code) in said.sides" :key="code"><input v-model="side" class="unseen" type="radio" name="side" required :value="code"><span class="button">{{ name }}</span></label>
+        <label v-for="(name, code) in t.sides" :key="code"><input v-model="side" class="unseen" type="radio" name="side" required :value="code"><span class="button">{{ name }}</span></label>
       </div>
     </fieldset>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <button class="button main" :disabled="sending.busy">{{ said.register }}</button>
+    <button class="button main" :disabled="sending.busy">{{ t.register }}</button>
   </form>
   <section v-else-if="own" class="card" aria-live="polite">
-    <h2>{{ own.seat ? said.seat(own.seat) : isDrawn ? said.notDrawn : said.isRegistered }}</h2>
-    <p v-if="own.code && !own.present && (own.seat || !isDrawn)">{{ said.code }} <strong class="code">{{ own.code }}</strong> {{ said.codeHow }}</p>
-    <button v-if="hearing.state === 'registration'" type="button" class="button" :disabled="sending.busy" @click="act(url('/hearings/{hearing_id}/registrations/{registration_id}/withdrawal', { hearing_id: hearing.hearing_id, registration_id: own.registration_id }), {})">{{ said.withdraw }}</button>
+    <h2>{{ own.seat ? t.seat(own.seat) : isDrawn ? t.notDrawn : t.isRegistered }}</h2>
+    <p v-if="own.code && !own.present && (own.seat || !isDrawn)">{{ t.code }} <strong class="code">{{ own.code }}</strong> {{ t.codeHow }}</p>
+    <button v-if="hearing.state === 'registration'" type="button" class="button" :disabled="sending.busy" @click="act(url('/hearings/{hearing_id}/registrations/{registration_id}/withdrawal', { hearing_id: hearing.hearing_id, registration_id: own.registration_id }), {})">{{ t.withdraw }}</button>
     <template v-if="own.present && hearing.state === 'open'">
-      <p v-if="speaks"><strong>{{ said.speaks }}</strong></p>
-      <p v-else-if="place >= 0">{{ said.waits(place) }}</p>
-      <button v-else type="button" class="button main" :disabled="sending.busy" @click="act(url('/hearings/{hearing_id}/floor/requests', hearing), me)">{{ said.askFloor }}</button>
+      <p v-if="speaks"><strong>{{ t.speaks }}</strong></p>
+      <p v-else-if="place >= 0">{{ t.waits(place) }}</p>
+      <button v-else type="button" class="button main" :disabled="sending.busy" @click="act(url('/hearings/{hearing_id}/floor/requests', hearing), me)">{{ t.askFloor }}</button>
       <Material :hearing="hearing" />
     </template>
-    <p v-if="own.signed !== null">{{ own.signed ? said.signed : said.refused }}</p>
+    <p v-if="own.signed !== null">{{ own.signed ? t.signed : t.refused }}</p>
     <template v-else-if="own.present && hearing.state === 'closed'">
-      <p>{{ said.signHow }}</p>
-      <button type="button" class="button main" :disabled="sending.busy" @click="act(url('/hearings/{hearing_id}/signatures', hearing), { ...me, signs: true })">{{ said.sign }}</button>
+      <p>{{ t.signHow }}</p>
+      <button type="button" class="button main" :disabled="sending.busy" @click="act(url('/hearings/{hearing_id}/signatures', hearing), { ...me, signs: true })">{{ t.sign }}</button>
       <form class="field" @submit.prevent="act(url('/hearings/{hearing_id}/signatures', hearing), { ...me, signs: false, reason })">
-        <label for="reason">{{ said.refuse }}</label>
-        <textarea id="reason" v-model="reason" class="input" required v-bind="SignMinutesLimits.reason" :placeholder="said.refuseHow" />
-        <button class="button" :disabled="sending.busy">{{ said.hand }}</button>
+        <label for="reason">{{ t.refuse }}</label>
+        <textarea id="reason" v-model="reason" class="input" required v-bind="SignMinutesLimits.reason" :placeholder="t.refuseHow" />
+        <button class="button" :disabled="sending.busy">{{ t.hand }}</button>
       </form>
     </template>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>

@@ -7,18 +7,18 @@ import { draft } from '../../outbox/draft'
 import { keep } from '../../outbox/outbox'
 import { go } from '../../shell/router'
 import { nameOf } from '../../words/words'
-import { said } from './words'
+import { t } from './words'
 
 /** A resident proposes what the community should decide. It is kept and sent like a report. */
 defineProps<{ subjects: SubjectView[] }>()
 const form = draft('topic', { subject: '', title: '', text: '' }, [])
-const typed = form.said
+const fields = form.fields
 const fault = ref('')
 
 async function submit() {
-  const subject = typed.value.subject
-  const [title, text] = [typed.value.title.trim(), typed.value.text.trim()]
-  fault.value = subject && !isTooShort(title, RaiseTopicLimits.title) && text ? '' : said.needsAll
+  const subject = fields.value.subject
+  const [title, text] = [fields.value.title.trim(), fields.value.text.trim()]
+  fault.value = subject && !isTooShort(title, RaiseTopicLimits.title) && text ? '' : t.needsAll
   if (fault.value) return
   await keep({ kind: 'topic', path: '/topics', title, body: { subject, title, text }, draft: form })
   go('/decide')
@@ -28,26 +28,26 @@ async function submit() {
 <template>
   <form novalidate @submit.prevent="submit">
     <header>
-      <h1>{{ said.propose }}</h1>
-      <p class="soft">{{ said.proposeHow }}</p>
+      <h1>{{ t.propose }}</h1>
+      <p class="soft">{{ t.proposeHow }}</p>
     </header>
     <div class="field">
-      <label for="subject">{{ said.subject }}</label>
-      <select id="subject" v-model="typed.subject" class="input">
-        <option value="" disabled>{{ said.chooseSubject }}</option>
+      <label for="subject">{{ t.subject }}</label>
+      <select id="subject" v-model="fields.subject" class="input">
+        <option value="" disabled>{{ t.chooseSubject }}</option>
         <option v-for="each in subjects" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
       </select>
     </div>
     <div class="field">
-      <label for="title">{{ said.name }}</label>
-      <input id="title" v-model="typed.title" class="input" v-bind="RaiseTopicLimits.title" :placeholder="said.nameHow">
+      <label for="title">{{ t.name }}</label>
+      <input id="title" v-model="fields.title" class="input" v-bind="RaiseTopicLimits.title" :placeholder="t.nameHow">
     </div>
     <div class="field">
-      <label for="text">{{ said.why }}</label>
-      <textarea id="text" v-model="typed.text" class="input" rows="5" v-bind="RaiseTopicLimits.text" :placeholder="said.whyHow" />
+      <label for="text">{{ t.why }}</label>
+      <textarea id="text" v-model="fields.text" class="input" rows="5" v-bind="RaiseTopicLimits.text" :placeholder="t.whyHow" />
     </div>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button class="button main">{{ said.send }}</button>
+    <button class="button main">{{ t.send }}</button>
   </form>
 </template>
 

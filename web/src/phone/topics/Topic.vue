@@ -12,7 +12,7 @@ import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
 import { acting } from './acting'
 import Propose from './Propose.vue'
-import { said } from './words'
+import { t } from './words'
 
 /** One topic: support it, and see what became of it. */
 const of = id.value
@@ -43,7 +43,7 @@ async function retract() {
 }
 
 const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: TopicView): string =>
-  state === 'admitted' && needsOne && !hearing ? said.hearingNext : said.topicStates[state]
+  state === 'admitted' && needsOne && !hearing ? t.hearingNext : t.topicStates[state]
 </script>
 
 <template>
@@ -58,17 +58,17 @@ const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: Top
         </header>
         <p class="text">{{ topic.text }}</p>
         <section v-if="topic.reason" class="card">
-          <h2>{{ said.reason }}</h2>
+          <h2>{{ t.reason }}</h2>
           <p>{{ topic.reason }}</p>
         </section>
-        <a v-if="topic.hearing_id" class="button" :href="`/hearings/${topic.hearing_id}`">{{ said.toHearing }}</a>
+        <a v-if="topic.hearing_id" class="button" :href="`/hearings/${topic.hearing_id}`">{{ t.toHearing }}</a>
         <section v-if="may('resident') && ['raised', 'admitted'].includes(topic.state)" class="card" aria-live="polite">
-          <p><strong>{{ said.supporters(topic.supporters) }}</strong></p>
+          <p><strong>{{ t.supporters(topic.supporters) }}</strong></p>
           <template v-if="supports">
-            <p>{{ said.supported }}</p>
-            <button type="button" class="button" :disabled="sending.busy" @click="retract">{{ said.retract }}</button>
+            <p>{{ t.supported }}</p>
+            <button type="button" class="button" :disabled="sending.busy" @click="retract">{{ t.retract }}</button>
           </template>
-          <button v-else type="button" class="button main" :disabled="sending.busy" @click="support">{{ said.support }}</button>
+          <button v-else type="button" class="button main" :disabled="sending.busy" @click="support">{{ t.support }}</button>
           <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
         </section>
       </article>

@@ -138,4 +138,4 @@ const en: typeof zh = {
   outcome: 'Outcome',
 }
 
-export const said = bilingual(zh, en)
+export const t = bilingual(zh, en)

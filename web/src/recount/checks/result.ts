@@ -8,20 +8,20 @@ import type { Fault } from './check'
 
 const isSame = (one: unknown, other: unknown): boolean => canonical(one as Json) === canonical(other as Json)
 
-export function tally(said: Bundle['totals'], counted: Bundle['totals']): Fault {
-  if (isSame(said, counted)) return undefined
-  const codes = [...new Set([...Object.keys(counted.options), ...Object.keys(said.options)])]
-  const option = codes.find(code => !isSame(said.options[code] ?? null, counted.options[code] ?? null))
+export function tally(stated: Bundle['totals'], counted: Bundle['totals']): Fault {
+  if (isSame(stated, counted)) return undefined
+  const codes = [...new Set([...Object.keys(counted.options), ...Object.keys(stated.options)])]
+  const option = codes.find(code => !isSame(stated.options[code] ?? null, counted.options[code] ?? null))
   if (option === undefined) {
-    const name = isSame(said.all, counted.all) ? 'invalid' : 'all'
-    return ['total', name, ...differing(counted[name], said[name])]
+    const name = isSame(stated.all, counted.all) ? 'invalid' : 'all'
+    return ['total', name, ...differing(counted[name], stated[name])]
   }
-  return ['total', option, ...differing(counted.options[option], said.options[option])]
+  return ['total', option, ...differing(counted.options[option], stated.options[option])]
 }
 
 /** Two totals as what differs: the votes, or the area if these are the same. */
-const differing = (found?: Votes, said?: Votes): [string | number, string | number] =>
-  found?.heads === said?.heads ? [squareMetres(found), squareMetres(said)] : [found?.heads ?? '–', said?.heads ?? '–']
+const differing = (found?: Votes, stated?: Votes): [string | number, string | number] =>
+  found?.heads === stated?.heads ? [squareMetres(found), squareMetres(stated)] : [found?.heads ?? '–', stated?.heads ?? '–']
 
 const squareMetres = (votes?: Votes): string => `${(votes?.area_hundredths_m2 ?? 0) / 100} m²`
 
