@@ -4,7 +4,7 @@ import { readList } from '../api/answers'
 import { nameOfCode } from '../desk/queue/names'
 import Listing from '../ui/Listing.vue'
 import { moment } from '../words/time'
-import type { FigureDetails } from './asked'
+import type { FigureDetails } from './details'
 import { dayOf } from './overview'
 import { t } from './words'
 

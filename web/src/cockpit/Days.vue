@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { PeriodCount } from '../api/types'
-import { openFigure, casesOf } from './asked'
+import { openFigure, casesOf } from './details'
 import Figure from './Figure.vue'
 import { dayOf, number } from './overview'
 import { t } from './words'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { inject } from 'vue'
-import { openFigure, WITHOUT_CONTROLS, type CaseListUrl } from './asked'
+import { openFigure, WITHOUT_CONTROLS, type CaseListUrl } from './details'
 import { number } from './overview'
 
 /** A number that opens its cases and how it is counted. `of` says what it counts to those who hear the page. */

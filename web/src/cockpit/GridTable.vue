@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Overview } from '../api/types'
 import { nameOfCode } from '../desk/queue/names'
-import { casesNow } from './asked'
+import { casesNow } from './details'
 import Figure from './Figure.vue'
 import { t } from './words'
 

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { Overview } from '../api/types'
 import { isOffered, places } from '../shell/session'
-import { casesNow } from './asked'
+import { casesNow } from './details'
 import Figure from './Figure.vue'
 import { textOf, useCounts } from './grids'
 import { percent, shortName } from './overview'

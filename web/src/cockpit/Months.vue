@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { PeriodCount } from '../api/types'
-import { casesOf } from './asked'
+import { casesOf } from './details'
 import Figure from './Figure.vue'
 import { monthOf, number, percent, yearAndMonthOf } from './overview'
 import { t } from './words'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Overview } from '../api/types'
-import { casesNow } from './asked'
+import { casesNow } from './details'
 import Figure from './Figure.vue'
 import { holdersOf } from './holders'
 import { t } from './words'

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import type { Overview } from '../api/types'
 import { nameOfCode } from '../desk/queue/names'
-import { casesNow, casesOf } from './asked'
+import { casesNow, casesOf } from './details'
 import Figure from './Figure.vue'
 import { linesOf, number, percent, shortName } from './overview'
 import { t } from './words'

@@ -2,7 +2,7 @@
 import { computed, inject } from 'vue'
 import { url } from '../api/routes'
 import type { StepCount } from '../api/types'
-import { casesNow, WITHOUT_CONTROLS } from './asked'
+import { casesNow, WITHOUT_CONTROLS } from './details'
 import Figure from './Figure.vue'
 import { number } from './overview'
 import Pile from './Pile.vue'

@@ -1,6 +1,6 @@
 import type { Overview } from '../api/types'
 import { nameOfCode } from '../desk/queue/names'
-import { casesNow, type CaseListUrl } from './asked'
+import { casesNow, type CaseListUrl } from './details'
 import { t } from './words'
 
 /** Who has to act on what is late, or due today. */

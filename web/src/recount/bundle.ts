@@ -1,5 +1,5 @@
 import { has, isObject, Unreadable, type Json, type JsonObject } from './json'
-import type { Counts, Outcome } from './deciding'
+import type { Counts, Outcome } from './verdict'
 
 export interface Votes {
   heads: number

@@ -1,6 +1,6 @@
 import * as ed25519 from '@noble/ed25519'
 import { sha512 } from '@noble/hashes/sha2.js'
-import { prefixed } from './hashing'
+import { prefixed } from './hashes'
 import type { Json } from './json'
 
 ed25519.hashes.sha512 = sha512

@@ -5,7 +5,7 @@ import * as head from './checks/head'
 import { board, choiceOf, corrections, earlier, receipt } from './checks/history'
 import { participants, readBallots, readRoll, type BallotsRead } from './checks/lists'
 import { outcome, sums, tally } from './checks/result'
-import { hex, leafHash } from './hashing'
+import { hex, leafHash } from './hashes'
 import { parse } from './json'
 import { isSigned } from './signature'
 

@@ -6,7 +6,7 @@ import { isFinal, upload } from '../../outbox/delivery'
 import { draft } from '../../outbox/draft'
 import { uuid } from '../../outbox/ids'
 import { unready } from '../../outbox/photo'
-import AskedField from './AskedField.vue'
+import FormField from './FormField.vue'
 import { addressOf, bodyOf, emptyAnswer, faultsOf, fieldOf, formOf, neededIn, type Answers, type View } from './form'
 import { t } from './words'
 
@@ -106,7 +106,7 @@ const showFaults = () => void nextTick(() => focusFirst('.faulty'))
       <h3>{{ t.steps[step] }}</h3>
       <p v-if="t.outcomes[step]" class="soft">{{ t.outcomes[step] }}</p>
     </template>
-    <AskedField
+    <FormField
       v-for="field in visibleFields"
       :id="`${id}${field.name}`"
       :key="field.name"

@@ -8,7 +8,7 @@ import type { MoveHearing, SpeechView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import ActionForm from '../forms/ActionForm.vue'
 import { minutesAndSeconds } from './floor'
-import { followHearing } from './following'
+import { followHearing } from './liveHearing'
 import { t } from './words'
 
 /** The chair leads the speeches: one button for whoever is next, the clock, and a line for a raised hand. */

@@ -5,7 +5,7 @@ import { useChoice } from '../choice'
 import { t as ofHearings } from '../decisions/words'
 import { clock } from '../times'
 import { minutesAndSeconds } from './floor'
-import { followHearing } from './following'
+import { followHearing } from './liveHearing'
 import { t } from './words'
 
 /** For a projector, read from ten metres: who speaks, how long is left, who is next. Nothing to touch. */

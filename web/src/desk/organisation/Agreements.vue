@@ -9,7 +9,7 @@ import Sheet from '../../ui/Sheet.vue'
 import { dayOf } from '../../words/time'
 import { daysOf } from '../queue/days'
 import AgreementForm from './AgreementForm.vue'
-import { useStepDialog } from './asking'
+import { useStepDialog } from './stepDialog'
 import { t } from './words'
 
 /** 共驻共建: the agreements of one's community, by the names of the units. */

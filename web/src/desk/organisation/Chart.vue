@@ -7,7 +7,7 @@ import Listing from '../../ui/Listing.vue'
 import { dayOf } from '../../words/time'
 import { inWords } from '../../words/words'
 import { nameOfCode } from '../queue/names'
-import { squareMetres, useStepDialog } from './asking'
+import { squareMetres, useStepDialog } from './stepDialog'
 import History from './History.vue'
 import { t } from './words'
 

@@ -5,7 +5,7 @@ import { url } from '../../api/routes'
 import type { Effects, ReorganisationFile, UnitSize } from '../../api/types'
 import { t as care } from '../../phone/care/words'
 import { inWords } from '../../words/words'
-import { squareMetres, yuan } from './asking'
+import { squareMetres, yuan } from './stepDialog'
 import { t } from './words'
 
 /** What a reorganisation does: the units before and after with equal totals, and who and what goes where. */

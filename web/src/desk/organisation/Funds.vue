@@ -9,7 +9,7 @@ import Listing from '../../ui/Listing.vue'
 import { dayOf } from '../../words/time'
 import { nameOf } from '../../words/words'
 import { communities, nameOfCode } from '../queue/names'
-import { useStepDialog, yuan, type Field } from './asking'
+import { useStepDialog, yuan, type Field } from './stepDialog'
 import { t } from './words'
 
 /** The accounts of a community in a year. The district grants its budget, and its committee records the rest. */

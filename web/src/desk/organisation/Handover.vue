@@ -5,7 +5,7 @@ import { url } from '../../api/routes'
 import { localDay } from '../../api/time'
 import type { ElectionRecord, HandoverItem, ReorganisationFile } from '../../api/types'
 import { dayOf } from '../../words/time'
-import { useStepDialog, type Field } from './asking'
+import { useStepDialog, type Field } from './stepDialog'
 import { t } from './words'
 
 /** The elections that new communities need, and what those that have ended hand over. */

@@ -7,7 +7,7 @@ import { places } from '../../shell/session'
 import { dayOf } from '../../words/time'
 import { inWords, nameOf } from '../../words/words'
 import { communities } from '../queue/names'
-import { useStepDialog } from './asking'
+import { useStepDialog } from './stepDialog'
 import { t } from './words'
 
 /** Which community was responsible for a place, since when. */

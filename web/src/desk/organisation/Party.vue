@@ -10,7 +10,7 @@ import Listing from '../../ui/Listing.vue'
 import { dayOf } from '../../words/time'
 import { nameOf } from '../../words/words'
 import { nameOfCode } from '../queue/names'
-import { useStepDialog } from './asking'
+import { useStepDialog } from './stepDialog'
 import { t } from './words'
 
 /** For a Party secretary: branches, groups, and what members have offered. None of it is kept on the device. */

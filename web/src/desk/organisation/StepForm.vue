@@ -2,7 +2,7 @@
 import { attempt } from '../../api/attempt'
 import { draft } from '../../outbox/draft'
 import { takeUnchecked } from '../queue/step'
-import type { Field, Step } from './asking'
+import type { Field, Step } from './stepDialog'
 import { t } from './words'
 
 /** The form of a step. What is typed stays until the step is taken. */

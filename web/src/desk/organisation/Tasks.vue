@@ -8,7 +8,7 @@ import Listing from '../../ui/Listing.vue'
 import { dayOf } from '../../words/time'
 import { nameOf } from '../../words/words'
 import { communities, nameOfCode } from '../queue/names'
-import { useStepDialog, yuan } from './asking'
+import { useStepDialog, yuan } from './stepDialog'
 import { t } from './words'
 
 /** 费随事转: the tasks that one's department has given to communities, each with its money. */

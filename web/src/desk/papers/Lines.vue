@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { VoteView } from '../../api/types'
 import { choiceName } from './choices'
-import type { Line } from './entering'
+import type { Line } from './slipEntry'
 import { t } from './words'
 
 /** What its reader has entered last, and whatever was refused. */

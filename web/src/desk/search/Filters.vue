@@ -11,7 +11,7 @@ import { nameOf } from '../../words/words'
 import Cap from '../Cap.vue'
 import { useKeys } from '../keys'
 import { communities } from '../queue/names'
-import { criteria, searchFor, isRestricted, savedOf, type Criteria } from './asked'
+import { criteria, searchFor, isRestricted, savedOf, type Criteria } from './criteria'
 import { source } from './found'
 import { t } from './words'
 

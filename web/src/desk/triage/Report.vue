@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { TriageItem, TriagePage } from '../../api/types'
 import { since, moment } from '../../words/time'
 import { named, words } from '../../words/words'
-import type { CaseDetails } from './opened'
+import type { CaseDetails } from './details'
 import { t } from './words'
 
 /** One report, as large as it has to be read. */

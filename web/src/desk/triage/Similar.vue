@@ -4,7 +4,7 @@ import { moment } from '../../words/time'
 import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
 import Cap from '../Cap.vue'
-import type { CaseDetails } from './opened'
+import type { CaseDetails } from './details'
 import { t } from './words'
 
 /** Open cases that may be the same, beside each other; one of them is the one to merge into. */

@@ -4,7 +4,7 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { TriageItem, TriagePage } from '../../api/types'
 import { decided, refusals, waiting } from './decisions'
-import { fetchAhead } from './opened'
+import { fetchAhead } from './details'
 
 export interface Queue {
   reading: Reading<TriagePage>

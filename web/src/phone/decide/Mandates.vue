@@ -3,14 +3,14 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
 import { account } from '../../shell/session'
-import { acting } from '../topics/acting'
+import { useSteps } from '../topics/steps'
 import { t } from './words'
 
 /** 委托投票: who votes for whom. The list is public; whoever has given a mandate can take it back. */
 const props = defineProps<{ vote: VoteView }>()
 const path = url('/votes/{vote_id}/mandates', props.vote)
 const found = read(() => path)
-const { act, sending } = acting(() => void found.refresh())
+const { act, sending } = useSteps(() => void found.refresh())
 const retract = () => confirm(t.reallyRetract) && act(url('/votes/{vote_id}/mandates/revocations', props.vote), { giver: account.value!.account_id })
 </script>
 

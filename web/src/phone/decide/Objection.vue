@@ -6,7 +6,7 @@ import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { moment } from '../../words/time'
-import { acting } from '../topics/acting'
+import { useSteps } from '../topics/steps'
 import { t } from './words'
 
 /** 异议 to the roll or to the result, and what was answered to one's own. */
@@ -16,7 +16,7 @@ const found = read(() => path)
 const own = computed(() => found.answer.value?.items.filter(({ mine }) => mine) ?? [])
 const form = draft(`objection ${props.vote.vote_id}`, { text: '' }, [])
 const fields = form.fields
-const { act, sending } = acting(() => void found.refresh())
+const { act, sending } = useSteps(() => void found.refresh())
 
 const about = computed(() => (props.vote.state === 'published' ? 'result' : 'roll'))
 const mayObject = computed(() => {

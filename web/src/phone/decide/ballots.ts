@@ -6,7 +6,7 @@ import { isFinal } from '../../outbox/delivery'
 import { uuid } from '../../outbox/ids'
 import { claim } from '../../outbox/storage'
 import { fact, factsOf, learn } from '../../outbox/store'
-import { hex, leafHash } from '../../recount/hashing'
+import { hex, leafHash } from '../../recount/hashes'
 
 /** What is stored of a ballot and later published; an open one also names the entitlement and its area. */
 type Leaf = { ballot_id: string; choice: string[]; nonce: string; entitlement_id?: string; area_hundredths_m2?: number }

@@ -1,5 +1,5 @@
 import { count } from '../../recount/count'
-import { fetchBundle } from '../../recount/fetching'
+import { fetchBundle } from '../../recount/download'
 
 /**
  * - `counted`: the ballot is among the published ones, and the whole result adds up.

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { SignMinutesLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { HearingView, RegisterForHearing, RegistrationView } from '../../api/types'
-import { acting } from './acting'
+import { useSteps } from './steps'
 import Material from './Material.vue'
 import { t } from './words'
 
@@ -13,7 +13,7 @@ const emit = defineEmits<{ acted: [] }>()
 const capacity = ref<RegisterForHearing['capacity']>()
 const side = ref<RegisterForHearing['side']>()
 const reason = ref('')
-const { act, sending } = acting(() => emit('acted'))
+const { act, sending } = useSteps(() => emit('acted'))
 
 const me = computed(() => ({ registration_id: props.own!.registration_id }))
 const waiting = computed(() => props.hearing.speeches.filter(({ ended_at: ended, started_at: started }) => !ended && !started))

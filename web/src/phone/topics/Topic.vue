@@ -10,7 +10,7 @@ import Listing from '../../ui/Listing.vue'
 import { moment } from '../../words/time'
 import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
-import { acting } from './acting'
+import { useSteps } from './steps'
 import Propose from './Propose.vue'
 import { t } from './words'
 
@@ -30,7 +30,7 @@ const found = isNew ? null : read(() => url('/topics/{topic_id}', { topic_id: of
 const subjects = read(() => '/topics/subjects')
 const topic = found?.answer
 const supports = ref<boolean | null>(null)
-const { act, sending } = acting(() => void found?.refresh())
+const { act, sending } = useSteps(() => void found?.refresh())
 
 async function support() {
   const refusal = await act(url('/topics/{topic_id}/support', { topic_id: of }), {})

@@ -1,6 +1,6 @@
 /** Checks of what stands in the head itself. */
 import { isObject, type Json } from '../json'
-import { hashOf } from '../hashing'
+import { hashOf } from '../hashes'
 import { isElection, RULES, type Rule } from '../rules'
 import type { HeadCheck } from './check'
 

@@ -1,6 +1,6 @@
 /** Checks of what was replaced, and of what the reader brings along. */
 import type { Bundle } from '../bundle'
-import { hex, leafHash } from '../hashing'
+import { hex, leafHash } from '../hashes'
 import { isObject, parse, Unreadable, type Json } from '../json'
 import type { Fault, Known } from './check'
 

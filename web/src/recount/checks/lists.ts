@@ -1,6 +1,6 @@
 /** Checks of the roll and the ballots, entry by entry. */
 import type { Bundle, Votes } from '../bundle'
-import { hex, leafHash, Tree } from '../hashing'
+import { hex, leafHash, Tree } from '../hashes'
 import { isObject, type Json, type JsonObject } from '../json'
 import type { Fault } from './check'
 

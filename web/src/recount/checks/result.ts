@@ -1,7 +1,7 @@
 /** Checks of the totals, and of what the rule makes of them. */
 import type { Bundle, Elected, Votes } from '../bundle'
-import { decide, namesIn, tooLarge, type Counts } from '../deciding'
-import { canonical } from '../hashing'
+import { decide, namesIn, tooLarge, type Counts } from '../verdict'
+import { canonical } from '../hashes'
 import { has, type Json } from '../json'
 import { isElection, RULES, type Rule } from '../rules'
 import type { Fault } from './check'

@@ -4,7 +4,7 @@ import type { Body, Target } from '../../api/routes'
 import { uuid } from '../../outbox/ids'
 
 /** Take steps that only count now, so they bypass the outbox. `after` runs whether or not the step was taken. */
-export function acting(after: () => void) {
+export function useSteps(after: () => void) {
   const sending = attempt({ concurrent: true })
 
   /** Return the code of a refusal, or nothing if the step was taken. */
