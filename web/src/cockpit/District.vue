@@ -91,16 +91,16 @@ path:hover {
   stroke: var(--ink);
 }
 [data-tone='1'] {
-  fill: color-mix(in srgb, var(--river) 14%, var(--sunk));
+  fill: var(--map-1);
 }
 [data-tone='2'] {
-  fill: color-mix(in srgb, var(--river) 25%, var(--sunk));
+  fill: var(--map-2);
 }
 [data-tone='3'] {
-  fill: color-mix(in srgb, var(--river) 36%, var(--sunk));
+  fill: var(--map-3);
 }
 [data-tone='4'] {
-  fill: color-mix(in srgb, var(--river) 46%, var(--sunk));
+  fill: var(--map-4);
 }
 path.late {
   fill: var(--seal-pale);

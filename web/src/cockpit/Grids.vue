@@ -101,16 +101,16 @@ h3 {
   height: 100%;
 }
 .tiles [data-tone='1'] {
-  background: color-mix(in srgb, var(--river) 22%, var(--sunk));
+  background: var(--tile-1);
 }
 .tiles [data-tone='2'] {
-  background: color-mix(in srgb, var(--river) 40%, var(--sunk));
+  background: var(--tile-2);
 }
 .tiles [data-tone='3'] {
-  background: color-mix(in srgb, var(--river) 58%, var(--sunk));
+  background: var(--tile-3);
 }
 .tiles [data-tone='4'] {
-  background: color-mix(in srgb, var(--river) 76%, var(--sunk));
+  background: var(--tile-4);
 }
 .tiles .late {
   border: 2px solid var(--seal);

@@ -78,8 +78,11 @@ export async function get<T>(store: Name, key: string): Promise<T | undefined> {
 export async function keys(store: Name): Promise<string[]> {
   const written = (await ask(transaction => transaction.objectStore(store).getAllKeys())) ?? []
   const found = new Set(written.map(String))
-  for (const change of unwritten.values())
-    if (change.store === store) change.value === undefined ? found.delete(change.key) : found.add(change.key)
+  for (const change of unwritten.values()) {
+    if (change.store !== store) continue
+    if (change.value === undefined) found.delete(change.key)
+    else found.add(change.key)
+  }
   return [...found]
 }
 
@@ -87,8 +90,11 @@ export async function keys(store: Name): Promise<string[]> {
 export async function all<T extends { key: string }>(store: Name): Promise<T[]> {
   const written = (await ask(transaction => transaction.objectStore(store).getAll() as IDBRequest<T[]>)) ?? []
   const found = new Map(written.map(row => [row.key, row]))
-  for (const { store: name, key, value } of unwritten.values())
-    if (name === store) value === undefined ? found.delete(key) : found.set(key, value as T)
+  for (const { store: name, key, value } of unwritten.values()) {
+    if (name !== store) continue
+    if (value === undefined) found.delete(key)
+    else found.set(key, value as T)
+  }
   return [...found.values()]
 }
 

@@ -10,6 +10,7 @@ import { go, id } from '../shell/router'
 import { account, categories, isOffered, may, places } from '../shell/session'
 import Emergency from '../ui/Emergency.vue'
 import Finder from '../ui/Finder.vue'
+import { usePageClass } from '../ui/pageClass'
 import Photos from '../ui/Photos.vue'
 import Sheet from '../ui/Sheet.vue'
 import { caseTitle } from '../words/title'
@@ -146,6 +147,8 @@ async function submit() {
   else await keep({ ...submission, kind: 'report', path: '/cases', body: { ...common, ...(danger && { danger }), ...secrecy, channel: 'app' }, shots: { evidence: evidence! } })
   go('/records')
 }
+
+usePageClass('has-sticky-buttons')
 </script>
 
 <template>

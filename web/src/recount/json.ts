@@ -1,3 +1,4 @@
+/* eslint-disable no-control-regex -- JSON's grammar names the control characters. */
 /** Strict JSON: JSON.parse takes the last of two equal names and rounds large numbers, and nobody would notice. */
 export type Json = null | boolean | number | string | Json[] | JsonObject
 export interface JsonObject {

@@ -8,6 +8,7 @@ import type { AnnouncementPreview } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { isOffered, places } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
+import { usePageClass } from '../../ui/pageClass'
 import { moment } from '../../words/time'
 import { nameOf } from '../../words/words'
 import PickField from '../forms/PickField.vue'
@@ -50,6 +51,8 @@ const send = () => sending.run(async () => {
   form.clear()
   await earlier.refresh()
 })
+
+usePageClass('has-sticky-buttons')
 </script>
 
 <template>

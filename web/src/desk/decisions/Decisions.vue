@@ -55,7 +55,7 @@ const rows = computed<Row[]>(() =>
     ...(topics.answer.value?.items ?? []).map(each => rowOf(TOPIC + each.topic_id, t.topic, each.title, each.raised_at, each.state, t.topicStates[each.state], isOnItsWay(each))),
   ]
     .filter(({ name }) => name.toLowerCase().includes(search.value.toLowerCase()))
-    .toSorted((one, other) => one.rank - other.rank || other.at.localeCompare(one.at)),
+    .sort((one, other) => one.rank - other.rank || other.at.localeCompare(one.at)),
 )
 const topic = computed(() => topics.answer.value?.items.find(each => TOPIC + each.topic_id === chosen.value))
 /** An address may name one that is further down the list. */

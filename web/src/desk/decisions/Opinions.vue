@@ -14,13 +14,13 @@ const isRecorded = computed(() => ['open', 'closed', 'minutes_signed'].includes(
 const seats = computed(() =>
   props.people
     .filter(({ present }) => present)
-    .toSorted((one, other) => one.seat! - other.seat!)
+    .sort((one, other) => one.seat! - other.seat!)
     .map(({ registration_id: id, seat, name }) => ({ id, name: [t.seat(seat!), name].filter(Boolean).join(' ') })),
 )
 const open = ref('')
 /** Most opinions are those of whoever speaks, or has just spoken. */
 const given = computed(() => {
-  const latest = props.hearing.speeches.filter(({ started_at: at }) => at).toSorted((one, other) => other.started_at!.localeCompare(one.started_at!))[0]
+  const latest = props.hearing.speeches.filter(({ started_at: at }) => at).sort((one, other) => other.started_at!.localeCompare(one.started_at!))[0]
   return { registration_id: props.people.find(({ seat }) => seat === latest?.seat)?.registration_id ?? '' }
 })
 

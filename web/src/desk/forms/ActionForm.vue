@@ -48,7 +48,8 @@ let nextKey = ''
 const needs = computed(() => props.view.actions?.find(({ step }) => step === props.step)?.needs ?? [])
 const needed = computed(() => new Set(neededIn(form, needs.value).map(([first]) => first)))
 
-const focusFirst = (within = ''): void => whole.value?.querySelector<HTMLElement>(`${within} :is(input, textarea, button, select)`)?.focus()
+const CONTROLS = ['input', 'textarea', 'button', 'select']
+const focusFirst = (within = ''): void => whole.value?.querySelector<HTMLElement>(CONTROLS.map(control => `${within} ${control}`).join())?.focus()
 onMounted(() => props.isFixed || focusFirst())
 
 /** Escape also closes a list that is open over the form, and ends a word of an input method. */

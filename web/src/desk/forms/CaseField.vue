@@ -34,7 +34,7 @@ watch(search, text => {
 <template>
   <div class="cases">
     <input :id="id" v-model="search" class="input" type="search" :placeholder="t.findCase" autocomplete="off" :maxlength="ListCasesQueryLimits.q.maxlength" @keydown.enter.prevent>
-    <label v-for="each in offered" :key="each.case_id">
+    <label v-for="each in offered" :key="each.case_id" :class="{ checked: each.case_id === chosen }">
       <input v-model="chosen" type="radio" :name="id" :value="each.case_id">
       <span>{{ caseTitle(each.excerpt, each.category) }}<small class="soft">{{ each.number }} · {{ words.states[each.state] }}</small></span>
     </label>
@@ -56,7 +56,7 @@ label {
   cursor: pointer;
 }
 label:hover,
-label:has(:checked) {
+label.checked {
   background: var(--river-pale);
 }
 label > input {

@@ -14,7 +14,7 @@ const emit = defineEmits<{ signed: [] }>()
 const refusing = ref('')
 const reason = ref('')
 const sending = attempt()
-const left = computed(() => props.people.filter(({ present, signed }) => present && signed === null).toSorted((one, other) => one.seat! - other.seat!))
+const left = computed(() => props.people.filter(({ present, signed }) => present && signed === null).sort((one, other) => one.seat! - other.seat!))
 
 async function sign({ registration_id }: RegistrationView, signs: boolean) {
   await sending.run(async () => {

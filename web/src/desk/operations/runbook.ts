@@ -26,7 +26,7 @@ export function blocksOf(markdown: string): Block[] {
   let isOpen = false
   for (const line of markdown.split('\n')) {
     const [kind, start] = STARTS.find(([, begins]) => begins.test(line)) ?? ['p', /^/]
-    const last = texts.at(-1)
+    const last = texts[texts.length - 1]
     if (!line.trim()) isOpen = false
     else if (kind === 'p' && isOpen && last) last.lines.push(`${last.lines.pop()} ${line.trim()}`)
     else {

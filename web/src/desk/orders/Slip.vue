@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { now } from '../../api/time'
 import type { DepartmentOrder } from '../../api/types'
+import { usePageClass } from '../../ui/pageClass'
 import QrCode from '../../ui/QrCode.vue'
 import { moment } from '../../words/time'
 import { nameOfCode } from '../queue/names'
@@ -17,6 +18,8 @@ const text = computed(() => {
   return whole.length > LONGEST ? `${whole.slice(0, LONGEST)}…` : whole
 })
 const SIGNED = ['handler', 'head', 'reporter'] as const
+
+usePageClass('has-slip')
 </script>
 
 <template>
@@ -156,7 +159,7 @@ const SIGNED = ['handler', 'head', 'reporter'] as const
     size: A4;
     margin: 15mm;
   }
-  body:has(> .paper) > :not(.paper) {
+  .has-slip body > :not(.paper) {
     display: none;
   }
 }

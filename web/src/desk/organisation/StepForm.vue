@@ -9,6 +9,7 @@ import { t } from './words'
 const { step } = defineProps<{ step: Step }>()
 const emit = defineEmits<{ done: [] }>()
 const blank = ({ kind, value }: Field): unknown => value ?? (kind === 'many' ? [] : kind === 'flag' ? false : '')
+// eslint-disable-next-line @typescript-eslint/no-explicit-any -- Each kind of field binds a type of its own.
 const form = draft<Record<string, any>>(`${step.path} ${step.title}`, Object.fromEntries(step.fields.map(each => [each.name, blank(each)])), [])
 const answers = form.fields
 const sending = attempt()

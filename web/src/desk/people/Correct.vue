@@ -17,7 +17,7 @@ const TEXTS = { name: 'text', birthday: 'date', phone: 'tel', id_number: 'text',
 const REMOVABLE = ['phone', 'id_number', 'address', 'died_on'] as const
 
 const fields = ref({ name: '', birthday: '', phone: '', id_number: '', address: '', died_on: '', household: '', relation: '', since: '' })
-const removed = ref<(typeof REMOVABLE)[number][]>([])
+const removed = ref<string[]>([])
 const reason = ref('')
 const sending = attempt()
 
@@ -27,7 +27,7 @@ async function correct() {
   const changed = Object.fromEntries(Object.entries(fields.value).flatMap(([field, value]) => (value.trim() ? [[field, value.trim()]] : [])))
   if (!Object.keys(changed).length && !removed.value.length) return void (sending.fault = t.nothing)
   await sending.run(async () => {
-    const body = { ...changed, remove: removed.value, reason: reason.value.trim() }
+    const body = { ...changed, remove: REMOVABLE.filter(field => removed.value.includes(field)), reason: reason.value.trim() }
     await api.post(url('/people/{person_id}/corrections', props.person), { key: uuid(), body })
     emit('done', t.saved)
   })

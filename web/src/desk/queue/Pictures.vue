@@ -15,7 +15,7 @@ const groups = computed(() =>
 </script>
 
 <template>
-  <div v-if="groups.length" class="groups">
+  <div v-if="groups.length" class="groups" :class="{ three: groups.length >= 3 }">
     <figure v-for="group in groups" :key="group.stage">
       <figcaption class="soft">{{ group.name }}</figcaption>
       <a v-for="(file, index) in group.files" :key="file.media_id" :href="file.url!" target="_blank" rel="noreferrer">
@@ -36,7 +36,7 @@ const groups = computed(() =>
 }
 /* Before, after and when checked stand side by side. */
 @media (min-width: 48rem) {
-  .groups:has(figure:nth-child(3)) {
+  .groups.three {
     grid-template-columns: repeat(3, minmax(0, 1fr));
   }
 }

@@ -38,10 +38,10 @@ const pickAll = () => (picked.value = hasAll.value ? [] : props.lines.map(({ key
         <div class="rows">
           <Listing :reading="reading" :empty="!lines.length" :nothing="nothing ?? t.allDone">
             <ol>
-              <li v-for="each in lines" :key="each.key" :class="{ canPick }">
+              <li v-for="each in lines" :key="each.key" :class="{ canPick, current: each.key === chosen }">
                 <label v-if="canPick" class="pick"><input type="checkbox" :checked="picked.includes(each.key)" :aria-label="t.pick(each.title)" @change="pick(each.key)"></label>
                 <button type="button" :aria-current="each.key === chosen" @click="choose(each.key)">
-                  <span class="title"><b v-if="each.isDanger" class="danger">{{ t.danger }}</b> {{ each.title }}</span>
+                  <span class="title" :class="{ wide: !each.waits }"><b v-if="each.isDanger" class="danger">{{ t.danger }}</b> {{ each.title }}</span>
                   <span v-if="each.waits" class="waits">{{ each.waits }}</span>
                   <span class="soft note">{{ each.note }}</span>
                   <span v-if="each.due" class="due" :class="{ late: each.due.isLate }">{{ each.due.text }}</span>
@@ -111,7 +111,7 @@ li button {
 li:hover {
   background: var(--sunk);
 }
-li:has([aria-current='true']) {
+li.current {
   border-left-color: var(--river);
   background: var(--paper);
 }
@@ -127,8 +127,7 @@ li button:focus-visible {
 .title {
   font-weight: 600;
 }
-.title:last-child,
-.title:not(:has(+ .waits)) {
+.title.wide {
   grid-column: 1 / -1;
 }
 .danger {

@@ -5,6 +5,7 @@ import { url } from '../../api/routes'
 import { now } from '../../api/time'
 import type { GroupWork, Workload } from '../../api/types'
 import Listing from '../../ui/Listing.vue'
+import { usePageClass } from '../../ui/pageClass'
 import { moment } from '../../words/time'
 import { named } from '../../words/words'
 import Frame from '../Frame.vue'
@@ -62,6 +63,8 @@ const longest = computed(() =>
 )
 const allLate = computed(() => `${late.value?.items.length ?? 0}${late.value?.next_cursor ? '+' : ''}`)
 const print = () => window.print()
+
+usePageClass('has-report')
 </script>
 
 <template>
@@ -228,14 +231,14 @@ section thead th {
   :root {
     --ground: #fff;
   }
-  .desk:has(.report) {
+  .has-report .desk {
     display: block;
     height: auto;
   }
-  .desk:has(.report) > :not(main) {
+  .has-report .desk > :not(main) {
     display: none;
   }
-  .desk:has(.report) > main {
+  .has-report .desk > main {
     overflow: visible;
   }
 }

@@ -62,7 +62,7 @@ export function decide(made: readonly NewDecision[]): void {
 
 /** Take the last decision back, if it has not been sent; return the cases that it was about. */
 export function undo(): string[] {
-  const last = [...waiting.values()].filter(({ key }) => !sending.has(key)).at(-1)
+  const last = [...waiting.values()].filter(({ key }) => !sending.has(key)).pop()
   if (!last) return []
   const taken = [...waiting.values()].filter(({ together, key }) => together === last.together && !sending.has(key))
   taken.forEach(forget)

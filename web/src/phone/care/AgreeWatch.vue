@@ -30,7 +30,7 @@ async function agree() {
   <Frame back="/today">
     <form class="stack" @submit.prevent="agree">
       <h1>{{ t.agree }}</h1>
-      <Person v-for="(each, at) in fields.people" :key="at" v-model="each.id" v-model:household="each.household" :label="[t.elder, ...fields.neighbours][at]!" />
+      <Person v-for="(each, at) in fields.people" :key="at" v-model="each.id" v-model:household="each.household" :label="[t.elder, ...t.neighbours][at]!" />
       <fieldset class="field">
         <legend>{{ t.days }}</legend>
         <div class="wrap">

@@ -10,6 +10,7 @@ import { draft } from '../../outbox/draft'
 import { keep, pendingCaseUrl, type Submission } from '../../outbox/outbox'
 import { go, id } from '../../shell/router'
 import { account } from '../../shell/session'
+import { usePageClass } from '../../ui/pageClass'
 import { nameOf } from '../../words/words'
 import Watches from '../care/Watches.vue'
 import Frame from '../Frame.vue'
@@ -102,6 +103,8 @@ async function submit(reports: boolean) {
   }
   go('/today')
 }
+
+usePageClass('has-sticky-buttons')
 </script>
 
 <template>
