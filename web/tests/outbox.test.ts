@@ -1,0 +1,192 @@
+import { IDBFactory, IDBObjectStore } from 'fake-indexeddb'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { effectScope } from 'vue'
+import { url } from '../src/api/routes'
+import type { Shot } from '../src/outbox/photo'
+import { fakeServer, json, offline, refusal, type Received } from './server'
+
+const CASE = '00000000-0000-4000-8000-000000000001'
+const accept = ({ path }: Received) => json(path === '/media' ? { media_id: 'm1' } : { case_id: CASE, number: 'N1' }, 201)
+const photo = () => ({ key: 'photo', type: 'image/jpeg', preview: '', size: 3, bytes: new ArrayBuffer(3) }) as Shot
+
+/** Load the page anew. Only what is in IndexedDB survives. */
+async function openPage(account = 'anna') {
+  vi.clearAllTimers()
+  vi.resetModules()
+  const outbox = await import('../src/outbox/outbox')
+  const store = await import('../src/outbox/store')
+  const { draft } = await import('../src/outbox/draft')
+  ;(await import('../src/api/call')).callAs(account)
+  await outbox.attend(account)
+  await outbox.send()
+  return {
+    ...outbox,
+    store,
+    draft: () => effectScope().run(() => draft('report', { text: '' }, []))!,
+    states: () => outbox.entries.value.map(({ state }) => state),
+    /** Keep a report, and wait for the one try that this starts. */
+    async report(text: string, more: Partial<Parameters<typeof outbox.keep<'/cases'>>[0]> = {}) {
+      vi.setSystemTime(Date.now() + 10)
+      await outbox.keep({ kind: 'report', path: '/cases', title: text, body: { text, channel: 'app' }, ...more })
+      await idle()
+    },
+  }
+}
+
+/** Let IndexedDB and the network finish what they have begun, without moving the clock. */
+async function idle(): Promise<void> {
+  for (let turn = 0; turn < 200; turn++) await new Promise(resolve => setImmediate(resolve))
+}
+declare function setImmediate(callback: (value?: unknown) => void): void
+
+async function wait(seconds: number): Promise<void> {
+  await vi.advanceTimersByTimeAsync(seconds * 1000)
+  await idle()
+}
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'] })
+  vi.stubGlobal('indexedDB', new IDBFactory())
+  // Pages of earlier tests must not hear this one.
+  vi.stubGlobal('self', {})
+  localStorage.clear()
+})
+afterEach(() => void vi.useRealTimers())
+
+test('a report is sent once and gets its number', async () => {
+  const server = fakeServer(accept)
+  const page = await openPage()
+  await page.report('a leak')
+  await page.send()
+  expect(server.received).toMatchObject([{ method: 'POST', path: '/cases', body: { text: 'a leak' } }])
+  expect(page.entries.value).toMatchObject([{ state: 'arrived', number: 'N1', caseId: CASE }])
+})
+
+test('a report survives a restart, and its repeat is the same to the letter', async () => {
+  const server = fakeServer(offline)
+  await (await openPage()).report('a leak', { times: { occurred_at: Date.now() } })
+  server.handler = accept
+  server.clockBehindMs = 3_600_000
+  expect((await openPage()).states()).toEqual(['arrived'])
+  expect(server.received).toHaveLength(2)
+  expect(server.received[1]).toEqual(server.received[0])
+})
+
+test("times are sent by the server's clock", async () => {
+  const server = fakeServer(accept)
+  server.clockBehindMs = 3_600_000
+  const occurredAt = Date.now()
+  await (await openPage()).report('a leak', { times: { occurred_at: occurredAt } })
+  expect(server.received[0]?.body).toMatchObject({ occurred_at: new Date(occurredAt - 3_600_000).toISOString() })
+})
+
+test('without a network the pauses between tries double', async () => {
+  vi.spyOn(Math, 'random').mockReturnValue(0)
+  const server = fakeServer(offline)
+  const page = await openPage()
+  await page.report('a leak')
+  expect(page.connection.value).toBe('unreachable')
+  const tries = []
+  for (const seconds of [4, 1, 9, 1]) {
+    await wait(seconds)
+    tries.push(server.received.length)
+  }
+  expect(tries).toEqual([1, 2, 2, 3])
+})
+
+test("a refusal is kept with the server's explanation and not sent again", async () => {
+  const server = fakeServer(() => refusal(422, 'unknown_grid', 'The grid has ended.'))
+  const page = await openPage()
+  await page.report('a leak')
+  await page.send()
+  expect(page.refused.value).toMatchObject([{ problem: { code: 'unknown_grid', detail: 'The grid has ended.' } }])
+  expect(server.received).toHaveLength(1)
+})
+
+test.each([
+  ['an ended session', () => refusal(401, 'unauthenticated')],
+  ['too many requests', () => refusal(429, 'too_many_requests')],
+  ['a server that is away', () => refusal(503, 'unavailable')],
+  ["a captive portal's page", () => new Response('<html>', { status: 403 })],
+])('a report keeps waiting after %s', async (_name, answer) => {
+  fakeServer(answer)
+  const page = await openPage()
+  await page.report('a leak')
+  expect(page.states()).toEqual(['waiting'])
+})
+
+test("one person's report is not sent for the next one who signs in", async () => {
+  const server = fakeServer(offline)
+  await (await openPage('anna')).report('a leak')
+  server.handler = accept
+  expect((await openPage('ben')).states()).toEqual([])
+  expect((await openPage('anna')).states()).toEqual(['arrived'])
+  expect(server.received.map(({ account }) => account)).toEqual(['anna', 'anna'])
+})
+
+test('a double tap makes one report', async () => {
+  const server = fakeServer(accept)
+  const page = await openPage()
+  const form = page.draft()
+  await Promise.all([page.report('a leak', { draft: form }), page.report('a leak', { draft: form })])
+  expect(server.received).toHaveLength(1)
+})
+
+test('a photo is sent once, before its report, and then deleted from the device', async () => {
+  const server = fakeServer(request => (request.path === '/media' ? accept(request) : offline()))
+  const page = await openPage()
+  await page.report('a leak', { shots: { evidence: [photo()] } })
+  expect(await page.store.bytesOf('photo')).toBeDefined()
+  server.handler = accept
+  await page.send()
+  expect(server.received.map(({ path }) => path)).toEqual(['/media', '/cases', '/cases'])
+  expect(server.received[2]?.body).toMatchObject({ evidence: ['m1'] })
+  expect(await page.store.bytesOf('photo')).toBeUndefined()
+})
+
+test('a video follows its report, to the case that the report has made', async () => {
+  const server = fakeServer(accept)
+  await (await openPage()).report('a leak', { shots: { evidence: [{ ...photo(), type: 'video/mp4' }] } })
+  expect(server.received.map(({ path }) => path)).toEqual(['/cases', '/media', `/cases/${CASE}/evidence`])
+})
+
+test('an entry that the server fails on holds back its own order only', async () => {
+  const server = fakeServer(request => (request.path.endsWith('/signature') ? refusal(500, 'internal') : accept(request)))
+  const page = await openPage()
+  await page.keep({ kind: 'sign', path: url('/department/orders/{order_id}/signature', { order_id: CASE }), title: '', body: {} })
+  vi.setSystemTime(Date.now() + 10)
+  await page.keep({ kind: 'complete', path: url('/department/orders/{order_id}/completion', { order_id: CASE }), title: '', body: { text: 'done' } })
+  await page.report('a leak')
+  expect(page.states()).toEqual(['arrived', 'waiting', 'waiting'])
+  expect(server.received.filter(({ path }) => path.endsWith('/completion'))).toEqual([])
+})
+
+test('the words of a confidential report leave the device once it has arrived', async () => {
+  fakeServer(accept)
+  const page = await openPage()
+  await page.report('a secret', { title: 'confidential', isPrivate: true })
+  expect(page.states()).toEqual(['arrived'])
+  expect(JSON.stringify(await page.store.allEntries())).not.toContain('a secret')
+})
+
+test('with a full storage a report is at risk until it has been sent from memory', async () => {
+  const server = fakeServer(offline)
+  const page = await openPage()
+  vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
+    throw new DOMException('full', 'QuotaExceededError')
+  })
+  await page.report('a leak')
+  expect(page.store.isAtRisk.value).toBe(true)
+  server.handler = accept
+  await page.send()
+  expect([page.states(), page.store.isAtRisk.value]).toEqual([['arrived'], false])
+})
+
+test('a draft that an earlier release stored opens with its text and its key', async () => {
+  fakeServer(accept)
+  const page = await openPage()
+  await page.store.learn('draft anna report', { key: 'k1', said: { text: 'half a sentence' } })
+  const form = page.draft()
+  await idle()
+  expect([form.fields.value, form.key()]).toEqual([{ text: 'half a sentence' }, 'k1'])
+})
