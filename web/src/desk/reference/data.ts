@@ -28,7 +28,7 @@ const itemsOf = (kind: Kind, values: Value[]): Item[] =>
 
 /** Read all that these pages show, and what a change would touch. */
 export async function readReference(): Promise<void> {
-  const places = (tier: 'community' | 'grid' | 'building' | 'district') => api.get(url('/reference/places', { tier, ended: true }))
+  const places = (tier: 'community' | 'grid') => api.get(url('/reference/places', { tier, ended: true }))
   const [categories, departments, communities, grids, changed, cases] = await Promise.all([
     api.get('/reference/categories'),
     api.get('/reference/departments'),
