@@ -1,10 +1,12 @@
-"""The committed web client is what its source makes, and small enough for a weak network."""
+"""The web client passes its checks, and the committed build is current and small enough for a weak network."""
 
 import gzip
 import re
 from pathlib import Path
 
-from devtools.web import DIST, stale
+import pytest
+
+from devtools.web import CHECKS, DIST, WEB, prepare, run_script, stale
 
 PHONE_GZIP_KB, DESK_GZIP_KB = 70, 120
 ASSETS = DIST / "assets"
@@ -30,6 +32,23 @@ def built(name: str) -> Path:
     return next(iter(ASSETS.glob(f"{name}-*.js")))
 
 
+@pytest.fixture(scope="module")
+def prepared() -> None:
+    prepare()
+
+
+@pytest.mark.usefixtures("prepared")
+@pytest.mark.parametrize("script", CHECKS)
+def test_the_source_passes(script: str, capfd: pytest.CaptureFixture[str]) -> None:
+    with capfd.disabled():  # CI's log shows each script's time.
+        run_script(script)
+
+
+def test_the_lock_file_names_no_registry() -> None:
+    assert '"resolved"' not in (WEB / "package-lock.json").read_text(encoding="utf-8")
+
+
+@pytest.mark.usefixtures("prepared")
 def test_the_committed_client_is_what_its_source_makes() -> None:
     assert stale() == []
 

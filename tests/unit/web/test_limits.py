@@ -4,10 +4,9 @@ import re
 
 import pytest
 
-from tests.unit.web.test_texts import SOURCE
+from tests.unit.web.test_texts import GENERATED, SOURCE
 
-GENERATED = SOURCE / "api" / "types.ts"
-WRITTEN = sorted({*SOURCE.rglob("*.vue"), *SOURCE.rglob("*.ts")} - {GENERATED})
+WRITTEN = sorted({*SOURCE.rglob("*.vue"), *SOURCE.rglob("*.ts")} - GENERATED)
 OWN_LIMIT = re.compile(
     r"""
     m(?:in|ax)length(?:="[^"]*?|:\ )\b\d        # an attribute with a number
@@ -25,7 +24,7 @@ def test_no_page_repeats_a_limit_of_the_api() -> None:
         for path in WRITTEN
         if (limits := OWN_LIMIT.findall(path.read_text("utf-8")))
     }
-    assert found == {}, 'take it from api/types.ts: v-bind="ReportCaseLimits.text"'
+    assert found == {}, 'take it from api/lengths.ts: v-bind="ReportCaseLimits.text"'
 
 
 @pytest.mark.parametrize(
