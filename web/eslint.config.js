@@ -11,7 +11,9 @@ import typescript from 'typescript-eslint'
  */
 const REWRITTEN = /class-|top-level-await|error-cause|hashbang/
 const AMBIGUOUS = /iterator-prototype|arraybuffer-prototype|prototype-at$/
-const newerThanEs2021 = Object.keys(esX.configs['restrict-to-es2021'].rules).filter(rule => !REWRITTEN.test(rule) && !AMBIGUOUS.test(rule))
+const newerThanEs2021 = Object.keys(esX.configs['restrict-to-es2021'].rules).filter(
+  rule => !REWRITTEN.test(rule) && !AMBIGUOUS.test(rule),
+)
 
 /** These send requests that were checked when they were stored or described, or that come from `forms.json`. */
 const MAY_CALL_UNCHECKED = [
@@ -50,7 +52,10 @@ export default defineConfig(
       'compat/compat': 'error',
       ...Object.fromEntries(newerThanEs2021.map(rule => [rule, 'error'])),
       // Many views have a field `at`, so only a call is refused.
-      'no-restricted-syntax': ['error', { selector: 'CallExpression > .callee[property.name="at"]', message: '.at() needs Chrome 92.' }],
+      'no-restricted-syntax': [
+        'error',
+        { selector: 'CallExpression > .callee[property.name="at"]', message: '.at() needs Chrome 92.' },
+      ],
       // Safari has them since 16.4.
       'es-x/no-regexp-lookbehind-assertions': 'error',
     },
@@ -61,7 +66,15 @@ export default defineConfig(
     rules: {
       'no-restricted-imports': [
         'error',
-        { patterns: [{ regex: '/(call|step)$', importNames: ['call', 'send', 'takeUnchecked'], message: 'Use the typed client, api/client.ts.' }] },
+        {
+          patterns: [
+            {
+              regex: '/(call|step)$',
+              importNames: ['call', 'send', 'takeUnchecked'],
+              message: 'Use the typed client, api/client.ts.',
+            },
+          ],
+        },
       ],
     },
   },

@@ -1,5 +1,11 @@
 /** A page is as usable in a browser that skips these. */
-const OPTIONAL = ['css-overscroll-behavior', 'text-size-adjust', 'css-resize', 'css-paged-media', 'css-content-visibility']
+const OPTIONAL = [
+  'css-overscroll-behavior',
+  'text-size-adjust',
+  'css-resize',
+  'css-paged-media',
+  'css-content-visibility',
+]
 
 /** Refuses CSS that the browsers in `package.json` lack. */
 export default {

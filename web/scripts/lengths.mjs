@@ -3,7 +3,10 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 
 const [, , from, to] = process.argv
-const { paths, components: { schemas } } = JSON.parse(readFileSync(from, 'utf8'))
+const {
+  paths,
+  components: { schemas },
+} = JSON.parse(readFileSync(from, 'utf8'))
 
 /** Return the length of a text, or of each text in a list, as attributes of an input. The service's own limit counts first. */
 function lengthOf(schema) {
@@ -15,12 +18,15 @@ function lengthOf(schema) {
 
 /** One constant for each schema, so that a page loads only the limits that it uses. */
 function limitsOf(name, fields) {
-  const lines = fields.filter(([, schema]) => lengthOf(schema)).map(([field, schema]) => `  ${field}: ${lengthOf(schema)},\n`)
+  const lines = fields
+    .filter(([, schema]) => lengthOf(schema))
+    .map(([field, schema]) => `  ${field}: ${lengthOf(schema)},\n`)
   return lines.length ? [`export const ${name}Limits = {\n${lines.join('')}}\n`] : []
 }
 
 const pascalCase = name => name.replace(/(?:^|_)(\w)/g, (_, letter) => letter.toUpperCase())
-const queryOf = ({ parameters = [] }) => parameters.filter(each => each.in === 'query').map(({ name, schema }) => [name, schema])
+const queryOf = ({ parameters = [] }) =>
+  parameters.filter(each => each.in === 'query').map(({ name, schema }) => [name, schema])
 const operations = Object.values(paths).flatMap(({ get }) => get ?? [])
 
 const limits = [

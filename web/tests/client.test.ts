@@ -29,9 +29,14 @@ describe('a request', () => {
   test('carries its method, key, account and body', async () => {
     const server = fakeServer(() => json({ note_id: 'n1' }, 201))
     callAs('anna')
-    const receipt = await api.post(url('/cases/{case_id}/notes', { case_id: 'c1' }), { key: 'k1', body: { text: 'hello' } })
+    const receipt = await api.post(url('/cases/{case_id}/notes', { case_id: 'c1' }), {
+      key: 'k1',
+      body: { text: 'hello' },
+    })
     expect(receipt).toEqual({ note_id: 'n1' })
-    expect(server.received).toEqual([{ method: 'POST', path: '/cases/c1/notes', key: 'k1', account: 'anna', body: { text: 'hello' } }])
+    expect(server.received).toEqual([
+      { method: 'POST', path: '/cases/c1/notes', key: 'k1', account: 'anna', body: { text: 'hello' } },
+    ])
   })
 
   test('tells a refusal from a missing answer', async () => {
@@ -52,9 +57,14 @@ describe('a request', () => {
   })
 
   test('for a long list follows the cursor', async () => {
-    const server = fakeServer(({ path }) => json({ items: Array(path.includes('cursor') ? 30 : 100).fill({}), next_cursor: 'next' }))
+    const server = fakeServer(({ path }) =>
+      json({ items: Array(path.includes('cursor') ? 30 : 100).fill({}), next_cursor: 'next' }),
+    )
     expect((await readPages(url('/cases', { mine: true, limit: 130 }))).items).toHaveLength(130)
-    expect(server.received.map(({ path }) => path)).toEqual(['/cases?mine=true&limit=100', '/cases?mine=true&limit=30&cursor=next'])
+    expect(server.received.map(({ path }) => path)).toEqual([
+      '/cases?mine=true&limit=100',
+      '/cases?mine=true&limit=30&cursor=next',
+    ])
   })
 
   test.each([
@@ -93,7 +103,10 @@ describe('attempt', () => {
 
   test('lets a page add to the message', async () => {
     const sending = attempt()
-    await sending.run(() => Promise.reject(new Problem(409, 'conflict', 'No.')), () => (sending.fault += ' Count again.'))
+    await sending.run(
+      () => Promise.reject(new Problem(409, 'conflict', 'No.')),
+      () => (sending.fault += ' Count again.'),
+    )
     expect(sending.fault).toBe('No. Count again.')
   })
 

@@ -4,7 +4,8 @@ import { floorOf } from '../src/desk/hearing/floor'
 
 const speech = (seat: number, side: SpeechView['side'], more: Partial<SpeechView> = {}) =>
   ({ seat, side, asked_at: `09:0${seat}`, started_at: null, ended_at: null, ...more }) as SpeechView
-const order = (...speeches: SpeechView[]) => floorOf({ speeches: Object.freeze(speeches) as SpeechView[] }).waiting.map(({ seat }) => seat)
+const order = (...speeches: SpeechView[]) =>
+  floorOf({ speeches: Object.freeze(speeches) as SpeechView[] }).waiting.map(({ seat }) => seat)
 
 test('the sides take turns, each in the order of asking', () => {
   expect(order(speech(3, 'against'), speech(2, 'for'), speech(1, 'for'))).toEqual([1, 3, 2])

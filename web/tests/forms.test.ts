@@ -29,7 +29,10 @@ test("a body is trimmed and nested, has the district's time, and omits what is e
 })
 
 test('missing and short answers are named by field', () => {
-  expect(faultsOf(FORM, [], { department: '', text: ' ab  ' }, [], TEXTS)).toEqual({ department: 'needed', text: 'at least 5' })
+  expect(faultsOf(FORM, [], { department: '', text: ' ab  ' }, [], TEXTS)).toEqual({
+    department: 'needed',
+    text: 'at least 5',
+  })
 })
 
 test('a photo stands in for text unless both are needed', () => {

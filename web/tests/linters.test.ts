@@ -4,7 +4,8 @@ import stylelint from 'stylelint'
 import { expect, test } from 'vitest'
 
 const eslint = new ESLint()
-const component = (script: string, style = '') => `<script setup lang="ts">\n${script}\n</script>\n<template><p /></template>\n<style>\n${style}\n</style>\n`
+const component = (script: string, style = '') =>
+  `<script setup lang="ts">\n${script}\n</script>\n<template><p /></template>\n<style>\n${style}\n</style>\n`
 const FILE = 'src/desk/Example.vue'
 /** The first test also loads ESLint's plugins. */
 const timeout = 180_000

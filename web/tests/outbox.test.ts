@@ -6,7 +6,8 @@ import type { Shot } from '../src/outbox/photo'
 import { fakeServer, json, offline, refusal, type Received } from './server'
 
 const CASE = '00000000-0000-4000-8000-000000000001'
-const accept = ({ path }: Received) => json(path === '/media' ? { media_id: 'm1' } : { case_id: CASE, number: 'N1' }, 201)
+const accept = ({ path }: Received) =>
+  json(path === '/media' ? { media_id: 'm1' } : { case_id: CASE, number: 'N1' }, 201)
 const photo = () => ({ key: 'photo', type: 'image/jpeg', preview: '', size: 3, bytes: new ArrayBuffer(3) }) as Shot
 
 /** Load the page anew. Only what is in IndexedDB survives. */
@@ -151,11 +152,23 @@ test('a video follows its report, to the case that the report has made', async (
 })
 
 test('an entry that the server fails on holds back its own order only', async () => {
-  const server = fakeServer(request => (request.path.endsWith('/signature') ? refusal(500, 'internal') : accept(request)))
+  const server = fakeServer(request =>
+    request.path.endsWith('/signature') ? refusal(500, 'internal') : accept(request),
+  )
   const page = await openPage()
-  await page.keep({ kind: 'sign', path: url('/department/orders/{order_id}/signature', { order_id: CASE }), title: '', body: {} })
+  await page.keep({
+    kind: 'sign',
+    path: url('/department/orders/{order_id}/signature', { order_id: CASE }),
+    title: '',
+    body: {},
+  })
   vi.setSystemTime(Date.now() + 10)
-  await page.keep({ kind: 'complete', path: url('/department/orders/{order_id}/completion', { order_id: CASE }), title: '', body: { text: 'done' } })
+  await page.keep({
+    kind: 'complete',
+    path: url('/department/orders/{order_id}/completion', { order_id: CASE }),
+    title: '',
+    body: { text: 'done' },
+  })
   await page.report('a leak')
   expect(page.states()).toEqual(['arrived', 'waiting', 'waiting'])
   expect(server.received.filter(({ path }) => path.endsWith('/completion'))).toEqual([])

@@ -56,9 +56,15 @@ function urgently<Value>(asking: Promise<Value>): Promise<Value> {
 export const refreshAll = (): void => readings.forEach(refresh => void refresh())
 
 /** Read an address of the API; without a connection, what was answered last. Changes make it ask again. */
-export const read: <T extends Target<'get'>>(address: () => T, options?: NoInfer<ReadOptions<T, Answer<T>>>) => Reading<Answer<T>> = readAddress
+export const read: <T extends Target<'get'>>(
+  address: () => T,
+  options?: NoInfer<ReadOptions<T, Answer<T>>>,
+) => Reading<Answer<T>> = readAddress
 
-function readAddress<Address extends string, Value>(address: () => Address, { ask = call, isPushed, isPrivate, stored, canWait }: ReadOptions<Address, Value> = {}): Reading<Value> {
+function readAddress<Address extends string, Value>(
+  address: () => Address,
+  { ask = call, isPushed, isPrivate, stored, canWait }: ReadOptions<Address, Value> = {},
+): Reading<Value> {
   const answer = shallowRef<Value | null>(null)
   const at = shallowRef(0)
   const problem = shallowRef<Error | null>(null)
@@ -124,7 +130,9 @@ async function joinPages<Page>(address: string): Promise<Page> {
   let all: Paged | undefined
   do {
     const limit = Math.min(Number(count) - (all?.items.length ?? 0), MOST)
-    const page: Paged = await call(`${list}limit=${limit}${all ? `&cursor=${encodeURIComponent(all.next_cursor!)}` : ''}`)
+    const page: Paged = await call(
+      `${list}limit=${limit}${all ? `&cursor=${encodeURIComponent(all.next_cursor!)}` : ''}`,
+    )
     all = { ...page, items: [...(all?.items ?? []), ...page.items], names: { ...all?.names, ...page.names } }
   } while (all.next_cursor && all.items.length < Number(count))
   return all as Page
@@ -139,7 +147,11 @@ export interface List<Page> extends Reading<Page> {
 type ListOptions<Page> = Pick<ReadOptions<string, Page>, 'isPrivate' | 'stored'> & { first?: number }
 
 /** Read a list of `step` rows. The `first` ones fill the screen, and the rest follows by itself. */
-export const readList = readGrowing as <T extends PagedTarget>(address: T | (() => T), step?: number, options?: NoInfer<ListOptions<Answer<T>>>) => List<Answer<T>>
+export const readList = readGrowing as <T extends PagedTarget>(
+  address: T | (() => T),
+  step?: number,
+  options?: NoInfer<ListOptions<Answer<T>>>,
+) => List<Answer<T>>
 
 function readGrowing<Page extends Paged>(
   address: string | (() => string),
@@ -148,7 +160,10 @@ function readGrowing<Page extends Paged>(
 ): List<Page> {
   const limit = shallowRef(first)
   const current = (): string => toValue(address)
-  const reading = readAddress<string, Page>(() => `${current()}${current().includes('?') ? '&' : '?'}limit=${limit.value}`, { ask: joinPages, ...options })
+  const reading = readAddress<string, Page>(
+    () => `${current()}${current().includes('?') ? '&' : '?'}limit=${limit.value}`,
+    { ask: joinPages, ...options },
+  )
   let timer: ReturnType<typeof setTimeout> | undefined
   function startOver(): void {
     clearTimeout(timer)

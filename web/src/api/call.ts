@@ -91,7 +91,13 @@ export async function send(path: string, options: Options = {}): Promise<Respons
 }
 
 const reasonOf = (response: Response): Promise<typeof endReason.value> =>
-  response.clone().json().then(({ fields }) => fields?.ended ?? null, () => null)
+  response
+    .clone()
+    .json()
+    .then(
+      ({ fields }) => fields?.ended ?? null,
+      () => null,
+    )
 
 /** When the system last answered that nobody is signed in. */
 let endedAt = -1
@@ -102,7 +108,8 @@ function heardOf(status: number, path: string, sentAt: number): void {
     endedAt = performance.now()
   }
   // What is public is answered without a session too, and what was sent before it ended says nothing.
-  else if (status < 300 && sentAt > endedAt && !/^\/(reference|healthz|directory|cards)/.test(path)) signedOut.value = false
+  else if (status < 300 && sentAt > endedAt && !/^\/(reference|healthz|directory|cards)/.test(path))
+    signedOut.value = false
 }
 
 export async function problemOf(response: Response): Promise<Problem> {

@@ -3,11 +3,13 @@ import { call, problemOf, send, type Options } from './call'
 import type { Answer, Method, Requirements, Target } from './routes'
 
 type OptionsOf<T, M extends Method> = Omit<Options, 'method' | 'body'> & Requirements<T, M>
-type Rest<T, M extends Method> = object extends OptionsOf<T, M> ? [options?: OptionsOf<T, M>] : [options: OptionsOf<T, M>]
+type Rest<T, M extends Method> =
+  object extends OptionsOf<T, M> ? [options?: OptionsOf<T, M>] : [options: OptionsOf<T, M>]
 type Request<M extends Method> = <T extends Target<M>>(target: T, ...rest: Rest<NoInfer<T>, M>) => Promise<Answer<T, M>>
 
 const request = <M extends Method>(method: M) =>
-  ((target: string, options?: Options) => call(target, { ...options, method: method.toUpperCase() as Uppercase<M> })) as Request<M>
+  ((target: string, options?: Options) =>
+    call(target, { ...options, method: method.toUpperCase() as Uppercase<M> })) as Request<M>
 
 /** Each of these sends a request and returns its answer. Throws: Problem, Unreachable. */
 export const api = { get: request('get'), post: request('post'), put: request('put'), delete: request('delete') }

@@ -13,12 +13,10 @@ declare const route: unique symbol
 export type Url<R extends Route> = string & { readonly [route]: R }
 
 type RouteWithParameters<M extends Method> =
-  | `${string}{${string}`
-  | { [R in Route]: Routes[R][M] extends { parameters: { query: object } } ? R : never }[Route]
+  `${string}{${string}` | { [R in Route]: Routes[R][M] extends { parameters: { query: object } } ? R : never }[Route]
 /** Where a request can go: a result of `url`, or a route that needs no parameters. */
 export type Target<M extends Method, Among extends Route = Route> =
-  | Url<Extract<RouteWith<M>, Among>>
-  | Exclude<Extract<RouteWith<M>, Among>, RouteWithParameters<M>>
+  Url<Extract<RouteWith<M>, Among>> | Exclude<Extract<RouteWith<M>, Among>, RouteWithParameters<M>>
 
 type RouteOf<T> = T extends Url<infer R> ? R : T & Route
 type Operation<T, M extends Method> = Routes[RouteOf<T>][M]

@@ -35,4 +35,5 @@ export const systemTime = (deviceMs: number): number => deviceMs - aheadMs
 export const now = (): number => systemTime(Date.now())
 
 /** Return today in the district, or a day after it, as `2026-03-02`. */
-export const localDay = (daysAhead = 0): string => new Date(now() + (8 + 24 * daysAhead) * 3_600_000).toISOString().slice(0, 10)
+export const localDay = (daysAhead = 0): string =>
+  new Date(now() + (8 + 24 * daysAhead) * 3_600_000).toISOString().slice(0, 10)

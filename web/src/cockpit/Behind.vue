@@ -38,7 +38,9 @@ const further = (each: Item): string =>
     each.due_at && t.due(moment(each.due_at)),
     each.day && dayOf(each.day),
     isRate.value && each.numerator !== undefined && (each.numerator ? t.counts : t.countsNot),
-  ].filter(Boolean).join(' · ')
+  ]
+    .filter(Boolean)
+    .join(' · ')
 </script>
 
 <template>

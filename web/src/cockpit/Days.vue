@@ -11,7 +11,8 @@ const props = defineProps<{ days: PeriodCount[] }>()
 const most = computed(() => Math.max(1, ...props.days.map(({ reported }) => reported)))
 const behind = ({ since, until }: PeriodCount, figure = 'reported') => casesOf({ figure, since, until })
 const textOf = ({ since, reported }: PeriodCount) => `${dayOf(since)} ${t.reported} ${number(reported)}`
-const open = (day: PeriodCount) => void (openFigure.value = { title: textOf(day), formula: t.formulas.reported, path: behind(day) })
+const open = (day: PeriodCount) =>
+  void (openFigure.value = { title: textOf(day), formula: t.formulas.reported, path: behind(day) })
 const isWeekend = ({ since }: PeriodCount) => [0, 6].includes(new Date(since).getUTCDay())
 </script>
 

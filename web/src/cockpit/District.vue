@@ -33,12 +33,17 @@ const shapes = computed(() =>
     // The edges of those that are drawn last are whole.
     .sort((one, other) => Math.sign(one.count.late) - Math.sign(other.count.late)),
 )
-const numbers = computed(() => shapes.value.filter(({ shape, count }) => count.late || (hasRoom && count.open && shape.room > LEAST_ROOM)))
+const numbers = computed(() =>
+  shapes.value.filter(({ shape, count }) => count.late || (hasRoom && count.open && shape.room > LEAST_ROOM)),
+)
 /** On a wall a name makes room for what is late; elsewhere it stays clear of any number that may come. */
 const names = computed(() => {
   const taken = (isFixed ? numbers.value.map(({ shape }) => shape) : drawing.value.grids).map(({ at }) => at)
   const high = CHARACTER[isFixed ? 'wall' : 'desk']
-  const shown = isByGrid.value && wide.matches ? drawing.value.communities.filter(({ code }) => props.named?.includes(code) ?? true) : []
+  const shown =
+    isByGrid.value && wide.matches
+      ? drawing.value.communities.filter(({ code }) => props.named?.includes(code) ?? true)
+      : []
   return shown.map(shape => {
     const name = shortName(shape.code)
     const width = name.length * high * (inChinese() ? 1 : LATIN_IS_NARROWER)
@@ -47,11 +52,18 @@ const names = computed(() => {
 })
 const sum = (name: 'open' | 'late') => number(shapes.value.reduce((all, { count }) => all + count[name], 0))
 
-const placeOf = ({ at: [x, y] }: { at: readonly [number, number] }) => ({ left: `${(100 * x) / WIDTH}%`, top: `${(100 * y) / drawing.value.height}%` })
+const placeOf = ({ at: [x, y] }: { at: readonly [number, number] }) => ({
+  left: `${(100 * x) / WIDTH}%`,
+  top: `${(100 * y) / drawing.value.height}%`,
+})
 function open(count: GroupCount) {
   if (isFixed || !count.open) return
   const due = count.late ? 'late' : undefined
-  openFigure.value = { title: textOf(count), formula: t.formulas[due ?? 'open'], path: casesNow({ [isByGrid.value ? 'grid' : 'community']: count.group, due }) }
+  openFigure.value = {
+    title: textOf(count),
+    formula: t.formulas[due ?? 'open'],
+    path: casesNow({ [isByGrid.value ? 'grid' : 'community']: count.group, due }),
+  }
 }
 </script>
 

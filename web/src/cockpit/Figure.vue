@@ -6,7 +6,8 @@ import { number } from './overview'
 /** A number that opens its cases and how it is counted. `of` says what it counts to those who hear the page. */
 const props = defineProps<{ value: number; of: string; formula: string; path: CaseListUrl }>()
 const isFixed = inject(WITHOUT_CONTROLS, false)
-const open = () => (openFigure.value = { title: `${props.of} ${number(props.value)}`, formula: props.formula, path: props.path })
+const open = () =>
+  (openFigure.value = { title: `${props.of} ${number(props.value)}`, formula: props.formula, path: props.path })
 </script>
 
 <template>

@@ -9,7 +9,14 @@ import { t } from './words'
 /** What was reported in each month, as a table with a bar in each row, and how much of it is closed by now. */
 const props = defineProps<{ months: PeriodCount[] }>()
 /** The months before the system began have nothing to say. */
-const shown = computed(() => props.months.slice(Math.max(0, props.months.findIndex(({ reported }) => reported))))
+const shown = computed(() =>
+  props.months.slice(
+    Math.max(
+      0,
+      props.months.findIndex(({ reported }) => reported),
+    ),
+  ),
+)
 const most = computed(() => Math.max(1, ...props.months.map(({ reported }) => reported)))
 const behind = ({ since, until }: PeriodCount, figure = 'completion') => casesOf({ figure, since, until })
 </script>

@@ -9,7 +9,11 @@ import { t } from './words'
 /** What is late and what will be late today, and who has to act. */
 const props = defineProps<{ overview: Overview; late: number; today: number; most: number }>()
 const needs = computed(() =>
-  (['late', 'today'] as const).map(due => ({ due, cases: props[due], holders: holdersOf(props.overview, due).slice(0, props.most) })),
+  (['late', 'today'] as const).map(due => ({
+    due,
+    cases: props[due],
+    holders: holdersOf(props.overview, due).slice(0, props.most),
+  })),
 )
 </script>
 

@@ -28,7 +28,11 @@ const { outlines, isInvented, hasNone } = readMap()
 void readNames()
 
 /** In the order of their codes: each keeps its place while its numbers move. */
-const busiest = computed(() => most(overview.value?.communities ?? [], 'open', ROWS).map(({ group }) => group).sort())
+const busiest = computed(() =>
+  most(overview.value?.communities ?? [], 'open', ROWS)
+    .map(({ group }) => group)
+    .sort(),
+)
 const isOpen = computed({ get: () => !!openFigure.value, set: wanted => !wanted && (openFigure.value = null) })
 </script>
 

@@ -21,7 +21,13 @@ const kind = computed(() => KINDS[props.of])
 const lines = computed(() => linesOf(props.overview[props.of], props.overview[kind.value.figure]))
 const shown = computed(() => (isWhole.value ? lines.value : lines.value.slice(0, FIRST)))
 const behind = (group: string) =>
-  casesOf({ figure: kind.value.figure, scope: kind.value.scope, group, since: props.overview.since, until: props.overview.until })
+  casesOf({
+    figure: kind.value.figure,
+    scope: kind.value.scope,
+    group,
+    since: props.overview.since,
+    until: props.overview.until,
+  })
 </script>
 
 <template>

@@ -16,10 +16,16 @@ const APART = [1, 4]
 /** Return who has how much of it, those with most first; together they have all. */
 export function holdersOf(overview: Overview, due: 'late' | 'today'): Holder[] {
   const departments = overview.departments.map(({ group, [due]: cases }) => ({
-    name: nameOfCode(group), cases, path: casesNow({ department: group, due }),
+    name: nameOfCode(group),
+    cases,
+    path: casesNow({ department: group, due }),
   }))
-  const others = overview.steps.filter(({ step }) => APART.includes(step)).map(({ step, [due]: cases }) => ({
-    name: t.stepIs(step), cases, path: casesNow({ step, due }),
-  }))
+  const others = overview.steps
+    .filter(({ step }) => APART.includes(step))
+    .map(({ step, [due]: cases }) => ({
+      name: t.stepIs(step),
+      cases,
+      path: casesNow({ step, due }),
+    }))
   return [...departments, ...others].filter(({ cases }) => cases).sort((one, other) => other.cases - one.cases)
 }

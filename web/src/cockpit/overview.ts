@@ -12,7 +12,10 @@ const LOOK_AGAIN_MS = 90_000
 export function readOverview() {
   const reading = read(() => '/figures/overview', { isPushed: true })
   const leave = watchOverview(reading.take)
-  const timer = setInterval(() => Date.now() - reading.at.value > LOOK_AGAIN_MS && void reading.refresh(), LOOK_AGAIN_MS / 3)
+  const timer = setInterval(
+    () => Date.now() - reading.at.value > LOOK_AGAIN_MS && void reading.refresh(),
+    LOOK_AGAIN_MS / 3,
+  )
   onUnmounted(() => {
     leave()
     clearInterval(timer)
@@ -22,9 +25,13 @@ export function readOverview() {
   /** Each step with how many have come as far: what stands there and at all later steps. */
   const steps = computed(() => {
     let reached = 0
-    return [...(overview.value?.steps ?? [])].reverse().map(each => ({ ...each, reached: (reached += each.cases) })).reverse()
+    return [...(overview.value?.steps ?? [])]
+      .reverse()
+      .map(each => ({ ...each, reached: (reached += each.cases) }))
+      .reverse()
   })
-  const sum = (name: 'late' | 'today' | 'open') => computed(() => (overview.value?.communities ?? []).reduce((all, each) => all + each[name], 0))
+  const sum = (name: 'late' | 'today' | 'open') =>
+    computed(() => (overview.value?.communities ?? []).reduce((all, each) => all + each[name], 0))
   return { reading, overview, steps, late: sum('late'), today: sum('today'), open: sum('open') }
 }
 
@@ -42,14 +49,21 @@ export function readMap() {
 export const number = (value: number): string => value.toLocaleString('en')
 
 /** A name without what all of its kind have in common. */
-export const shortName = (code: string): string => nameOfCode(code).replace(/\s?\(.*\)/, '').replace(/社区$| community$/, '')
+export const shortName = (code: string): string =>
+  nameOfCode(code)
+    .replace(/\s?\(.*\)/, '')
+    .replace(/社区$| community$/, '')
 
 /** Rounded down, so that only all is 100%. */
-export const percent = (part: number, all: number): string => (all ? `${(Math.floor((1000 * part) / all) / 10).toFixed(1)}%` : '—')
+export const percent = (part: number, all: number): string =>
+  all ? `${(Math.floor((1000 * part) / all) / 10).toFixed(1)}%` : '—'
 
 /** The groups with most of something, the first of equals by code. */
 export const most = (groups: GroupCount[], name: 'open' | 'late' | 'today', limit: number): GroupCount[] =>
-  groups.filter(each => each[name]).sort((one, other) => other[name] - one[name] || one.group.localeCompare(other.group)).slice(0, limit)
+  groups
+    .filter(each => each[name])
+    .sort((one, other) => other[name] - one[name] || one.group.localeCompare(other.group))
+    .slice(0, limit)
 
 /** A community or a department: what waits there now, and its rate. */
 export interface Line extends GroupCount {
@@ -61,14 +75,19 @@ export function linesOf(groups: GroupCount[], rates: RankedGroup[]): Line[] {
   const counts = new Map(groups.map(each => [each.group, each]))
   const ranked = rates.filter(({ group, denominator }) => denominator || counts.has(group))
   const unranked = groups.filter(({ group }) => !rates.some(rate => rate.group === group))
-  return [...ranked.map(rate => ({ ...(counts.get(rate.group) ?? { group: rate.group, open: 0, late: 0, today: 0 }), rate })), ...unranked]
+  return [
+    ...ranked.map(rate => ({ ...(counts.get(rate.group) ?? { group: rate.group, open: 0, late: 0, today: 0 }), rate })),
+    ...unranked,
+  ]
 }
 
 const formatted = (at: string | number, zone: string, options: Intl.DateTimeFormatOptions): string =>
   new Intl.DateTimeFormat(inChinese() ? 'zh-CN' : 'en', { timeZone: zone, ...options }).format(new Date(at))
 
-export const clock = (at: string): string => formatted(at, 'Asia/Shanghai', { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' })
-export const today = (at: string): string => formatted(at, 'Asia/Shanghai', { month: 'long', day: 'numeric', weekday: 'short' })
+export const clock = (at: string): string =>
+  formatted(at, 'Asia/Shanghai', { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' })
+export const today = (at: string): string =>
+  formatted(at, 'Asia/Shanghai', { month: 'long', day: 'numeric', weekday: 'short' })
 /** Days have no zone. */
 export const monthOf = (day: string): string => formatted(day, 'UTC', { month: 'short' })
 export const yearAndMonthOf = (day: string): string => formatted(day, 'UTC', { year: 'numeric', month: 'short' })

@@ -21,7 +21,8 @@ const zh = {
   grids: '各网格',
   gridsHow: '颜色越深，在办越多；数字是超期件数',
   map: '地图',
-  mapOf: (open: string, late: string): string => `各网格的地图：在办${open}件，其中超期${late}件。旁边的表格有每个网格的数字。`,
+  mapOf: (open: string, late: string): string =>
+    `各网格的地图：在办${open}件，其中超期${late}件。旁边的表格有每个网格的数字。`,
   mapHow: '颜色越深，在办越多；数字是在办件数，红色是超期件数',
   invented: '边界是虚构的',
   grid: '网格',
@@ -33,7 +34,8 @@ const zh = {
   few: '件数少',
   fewHow: (n: number): string => `不足${n}件的比率不可靠，不排名。`,
   group: '单位',
-  ratesHow: (first: string, last: string): string => `两项比率算的是${first}至${last}上报的案件，与公开数据一致；在办、超期算的是现在。`,
+  ratesHow: (first: string, last: string): string =>
+    `两项比率算的是${first}至${last}上报的案件，与公开数据一致；在办、超期算的是现在。`,
   showAll: (n: number): string => `显示全部${n}个`,
   showFewer: '收起',
   moved: '最新进展',
@@ -54,7 +56,9 @@ const zh = {
 
   formulas: {
     step: (n: number, reached: string): string =>
-      n === 6 ? '所有已归档的案件。' : `现在停在这一步的案件，不含并案、不予受理和撤销的。到过这一步的共${reached}件：这一步和后面各步加起来。`,
+      n === 6
+        ? '所有已归档的案件。'
+        : `现在停在这一步的案件，不含并案、不予受理和撤销的。到过这一步的共${reached}件：这一步和后面各步加起来。`,
     open: '现在没有结案的案件，不含并案、不予受理和撤销的。部门一栏只算现在由该部门办理的。',
     late: '在办案件中，现在这一步的时限已经过了的。',
     today: '在办案件中，现在这一步的时限在今天24时前到期、还没有过的。',
@@ -73,7 +77,8 @@ const en: typeof zh = {
   stale: when => `No connection. As of ${when}`,
   steps: 'The six steps now',
   step: n => ['Report', 'Classify', 'Handle', 'Answer', 'Close', 'Archive'][n - 1] ?? '',
-  stepIs: n => ['to be classified', 'to be signed', 'being handled', 'to be checked', 'to be archived', 'archived'][n - 1] ?? '',
+  stepIs: n =>
+    ['to be classified', 'to be signed', 'being handled', 'to be checked', 'to be archived', 'archived'][n - 1] ?? '',
   dot: n => (n === 1 ? 'One dot is one case; red is late' : `One dot is ${n} cases; red is late`),
   reached: n => `${n} in all`,
   late: 'Late',
@@ -85,7 +90,8 @@ const en: typeof zh = {
   grids: 'Grids',
   gridsHow: 'Darker means more open cases; a number is what is late',
   map: 'Map',
-  mapOf: (open, late) => `Map of the grids: ${open} open cases, ${late} of them late. The table beside it has the numbers of each grid.`,
+  mapOf: (open, late) =>
+    `Map of the grids: ${open} open cases, ${late} of them late. The table beside it has the numbers of each grid.`,
   mapHow: 'Darker means more open cases; a number is what is open, a red one what is late',
   invented: 'The outlines are invented',
   grid: 'Grid',
@@ -97,7 +103,8 @@ const en: typeof zh = {
   few: 'few',
   fewHow: n => `A rate of fewer than ${n} cases says little, so it has no rank.`,
   group: 'Unit',
-  ratesHow: (first, last) => `Both rates count cases reported from ${first} to ${last}, as in the public figures. Open and late count now.`,
+  ratesHow: (first, last) =>
+    `Both rates count cases reported from ${first} to ${last}, as in the public figures. Open and late count now.`,
   showAll: n => `Show all ${n}`,
   showFewer: 'Show fewer',
   moved: 'Latest steps',
@@ -124,9 +131,12 @@ const en: typeof zh = {
     open: 'Cases that are not closed, without those merged, refused or cancelled. A department has those that are with it now.',
     late: 'Open cases whose present step is past its time limit.',
     today: 'Open cases whose present step is due later today.',
-    reported: 'All cases reported in this time, disputes, petitions and matters settled on the spot included, without those merged or cancelled.',
-    completion: 'Cases that grid workers reported and that are closed ÷ all that they reported. Disputes, petitions and matters settled on the spot are counted apart.',
-    on_time: 'Cases answered in time ÷ cases whose answer was due: those with an accepted answer, and those that are late.',
+    reported:
+      'All cases reported in this time, disputes, petitions and matters settled on the spot included, without those merged or cancelled.',
+    completion:
+      'Cases that grid workers reported and that are closed ÷ all that they reported. Disputes, petitions and matters settled on the spot are counted apart.',
+    on_time:
+      'Cases answered in time ÷ cases whose answer was due: those with an accepted answer, and those that are late.',
   },
 }
 

@@ -16,7 +16,11 @@ import { t } from './words'
 const props = defineProps<{ account: StaffAccount }>()
 const emit = defineEmits<{ changed: [] }>()
 
-const SHEETS = { change: () => t.change, reset: () => (isInvited.value ? t.inviteAgain : t.resetPassword), close: () => t.closeAccount }
+const SHEETS = {
+  change: () => t.change,
+  reset: () => (isInvited.value ? t.inviteAgain : t.resetPassword),
+  close: () => t.closeAccount,
+}
 const open = ref<keyof typeof SHEETS | ''>('')
 const entries = ref<AccountEntry[]>([])
 const isInvited = computed(() => props.account.state === 'invited')

@@ -24,7 +24,11 @@ const shown = computed(() => {
   const typed = search.value.trim().toLowerCase().split(/\s+/)
   return (staff.value ?? []).filter(each => {
     const text = `${each.display_name} ${each.login} ${rolesOf(each.roles)} ${placeOf(each)}`.toLowerCase()
-    return (withClosed.value || each.state !== 'closed') && FILTERS[filter.value](each) && typed.every(part => text.includes(part))
+    return (
+      (withClosed.value || each.state !== 'closed') &&
+      FILTERS[filter.value](each) &&
+      typed.every(part => text.includes(part))
+    )
   })
 })
 const rows = computed(() =>

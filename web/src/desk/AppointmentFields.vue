@@ -12,7 +12,12 @@ const id = useId()
 const ROLES = Object.keys(t.roles).filter(role => role !== 'resident')
 const role = computed({
   get: () => held.value.roles.join(' '),
-  set: chosen => (held.value = { roles: chosen.split(' ') as AppointmentGiven['roles'], first_day: held.value.first_day ?? null, last_day: held.value.last_day ?? null }),
+  set: chosen =>
+    (held.value = {
+      roles: chosen.split(' ') as AppointmentGiven['roles'],
+      first_day: held.value.first_day ?? null,
+      last_day: held.value.last_day ?? null,
+    }),
 })
 // Several roles in one appointment stay together; this page makes none.
 const choices = computed(() => (ROLES.includes(role.value) || !role.value ? ROLES : [role.value, ...ROLES]))
@@ -25,7 +30,10 @@ const place = computed({
   },
 })
 const day = (name: 'first_day' | 'last_day') =>
-  computed({ get: () => held.value[name] ?? '', set: chosen => (held.value = { ...held.value, [name]: chosen || null }) })
+  computed({
+    get: () => held.value[name] ?? '',
+    set: chosen => (held.value = { ...held.value, [name]: chosen || null }),
+  })
 const [first, last] = [day('first_day'), day('last_day')]
 </script>
 

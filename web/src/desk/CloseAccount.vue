@@ -17,8 +17,11 @@ const sending = attempt()
 
 // Those who already work at the same place come first.
 const others = computed(() => {
-  const open = (staff.value ?? []).filter(each => each.state !== 'closed' && each.account_id !== props.account.account_id)
-  const near = (each: StaffAccount) => Number(each.community !== props.account.community || each.department !== props.account.department)
+  const open = (staff.value ?? []).filter(
+    each => each.state !== 'closed' && each.account_id !== props.account.account_id,
+  )
+  const near = (each: StaffAccount) =>
+    Number(each.community !== props.account.community || each.department !== props.account.department)
   return open.sort((one, other) => near(one) - near(other))
 })
 

@@ -27,7 +27,8 @@ useKeys(
 )
 
 const wide = matchMedia('(min-width: 60rem)')
-const furnish = () => (wide.matches ? (document.documentElement.dataset.room = 'desk') : delete document.documentElement.dataset.room)
+const furnish = () =>
+  wide.matches ? (document.documentElement.dataset.room = 'desk') : delete document.documentElement.dataset.room
 const nav = ref<HTMLElement>()
 onMounted(() => {
   furnish()

@@ -16,16 +16,19 @@ const accepted = ref<InvitationAccepted>()
 const sending = attempt()
 
 async function accept() {
-  await sending.run(async () => {
-    accepted.value ??= await api.post('/invitations/accept', { body: { token, password: password.value } })
-    localStorage.login = accepted.value.login
-    localStorage.signedInAs = 'staff'
-    await signIn(accepted.value.login, password.value)
-    if (account.value) go('/')
-  }, () => {
-    // The password counts: whatever else is needed, signing in says.
-    if (accepted.value) go('/')
-  })
+  await sending.run(
+    async () => {
+      accepted.value ??= await api.post('/invitations/accept', { body: { token, password: password.value } })
+      localStorage.login = accepted.value.login
+      localStorage.signedInAs = 'staff'
+      await signIn(accepted.value.login, password.value)
+      if (account.value) go('/')
+    },
+    () => {
+      // The password counts: whatever else is needed, signing in says.
+      if (accepted.value) go('/')
+    },
+  )
 }
 </script>
 

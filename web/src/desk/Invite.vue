@@ -21,14 +21,22 @@ const sending = attempt()
 let key = uuid()
 
 async function invite() {
-  const body = { display_name: name.value.trim(), login: login.value.trim().toLowerCase(), appointments: [appointment.value], ...(email.value && { email: email.value.trim() }) }
-  await sending.run(async () => {
-    issued.value = await api.post('/accounts', { key, body })
-    emit('invited')
-  }, error => {
-    // What was refused is sent anew once it is corrected; without an answer, the same is sent again.
-    if (error instanceof Problem) key = uuid()
-  })
+  const body = {
+    display_name: name.value.trim(),
+    login: login.value.trim().toLowerCase(),
+    appointments: [appointment.value],
+    ...(email.value && { email: email.value.trim() }),
+  }
+  await sending.run(
+    async () => {
+      issued.value = await api.post('/accounts', { key, body })
+      emit('invited')
+    },
+    error => {
+      // What was refused is sent anew once it is corrected; without an answer, the same is sent again.
+      if (error instanceof Problem) key = uuid()
+    },
+  )
 }
 </script>
 

@@ -4,7 +4,9 @@ import Cap from './Cap.vue'
 import { known } from './keys'
 
 /** What each key does on the open page. */
-const inUse = computed(() => known.filter(({ keys }, at) => !known.slice(0, at).some(each => each.keys.includes(keys[0]!))))
+const inUse = computed(() =>
+  known.filter(({ keys }, at) => !known.slice(0, at).some(each => each.keys.includes(keys[0]!))),
+)
 </script>
 
 <template>

@@ -18,7 +18,10 @@ const issued = ref<InvitationIssued>()
 const sending = attempt()
 
 async function reset() {
-  const body = { ...(email.value && { email: email.value.trim() }), ...(lostAll.value && { remove_second_factor: true }) }
+  const body = {
+    ...(email.value && { email: email.value.trim() }),
+    ...(lostAll.value && { remove_second_factor: true }),
+  }
   await sending.run(async () => {
     issued.value = await api.post(url('/accounts/{account_id}/invitations', props.account), { body })
     emit('changed')

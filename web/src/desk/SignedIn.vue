@@ -19,16 +19,19 @@ const needsCode = ref(false)
 const sending = attempt()
 
 async function finish() {
-  await sending.run(async () => {
-    await signInByProvider(answer, code.value)
-    if (path.value === '/signed-in') go('/')
-  }, error => {
-    const refused = error instanceof Problem ? error.code : ''
-    if (refused === 'second_factor_needed') go('/second-factor')
-    else if (refused === 'code_needed') needsCode.value = true
-    else return
-    sending.fault = ''
-  })
+  await sending.run(
+    async () => {
+      await signInByProvider(answer, code.value)
+      if (path.value === '/signed-in') go('/')
+    },
+    error => {
+      const refused = error instanceof Problem ? error.code : ''
+      if (refused === 'second_factor_needed') go('/second-factor')
+      else if (refused === 'code_needed') needsCode.value = true
+      else return
+      sending.fault = ''
+    },
+  )
 }
 if (answer.authorization_code) void finish()
 else sending.fault = t.notSignedIn

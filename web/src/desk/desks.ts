@@ -11,7 +11,17 @@ export interface Desk {
   page?: () => Promise<{ default: Component }>
 }
 
-const STAFF = ['grid_worker', 'clerk', 'hotline', 'committee', 'dispatcher', 'department', 'archivist', 'inspector', 'operator']
+const STAFF = [
+  'grid_worker',
+  'clerk',
+  'hotline',
+  'committee',
+  'dispatcher',
+  'department',
+  'archivist',
+  'inspector',
+  'operator',
+]
 const DISTRICT = ['dispatcher', 'archivist', 'inspector', 'operator']
 
 /** In the order of the tabs. The first of somebody's desks is where they begin. */
@@ -24,21 +34,66 @@ const DESKS: readonly Desk[] = [
   { name: 'checks', to: '/desk/checks', roles: ['grid_worker'], page: () => import('./visits/Checks.vue') },
   { name: 'reporting', to: '/', roles: ['grid_worker'] },
   { name: 'archive', to: '/desk/archive', roles: ['archivist'], page: () => import('./archive/Archive.vue') },
-  { name: 'conference', to: '/desk/conference', roles: ['dispatcher', 'archivist', 'inspector'], page: () => import('./conference/Conference.vue') },
-  { name: 'announcements', to: '/desk/announcements', roles: ['dispatcher'], page: () => import('./announcements/Announcements.vue') },
-  { name: 'report', to: '/desk/report', roles: ['dispatcher', 'archivist', 'inspector'], page: () => import('./report/Report.vue') },
+  {
+    name: 'conference',
+    to: '/desk/conference',
+    roles: ['dispatcher', 'archivist', 'inspector'],
+    page: () => import('./conference/Conference.vue'),
+  },
+  {
+    name: 'announcements',
+    to: '/desk/announcements',
+    roles: ['dispatcher'],
+    page: () => import('./announcements/Announcements.vue'),
+  },
+  {
+    name: 'report',
+    to: '/desk/report',
+    roles: ['dispatcher', 'archivist', 'inspector'],
+    page: () => import('./report/Report.vue'),
+  },
   { name: 'decisions', to: '/desk/decisions', roles: ['committee'], page: () => import('./decisions/Decisions.vue') },
-  { name: 'people', to: '/people', roles: ['clerk', 'committee', 'dispatcher', 'inspector'], page: () => import('./people/People.vue') },
+  {
+    name: 'people',
+    to: '/people',
+    roles: ['clerk', 'committee', 'dispatcher', 'inspector'],
+    page: () => import('./people/People.vue'),
+  },
   { name: 'imports', to: '/desk/imports', roles: ['clerk', 'committee'], page: () => import('./imports/Imports.vue') },
   { name: 'calls', to: '/desk/calls', roles: ['hotline', 'clerk'], page: () => import('./calls/Calls.vue') },
   { name: 'papers', to: '/desk/papers', roles: ['clerk'], page: () => import('./papers/Papers.vue') },
   { name: 'accounts', to: '/accounts', roles: ['operator'], page: () => import('./Accounts.vue') },
-  { name: 'operations', to: '/desk/operations', roles: ['operator'], page: () => import('./operations/Operations.vue') },
+  {
+    name: 'operations',
+    to: '/desk/operations',
+    roles: ['operator'],
+    page: () => import('./operations/Operations.vue'),
+  },
   { name: 'reference', to: '/reference', roles: ['operator'], page: () => import('./reference/Reference.vue') },
-  { name: 'handed_over', to: '/desk/handed', roles: ['clerk', 'committee', 'dispatcher', 'archivist', 'inspector', 'operator'], page: () => import('./search/HandedOver.vue') },
-  { name: 'grids', to: '/desk/grids', roles: ['clerk', 'committee', 'dispatcher', 'inspector', 'operator'], page: () => import('./grids/Grids.vue') },
-  { name: 'community', to: '/desk/community', roles: ['clerk', 'committee', 'inspector'], page: () => import('./community/Community.vue') },
-  { name: 'organisation', to: '/desk/organisation', roles: ['clerk', 'committee', 'dispatcher', 'inspector', 'department'], page: () => import('./organisation/Organisation.vue') },
+  {
+    name: 'handed_over',
+    to: '/desk/handed',
+    roles: ['clerk', 'committee', 'dispatcher', 'archivist', 'inspector', 'operator'],
+    page: () => import('./search/HandedOver.vue'),
+  },
+  {
+    name: 'grids',
+    to: '/desk/grids',
+    roles: ['clerk', 'committee', 'dispatcher', 'inspector', 'operator'],
+    page: () => import('./grids/Grids.vue'),
+  },
+  {
+    name: 'community',
+    to: '/desk/community',
+    roles: ['clerk', 'committee', 'inspector'],
+    page: () => import('./community/Community.vue'),
+  },
+  {
+    name: 'organisation',
+    to: '/desk/organisation',
+    roles: ['clerk', 'committee', 'dispatcher', 'inspector', 'department'],
+    page: () => import('./organisation/Organisation.vue'),
+  },
   { name: 'cockpit', to: '/cockpit', roles: DISTRICT, page: () => import('../cockpit/Page.vue') },
   // Reached from the triage desk and from the reference data.
   { name: 'reference', to: '/desk/danger-rules', roles: [], page: () => import('./danger/Rules.vue') },

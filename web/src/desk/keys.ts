@@ -20,12 +20,16 @@ export function useKeys(keys: readonly Key[], ofFrame = false): void {
 /** Return the key that was pressed. An input method that is on says `Process`, but the place of the key is known all the same. */
 function keyOf({ key, code }: KeyboardEvent): string {
   if (key !== 'Process') return key.toLowerCase()
-  return code.replace(/^(Key|Digit)/, '').replace('Slash', '/').toLowerCase()
+  return code
+    .replace(/^(Key|Digit)/, '')
+    .replace('Slash', '/')
+    .toLowerCase()
 }
 
 function press(event: KeyboardEvent): void {
   const on = event.target as Element
-  const isTyped = on.closest('input:not([type=checkbox]), textarea, select, dialog') || event.ctrlKey || event.metaKey || event.altKey
+  const isTyped =
+    on.closest('input:not([type=checkbox]), textarea, select, dialog') || event.ctrlKey || event.metaKey || event.altKey
   const pressed = keyOf(event)
   // Enter and the space bar press the button that has the focus.
   if (isTyped || (['enter', ' '].includes(pressed) && on.closest('button, a, input, summary'))) return

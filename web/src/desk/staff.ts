@@ -54,7 +54,9 @@ export const PLACE_OF: Record<string, 'grid' | 'community' | 'department'> = {
   department: 'department',
 }
 
-const names = computed(() => new Map([...communities.value, ...grids.value, ...departments.value].map(each => [each.code, each])))
+const names = computed(
+  () => new Map([...communities.value, ...grids.value, ...departments.value].map(each => [each.code, each])),
+)
 
 type Held = { community?: string | null; grid?: string | null; department?: string | null }
 
@@ -64,7 +66,8 @@ export function placeOf({ community, grid, department }: Held): string {
   return code ? nameOf(names.value.get(code)) || code : ''
 }
 
-export const rolesOf = (roles: readonly string[]): string => roles.map(role => t.roles[role] ?? role).join(inChinese() ? '、' : ', ')
+export const rolesOf = (roles: readonly string[]): string =>
+  roles.map(role => t.roles[role] ?? role).join(inChinese() ? '、' : ', ')
 
 export { dayOf }
 

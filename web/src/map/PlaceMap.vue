@@ -20,7 +20,12 @@ interface Reach {
  * A map that can be moved: of the district's outlines and buildings, over the tiles of its map service if it has one. It
  * shows a point; or it `chooses` one, which is always the middle, so that a finger covers nothing and arrow keys do as well.
  */
-const props = defineProps<{ point?: Point | null | undefined; grid?: string | null | undefined; chooses?: boolean; reach?: Reach }>()
+const props = defineProps<{
+  point?: Point | null | undefined
+  grid?: string | null | undefined
+  chooses?: boolean
+  reach?: Reach
+}>()
 const emit = defineEmits<{ moved: [point: Point, grid: string | null] }>()
 const CLOSE = 17
 /** Names of grids and buildings would lie upon each other on a map of more. */
@@ -45,7 +50,10 @@ onMounted(async () => {
 })
 onUnmounted(() => map?.remove())
 // An answer that says the same again moves nothing.
-watch(() => props.point && pairOf(props.point).join(), () => props.point && show?.(props.point))
+watch(
+  () => props.point && pairOf(props.point).join(),
+  () => props.point && show?.(props.point),
+)
 
 function drawn(element: HTMLElement, { outlines, tiles, onMap, stored }: MapSource): L.Map {
   const at = (point: Point) => L.latLng(onMap(pairOf(point)).reverse() as [number, number])
@@ -56,9 +64,13 @@ function drawn(element: HTMLElement, { outlines, tiles, onMap, stored }: MapSour
   const outlined = L.geoJSON(outlines as GeoJsonObject, {
     coordsToLatLng: ([longitude, latitude]) => at(pointOf([longitude!, latitude!])),
     interactive: false,
-    style: feature => ({ className: `${feature!.properties.tier} ${feature!.properties.code === props.grid ? 'meant' : ''}` }),
+    style: feature => ({
+      className: `${feature!.properties.tier} ${feature!.properties.code === props.grid ? 'meant' : ''}`,
+    }),
   })
-  const meant = outlined.getLayers().find(each => String((each as L.Path).options.className).endsWith('meant')) as L.Polygon | undefined
+  const meant = outlined.getLayers().find(each => String((each as L.Path).options.className).endsWith('meant')) as
+    | L.Polygon
+    | undefined
   leaflet.on('zoomend', () => element.classList.toggle('far', leaflet.getZoom() < NAMED_FROM))
   if (props.chooses) leaflet.on('moveend', tell)
   show = point => void leaflet.setView(at(point), CLOSE)
@@ -67,28 +79,47 @@ function drawn(element: HTMLElement, { outlines, tiles, onMap, stored }: MapSour
 
   if (tiles.tiles) L.tileLayer(tiles.tiles, { maxZoom: MOST }).addTo(leaflet)
   outlined.addTo(leaflet)
-  for (const each of props.reach?.around ?? []) L.circle(at(each), { radius: props.reach!.metres, className: 'meant', interactive: false }).addTo(leaflet)
+  for (const each of props.reach?.around ?? [])
+    L.circle(at(each), { radius: props.reach!.metres, className: 'meant', interactive: false }).addTo(leaflet)
   const named: L.LatLng[] = []
   for (const place of places.value.filter(isOffered).sort((one, other) => other.tier.localeCompare(one.tier))) {
     if (place.longitude_deg == null || place.latitude_deg == null) continue
     const spot = at(place as Point)
-    if (props.reach?.tooFar.includes(place.code)) L.circleMarker(spot, { radius: 4, className: 'outside', interactive: false }).addTo(leaflet)
+    if (props.reach?.tooFar.includes(place.code))
+      L.circleMarker(spot, { radius: 4, className: 'outside', interactive: false }).addTo(leaflet)
     const isBuilding = place.tier === 'building'
-    const marker = L.circleMarker(spot, { radius: isBuilding ? 4 : 0, className: `spot ${place.tier}`, interactive: false })
-    if (!named.some(other => Math.abs(other.lat - spot.lat) < NAME.high && Math.abs(other.lng - spot.lng) < NAME.wide)) {
+    const marker = L.circleMarker(spot, {
+      radius: isBuilding ? 4 : 0,
+      className: `spot ${place.tier}`,
+      interactive: false,
+    })
+    if (
+      !named.some(other => Math.abs(other.lat - spot.lat) < NAME.high && Math.abs(other.lng - spot.lng) < NAME.wide)
+    ) {
       named.push(spot)
-      marker.bindTooltip(escaped(nameOf(place)), { permanent: true, direction: isBuilding ? 'right' : 'center', className: 'place' })
+      marker.bindTooltip(escaped(nameOf(place)), {
+        permanent: true,
+        direction: isBuilding ? 'right' : 'center',
+        className: 'place',
+      })
     }
     marker.addTo(leaflet)
   }
 
-  if (props.point && !props.chooses) L.marker(at(props.point), { icon: L.divIcon({ className: 'pin', iconSize: [32, 44], iconAnchor: [16, 44] }), interactive: false, keyboard: false }).addTo(leaflet)
+  if (props.point && !props.chooses)
+    L.marker(at(props.point), {
+      icon: L.divIcon({ className: 'pin', iconSize: [32, 44], iconAnchor: [16, 44] }),
+      interactive: false,
+      keyboard: false,
+    }).addTo(leaflet)
   return leaflet
 
   function tell() {
     const { lng, lat } = leaflet.getCenter()
     const here = stored([lng, lat])
-    const within = outlines.features.find(({ properties, geometry }) => properties.tier === 'grid' && isWithin(here, geometry.coordinates))
+    const within = outlines.features.find(
+      ({ properties, geometry }) => properties.tier === 'grid' && isWithin(here, geometry.coordinates),
+    )
     emit('moved', pointOf(here), within?.properties.code ?? null)
   }
 }

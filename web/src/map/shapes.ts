@@ -29,7 +29,12 @@ const edgesOf = (ring: Pair[]) => ring.slice(1).map((to, n) => [ring[n]!, to] as
 
 /** Return where a line from left to right crosses the edges of a polygon, its holes included. */
 const crossings = (polygon: Polygon, y: number): number[] =>
-  polygon.flatMap(edgesOf).flatMap(([from, to]) => (from[1] > y !== to[1] > y ? [from[0] + ((y - from[1]) / (to[1] - from[1])) * (to[0] - from[0])] : [])).sort((one, other) => one - other)
+  polygon
+    .flatMap(edgesOf)
+    .flatMap(([from, to]) =>
+      from[1] > y !== to[1] > y ? [from[0] + ((y - from[1]) / (to[1] - from[1])) * (to[0] - from[0])] : [],
+    )
+    .sort((one, other) => one - other)
 
 /** Return whether a point lies within any of the polygons. */
 export const isWithin = ([x, y]: Pair, polygons: Polygon[]): boolean =>
@@ -47,7 +52,10 @@ function middleOf(polygons: Polygon[]) {
   const y = (top + bottom) / 2
   const crossed = polygons.flatMap(polygon => crossings(polygon, y))
   const spans = crossed.filter((_, n) => n % 2 === 0).map((from, n) => ({ from, to: crossed[2 * n + 1]! }))
-  const { from, to } = spans.reduce((one, other) => (other.to - other.from > one.to - one.from ? other : one), { from: 0, to: 0 })
+  const { from, to } = spans.reduce((one, other) => (other.to - other.from > one.to - one.from ? other : one), {
+    from: 0,
+    to: 0,
+  })
   return { at: [(from + to) / 2, y] as Pair, room: to - from }
 }
 
@@ -57,10 +65,16 @@ export function placeForName({ polygons }: Shape, numbers: Pair[], half: Pair): 
   const middle: Pair = [(left + right) / 2, (top + bottom) / 2]
   const [wide, high] = half
   const near = numbers.filter(([x, y]) => x > left - wide && x < right + wide && y > top - high && y < bottom + high)
-  const covered = ([x, y]: Pair) => near.filter(other => Math.abs(other[0] - x) < wide + high && Math.abs(other[1] - y) < 2 * high).length
-  const outside = ([x, y]: Pair) => [-1, 0, 1].flatMap(across => [-1, 1].map((down): Pair => [x + across * wide, y + down * high])).filter(corner => !isWithin(corner, polygons)).length
+  const covered = ([x, y]: Pair) =>
+    near.filter(other => Math.abs(other[0] - x) < wide + high && Math.abs(other[1] - y) < 2 * high).length
+  const outside = ([x, y]: Pair) =>
+    [-1, 0, 1]
+      .flatMap(across => [-1, 1].map((down): Pair => [x + across * wide, y + down * high]))
+      .filter(corner => !isWithin(corner, polygons)).length
   const away = ([x, y]: Pair) => Math.hypot(x - middle[0], y - middle[1]) / (right - left + bottom - top)
-  const tried = TRIED.flatMap(down => TRIED.map((along): Pair => [left + along * (right - left), top + down * (bottom - top)]))
+  const tried = TRIED.flatMap(down =>
+    TRIED.map((along): Pair => [left + along * (right - left), top + down * (bottom - top)]),
+  )
   const costs = tried.map(point => ({ point, cost: 2 * covered(point) + outside(point) + away(point) }))
   return costs.reduce((one, other) => (other.cost < one.cost ? other : one)).point
 }
@@ -71,12 +85,22 @@ export function drawn({ features }: Outlines): Drawing {
   const across = Math.cos(((top + bottom) / 2) * (Math.PI / 180))
   const scale = WIDTH / ((right - left) * across)
   const height = (bottom - top) * scale
-  const place = ([longitude, latitude]: Pair): Pair => [(longitude - left) * across * scale, (bottom - latitude) * scale]
+  const place = ([longitude, latitude]: Pair): Pair => [
+    (longitude - left) * across * scale,
+    (bottom - latitude) * scale,
+  ]
 
   const shapeOf = (feature: Outline): Shape => {
     const polygons = feature.geometry.coordinates.map(polygon => polygon.map(ring => ring.map(place)))
-    const path = polygons.flat().map(ring => `M${ring.map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}Z`).join('')
+    const path = polygons
+      .flat()
+      .map(ring => `M${ring.map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}Z`)
+      .join('')
     return { code: feature.properties.code, path, polygons, ...middleOf(polygons) }
   }
-  return { height, grids: features.filter(each => !isCommunity(each)).map(shapeOf), communities: features.filter(isCommunity).map(shapeOf) }
+  return {
+    height,
+    grids: features.filter(each => !isCommunity(each)).map(shapeOf),
+    communities: features.filter(isCommunity).map(shapeOf),
+  }
 }

@@ -21,7 +21,12 @@ export async function readSource(): Promise<MapSource> {
   if (!tiles.tiles || tiles.coordinates === 'wgs-84') return { outlines, tiles, onMap: same, stored: same }
   const { default: gcoord } = await import('gcoord')
   const { WGS84, GCJ02 } = gcoord
-  return { outlines, tiles, onMap: position => gcoord.transform(position, WGS84, GCJ02), stored: position => gcoord.transform(position, GCJ02, WGS84) }
+  return {
+    outlines,
+    tiles,
+    onMap: position => gcoord.transform(position, WGS84, GCJ02),
+    stored: position => gcoord.transform(position, GCJ02, WGS84),
+  }
 }
 
 export const pointOf = ([longitude_deg, latitude_deg]: Pair): Point => ({ longitude_deg, latitude_deg })

@@ -84,7 +84,8 @@ function bodyOf({ body, times, attachments }: Entry): Record<string, unknown> {
     if (inner) sent[field] = { ...(sent[field] as object), [inner]: at }
     else sent[field] = at
   }
-  for (const { field } of attachments) sent[field] = attachments.filter(each => each.field === field).map(({ mediaId }) => mediaId)
+  for (const { field } of attachments)
+    sent[field] = attachments.filter(each => each.field === field).map(({ mediaId }) => mediaId)
   return sent
 }
 
@@ -94,7 +95,10 @@ async function pathOf({ path, after, caseId }: Entry): Promise<string> {
 }
 
 /** Send a file that is kept on this device, or whose bytes are at hand, and return its id. A repeat gives the same one. */
-export async function upload(file: Pick<Attachment, 'key' | 'type'>, atHand: ArrayBuffer | null = null): Promise<string> {
+export async function upload(
+  file: Pick<Attachment, 'key' | 'type'>,
+  atHand: ArrayBuffer | null = null,
+): Promise<string> {
   const bytes = atHand ?? (await store.bytesOf(file.key))?.bytes
   if (!bytes) throw new Problem(422, 'file_lost', words.fileLost)
   const blob = new Blob([bytes], { type: file.type })

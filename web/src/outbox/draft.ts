@@ -28,7 +28,12 @@ interface StoredDraft<Fields> {
  * Keep an unfinished form: opening the camera may clear the page out of a small phone. Text is written at each letter,
  * a photo once, when it has been taken. With `anew`, the text of an earlier draft is dropped.
  */
-export function draft<Fields extends object>(title: string, blank: Fields, fileFields: string[], anew = false): Draft<Fields> {
+export function draft<Fields extends object>(
+  title: string,
+  blank: Fields,
+  fileFields: string[],
+  anew = false,
+): Draft<Fields> {
   const name = `${callerId()} ${title}`
   const nothing = JSON.stringify(blank)
   const noShots = (): Shots => Object.fromEntries(fileFields.map(field => [field, []]))
@@ -40,10 +45,15 @@ export function draft<Fields extends object>(title: string, blank: Fields, fileF
 
   async function read(): Promise<void> {
     if (anew) await learn(`draft ${name}`, undefined)
-    const [stored, taken] = await Promise.all([fact<StoredDraft<Fields>>(`draft ${name}`), fact<Shots>(`files ${name}`)])
+    const [stored, taken] = await Promise.all([
+      fact<StoredDraft<Fields>>(`draft ${name}`),
+      fact<Shots>(`files ${name}`),
+    ])
     if (stored) [key, last] = [stored.key, JSON.stringify(stored.said)]
     // What has been typed before a slow phone had read this stays.
-    const typed = Object.entries(fields.value).filter(([field, value]) => JSON.stringify(value) !== JSON.stringify(blank[field as keyof Fields]))
+    const typed = Object.entries(fields.value).filter(
+      ([field, value]) => JSON.stringify(value) !== JSON.stringify(blank[field as keyof Fields]),
+    )
     fields.value = { ...blank, ...stored?.said, ...Object.fromEntries(typed) }
     for (const field of fileFields) shots.value[field] = [...(taken?.[field] ?? []), ...shots.value[field]!]
     isRead = true
@@ -77,7 +87,12 @@ export function draft<Fields extends object>(title: string, blank: Fields, fileF
     fields,
     shots,
     key: () => key,
-    form: () => ({ name, address: location.pathname, said: JSON.parse(JSON.stringify(fields.value)), shots: withoutBytes(shots.value) }),
+    form: () => ({
+      name,
+      address: location.pathname,
+      said: JSON.parse(JSON.stringify(fields.value)),
+      shots: withoutBytes(shots.value),
+    }),
     clear() {
       ;[key, last] = [uuid(), '']
       fields.value = JSON.parse(nothing)
@@ -89,7 +104,9 @@ export function draft<Fields extends object>(title: string, blank: Fields, fileF
 }
 
 const withoutBytes = (shots: Shots): Shots =>
-  Object.fromEntries(Object.entries(shots).map(([field, each]) => [field, each.map(shot => ({ ...toRaw(shot), bytes: null }))]))
+  Object.fromEntries(
+    Object.entries(shots).map(([field, each]) => [field, each.map(shot => ({ ...toRaw(shot), bytes: null }))]),
+  )
 
 /** Open the form that something was made with again: what is kept then is sent in its place, under the same key. */
 export async function reopen({ name, said: fields, shots }: Form, key: string): Promise<void> {

@@ -43,7 +43,9 @@ export class Lane {
   send(): Promise<void> {
     clearTimeout(this.timer)
     const send = (): Promise<void> => this.sendAll()
-    return (this.turn = this.turn.then(() => navigator.locks?.request(`outbox ${this.name}`, send).catch(send) ?? send()))
+    return (this.turn = this.turn.then(
+      () => navigator.locks?.request(`outbox ${this.name}`, send).catch(send) ?? send(),
+    ))
   }
 
   private async sendAll(): Promise<void> {
@@ -88,4 +90,5 @@ export class Lane {
 }
 
 /** Return whether the fault lies with this one entry: the others are sent all the same. */
-const isItsOwn = (error: unknown): boolean => error instanceof Problem && (error.code === 'internal' || error.status === 413)
+const isItsOwn = (error: unknown): boolean =>
+  error instanceof Problem && (error.code === 'internal' || error.status === 413)

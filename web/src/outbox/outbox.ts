@@ -39,7 +39,9 @@ interface Request {
 /** The fields that are filled in when a request is sent, from its `times` and its `shots`. */
 type FilledLater = 'occurred_at' | 'done_at' | 'evidence' | 'before' | 'after'
 type WithoutFilled<B> = {
-  [Field in keyof B as Exclude<Field, FilledLater>]: Field extends 'contact' ? Omit<NonNullable<B[Field]>, 'at'> : B[Field]
+  [Field in keyof B as Exclude<Field, FilledLater>]: Field extends 'contact'
+    ? Omit<NonNullable<B[Field]>, 'at'>
+    : B[Field]
 }
 
 /** A request whose path and body are checked against the API. */
@@ -50,7 +52,8 @@ export interface Submission<T> extends Omit<Request, 'path' | 'body' | 'next'> {
 }
 
 /** Return the URL of a step on a case that has no id yet. */
-export const pendingCaseUrl = <Step extends 'diary' | 'evidence'>(step: Step) => `/cases/{case_id}/${step}` as Url<`/cases/{case_id}/${Step}`>
+export const pendingCaseUrl = <Step extends 'diary' | 'evidence'>(step: Step) =>
+  `/cases/{case_id}/${step}` as Url<`/cases/{case_id}/${Step}`>
 
 /** Two lanes send at the same time: requests, and files that take minutes. */
 const isFile = ({ kind }: Entry): boolean => kind === 'evidence'
@@ -93,13 +96,18 @@ export function keep(submission: Request): Promise<void> {
 
 async function keepNow(submission: Request, key: string, form: Form | null): Promise<void> {
   if (!owner) throw new Error('nobody is signed in')
-  const earlier = form ? await store.find(key) : waiting.value.find(({ path, body }) => path === submission.path && body.household === submission.body.household)
+  const earlier = form
+    ? await store.find(key)
+    : waiting.value.find(({ path, body }) => path === submission.path && body.household === submission.body.household)
   const corrected = earlier?.state === 'refused' ? earlier : undefined
   // Another tab can have the same form open: what is the same is sent once.
   if (!earlier || corrected || !isSame(earlier.form, form)) {
     const entry = entryOf(submission, owner, earlier && !corrected ? uuid() : key, form)
     const [parts, files] = withFiles(entry, submission.shots ?? {}, corrected)
-    const next = submission.next && !corrected ? [{ ...entryOf(submission.next, owner, uuid(), null), after: entry.key, keptAt: entry.keptAt + 1 }] : []
+    const next =
+      submission.next && !corrected
+        ? [{ ...entryOf(submission.next, owner, uuid(), null), after: entry.key, keptAt: entry.keptAt + 1 }]
+        : []
     await store.keep([...parts, ...next], files, form?.name)
   }
   submission.draft?.clear()
@@ -107,14 +115,21 @@ async function keepNow(submission: Request, key: string, form: Form | null): Pro
   void send()
 }
 
-const isSame = (one: Form | null, other: Form | null): boolean => JSON.stringify(one?.said) === JSON.stringify(other?.said)
+const isSame = (one: Form | null, other: Form | null): boolean =>
+  JSON.stringify(one?.said) === JSON.stringify(other?.said)
 
-function withFiles(entry: Entry, shots: Record<string, Shot[]>, corrected: Entry | undefined): [Entry[], store.Bytes[]] {
+function withFiles(
+  entry: Entry,
+  shots: Record<string, Shot[]>,
+  corrected: Entry | undefined,
+): [Entry[], store.Bytes[]] {
   const all = Object.entries(shots).flatMap(([field, each]) => each.map(shot => ({ field, shot })))
   if (corrected) entry.keptAt = corrected.keptAt
   // Nothing can be added to an anonymous report afterwards.
   const slow = entry.kind === 'evidence' || entry.body.anonymous ? [] : all.filter(({ shot }) => isSlow(shot))
-  entry.attachments = all.filter(each => !slow.includes(each)).map(({ field, shot }) => attachmentOf(field, shot, corrected))
+  entry.attachments = all
+    .filter(each => !slow.includes(each))
+    .map(({ field, shot }) => attachmentOf(field, shot, corrected))
   // A video follows by itself, so that its upload holds nothing up.
   const later = slow.map(({ shot }) => laterOf(entry, shot))
   return [[entry, ...later], all.flatMap(({ shot }) => (shot.bytes ? [{ key: shot.key, bytes: shot.bytes }] : []))]
@@ -130,7 +145,12 @@ const isSlow = (shot: Shot): boolean => shot.type.startsWith('video/')
 
 /** What the system has already is not sent again. */
 const attachmentOf = (field: string, { key, type, preview, size }: Shot, old?: Entry): Attachment => ({
-  key, field, type, preview, bytes: size, mediaId: old?.attachments.find(each => each.key === key)?.mediaId ?? null,
+  key,
+  field,
+  type,
+  preview,
+  bytes: size,
+  mediaId: old?.attachments.find(each => each.key === key)?.mediaId ?? null,
 })
 
 function entryOf(submission: Request, account: string, key: string, form: Form | null): Entry {
@@ -158,13 +178,22 @@ function entryOf(submission: Request, account: string, key: string, form: Form |
 
 /** Return the form for a correction, without the videos, which follow by themselves. */
 function formOf(form: Form, key: string): Form {
-  const shots = Object.fromEntries(Object.entries(form.shots).map(([field, each]) => [field, each.filter(shot => !isSlow(shot))]))
+  const shots = Object.fromEntries(
+    Object.entries(form.shots).map(([field, each]) => [field, each.filter(shot => !isSlow(shot))]),
+  )
   // The first page may hold the next report by then.
-  return form.address === '/' ? { ...form, shots, name: `${form.name} ${key}`, address: `/reports/${key}` } : { ...form, shots }
+  return form.address === '/'
+    ? { ...form, shots, name: `${form.name} ${key}`, address: `/reports/${key}` }
+    : { ...form, shots }
 }
 
 const laterOf = (first: Entry, shot: Shot): Entry => ({
-  ...entryOf({ kind: 'evidence', path: pendingCaseUrl('evidence'), title: first.title, body: {} }, first.owner, uuid(), null),
+  ...entryOf(
+    { kind: 'evidence', path: pendingCaseUrl('evidence'), title: first.title, body: {} },
+    first.owner,
+    uuid(),
+    null,
+  ),
   after: first.key,
   caseId: first.caseId,
   attachments: [attachmentOf('evidence', shot)],
@@ -208,7 +237,9 @@ async function refresh(): Promise<void> {
 async function prune(): Promise<void> {
   const awaited = new Set(waiting.value.map(({ after }) => after))
   const old = Date.now() - KEPT_DAYS * 86_400_000
-  const forgotten = entries.value.filter(({ key, state, keptAt }) => state === 'arrived' && keptAt < old && !awaited.has(key))
+  const forgotten = entries.value.filter(
+    ({ key, state, keptAt }) => state === 'arrived' && keptAt < old && !awaited.has(key),
+  )
   if (forgotten.length) await store.discard(forgotten)
   await store.sweep()
 }

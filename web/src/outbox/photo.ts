@@ -40,13 +40,22 @@ async function shrink(file: File): Promise<Shot> {
     picture.src = address
     await picture.decode()
     const size = [picture.naturalWidth, picture.naturalHeight] as const
-    const [small, preview] = [await paint(picture, size, longerSideOf(...size)), await paint(picture, size, PREVIEW_SIDE)]
+    const [small, preview] = [
+      await paint(picture, size, longerSideOf(...size)),
+      await paint(picture, size, PREVIEW_SIDE),
+    ]
     const exif = exifOf(await file.slice(0, 128 * 1024).arrayBuffer())
     const bytes = await (exif ? withExif(small, exif) : small).arrayBuffer()
     return { key: uuid(), type: 'image/jpeg', size: bytes.byteLength, bytes, preview: await addressOf(preview) }
   } catch {
     // An iPhone's HEIC is shown by no other browser: the system converts it.
-    return { key: uuid(), type: file.type || 'image/heic', size: file.size, bytes: await file.arrayBuffer(), preview: '' }
+    return {
+      key: uuid(),
+      type: file.type || 'image/heic',
+      size: file.size,
+      bytes: await file.arrayBuffer(),
+      preview: '',
+    }
   } finally {
     URL.revokeObjectURL(address)
   }
@@ -77,7 +86,11 @@ async function firstPictureOf(file: File): Promise<string> {
   }
 }
 
-async function paint(picture: CanvasImageSource, [width, height]: readonly [number, number], longerSide: number): Promise<Blob> {
+async function paint(
+  picture: CanvasImageSource,
+  [width, height]: readonly [number, number],
+  longerSide: number,
+): Promise<Blob> {
   const scale = Math.min(1, longerSide / Math.max(width, height))
   const canvas = document.createElement('canvas')
   canvas.width = Math.round(width * scale)

@@ -71,7 +71,9 @@ const nameOf = ({ store, key }: Change): string => `${store} ${key}`
 
 export async function get<T>(store: Name, key: string): Promise<T | undefined> {
   const newer = unwritten.get(nameOf({ store, key }))
-  return newer ? (newer.value as T | undefined) : ask(transaction => transaction.objectStore(store).get(key) as IDBRequest<T>)
+  return newer
+    ? (newer.value as T | undefined)
+    : ask(transaction => transaction.objectStore(store).get(key) as IDBRequest<T>)
 }
 
 /** Return the keys of all rows. */
@@ -108,7 +110,11 @@ export function write(changes: Change[]): Promise<void> {
 }
 
 /** Change a row in one transaction, so that no tab undoes what another one has done; return what it is now. */
-export async function update<T extends { key: string }>(store: Exclude<Name, 'facts'>, key: string, change: (row: T) => T): Promise<T | undefined> {
+export async function update<T extends { key: string }>(
+  store: Exclude<Name, 'facts'>,
+  key: string,
+  change: (row: T) => T,
+): Promise<T | undefined> {
   if (!unwritten.has(nameOf({ store, key }))) {
     try {
       return await updateNow(await begin('readwrite'), store, key, change)
@@ -123,7 +129,12 @@ export async function update<T extends { key: string }>(store: Exclude<Name, 'fa
   return value
 }
 
-const updateNow = <T>(transaction: IDBTransaction, store: Name, key: string, change: (row: T) => T): Promise<T | undefined> =>
+const updateNow = <T>(
+  transaction: IDBTransaction,
+  store: Name,
+  key: string,
+  change: (row: T) => T,
+): Promise<T | undefined> =>
   new Promise((resolve, reject) => {
     const rows = transaction.objectStore(store)
     const found = rows.get(key) as IDBRequest<T | undefined>

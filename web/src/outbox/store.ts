@@ -13,9 +13,26 @@ export type State = 'waiting' | 'refused' | 'arrived'
 
 /** What kinds of work can be done without a network. */
 export type Kind =
-  | 'report' | 'settle' | 'evidence' | 'withdraw' | 'answer' | 'support' | 'confidentiality'
-  | 'check' | 'failCheck' | 'satisfied' | 'dissatisfied' | 'reopen'
-  | 'sign' | 'complete' | 'topic' | 'statement' | 'diary' | 'visits' | 'errand' | 'watch'
+  | 'report'
+  | 'settle'
+  | 'evidence'
+  | 'withdraw'
+  | 'answer'
+  | 'support'
+  | 'confidentiality'
+  | 'check'
+  | 'failCheck'
+  | 'satisfied'
+  | 'dissatisfied'
+  | 'reopen'
+  | 'sign'
+  | 'complete'
+  | 'topic'
+  | 'statement'
+  | 'diary'
+  | 'visits'
+  | 'errand'
+  | 'watch'
 
 export interface Attachment {
   /** Its Idempotency-Key, and the name of its bytes on this device. */
@@ -105,17 +122,19 @@ export const bytesOf = (key: string): Promise<Bytes | undefined> => get('bytes',
 
 /** Keep entries with those of their files that are not kept yet; the draft is gone in the same transaction. */
 export const keep = (entries: Entry[], files: Bytes[], draft: string | undefined): Promise<void> =>
-  write([
-    ...entries.map(entry),
-    ...files.map(file => ({ ...fileOf(file), value: file })),
-    ...draftOf(draft),
-  ])
+  write([...entries.map(entry), ...files.map(file => ({ ...fileOf(file), value: file })), ...draftOf(draft)])
 
 /** Note that an entry has arrived, and delete its files. */
 export const settle = (each: Entry): Promise<void> => write([entry(each), ...each.attachments.map(fileOf)])
 
 export const discard = (entries: Entry[]): Promise<void> =>
-  write(entries.flatMap(({ key, attachments, form }) => [{ store: 'entries' as const, key }, ...attachments.map(fileOf), ...draftOf(form?.name)]))
+  write(
+    entries.flatMap(({ key, attachments, form }) => [
+      { store: 'entries' as const, key },
+      ...attachments.map(fileOf),
+      ...draftOf(form?.name),
+    ]),
+  )
 
 /** What is useful without a network: who is signed in, the categories, the last answers, unfinished forms. */
 export const fact = <T>(name: string): Promise<T | undefined> => get('facts', name)
@@ -124,10 +143,14 @@ export const learn = (name: string, value: unknown): Promise<void> => write([fac
 
 /** Keep an unfinished form's files, with the bytes of those that are new. */
 export const learnFiles = (draft: string, shots: Record<string, Shot[]>, added: Bytes[]): Promise<void> =>
-  write([factOf(`files ${draft}`, Object.values(shots).some(({ length }) => length) ? shots : undefined), ...added.map(file => ({ ...fileOf(file), value: file }))])
+  write([
+    factOf(`files ${draft}`, Object.values(shots).some(({ length }) => length) ? shots : undefined),
+    ...added.map(file => ({ ...fileOf(file), value: file })),
+  ])
 
 /** Return the names of the facts that begin so. */
-export const factsOf = async (prefix: string): Promise<string[]> => (await keys('facts')).filter(name => name.startsWith(prefix))
+export const factsOf = async (prefix: string): Promise<string[]> =>
+  (await keys('facts')).filter(name => name.startsWith(prefix))
 
 /** Delete entries and facts, and the files that only they need. */
 export async function erase(entries: Entry[], facts: string[]): Promise<void> {
@@ -141,7 +164,9 @@ export async function sweep(): Promise<void> {
   const files = await keys('bytes')
   const drafts = await Promise.all((await factsOf('files ')).map(name => fact<Record<string, Shot[]>>(name)))
   const drafted = drafts.flatMap(shots => Object.values(shots ?? {}).flat())
-  const needed = new Set([...drafted, ...(await allEntries()).flatMap(({ attachments }) => attachments)].map(({ key }) => key))
+  const needed = new Set(
+    [...drafted, ...(await allEntries()).flatMap(({ attachments }) => attachments)].map(({ key }) => key),
+  )
   const left = files.filter(key => !needed.has(key))
   if (left.length) await write(left.map(key => fileOf({ key })))
 }

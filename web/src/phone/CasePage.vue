@@ -42,9 +42,13 @@ const place = computed(() => {
   const grid = places.value.find(({ code }) => code === view.value?.grid)
   return [nameAt(grid, view.value?.reported_at ?? ''), view.value?.address].filter(Boolean).join(' ')
 })
-const lines = computed(() => (course.answer.value?.entries ?? []).filter(({ late, step }) => !late && words.happened[step]))
+const lines = computed(() =>
+  (course.answer.value?.entries ?? []).filter(({ late, step }) => !late && words.happened[step]),
+)
 const results = computed(() => (orders.answer.value?.items ?? []).flatMap(order => order.result_text ?? []))
-const spoken = computed(() => [caseTitle(view.value?.text, view.value?.category), state.value, ...results.value].join('。'))
+const spoken = computed(() =>
+  [caseTitle(view.value?.text, view.value?.category), state.value, ...results.value].join('。'),
+)
 </script>
 
 <template>

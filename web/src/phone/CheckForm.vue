@@ -15,7 +15,11 @@ import { wayTo, whereAmI } from './place'
 /** 核查: the grid worker looks at the place and says whether it has been done. */
 const props = defineProps<{ case: CaseView }>()
 
-const form = draft(`check ${props.case.case_id}`, { passes: null as boolean | null, reason: '', afar: null as string | null }, ['evidence'])
+const form = draft(
+  `check ${props.case.case_id}`,
+  { passes: null as boolean | null, reason: '', afar: null as string | null },
+  ['evidence'],
+)
 const { fields, shots } = form
 const here = ref<Point | null>(null)
 const fault = ref('')

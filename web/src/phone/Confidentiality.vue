@@ -10,7 +10,11 @@ import { words } from '../words/words'
 /** Who reads a report, and the way to change that. */
 const props = defineProps<{ case: CaseView }>()
 
-const isSent = computed(() => entries.value.some(({ caseId, kind, state }) => caseId === props.case.case_id && kind === 'confidentiality' && state === 'waiting'))
+const isSent = computed(() =>
+  entries.value.some(
+    ({ caseId, kind, state }) => caseId === props.case.case_id && kind === 'confidentiality' && state === 'waiting',
+  ),
+)
 const note = computed(() => {
   const { confidential, withheld, text } = props.case
   if (withheld) return text ? words.isRedacted : words.isOfAnother
@@ -19,7 +23,14 @@ const note = computed(() => {
 
 function send(step: 'confidentiality' | 'confidentiality/lifting', question: string) {
   const { case_id: caseId, text, category } = props.case
-  if (confirm(question)) void keep({ kind: 'confidentiality', path: url(`/cases/{case_id}/${step}`, props.case), title: caseTitle(text, category), body: {}, caseId })
+  if (confirm(question))
+    void keep({
+      kind: 'confidentiality',
+      path: url(`/cases/{case_id}/${step}`, props.case),
+      title: caseTitle(text, category),
+      body: {},
+      caseId,
+    })
 }
 </script>
 

@@ -48,7 +48,13 @@ const whereOf = ({ grid, distance_m: metres }: NearbyCase): string =>
   metres === null ? nameOf(places.value.find(({ code }) => code === grid)) : words.metres(metres)
 
 async function join({ case_id: caseId, excerpt, category }: NearbyCase): Promise<void> {
-  await keep({ kind: 'support', path: url('/cases/{case_id}/support', { case_id: caseId }), title: caseTitle(excerpt, category), body: {}, caseId })
+  await keep({
+    kind: 'support',
+    path: url('/cases/{case_id}/support', { case_id: caseId }),
+    title: caseTitle(excerpt, category),
+    body: {},
+    caseId,
+  })
   emit('joined')
   go('/records')
 }

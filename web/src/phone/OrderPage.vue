@@ -32,11 +32,21 @@ const state = computed(() => {
   if (kept.value.some(({ kind }) => kind === 'complete')) return 'completed'
   return order.value?.state === 'offered' && kept.value.length ? 'signed' : order.value?.state
 })
-const place = computed(() => [nameOf(places.value.find(({ code }) => code === order.value?.grid)), order.value?.case?.address].filter(Boolean).join(' '))
+const place = computed(() =>
+  [nameOf(places.value.find(({ code }) => code === order.value?.grid)), order.value?.case?.address]
+    .filter(Boolean)
+    .join(' '),
+)
 const title = computed(() => caseTitle(order.value?.case?.text, order.value?.category))
 
 const sign = () =>
-  keep({ kind: 'sign', path: url('/department/orders/{order_id}/signature', { order_id: of }), title: title.value, body: {}, times: { done_at: Date.now() } })
+  keep({
+    kind: 'sign',
+    path: url('/department/orders/{order_id}/signature', { order_id: of }),
+    title: title.value,
+    body: {},
+    times: { done_at: Date.now() },
+  })
 
 async function complete() {
   fault.value = fields.value.text.trim() ? '' : words.needsWords

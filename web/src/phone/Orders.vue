@@ -16,7 +16,8 @@ import Row from './Row.vue'
 /** The orders of a department that somebody has to do something about; words find those of the past too. */
 const search = ref('')
 const first = readList(() =>
-  url('/department/orders', search.value ? { q: search.value } : { state: 'offered', order: 'due' }))
+  url('/department/orders', search.value ? { q: search.value } : { state: 'offered', order: 'due' }),
+)
 const signed = readList(url('/department/orders', { state: 'signed', order: 'due' }))
 const pages = computed(() => [first.answer.value, search.value ? null : signed.answer.value])
 const orders = computed(() => pages.value.flatMap(page => page?.items ?? []))
@@ -27,7 +28,9 @@ const isLate = ({ due_at: due }: Order) => !!due && Date.parse(due) < now()
 const isOpen = ({ state }: Order) => ['offered', 'signed', 'suspended'].includes(state)
 const toneOf = (order: Order) => (isLate(order) ? 'late' : isOpen(order) ? 'waits' : 'done')
 const stateOf = (order: Order) =>
-  [words.orderStates[order.state], order.due_at && (isLate(order) ? words.late : words.dueBy(moment(order.due_at)))].filter(Boolean).join(' · ')
+  [words.orderStates[order.state], order.due_at && (isLate(order) ? words.late : words.dueBy(moment(order.due_at)))]
+    .filter(Boolean)
+    .join(' · ')
 </script>
 
 <template>

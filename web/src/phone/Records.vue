@@ -15,13 +15,29 @@ const cases = readList(url('/cases', { mine: true }))
 /** What the list of the system does not have yet, or never will: an anonymous report is nobody's. */
 const kept = computed(() => {
   const known = new Set(cases.answer.value?.items.map(each => each.case_id))
-  return entries.value.filter(({ state, caseId, kind, body }) => state !== 'arrived' || !!body.anonymous || (kind === 'report' && !!caseId && !known.has(caseId) && !cases.answer.value))
+  return entries.value.filter(
+    ({ state, caseId, kind, body }) =>
+      state !== 'arrived' ||
+      !!body.anonymous ||
+      (kind === 'report' && !!caseId && !known.has(caseId) && !cases.answer.value),
+  )
 })
 /** Nobody can follow an anonymous report, so its danger counts for a day. */
 const DAY_MS = 86_400_000
-const hasDanger = computed(() => cases.answer.value?.items.some(each => each.mine && isLiveDanger(each)) || kept.value.some(({ isDanger, keptAt }) => isDanger && Date.now() - keptAt < DAY_MS))
+const hasDanger = computed(
+  () =>
+    cases.answer.value?.items.some(each => each.mine && isLiveDanger(each)) ||
+    kept.value.some(({ isDanger, keptAt }) => isDanger && Date.now() - keptAt < DAY_MS),
+)
 /** Without a network nobody reads a report, so nobody recognises a danger in it. */
-const isUnsent = computed(() => kept.value.some(({ kind, state, body }) => kind === 'report' && state !== 'arrived' && (body.danger || state === 'refused' || (state === 'waiting' && connection.value === 'unreachable'))))
+const isUnsent = computed(() =>
+  kept.value.some(
+    ({ kind, state, body }) =>
+      kind === 'report' &&
+      state !== 'arrived' &&
+      (body.danger || state === 'refused' || (state === 'waiting' && connection.value === 'unreachable')),
+  ),
+)
 </script>
 
 <template>

@@ -43,7 +43,18 @@ interface Fields {
 /** A correction has an address and a draft of its own. */
 const form = draft<Fields>(
   ['report', id.value].filter(Boolean).join(' '),
-  { text: '', address: '', category: null, grid: null, point: null, danger: false, confidential: false, anonymous: false, settled: false, confirmed: false },
+  {
+    text: '',
+    address: '',
+    category: null,
+    grid: null,
+    point: null,
+    danger: false,
+    confidential: false,
+    anonymous: false,
+    settled: false,
+    confirmed: false,
+  },
   ['evidence', 'after'],
 )
 const { fields, shots } = form
@@ -68,9 +79,15 @@ const offered = computed(() => {
 const place = computed(() => places.value.find(({ code }) => code === fields.value.grid))
 /** The grids that a grid worker looks after: one, unless a colleague is away. */
 const own = computed(() => [account.value?.grid, ...(account.value?.further_grids ?? [])].filter(each => !!each))
-const isNear = ({ code, parent }: PlaceView) => !own.value.length || own.value.includes(code) || own.value.includes(parent)
+const isNear = ({ code, parent }: PlaceView) =>
+  !own.value.length || own.value.includes(code) || own.value.includes(parent)
 /** Without one the system goes by the position, by that of a photo, or by the reporter's home. */
-const grid = computed(() => (own.value.length === 1 && own.value[0]) || (place.value?.tier === 'building' ? place.value.parent : place.value?.code) || null)
+const grid = computed(
+  () =>
+    (own.value.length === 1 && own.value[0]) ||
+    (place.value?.tier === 'building' ? place.value.parent : place.value?.code) ||
+    null,
+)
 const maySettle = computed(() => may('grid_worker') && chosen.value?.small)
 /** The tick stays for another category that can be settled, and counts for no other. */
 const isSettled = computed(() => fields.value.settled && !!maySettle.value)
@@ -80,7 +97,9 @@ const showsBoth = computed(() => isSettled.value && !!chosen.value?.photos)
 const titles = computed(() => ({ category: words.category, grid: words.chooseBuilding, place: words.markPlace }))
 const items = computed(() =>
   choosing.value === 'grid'
-    ? places.value.filter(each => isOffered(each) && isNear(each)).map(place => ({ key: place.code, name: nameOf(place), hint: place.code }))
+    ? places.value
+        .filter(each => isOffered(each) && isNear(each))
+        .map(place => ({ key: place.code, name: nameOf(place), hint: place.code }))
     : [
         { key: '', name: words.unsure, hint: '' },
         ...kinds.value.map(kind => ({
@@ -116,12 +135,16 @@ watch(
 )
 
 // Whoever asks for secrecy in words may not see the box. It can be unticked again.
-const asksForSecrecy = computed(() => words.secrecyPhrases.some(phrase => fields.value.text.toLowerCase().includes(phrase)))
+const asksForSecrecy = computed(() =>
+  words.secrecyPhrases.some(phrase => fields.value.text.toLowerCase().includes(phrase)),
+)
 watch(asksForSecrecy, asks => asks && (fields.value.confidential = true))
 
 const missing = (): string => {
   const { text, danger, confirmed } = fields.value
-  const needsNoWords = isSettled.value ? showsBoth.value : danger || (!!chosen.value && shots.value.evidence!.length > 0)
+  const needsNoWords = isSettled.value
+    ? showsBoth.value
+    : danger || (!!chosen.value && shots.value.evidence!.length > 0)
   if (!text.trim() && !needsNoWords) return simple || isSettled.value ? words.needsWords : words.needsWordsOrCategory
   if (showsBoth.value && !(shots.value.evidence!.length && shots.value.after!.length)) return words.needsPhotos
   if (isSettled.value && !confirmed) return words.needsAgreement
@@ -141,10 +164,26 @@ async function submit() {
     ...(address && { address }),
   }
   const { evidence, after } = shots.value
-  const secrecy = fields.value.anonymous ? { anonymous: true, confidential: true } : fields.value.confidential && { confidential: true }
+  const secrecy = fields.value.anonymous
+    ? { anonymous: true, confidential: true }
+    : fields.value.confidential && { confidential: true }
   const submission = { title: caseTitle(common.text, common.category), times: { occurred_at: Date.now() }, draft: form }
-  if (isSettled.value) await keep({ ...submission, kind: 'settle', path: '/cases/on-the-spot', body: { ...common, grid: common.grid!, category: common.category!, confirmed: true }, shots: { before: evidence!, after: after! } })
-  else await keep({ ...submission, kind: 'report', path: '/cases', body: { ...common, ...(danger && { danger }), ...secrecy, channel: 'app' }, shots: { evidence: evidence! } })
+  if (isSettled.value)
+    await keep({
+      ...submission,
+      kind: 'settle',
+      path: '/cases/on-the-spot',
+      body: { ...common, grid: common.grid!, category: common.category!, confirmed: true },
+      shots: { before: evidence!, after: after! },
+    })
+  else
+    await keep({
+      ...submission,
+      kind: 'report',
+      path: '/cases',
+      body: { ...common, ...(danger && { danger }), ...secrecy, channel: 'app' },
+      shots: { evidence: evidence! },
+    })
   go('/records')
 }
 

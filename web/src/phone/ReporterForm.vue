@@ -14,12 +14,18 @@ import { words } from '../words/words'
 /** What whoever reported a case can say about it now: answer a question, rate the result, dispute it, take it back. */
 const props = defineProps<{ case: CaseView }>()
 
-const form = draft(`reporter ${props.case.case_id}`, { text: '', solved: null as boolean | null, score: 0 }, ['evidence'])
+const form = draft(`reporter ${props.case.case_id}`, { text: '', solved: null as boolean | null, score: 0 }, [
+  'evidence',
+])
 const { fields, shots } = form
 const fault = ref('')
 /** The problem has come back: only then is there anything to write. */
 const isBack = ref(false)
-const waits = computed(() => entries.value.some(({ caseId, state, kind }) => caseId === props.case.case_id && state === 'waiting' && kind !== 'evidence'))
+const waits = computed(() =>
+  entries.value.some(
+    ({ caseId, state, kind }) => caseId === props.case.case_id && state === 'waiting' && kind !== 'evidence',
+  ),
+)
 const mode = computed(() => {
   if (waits.value) return null
   if (allows(props.case, 'answer_question')) return 'answer'
@@ -44,15 +50,25 @@ function submit() {
   const reason = text.trim()
   fault.value = ''
   if (mode.value === 'answer') {
-    if (reason || shots.value.evidence!.length) return send(url('/cases/{case_id}/answer', props.case), { kind: 'answer', body: { text: reason } })
+    if (reason || shots.value.evidence!.length)
+      return send(url('/cases/{case_id}/answer', props.case), { kind: 'answer', body: { text: reason } })
   } else if (mode.value === 'reopen') {
     if (reason) return send(url('/cases/{case_id}/reopening', props.case), { kind: 'reopen', body: { reason } })
-  } else if (solved) return send(url('/cases/{case_id}/visits/satisfied', props.case), { kind: 'satisfied', body: { resolved: true, score, channel: 'app' } })
-  else if (reason) return send(url('/cases/{case_id}/visits/dissatisfied', props.case), { kind: 'dissatisfied', body: { reason, channel: 'app' } })
+  } else if (solved)
+    return send(url('/cases/{case_id}/visits/satisfied', props.case), {
+      kind: 'satisfied',
+      body: { resolved: true, score, channel: 'app' },
+    })
+  else if (reason)
+    return send(url('/cases/{case_id}/visits/dissatisfied', props.case), {
+      kind: 'dissatisfied',
+      body: { reason, channel: 'app' },
+    })
   fault.value = mode.value === 'answer' ? words.needsWordsOrPhoto : words.needsWords
 }
 
-const withdraw = () => confirm(words.reallyWithdraw) && send(url('/cases/{case_id}/withdrawal', props.case), { kind: 'withdraw', body: {} })
+const withdraw = () =>
+  confirm(words.reallyWithdraw) && send(url('/cases/{case_id}/withdrawal', props.case), { kind: 'withdraw', body: {} })
 </script>
 
 <template>

@@ -2,7 +2,15 @@
 import Loop from '../ui/Loop.vue'
 
 /** One line of a list: a picture, what it is, where it stands. */
-defineProps<{ href?: string | undefined; preview?: string | null | undefined; title: string; note?: string; state: string; step?: number; tone?: 'done' | 'waits' | 'late' }>()
+defineProps<{
+  href?: string | undefined
+  preview?: string | null | undefined
+  title: string
+  note?: string
+  state: string
+  step?: number
+  tone?: 'done' | 'waits' | 'late'
+}>()
 </script>
 
 <template>

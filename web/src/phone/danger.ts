@@ -4,4 +4,5 @@ import type { CaseSummary } from '../api/types'
 const HANDLING = 3
 
 /** Return whether a case is a danger to life that no department has answered. */
-export const isLiveDanger = ({ danger, step }: Pick<CaseSummary, 'danger' | 'step'>): boolean => !!danger && step > 0 && step <= HANDLING
+export const isLiveDanger = ({ danger, step }: Pick<CaseSummary, 'danger' | 'step'>): boolean =>
+  !!danger && step > 0 && step <= HANDLING

@@ -18,7 +18,10 @@ const METRES_PER_DEGREE = 111_320
 /** Return how many metres to the north and to the east `there` is. */
 export function offset(here: Point, there: Point): [number, number] {
   const north = (there.latitude_deg - here.latitude_deg) * METRES_PER_DEGREE
-  return [north, (there.longitude_deg - here.longitude_deg) * METRES_PER_DEGREE * Math.cos((here.latitude_deg * Math.PI) / 180)]
+  return [
+    north,
+    (there.longitude_deg - here.longitude_deg) * METRES_PER_DEGREE * Math.cos((here.latitude_deg * Math.PI) / 180),
+  ]
 }
 
 /** Return how far and in which direction `there` is. */

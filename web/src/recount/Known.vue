@@ -17,7 +17,9 @@ async function read({ target }: Event) {
 }
 
 function compare() {
-  const { earlier, receipt, ...others } = Object.fromEntries(Object.entries(values.value).map(([name, text]) => [name, text?.trim()]))
+  const { earlier, receipt, ...others } = Object.fromEntries(
+    Object.entries(values.value).map(([name, text]) => [name, text?.trim()]),
+  )
   emit('compare', { ...others, earlier: earlier ? [earlier] : [], receipts: receipt ? [receipt] : [] })
 }
 </script>

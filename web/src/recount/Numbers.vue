@@ -9,13 +9,19 @@ const { head } = defineProps<{ head: NonNullable<Recount['head']> }>()
 const rows = computed(() => {
   const { totals, vote } = head
   const names = Object.fromEntries(vote.candidates.map(({ code, name }) => [code, name]))
-  const options = vote.options.map(code => ({ name: names[code] ?? t.answers[code] ?? code, votes: totals.options[code] }))
+  const options = vote.options.map(code => ({
+    name: names[code] ?? t.answers[code] ?? code,
+    votes: totals.options[code],
+  }))
   return [...options, { name: t.answers.invalid, votes: totals.invalid }, { name: t.answers.all, votes: totals.all }]
 })
 const hasArea = computed(() => !!head.totals.all.area_hundredths_m2)
-const squareMetres = (hundredths = 0): string => (hundredths / 100).toLocaleString(undefined, { minimumFractionDigits: 2 })
+const squareMetres = (hundredths = 0): string =>
+  (hundredths / 100).toLocaleString(undefined, { minimumFractionDigits: 2 })
 /** Rounded down, so that not quite all are never 100%. */
-const share = computed(() => (head.roll.count ? `${Math.floor((1000 * head.participated) / head.roll.count) / 10}%` : ''))
+const share = computed(() =>
+  head.roll.count ? `${Math.floor((1000 * head.participated) / head.roll.count) / 10}%` : '',
+)
 </script>
 
 <template>

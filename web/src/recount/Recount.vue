@@ -24,17 +24,24 @@ const elder = ref('elder' in document.documentElement.dataset)
 
 async function check(get: () => Promise<Blob>) {
   done.value = all.value = 0
-  await counting.run(async () => {
-    file.value = await get()
-    const answer = await count(await file.value.arrayBuffer(), known.value, (part, whole) => ([done.value, all.value] = [part, whole]))
-    if (answer.kind === 'counted') result.value = answer.recount
-    else {
-      result.value = null
-      counting.fault = `${t.unreadable}${inChinese() ? '：' : ': '}${t.unreadableWhy[answer.why]?.(answer.where) ?? answer.why}`
-    }
-  }, error => {
-    counting.fault = error instanceof NoBundle ? t.noSuchVote : t.failedToCount
-  })
+  await counting.run(
+    async () => {
+      file.value = await get()
+      const answer = await count(
+        await file.value.arrayBuffer(),
+        known.value,
+        (part, whole) => ([done.value, all.value] = [part, whole]),
+      )
+      if (answer.kind === 'counted') result.value = answer.recount
+      else {
+        result.value = null
+        counting.fault = `${t.unreadable}${inChinese() ? '：' : ': '}${t.unreadableWhy[answer.why]?.(answer.where) ?? answer.why}`
+      }
+    },
+    error => {
+      counting.fault = error instanceof NoBundle ? t.noSuchVote : t.failedToCount
+    },
+  )
 }
 
 class NoBundle extends Error {}

@@ -19,9 +19,15 @@ const head = computed(() => props.recount.head)
 const of = (state: Finding['state']): Finding[] => props.recount.findings.filter(each => each.state === state)
 const differing = computed(() => of('differs'))
 /** A receipt that cannot be looked for has a reason of its own. */
-const made = computed(() => [...differing.value, ...of('agrees'), ...of('skipped').filter(({ why }) => why === 'openVote')])
+const made = computed(() => [
+  ...differing.value,
+  ...of('agrees'),
+  ...of('skipped').filter(({ why }) => why === 'openVote'),
+])
 const missing = computed(() => of('skipped').filter(({ why }) => why === 'notGiven'))
-const isOnBoard = computed(() => props.recount.findings.some(({ check, state }) => check === 'board' && state !== 'skipped'))
+const isOnBoard = computed(() =>
+  props.recount.findings.some(({ check, state }) => check === 'board' && state !== 'skipped'),
+)
 
 const joined = (names: string[]): string => names.join(inChinese() ? '、' : ', ')
 const colon = computed(() => (inChinese() ? '：' : ': '))
@@ -35,7 +41,9 @@ const outcome = computed(() => {
   const names = candidates.filter(({ code }) => found.elected.includes(code)).map(({ name }) => name)
   return names.length ? t.elected(joined(names)) : t.nobodyElected
 })
-const sentence = computed(() => (differing.value.length ? t.differs(namesOf(differing.value)) : t.agrees + colon.value + outcome.value))
+const sentence = computed(() =>
+  differing.value.length ? t.differs(namesOf(differing.value)) : t.agrees + colon.value + outcome.value,
+)
 const meaning = computed(() => {
   if (differing.value.length) return t.differsHow
   return props.recount.withoutBallots ? t.agreesWithout : t.agreesHow

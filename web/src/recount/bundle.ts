@@ -52,7 +52,13 @@ const VOTES: Shape = { heads: 'number', area_hundredths_m2: 'number' }
 const SHAPES = {
   district: 'string',
   vote: {
-    id: 'string', place: 'string', mode: 'string', seats: 'number', opened_at: 'string', closed_at: 'string', options: ['string'],
+    id: 'string',
+    place: 'string',
+    mode: 'string',
+    seats: 'number',
+    opened_at: 'string',
+    closed_at: 'string',
+    options: ['string'],
     question: { title: 'string', text: 'string', sha256: 'string' },
     candidates: [{ code: 'string', name: 'string' }],
   },
@@ -93,12 +99,16 @@ export function misfit(bundle: Bundle, fields: readonly Field[]): string | undef
 }
 
 function unlike(value: Json | undefined, shape: Shape, where: string): string | undefined {
-  if (typeof shape === 'string') return (shape === 'object' ? isObject(value) : typeof value === shape) ? undefined : where
+  if (typeof shape === 'string')
+    return (shape === 'object' ? isObject(value) : typeof value === shape) ? undefined : where
   const isList = Array.isArray(shape)
   if (value === undefined || (isList ? !Array.isArray(value) : !isObject(value))) return where
   const names = Object.keys(isList || has(shape, 'each') ? (value as JsonObject) : shape)
-  const shapeOf = (name: string): Shape => (isList ? shape[0] : ((shape as { each?: Shape }).each ?? (shape as Record<string, Shape>)[name]!))
-  const inside = names.map(name => unlike(has(value as JsonObject, name) ? (value as JsonObject)[name] : undefined, shapeOf(name), `${where}.${name}`))
+  const shapeOf = (name: string): Shape =>
+    isList ? shape[0] : ((shape as { each?: Shape }).each ?? (shape as Record<string, Shape>)[name]!)
+  const inside = names.map(name =>
+    unlike(has(value as JsonObject, name) ? (value as JsonObject)[name] : undefined, shapeOf(name), `${where}.${name}`),
+  )
   return inside.find(found => found)
 }
 

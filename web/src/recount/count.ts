@@ -7,9 +7,14 @@ const worker = new Worker(new URL('./counter.ts', import.meta.url), { type: 'mod
 type Result = Exclude<Answer, { kind: 'progress' }>
 
 /** Recount a file beside the page. Rejects if the device cannot, for example for lack of memory. */
-export const count = (file: ArrayBuffer, known: Known, progress: (done: number, all: number) => void): Promise<Result> =>
+export const count = (
+  file: ArrayBuffer,
+  known: Known,
+  progress: (done: number, all: number) => void,
+): Promise<Result> =>
   new Promise((resolve, reject) => {
     worker.onerror = ({ message }) => reject(new Error(message))
-    worker.onmessage = ({ data }: MessageEvent<Answer>) => (data.kind === 'progress' ? progress(data.done, data.all) : resolve(data))
+    worker.onmessage = ({ data }: MessageEvent<Answer>) =>
+      data.kind === 'progress' ? progress(data.done, data.all) : resolve(data)
     worker.postMessage({ file, known } satisfies Task, [file])
   })

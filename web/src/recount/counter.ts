@@ -17,7 +17,10 @@ const answer = (message: Answer): void => postMessage(message)
 
 addEventListener('message', ({ data: { file, known } }: MessageEvent<Task>) => {
   try {
-    answer({ kind: 'counted', recount: recount(new Uint8Array(file), known, (done, all) => answer({ kind: 'progress', done, all })) })
+    answer({
+      kind: 'counted',
+      recount: recount(new Uint8Array(file), known, (done, all) => answer({ kind: 'progress', done, all })),
+    })
   } catch (error) {
     if (!(error instanceof Unreadable)) throw error
     answer({ kind: 'unreadable', why: error.why, where: error.where })

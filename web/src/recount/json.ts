@@ -84,7 +84,13 @@ class Reader {
     this.skip()
     const sign = this.text[this.at]
     const value =
-      sign === '{' ? this.object(depth) : sign === '[' ? this.list(depth) : sign === '"' ? this.string() : this.other(sign)
+      sign === '{'
+        ? this.object(depth)
+        : sign === '['
+          ? this.list(depth)
+          : sign === '"'
+            ? this.string()
+            : this.other(sign)
     this.skip()
     return value
   }

@@ -41,13 +41,30 @@ function judge(inequality: string, counts: Counts): Judged & { formula: string }
 
 /** The names of the counts that inequalities compare. */
 export const namesIn = (inequalities: string[]): string[] => [
-  ...new Set(inequalities.flatMap(each => each.split(' ').filter((_, at) => at !== 1).map(term => SIDE.exec(term)![2]!))),
+  ...new Set(
+    inequalities.flatMap(each =>
+      each
+        .split(' ')
+        .filter((_, at) => at !== 1)
+        .map(term => SIDE.exec(term)![2]!),
+    ),
+  ),
 ]
 
 /** Each count, and the count that it is a part of. */
 const PARTS = [
-  ['p', 'n'], ['p', 'm'], ['y', 'p'], ['a', 'N'], ['r', 'reps'], ['reps', 'm'], ['g', 'groups'], ['s', 'owners'],
-  ['P_area', 'T_area'], ['Y_area', 'P_area'], ['P_heads', 'T_heads'], ['Y_heads', 'P_heads'],
+  ['p', 'n'],
+  ['p', 'm'],
+  ['y', 'p'],
+  ['a', 'N'],
+  ['r', 'reps'],
+  ['reps', 'm'],
+  ['g', 'groups'],
+  ['s', 'owners'],
+  ['P_area', 'T_area'],
+  ['Y_area', 'P_area'],
+  ['P_heads', 'T_heads'],
+  ['Y_heads', 'P_heads'],
 ] as const
 
 /** The first count that is more than its whole. */

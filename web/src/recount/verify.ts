@@ -41,7 +41,12 @@ export function recount(file: Uint8Array, known: Known, progress: Progress): Rec
   const bundle = bundleOf(parse(file))
   const digest = hex(leafHash(headOf(bundle)))
   const { findings, receipts } = inside(bundle, progress)
-  return { findings: [...findings, ...outside(bundle, digest, known, receipts)], digest, withoutBallots: !bundle.ballots, head: misfit(bundle, FIELDS) ? null : withoutLists(bundle) }
+  return {
+    findings: [...findings, ...outside(bundle, digest, known, receipts)],
+    digest,
+    withoutBallots: !bundle.ballots,
+    head: misfit(bundle, FIELDS) ? null : withoutLists(bundle),
+  }
 }
 
 /** Make the checks that need nothing but the bundle. */
@@ -99,4 +104,7 @@ function outside(bundle: Bundle, digest: string, known: Known, receipts?: string
   ]
 }
 
-const withoutLists = ({ ballots: _, ...bundle }: Bundle): Recount['head'] => ({ ...bundle, roll: { ...bundle.roll, leaves: [] } })
+const withoutLists = ({ ballots: _, ...bundle }: Bundle): Recount['head'] => ({
+  ...bundle,
+  roll: { ...bundle.roll, leaves: [] },
+})

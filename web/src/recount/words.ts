@@ -2,9 +2,31 @@ import { bilingual } from '../words/words'
 import type { CheckName } from './checks/check'
 
 const ANSWERS_ZH: Record<string, string> = { yes: '赞成', no: '反对', abstain: '弃权', invalid: '废票', all: '合计' }
-const ANSWERS_EN: Record<string, string> = { yes: 'Yes', no: 'No', abstain: 'Abstained', invalid: 'Invalid', all: 'All' }
-const GIVEN_ZH: Record<string, string> = { digest: '公示码', root: '选票根', rollRoot: '名册根', ruleHash: '规则摘要', key: '本区公钥', earlier: '此前公示的公示码', receipt: '您的回执' }
-const GIVEN_EN: Record<string, string> = { digest: 'Digest', root: 'Root of the ballots', rollRoot: 'Root of the roll', ruleHash: 'Hash of the rule', key: 'The district’s public key', earlier: 'Digest that was published earlier', receipt: 'Your receipt' }
+const ANSWERS_EN: Record<string, string> = {
+  yes: 'Yes',
+  no: 'No',
+  abstain: 'Abstained',
+  invalid: 'Invalid',
+  all: 'All',
+}
+const GIVEN_ZH: Record<string, string> = {
+  digest: '公示码',
+  root: '选票根',
+  rollRoot: '名册根',
+  ruleHash: '规则摘要',
+  key: '本区公钥',
+  earlier: '此前公示的公示码',
+  receipt: '您的回执',
+}
+const GIVEN_EN: Record<string, string> = {
+  digest: 'Digest',
+  root: 'Root of the ballots',
+  rollRoot: 'Root of the roll',
+  ruleHash: 'Hash of the rule',
+  key: 'The district’s public key',
+  earlier: 'Digest that was published earlier',
+  receipt: 'Your receipt',
+}
 
 const zh = {
   title: '自己算一遍',
@@ -39,7 +61,8 @@ const zh = {
   differsHow: '这份文件不能证明公布的结果。请保留文件，并向区指导中心反映。',
   unreadable: '这个文件读不出来',
 
-  tookPart: (part: string, all: string, kind: string): string => `${part}/${all}${{ adults: '人', households: '户', owners: '位业主' }[kind] ?? '位代表'}参加`,
+  tookPart: (part: string, all: string, kind: string): string =>
+    `${part}/${all}${{ adults: '人', households: '户', owners: '位业主' }[kind] ?? '位代表'}参加`,
   quarantined: (n: number): string => `其中${n}份因共有人意见不一致，没有计入票数。`,
   answers: ANSWERS_ZH,
   option: '选项',
@@ -49,13 +72,33 @@ const zh = {
   checks: '逐项核对',
   states: { agrees: '一致', differs: '不一致', skipped: '没有核对' },
   names: {
-    signature: '签名', key: '公钥', board: '公示栏', vote: '表决', question: '议题', rule: '规则', roll: '名册', ballots: '选票', tally: '计票',
-    outcome: '结果', corrections: '更正', earlier: '此前公示', receipt: '您的回执',
+    signature: '签名',
+    key: '公钥',
+    board: '公示栏',
+    vote: '表决',
+    question: '议题',
+    rule: '规则',
+    roll: '名册',
+    ballots: '选票',
+    tally: '计票',
+    outcome: '结果',
+    corrections: '更正',
+    earlier: '此前公示',
+    receipt: '您的回执',
   } as Record<CheckName, string>,
   fine: {
-    signature: '公布的数和结果，签名以后没有改动', key: '用的是您填的公钥', board: '和您填的公示栏上的数一样', vote: '方式、选项和时间没有矛盾',
-    question: '议题的文字没有改动', rule: '规则和法律规定的一样', roll: '没有多、少、重复或改动', ballots: '没有多、少、重复或改动',
-    tally: '逐张数出来的票数和公布的一样', outcome: '按规则得出同样的结果', corrections: '没有无人决定的改动', earlier: '没有悄悄换掉此前的公示',
+    signature: '公布的数和结果，签名以后没有改动',
+    key: '用的是您填的公钥',
+    board: '和您填的公示栏上的数一样',
+    vote: '方式、选项和时间没有矛盾',
+    question: '议题的文字没有改动',
+    rule: '规则和法律规定的一样',
+    roll: '没有多、少、重复或改动',
+    ballots: '没有多、少、重复或改动',
+    tally: '逐张数出来的票数和公布的一样',
+    outcome: '按规则得出同样的结果',
+    corrections: '没有无人决定的改动',
+    earlier: '没有悄悄换掉此前的公示',
     receipt: '您的选票计入了结果',
   } as Record<CheckName, string>,
   notChecked: (checks: string): string => `没有核对：${checks}`,
@@ -110,7 +153,16 @@ const zh = {
   } as Record<string, (where: string) => string>,
   details: '详细数据',
   facts: {
-    period: '投票时间', place: '地点', mode: '方式', rule: '规则', decided: '判定', digest: '公示码', root: '选票根', rollRoot: '名册根', ruleHash: '规则摘要', key: '公钥',
+    period: '投票时间',
+    place: '地点',
+    mode: '方式',
+    rule: '规则',
+    decided: '判定',
+    digest: '公示码',
+    root: '选票根',
+    rollRoot: '名册根',
+    ruleHash: '规则摘要',
+    key: '公钥',
   },
   modes: { secret: '无记名', open: '记名' } as Record<string, string>,
 }
@@ -148,7 +200,8 @@ const en: typeof zh = {
   differsHow: 'This file does not prove the published result. Keep it, and tell the district guidance centre.',
   unreadable: 'This file cannot be read',
 
-  tookPart: (part, all, kind) => `${part} of ${all} ${{ adults: 'residents', households: 'households', owners: 'owners' }[kind] ?? 'delegates'} took part`,
+  tookPart: (part, all, kind) =>
+    `${part} of ${all} ${{ adults: 'residents', households: 'households', owners: 'owners' }[kind] ?? 'delegates'} took part`,
   quarantined: n => `${n} of them not counted: co-owners contradict each other.`,
   answers: ANSWERS_EN,
   option: 'Option',
@@ -158,15 +211,34 @@ const en: typeof zh = {
   checks: 'Check by check',
   states: { agrees: 'Agrees', differs: 'Differs', skipped: 'Not checked' },
   names: {
-    signature: 'Signature', key: 'Key', board: 'Notice board', vote: 'Vote', question: 'Question', rule: 'Rule', roll: 'Roll', ballots: 'Ballots',
-    tally: 'Tally', outcome: 'Outcome', corrections: 'Corrections', earlier: 'Earlier bundles', receipt: 'Your receipt',
+    signature: 'Signature',
+    key: 'Key',
+    board: 'Notice board',
+    vote: 'Vote',
+    question: 'Question',
+    rule: 'Rule',
+    roll: 'Roll',
+    ballots: 'Ballots',
+    tally: 'Tally',
+    outcome: 'Outcome',
+    corrections: 'Corrections',
+    earlier: 'Earlier bundles',
+    receipt: 'Your receipt',
   },
   fine: {
-    signature: 'The published numbers and outcome were not changed after signing', key: 'Signed with the key that you gave', board: 'The same numbers as you gave',
-    vote: 'Its mode, options and times fit together', question: 'Its text was not changed', rule: 'It is the rule of the law',
-    roll: 'Nothing was added, removed, repeated or changed', ballots: 'Nothing was added, removed, repeated or changed',
-    tally: 'Counting each ballot gives the published totals', outcome: 'The rule gives the same outcome',
-    corrections: 'Nothing was changed without a decision', earlier: 'No earlier bundle was replaced silently', receipt: 'Your ballot was counted',
+    signature: 'The published numbers and outcome were not changed after signing',
+    key: 'Signed with the key that you gave',
+    board: 'The same numbers as you gave',
+    vote: 'Its mode, options and times fit together',
+    question: 'Its text was not changed',
+    rule: 'It is the rule of the law',
+    roll: 'Nothing was added, removed, repeated or changed',
+    ballots: 'Nothing was added, removed, repeated or changed',
+    tally: 'Counting each ballot gives the published totals',
+    outcome: 'The rule gives the same outcome',
+    corrections: 'Nothing was changed without a decision',
+    earlier: 'No earlier bundle was replaced silently',
+    receipt: 'Your ballot was counted',
   },
   notChecked: checks => `Not checked: ${checks}`,
   openReceipt: 'Open ballots are not published; ask the residents’ committee',
@@ -205,8 +277,10 @@ const en: typeof zh = {
     undecided: what => `Nobody decided change ${what}`,
     decidedTimes: what => `The times of correction ${what} are out of order`,
     unnamed: () => 'An earlier bundle was replaced, and no correction names it',
-    swapped: () => 'The receipt is not that of this ballot; it may have been swapped. Object to the residents’ committee',
-    notCounted: () => 'This receipt was not found. Check your typing; if it is right, object to the residents’ committee',
+    swapped: () =>
+      'The receipt is not that of this ballot; it may have been swapped. Object to the residents’ committee',
+    notCounted: () =>
+      'This receipt was not found. Check your typing; if it is right, object to the residents’ committee',
     receiptForm: () => 'A receipt has 64 digits and letters; check your typing',
   },
   unreadableWhy: {
@@ -220,8 +294,16 @@ const en: typeof zh = {
   },
   details: 'All values',
   facts: {
-    period: 'Voting', place: 'Place', mode: 'Mode', rule: 'Rule', decided: 'Decided by', digest: 'Digest', root: 'Root of the ballots',
-    rollRoot: 'Root of the roll', ruleHash: 'Hash of the rule', key: 'Public key',
+    period: 'Voting',
+    place: 'Place',
+    mode: 'Mode',
+    rule: 'Rule',
+    decided: 'Decided by',
+    digest: 'Digest',
+    root: 'Root of the ballots',
+    rollRoot: 'Root of the roll',
+    ruleHash: 'Hash of the rule',
+    key: 'Public key',
   },
   modes: { secret: 'Secret', open: 'Open' },
 }

@@ -27,10 +27,16 @@ const factor = ref('')
 const needsFactor = ref(false)
 /** Whom a demo offers; a real district offers nobody. */
 const people = shallowRef<DemoLogin[]>([])
-ask(() => api.get('/sessions/demo'), ({ items }) => (people.value = items))
+ask(
+  () => api.get('/sessions/demo'),
+  ({ items }) => (people.value = items),
+)
 /** The district's own identity provider, where there is one. */
 const provider = ref<string | null>(null)
-ask(() => api.get('/sessions/provider'), ({ name }) => (provider.value = name))
+ask(
+  () => api.get('/sessions/provider'),
+  ({ name }) => (provider.value = name),
+)
 const action = computed(() => (asStaff.value || requested.value ? words.signIn : words.sendCode))
 
 /** Ask until the system answers. */
@@ -59,7 +65,10 @@ const submit = () =>
   run(async () => {
     if (asStaff.value) await signIn(login.value.trim(), password.value, factor.value)
     else if (requested.value) await byCode()
-    else requested.value = (await api.post('/sessions/codes', { body: { phone: phone.value.replace(/[\s-]/g, '') } })).request_id
+    else
+      requested.value = (
+        await api.post('/sessions/codes', { body: { phone: phone.value.replace(/[\s-]/g, '') } })
+      ).request_id
     localStorage.signedInAs = asStaff.value ? 'staff' : 'resident'
     if (asStaff.value) localStorage.login = login.value.trim()
   })
@@ -78,10 +87,13 @@ async function insist(enter: () => Promise<void>, tries = 1): Promise<void> {
 }
 
 function run(enter: () => Promise<void>) {
-  return sending.run(() => insist(enter), error => {
-    needsFactor.value ||= error instanceof Problem && error.code === 'code_needed'
-    if (error instanceof Problem && error.code === 'wrong_proof') startAgain()
-  })
+  return sending.run(
+    () => insist(enter),
+    error => {
+      needsFactor.value ||= error instanceof Problem && error.code === 'code_needed'
+      if (error instanceof Problem && error.code === 'wrong_proof') startAgain()
+    },
+  )
 }
 </script>
 

@@ -1,8 +1,23 @@
-const BROWSERS = { WeChat: /MicroMessenger/, Edge: /Edg/, Firefox: /Firefox|FxiOS/, Chrome: /Chrome|CriOS/, Safari: /Safari/ }
-const SYSTEMS = { iPhone: /iPhone/, iPad: /iPad/, Android: /Android/, Windows: /Windows/, Mac: /Macintosh/, Linux: /Linux/ }
+const BROWSERS = {
+  WeChat: /MicroMessenger/,
+  Edge: /Edg/,
+  Firefox: /Firefox|FxiOS/,
+  Chrome: /Chrome|CriOS/,
+  Safari: /Safari/,
+}
+const SYSTEMS = {
+  iPhone: /iPhone/,
+  iPad: /iPad/,
+  Android: /Android/,
+  Windows: /Windows/,
+  Mac: /Macintosh/,
+  Linux: /Linux/,
+}
 
 /** Name this device for the list of sessions: `Chrome, Android`. */
 export function deviceName(): string {
-  const found = [BROWSERS, SYSTEMS].map(names => Object.entries(names).find(([, sign]) => sign.test(navigator.userAgent))?.[0])
+  const found = [BROWSERS, SYSTEMS].map(
+    names => Object.entries(names).find(([, sign]) => sign.test(navigator.userAgent))?.[0],
+  )
   return found.filter(Boolean).join(', ') || 'Web'
 }

@@ -31,7 +31,11 @@ export const may = (role: string): boolean => account.value?.roles.includes(role
 export async function recall(): Promise<void> {
   const remembered = await fact<Account>('account')
   if (remembered) await enter(remembered)
-  else await api.get('/me').then(me => enter(me.account), error => isAnswered(error) || setTimeout(recallAgain, TRIED_AGAIN_AFTER_MS))
+  else
+    await api.get('/me').then(
+      me => enter(me.account),
+      error => isAnswered(error) || setTimeout(recallAgain, TRIED_AGAIN_AFTER_MS),
+    )
 }
 
 /** Nobody is signed in, or the system does not say who. */
@@ -41,7 +45,9 @@ const recallAgain = (): void => void (account.value || recall())
 
 export async function signIn(login: string, password: string, code = ''): Promise<void> {
   try {
-    await enter((await api.post('/sessions', { body: { login, password, device: deviceName(), ...(code && { code }) } })).account)
+    await enter(
+      (await api.post('/sessions', { body: { login, password, device: deviceName(), ...(code && { code }) } })).account,
+    )
   } catch (error) {
     if (!(error instanceof Problem && error.code === 'second_factor_needed')) throw error
     unfinished.value = { login, password }
@@ -102,7 +108,8 @@ const gridsOf = ({ grid, further_grids: further = [] }: Account): (string | null
 // After a transfer, the diary and the residents of the former grid do not stay on the device.
 watch(account, (present, former) => {
   if (!present || !former || present.account_id !== former.account_id) return
-  const keepsAll = present.community === former.community && gridsOf(former).every(grid => gridsOf(present).includes(grid))
+  const keepsAll =
+    present.community === former.community && gridsOf(former).every(grid => gridsOf(present).includes(grid))
   if (!keepsAll) void eraseCopies(present.account_id).then(refreshAll)
 })
 

@@ -7,7 +7,11 @@ import { moment } from '../words/time'
 import { words } from '../words/words'
 
 /** What surrounds a list that is read from the system: loading, old, empty, unreachable, refused. */
-const { reading } = defineProps<{ reading: Reading<unknown> & Partial<List<unknown>>; empty: boolean; nothing: string }>()
+const { reading } = defineProps<{
+  reading: Reading<unknown> & Partial<List<unknown>>
+  empty: boolean
+  nothing: string
+}>()
 const refusal = computed(() => (reading.problem.value instanceof Problem ? explain(reading.problem.value) : ''))
 </script>
 

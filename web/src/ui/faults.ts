@@ -7,7 +7,10 @@ const KEYBOARD_MS = 1000
 function isInView(element: Element): boolean {
   const { top, bottom, left, width } = element.getBoundingClientRect()
   const isAboveKeyboard = !visualViewport || bottom <= visualViewport.offsetTop + visualViewport.height
-  return isAboveKeyboard && [top + 1, bottom - 1].every(y => element.contains(document.elementFromPoint(left + width / 2, y)))
+  return (
+    isAboveKeyboard &&
+    [top + 1, bottom - 1].every(y => element.contains(document.elementFromPoint(left + width / 2, y)))
+  )
 }
 
 let last: { fault: Element; at: number } | null = null
@@ -22,7 +25,8 @@ function reveal(found: () => Element[]): void {
   })
 }
 
-const faultsIn = (node: Node): Element[] => (node instanceof Element ? [...(node.matches(FAULT) ? [node] : node.querySelectorAll(FAULT))] : [])
+const faultsIn = (node: Node): Element[] =>
+  node instanceof Element ? [...(node.matches(FAULT) ? [node] : node.querySelectorAll(FAULT))] : []
 
 function faultsOf({ target, addedNodes }: MutationRecord): Element[] {
   const changed = (target instanceof Element ? target : target.parentElement)?.closest(FAULT)

@@ -25,7 +25,10 @@ export function formatter<Format extends object>(kind: string, make: (language: 
 export function since(ms: number): string {
   const apart = ms - now()
   const [unit, length] = UNITS.find(([, each]) => Math.abs(apart) >= each) ?? UNITS[2]
-  return formatter('since', of => new Intl.RelativeTimeFormat(of, { numeric: 'auto' })).format(Math.trunc(apart / length), unit)
+  return formatter('since', of => new Intl.RelativeTimeFormat(of, { numeric: 'auto' })).format(
+    Math.trunc(apart / length),
+    unit,
+  )
 }
 
 const yearOf = (ms: number): number => new Date(ms + AHEAD_MS).getUTCFullYear()
@@ -36,9 +39,19 @@ export function moment(at: string | number): string {
   const year = yearOf(date.getTime()) === yearOf(now()) ? undefined : 'numeric'
   return formatter(
     `moment ${year}`,
-    of => new Intl.DateTimeFormat(of, { timeZone: DISTRICT, year, month: 'long', day: 'numeric', hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }),
+    of =>
+      new Intl.DateTimeFormat(of, {
+        timeZone: DISTRICT,
+        year,
+        month: 'long',
+        day: 'numeric',
+        hour: '2-digit',
+        minute: '2-digit',
+        hourCycle: 'h23',
+      }),
   ).format(date)
 }
 
 /** A day as people write it. Days have no zone. */
-export const dayOf = (day: string): string => new Intl.DateTimeFormat(language(), { timeZone: 'UTC', dateStyle: 'long' }).format(new Date(day))
+export const dayOf = (day: string): string =>
+  new Intl.DateTimeFormat(language(), { timeZone: 'UTC', dateStyle: 'long' }).format(new Date(day))

@@ -21,8 +21,10 @@ export const bilingual = <List extends object>(chinese: List, english: List): Li
   new Proxy(chinese, { get: (_, name) => Reflect.get(inChinese() ? chinese : english, name) })
 
 /** Return the name of a code in the reader's language, or the code itself. */
-export const named = (names: Record<string, { zh: string; en: string }> | undefined, code: string | null | undefined): string =>
-  names?.[code ?? '']?.[inChinese() ? 'zh' : 'en'] ?? code ?? ''
+export const named = (
+  names: Record<string, { zh: string; en: string }> | undefined,
+  code: string | null | undefined,
+): string => names?.[code ?? '']?.[inChinese() ? 'zh' : 'en'] ?? code ?? ''
 
 type Named = { name_zh: string; name_en: string; earlier_names?: { until: string; name_zh: string; name_en: string }[] }
 
@@ -35,4 +37,5 @@ export const nameOf = (named: { name_zh: string; name_en: string } | undefined):
   named ? (inChinese() ? named.name_zh : named.name_en) : ''
 
 /** Return what the system has named in both languages, in that of the reader. */
-export const inWords = (name: { zh: string; en: string } | null | undefined): string => name?.[inChinese() ? 'zh' : 'en'] ?? ''
+export const inWords = (name: { zh: string; en: string } | null | undefined): string =>
+  name?.[inChinese() ? 'zh' : 'en'] ?? ''

@@ -14,7 +14,10 @@ const { shown } = defineProps<{ shown: AnnouncementView }>()
 const emit = defineEmits<{ ended: [] }>()
 const text = ref('')
 const ending = attempt()
-const end = () => ending.run(() => take(url('/announcements/{announcement_id}/end', shown), { text: text.value }).then(() => emit('ended')))
+const end = () =>
+  ending.run(() =>
+    take(url('/announcements/{announcement_id}/end', shown), { text: text.value }).then(() => emit('ended')),
+  )
 </script>
 
 <template>

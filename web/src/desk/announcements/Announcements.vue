@@ -28,29 +28,41 @@ const recipients = ref(0)
 const sending = attempt()
 void readNames()
 
-const choices = computed(() => [...places.value, ...communities.value].filter(isOffered).map(each => ({ key: each.code, name: nameOf(each), hint: each.code })))
+const choices = computed(() =>
+  [...places.value, ...communities.value]
+    .filter(isOffered)
+    .map(each => ({ key: each.code, name: nameOf(each), hint: each.code })),
+)
 
-watch(() => fields.value.places, () => (preview.value = null))
-watch(fields, (body, _, onCleanup) => {
-  if (!body.places.length) return
-  let isCurrent = true
-  const timer = setTimeout(() => {
-    api.post('/announcements/preview', { body }).then(
-      found => isCurrent && (preview.value = found),
-      error => (sending.fault = explain(error)),
-    )
-  }, TYPING_MS)
-  onCleanup(() => {
-    isCurrent = false
-    clearTimeout(timer)
+watch(
+  () => fields.value.places,
+  () => (preview.value = null),
+)
+watch(
+  fields,
+  (body, _, onCleanup) => {
+    if (!body.places.length) return
+    let isCurrent = true
+    const timer = setTimeout(() => {
+      api.post('/announcements/preview', { body }).then(
+        found => isCurrent && (preview.value = found),
+        error => (sending.fault = explain(error)),
+      )
+    }, TYPING_MS)
+    onCleanup(() => {
+      isCurrent = false
+      clearTimeout(timer)
+    })
+  },
+  { deep: true },
+)
+
+const send = () =>
+  sending.run(async () => {
+    recipients.value = (await take('/announcements', fields.value)).persons
+    form.clear()
+    await earlier.refresh()
   })
-}, { deep: true })
-
-const send = () => sending.run(async () => {
-  recipients.value = (await take('/announcements', fields.value)).persons
-  form.clear()
-  await earlier.refresh()
-})
 
 usePageClass('has-sticky-buttons')
 </script>

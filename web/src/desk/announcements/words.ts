@@ -36,7 +36,8 @@ const en: typeof zh = {
   preview: 'Who gets it',
   choose: 'Choose places to see how many people live there.',
   audience: (households, persons) => `${households} households, ${persons} people`,
-  unreached: households => `${households} of the households see it only if they open Qiaotou. Ask the grid workers to knock, or to put up a notice.`,
+  unreached: households =>
+    `${households} of the households see it only if they open Qiaotou. Ask the grid workers to knock, or to put up a notice.`,
   sms: 'A text message shows',
   wechat: 'WeChat shows',
   notBefore: when => `It is night. Phones get it at ${when}.`,

@@ -32,7 +32,10 @@ const suggested = computed(() => order.value?.ending?.suggested)
 const who = computed(() => nameOfCode(order.value?.department))
 const what = computed(() => {
   const { asked, state } = order.value!
-  if (asked) return asked.kind === 'extension' ? t.asks.extension(who.value, asked.days!) : t.asks.suspension(who.value, dayOf(asked.review_on!))
+  if (asked)
+    return asked.kind === 'extension'
+      ? t.asks.extension(who.value, asked.days!)
+      : t.asks.suspension(who.value, dayOf(asked.review_on!))
   if (state === 'offered') return t.notSigned(who.value)
   return (state === 'recalled' ? t.recalledFrom : t.returned)(who.value)
 })
@@ -50,9 +53,20 @@ async function decide<T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>,
 
 /** Grant what is asked for as it is asked for; or give the order to the department that was suggested. */
 function agree() {
-  if (steps.value.has('grant_extension')) void decide(url('/orders/{order_id}/extension/grant', { order_id: props.id }), {}, t.granted)
-  else if (steps.value.has('grant_suspension')) void decide(url('/orders/{order_id}/suspension/grant', { order_id: props.id }), { review_on: order.value!.asked!.review_on! }, t.granted)
-  else if (steps.value.has('redirect') && suggested.value) void decide(url('/orders/{order_id}/redirection', { order_id: props.id }), { department: suggested.value }, t.redirected)
+  if (steps.value.has('grant_extension'))
+    void decide(url('/orders/{order_id}/extension/grant', { order_id: props.id }), {}, t.granted)
+  else if (steps.value.has('grant_suspension'))
+    void decide(
+      url('/orders/{order_id}/suspension/grant', { order_id: props.id }),
+      { review_on: order.value!.asked!.review_on! },
+      t.granted,
+    )
+  else if (steps.value.has('redirect') && suggested.value)
+    void decide(
+      url('/orders/{order_id}/redirection', { order_id: props.id }),
+      { department: suggested.value },
+      t.redirected,
+    )
 }
 const open = (...wanted: string[]) => (step.value = wanted.find(each => steps.value.has(each)) ?? '')
 const deny = () => open('deny_extension', 'deny_suspension')
@@ -61,7 +75,10 @@ defineExpose({ agree, deny, redirect })
 
 const canGrant = computed(() => steps.value.has('grant_extension') || steps.value.has('grant_suspension'))
 const AFTER: Record<string, () => string> = {
-  deny_extension: () => t.denied, deny_suspension: () => t.denied, redirect: () => t.redirected, recall: () => t.recalled,
+  deny_extension: () => t.denied,
+  deny_suspension: () => t.denied,
+  redirect: () => t.redirected,
+  recall: () => t.recalled,
 }
 /** The form closes before it says that it is done. */
 let last = ''

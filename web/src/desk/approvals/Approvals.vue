@@ -16,10 +16,15 @@ import { t } from './words'
 const KINDS = ['approval', 'redirect', 'signature'] as const
 const ON_SCREEN = 10
 const VIEWS = Object.fromEntries(
-  Object.entries(t.views).map(([key, name]) => [key, { name, parameters: (key === 'all' ? {} : { waiting: key }) as Record<string, string> }]),
+  Object.entries(t.views).map(([key, name]) => [
+    key,
+    { name, parameters: (key === 'all' ? {} : { waiting: key }) as Record<string, string> },
+  ]),
 )
 const filter = ref<Record<string, string>>({})
-const readings = KINDS.map(waiting => readList(() => filteredUrl('/orders', { ...filter.value, waiting, order: 'due' }), 50, { first: ON_SCREEN }))
+const readings = KINDS.map(waiting =>
+  readList(() => filteredUrl('/orders', { ...filter.value, waiting, order: 'due' }), 50, { first: ON_SCREEN }),
+)
 const [first] = readings as [(typeof readings)[number]]
 const reading = {
   ...first,
@@ -37,9 +42,14 @@ const waitsFor = ({ asked, state }: Order) => {
 }
 const lines = computed<Line[]>(() =>
   readings
-    .filter((_, index) => [undefined, KINDS[index]].includes(filter.value.waiting as (typeof KINDS)[number] | undefined))
+    .filter((_, index) =>
+      [undefined, KINDS[index]].includes(filter.value.waiting as (typeof KINDS)[number] | undefined),
+    )
     .flatMap(({ answer }) => (answer.value?.items ?? []).map(order => ({ order, names: answer.value?.names })))
-    .sort((one, other) => Number(!!other.order.danger) - Number(!!one.order.danger) || dueFrom(one.order) - dueFrom(other.order))
+    .sort(
+      (one, other) =>
+        Number(!!other.order.danger) - Number(!!one.order.danger) || dueFrom(one.order) - dueFrom(other.order),
+    )
     .map(({ order, names }) => ({
       key: order.order_id,
       title: order.excerpt || named(names, order.category),
@@ -51,11 +61,14 @@ const lines = computed<Line[]>(() =>
 )
 
 const approval = ref<InstanceType<typeof Approval>>()
-const queue = useQueue(() => lines.value, [
-  { keys: ['y'], name: () => t.grant, does: () => approval.value?.agree() },
-  { keys: ['n'], name: () => t.deny, does: () => approval.value?.deny() },
-  { keys: ['r'], name: () => t.redirect, does: () => approval.value?.redirect() },
-])
+const queue = useQueue(
+  () => lines.value,
+  [
+    { keys: ['y'], name: () => t.grant, does: () => approval.value?.agree() },
+    { keys: ['n'], name: () => t.deny, does: () => approval.value?.deny() },
+    { keys: ['r'], name: () => t.redirect, does: () => approval.value?.redirect() },
+  ],
+)
 const { chosen, notice } = queue
 
 function done(what: string) {

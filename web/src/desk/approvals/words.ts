@@ -16,8 +16,14 @@ const zh = {
   denied: '已告知部门：不同意',
   redirected: '已改派',
   recalled: '已收回，请改派。',
-  asks: { extension: (who: string, days: number): string => `${who}申请延期${days}天`, suspension: (who: string, day: string): string => `${who}申请挂起到${day}` },
-  reasons: { season: '季节', court: '诉讼', hearing: '听证', budget: '预算', third_party: '第三方' } as Record<string, string>,
+  asks: {
+    extension: (who: string, days: number): string => `${who}申请延期${days}天`,
+    suspension: (who: string, day: string): string => `${who}申请挂起到${day}`,
+  },
+  reasons: { season: '季节', court: '诉讼', hearing: '听证', budget: '预算', third_party: '第三方' } as Record<
+    string,
+    string
+  >,
   returned: (who: string): string => `${who}退回`,
   recalledFrom: (who: string): string => `从${who}收回`,
   notSigned: (who: string): string => `${who}没有按时签收`,
@@ -29,7 +35,12 @@ const zh = {
 const en: typeof zh = {
   title: 'Approvals',
   nothing: 'Nothing to decide. Requests and returned orders appear here.',
-  views: { all: 'Everything', approval: 'Extensions and suspensions', redirect: 'To redirect', signature: 'Not signed in time' },
+  views: {
+    all: 'Everything',
+    approval: 'Extensions and suspensions',
+    redirect: 'To redirect',
+    signature: 'Not signed in time',
+  },
   extension: days => `${days} more ${days === 1 ? 'day' : 'days'}`,
   suspension: 'Suspend',
   redirect: 'Redirect',
@@ -42,7 +53,10 @@ const en: typeof zh = {
   denied: 'Denied. The department is told.',
   redirected: 'Redirected',
   recalled: 'Recalled. Redirect it next.',
-  asks: { extension: (who, days) => `${who} asks for ${days} more ${days === 1 ? 'day' : 'days'}`, suspension: (who, day) => `${who} asks to suspend it until ${day}` },
+  asks: {
+    extension: (who, days) => `${who} asks for ${days} more ${days === 1 ? 'day' : 'days'}`,
+    suspension: (who, day) => `${who} asks to suspend it until ${day}`,
+  },
   reasons: { season: 'Season', court: 'Lawsuit', hearing: 'Hearing', budget: 'Budget', third_party: 'Third party' },
   returned: who => `Returned by ${who}`,
   recalledFrom: who => `Recalled from ${who}`,

@@ -26,16 +26,21 @@ const caseIds = computed(() => (picked.value.length ? picked.value : [chosen.val
 
 async function archive() {
   if (!caseIds.value.length) return
-  await sending.run(async () => {
-    const items = caseIds.value.map(id => ({ case_id: id }))
-    const { items: outcomes } = await take('/cases/bulk', { step: 'archive', items })
-    const refused = outcomes.filter(each => each.problem)
-    const done = outcomes.length - refused.length
-    notice.value = [done && t.archived(done), refused[0] && t.refused(refused.length, refused[0].problem!.title)].filter(Boolean).join(' ')
-    if (outcomes.some(each => each.case_id === chosen.value && !each.problem)) queue.advance()
-    picked.value = refused.map(each => each.case_id)
-    await cases.refresh()
-  }, () => (notice.value = sending.fault))
+  await sending.run(
+    async () => {
+      const items = caseIds.value.map(id => ({ case_id: id }))
+      const { items: outcomes } = await take('/cases/bulk', { step: 'archive', items })
+      const refused = outcomes.filter(each => each.problem)
+      const done = outcomes.length - refused.length
+      notice.value = [done && t.archived(done), refused[0] && t.refused(refused.length, refused[0].problem!.title)]
+        .filter(Boolean)
+        .join(' ')
+      if (outcomes.some(each => each.case_id === chosen.value && !each.problem)) queue.advance()
+      picked.value = refused.map(each => each.case_id)
+      await cases.refresh()
+    },
+    () => (notice.value = sending.fault),
+  )
 }
 </script>
 

@@ -19,7 +19,19 @@ import { t } from './words'
 
 /** A report for somebody who calls the hotline, or comes to the counter. Their phone is never kept on this device. */
 const channels: ReportCase['channel'][] = may('clerk') ? ['phone', 'counter'] : ['hotline']
-const empty = () => ({ phone: '', name: '', isOther: false, text: '', danger: false, confidential: false, anonymous: false, place: [] as string[], address: '', category: [] as string[], channel: channels[0]! })
+const empty = () => ({
+  phone: '',
+  name: '',
+  isOther: false,
+  text: '',
+  danger: false,
+  confidential: false,
+  anonymous: false,
+  place: [] as string[],
+  address: '',
+  category: [] as string[],
+  channel: channels[0]!,
+})
 
 /** What was sent without an answer: it is sent again as it was, so that it is carried out once. */
 interface PendingRequest {
@@ -39,7 +51,9 @@ const resident = computed(() => (holder.value && holder.value !== 'several' ? ho
 const isResident = computed(() => !!resident.value && !fields.value.isOther && !fields.value.anonymous)
 const buildings = computed(() => {
   const { community } = account.value!
-  const grids = places.value.filter(each => each.tier === 'grid' && isOffered(each) && (!community || each.parent === community))
+  const grids = places.value.filter(
+    each => each.tier === 'grid' && isOffered(each) && (!community || each.parent === community),
+  )
   const own = new Set(grids.map(({ code }) => code))
   const within = places.value.filter(each => each.tier === 'building' && isOffered(each) && own.has(each.parent ?? ''))
   return [...within, ...grids].map(each => ({ key: each.code, name: nameOf(each), hint: each.code }))
@@ -49,7 +63,11 @@ const grid = computed(() => {
   const home = isResident.value ? resident.value!.grid : null
   return chosen?.tier === 'building' ? chosen.parent : (chosen?.code ?? home)
 })
-const kinds = computed(() => categories.value.filter(each => each.parent && isOffered(each)).map(each => ({ key: each.code, name: nameOf(each), hint: each.code })))
+const kinds = computed(() =>
+  categories.value
+    .filter(each => each.parent && isOffered(each))
+    .map(each => ({ key: each.code, name: nameOf(each), hint: each.code })),
+)
 
 const tell = (error: unknown) => void (sending.fault = explain(error))
 
@@ -59,26 +77,44 @@ function lookUp() {
   fields.value.isOther = false
   holder.value = null
   sending.fault = ''
-  if (phone.trim()) lookingUp = holderOf(phone).then(found => void (phone === fields.value.phone && (holder.value = found)), tell)
+  if (phone.trim())
+    lookingUp = holderOf(phone).then(found => void (phone === fields.value.phone && (holder.value = found)), tell)
 }
 
 const submit = () =>
-  sending.run(async () => {
-    reported.value = null
-    await lookingUp
-    sending.fault = grid.value ? '' : t.needsPlace
-    if (grid.value) await report(grid.value)
-  }, error => {
-    if (isFinal(error)) pending = null
-  })
+  sending.run(
+    async () => {
+      reported.value = null
+      await lookingUp
+      sending.fault = grid.value ? '' : t.needsPlace
+      if (grid.value) await report(grid.value)
+    },
+    error => {
+      if (isFinal(error)) pending = null
+    },
+  )
 
 async function report(grid: string) {
   const { phone, name, isOther, text, address, category, channel, danger, anonymous } = fields.value
   const same = JSON.stringify(fields.value)
-  if (pending?.given !== same) pending = { given: same, note: uuid(), report: uuid(), at: new Date(now()).toISOString() }
+  if (pending?.given !== same)
+    pending = { given: same, note: uuid(), report: uuid(), at: new Date(now()).toISOString() }
   const caller = anonymous ? null : await callerOf(isOther ? null : holder.value, phone, name.trim(), pending.note)
   const secrecy = anonymous ? { anonymous, confidential: true } : fields.value.confidential && { confidential: true }
-  const body = { ...secrecy, grid, caller, channel, text: text.trim(), address: addressIn(places.value.find(({ code }) => code === fields.value.place[0]), address), category: category[0] ?? null, occurred_at: pending.at, ...(danger && { danger }) }
+  const body = {
+    ...secrecy,
+    grid,
+    caller,
+    channel,
+    text: text.trim(),
+    address: addressIn(
+      places.value.find(({ code }) => code === fields.value.place[0]),
+      address,
+    ),
+    category: category[0] ?? null,
+    occurred_at: pending.at,
+    ...(danger && { danger }),
+  }
   reported.value = await api.post('/cases', { key: pending.report, body })
   fields.value = { ...empty(), channel }
   holder.value = pending = null

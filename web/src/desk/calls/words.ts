@@ -49,7 +49,8 @@ const en: typeof zh = {
   text: 'What is the problem?',
   textHow: 'Leave out names and phone numbers.',
   danger: 'Somebody’s life is in danger',
-  dangerHeard: 'A life may be in danger, and the dispatcher has been alerted. Ask the caller to ring 119, 120 or 110 now.',
+  dangerHeard:
+    'A life may be in danger, and the dispatcher has been alerted. Ask the caller to ring 119, 120 or 110 now.',
   dangerHow: 'Ask them to call 119, 120 or 110 first.',
   anonymous: 'Anonymous',
   anonymousHow: 'No phone or name is kept, nobody calls back, and the report is confidential.',
@@ -65,7 +66,8 @@ const en: typeof zh = {
   done: number => `Reported. The number is ${number}.`,
   see: 'Open the case',
   needsPlace: 'Choose a building or a grid.',
-  nearbyHow: 'Once you have written what is wrong and where, you see what others have reported near by, and can tell the caller.',
+  nearbyHow:
+    'Once you have written what is wrong and where, you see what others have reported near by, and can tell the caller.',
 }
 
 /** The texts of the page for calls. */

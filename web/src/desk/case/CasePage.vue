@@ -61,7 +61,8 @@ const about = computed(() => {
 const span = computed(() => view.value && spanOf(view.value, entries.value, ledger.value?.items ?? []))
 const isLate = computed(() => !!span.value && span.value.due < now())
 
-const who = ({ detail, role, at }: TimelineEntry): string => (detail.department ? departmentOf(detail.department, at) : (t.roles[role] ?? role))
+const who = ({ detail, role, at }: TimelineEntry): string =>
+  detail.department ? departmentOf(detail.department, at) : (t.roles[role] ?? role)
 
 const NOTICE_MS = 4000
 let timer: ReturnType<typeof setTimeout> | undefined

@@ -7,7 +7,12 @@ import { courseOf } from './course'
 import { t } from './words'
 
 /** The six steps of a case: when each was entered and by whom, and what has to happen before the next. */
-const props = defineProps<{ view: CaseView; entries: TimelineEntry[]; late: boolean; who: (entry: TimelineEntry) => string }>()
+const props = defineProps<{
+  view: CaseView
+  entries: TimelineEntry[]
+  late: boolean
+  who: (entry: TimelineEntry) => string
+}>()
 
 const course = computed(() => courseOf(props.entries, props.view.step))
 /** What has happened since the present step was entered, such as a check that was passed. */
@@ -15,7 +20,11 @@ const latest = computed(() => {
   const last = props.entries.filter(({ step, late }) => !['remind', 'move'].includes(step) && !late).pop()
   return last && last.position !== course.value[props.view.step - 1]?.position ? last : null
 })
-const lookOf = (step: number) => ({ past: step < props.view.step, now: step === props.view.step, late: step === props.view.step && props.late })
+const lookOf = (step: number) => ({
+  past: step < props.view.step,
+  now: step === props.view.step,
+  late: step === props.view.step && props.late,
+})
 </script>
 
 <template>

@@ -13,7 +13,9 @@ const props = defineProps<{ span: Span; provisional: boolean; category: Category
 const LEAST_SHOWN = 0.02
 const left = computed(() => props.span.due - now())
 const isLate = computed(() => left.value < 0)
-const gone = computed(() => Math.min(1, Math.max(LEAST_SHOWN, (now() - props.span.since) / (props.span.due - props.span.since))))
+const gone = computed(() =>
+  Math.min(1, Math.max(LEAST_SHOWN, (now() - props.span.since) / (props.span.due - props.span.since))),
+)
 const due = computed(() => new Date(props.span.due).toISOString())
 const why = computed(() => {
   const [, number, unit] = /^(\d+)(\w+)$/.exec(props.category?.limit ?? '') ?? []

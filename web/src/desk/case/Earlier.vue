@@ -13,7 +13,10 @@ const props = defineProps<{ of: string }>()
 const found = read(() => url('/cases/{case_id}/earlier', { case_id: props.of })).answer
 const lists = computed(() => {
   const { place = [], reporter } = found.value ?? {}
-  return [{ title: t.earlierHere, cases: place }, { title: t.earlierOfReporter, cases: reporter ?? [] }].filter(({ cases }) => cases.length)
+  return [
+    { title: t.earlierHere, cases: place },
+    { title: t.earlierOfReporter, cases: reporter ?? [] },
+  ].filter(({ cases }) => cases.length)
 })
 </script>
 

@@ -22,14 +22,21 @@ const sending = attempt()
 
 const items = computed(() => notes.answer.value?.items ?? [])
 const people = computed(() =>
-  (colleagues.value?.items ?? []).map(each => ({ key: each.account_id, name: each.name, hint: each.roles.map(role => t.roles[role] ?? role).join(' ') })),
+  (colleagues.value?.items ?? []).map(each => ({
+    key: each.account_id,
+    name: each.name,
+    hint: each.roles.map(role => t.roles[role] ?? role).join(' '),
+  })),
 )
 
 async function add() {
   const text = note.value.text.trim()
   if (!text) return void (sending.fault = t.writeFirst)
   await sending.run(async () => {
-    await api.post(url('/cases/{case_id}/notes', { case_id: props.of }), { key: form.key(), body: { text, ...(note.value.to[0] && { to: note.value.to[0] }) } })
+    await api.post(url('/cases/{case_id}/notes', { case_id: props.of }), {
+      key: form.key(),
+      body: { text, ...(note.value.to[0] && { to: note.value.to[0] }) },
+    })
     form.clear()
     await notes.refresh()
   })

@@ -7,11 +7,17 @@ import { clock, date } from '../times'
 import { t } from './words'
 
 /** The orders of a case with their departments, the deadlines that each has had and why, and what may be decided. */
-const props = defineProps<{ orders: OrderView[]; ledger: DeadlineView[]; departmentOf: (code: string, at: string) => string }>()
+const props = defineProps<{
+  orders: OrderView[]
+  ledger: DeadlineView[]
+  departmentOf: (code: string, at: string) => string
+}>()
 const emit = defineEmits<{ done: [] }>()
 
 const chosen = ref<Record<string, string>>({})
-const deadlines = computed(() => new Map(props.orders.map(({ order_id: id }) => [id, props.ledger.filter(each => each.order_id === id)])))
+const deadlines = computed(
+  () => new Map(props.orders.map(({ order_id: id }) => [id, props.ledger.filter(each => each.order_id === id)])),
+)
 const hasParts = ({ parts = [] }: OrderView): boolean => parts.length > 1
 </script>
 

@@ -11,7 +11,11 @@ const stages = computed(() => {
   const stageOf = ({ stage }: EvidenceFile) => (stage === 'report' ? 'before' : 'after')
   const found = ['before', 'after'].map(stage => {
     const all = shown.filter(file => stageOf(file) === stage).reverse()
-    return { stage, pictures: all.filter(({ kind }) => kind !== 'document'), documents: all.filter(({ kind }) => kind === 'document') }
+    return {
+      stage,
+      pictures: all.filter(({ kind }) => kind !== 'document'),
+      documents: all.filter(({ kind }) => kind === 'document'),
+    }
   })
   return found.filter(({ pictures, documents }) => pictures.length || documents.length)
 })

@@ -12,7 +12,8 @@ const seal = read(() => url('/cases/{case_id}/seal', { case_id: props.of })).ans
 /** Null where the browser computes no hashes, as without TLS. */
 const holds = ref<boolean | null>(null)
 
-const hex = (bytes: ArrayBuffer): string => [...new Uint8Array(bytes)].map(byte => byte.toString(16).padStart(2, '0')).join('')
+const hex = (bytes: ArrayBuffer): string =>
+  [...new Uint8Array(bytes)].map(byte => byte.toString(16).padStart(2, '0')).join('')
 
 watch(seal, async found => {
   if (!found || !crypto.subtle) return

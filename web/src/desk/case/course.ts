@@ -2,8 +2,16 @@ import type { CaseView, DeadlineView, TimelineEntry } from '../../api/types'
 
 /** Which of the six steps a state belongs to. */
 const STEP_OF: Record<string, number> = {
-  reported: 1, awaiting_reporter: 1, classified: 2, in_progress: 3, suspended: 3,
-  answered: 4, checked: 4, awaiting_conference: 4, closed: 5, archived: 6,
+  reported: 1,
+  awaiting_reporter: 1,
+  classified: 2,
+  in_progress: 3,
+  suspended: 3,
+  answered: 4,
+  checked: 4,
+  awaiting_conference: 4,
+  closed: 5,
+  archived: 6,
 }
 /** The states in which departments are at work. */
 const WITH_DEPARTMENTS = ['classified', 'in_progress', 'suspended']
@@ -30,7 +38,9 @@ export interface Span {
 /** Return from when to when the clock of the state at hand runs; null where none does. */
 export function spanOf(view: CaseView, entries: TimelineEntry[], ledger: DeadlineView[]): Span | null {
   if (!view.due_at) return null
-  const entered = entries.filter((entry, index) => entry.state === view.state && entries[index - 1]?.state !== view.state).pop()
+  const entered = entries
+    .filter((entry, index) => entry.state === view.state && entries[index - 1]?.state !== view.state)
+    .pop()
   const granted = ledger.filter(({ party }) => party === view.lead).pop()
   const reason = WITH_DEPARTMENTS.includes(view.state) ? (granted?.reason ?? 'initial') : view.state
   return { since: Date.parse(entered?.at ?? view.reported_at), due: Date.parse(view.due_at), reason }
@@ -52,4 +62,5 @@ export function titleOf(text: string): string {
 }
 
 /** Return what follows the heading; all of it where the heading is cut off. */
-export const restOf = (text: string, title: string): string => (text.trim().startsWith(title) ? text.trim().slice(title.length) : text).trim()
+export const restOf = (text: string, title: string): string =>
+  (text.trim().startsWith(title) ? text.trim().slice(title.length) : text).trim()

@@ -24,7 +24,10 @@ const REACH_M = 385
 const WARNED_DAYS = 90
 void readNames()
 const chosen = ref(account.value?.community)
-const code = computed({ get: () => chosen.value ?? communities.value.find(isOffered)?.code ?? '', set: each => (chosen.value = each) })
+const code = computed({
+  get: () => chosen.value ?? communities.value.find(isOffered)?.code ?? '',
+  set: each => (chosen.value = each),
+})
 const reading = read(() => url('/communities/{code}', { code: code.value }), { isPushed: true })
 const directory = read(() => '/directory', { isPushed: true })
 const found = reading.answer
@@ -33,7 +36,9 @@ const edited = shallowRef<{ sort: (typeof SORTS)[number]; entry: Entry | null } 
 
 const reach = computed(() => ({
   metres: REACH_M,
-  around: directory.answer.value?.items.flatMap(({ facility }) => (facility?.kind === kind.value ? [facility.point] : [])) ?? [],
+  around:
+    directory.answer.value?.items.flatMap(({ facility }) => (facility?.kind === kind.value ? [facility.point] : [])) ??
+    [],
   tooFar: found.value?.coverage.find(each => each.kind === kind.value)?.too_far ?? [],
 }))
 const valueOf = ({ name, numerator, denominator }: CommunityFigure): string =>

@@ -11,20 +11,39 @@ import { take } from '../queue/step'
 import { t } from './words'
 
 /** Enters something into the directory, corrects it, or takes it out. */
-const { sort, entry } = defineProps<{ sort: 'facility' | 'premises' | 'provider'; entry: Listing | null; community: string }>()
+const { sort, entry } = defineProps<{
+  sort: 'facility' | 'premises' | 'provider'
+  entry: Listing | null
+  community: string
+}>()
 const emit = defineEmits<{ saved: [] }>()
 const name = ref(entry?.name ?? '')
 const facility = reactive({ kind: 'shop' as FacilityKind, hours: '', step_free: false, ...entry?.facility })
-const premises = reactive({ use: 'activity' as PremisesUse, tenure: 'owned' as Tenure, step_free: false, planned: false, ...entry?.premises })
+const premises = reactive({
+  use: 'activity' as PremisesUse,
+  tenure: 'owned' as Tenure,
+  step_free: false,
+  planned: false,
+  ...entry?.premises,
+})
 const provider = reactive({ credit_code: '', services: '', phone: '', ...entry?.provider })
 const area = ref(entry?.premises ? entry.premises.area_hundredths_m2 / 100 : '')
 const reason = ref('')
 const sending = attempt()
-const send = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) => sending.run(() => take<T>(path, body).then(() => emit('saved')))
+const send = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) =>
+  sending.run(() => take<T>(path, body).then(() => emit('saved')))
 
 function save() {
   const rooms = { ...premises, until: premises.until || null, area_hundredths_m2: Math.round(100 * Number(area.value)) }
-  return send('/directory', { name: name.value, replaces: entry?.listing_id ?? null, ...{ facility: { facility: { ...facility, point: facility.point! } }, premises: { premises: rooms }, provider: { provider } }[sort] })
+  return send('/directory', {
+    name: name.value,
+    replaces: entry?.listing_id ?? null,
+    ...{
+      facility: { facility: { ...facility, point: facility.point! } },
+      premises: { premises: rooms },
+      provider: { provider },
+    }[sort],
+  })
 }
 </script>
 

@@ -21,13 +21,20 @@ void readNames()
 
 const rows = computed<Row[]>(() => [
   { key: WAITING, name: t.waiting, hint: t.items(agenda.value?.waiting.length ?? 0), waits: true },
-  ...(agenda.value?.meetings ?? []).map(each => ({ key: each.meeting_id, name: each.title, hint: [t.held(dayOf(each.held_on)), t.decided(decidedIn(each), each.items.length)].join(' · '), state: stateOf(each), waits: true })),
+  ...(agenda.value?.meetings ?? []).map(each => ({
+    key: each.meeting_id,
+    name: each.title,
+    hint: [t.held(dayOf(each.held_on)), t.decided(decidedIn(each), each.items.length)].join(' · '),
+    state: stateOf(each),
+    waits: true,
+  })),
 ])
 const meeting = computed(() => agenda.value?.meetings.find(each => each.meeting_id === chosen.value))
 const shown = computed(() => (meeting.value ? chosen.value : WAITING))
 
 const decidedIn = ({ items }: MeetingView): number => items.filter(({ outcome }) => outcome).length
-const stateOf = ({ members, quorum }: MeetingView): string => (members == null ? t.attendance : quorum ? '' : t.noQuorum)
+const stateOf = ({ members, quorum }: MeetingView): string =>
+  members == null ? t.attendance : quorum ? '' : t.noQuorum
 </script>
 
 <template>

@@ -17,7 +17,9 @@ const open = ref({ step: '', item: '' })
 const isCounted = computed(() => props.meeting.members != null)
 const present = computed(() => {
   const { present: there, members, departments = [] } = props.meeting
-  return isCounted.value ? [t.present(there!, members!), departments.map(nameOfCode).join(' ')].filter(Boolean).join(' · ') : ''
+  return isCounted.value
+    ? [t.present(there!, members!), departments.map(nameOfCode).join(' ')].filter(Boolean).join(' · ')
+    : ''
 })
 
 function finish() {

@@ -31,7 +31,8 @@ function written({ version }: CaseReceipt) {
   refreshAll()
 }
 
-const mark = () => sending.run(() => take(url('/cases/{case_id}/confidentiality', { case_id: props.id }), {}).then(refreshAll))
+const mark = () =>
+  sending.run(() => take(url('/cases/{case_id}/confidentiality', { case_id: props.id }), {}).then(refreshAll))
 defineExpose({ write })
 </script>
 

@@ -11,7 +11,9 @@ import { t } from './words'
 /** Confidential cases that have left the triage desk and still need the dispatcher. */
 const Visit = defineAsyncComponent(() => import('../visits/Visit.vue'))
 const toRedact = read(() => url('/cases', { to_redact: true, order: 'due' }), { canWait: true }).answer
-const toVisit = read(() => url('/cases', { confidential: true, state: 'checked', order: 'due' }), { canWait: true }).answer
+const toVisit = read(() => url('/cases', { confidential: true, state: 'checked', order: 'due' }), {
+  canWait: true,
+}).answer
 
 const items = computed(() => [
   ...(toRedact.value?.items ?? []).map(each => ({ ...each, isVisit: false })),

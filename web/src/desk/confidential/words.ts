@@ -6,7 +6,8 @@ const zh = {
   withheld: '您看到的是区指导中心的转办稿，不是原文。',
   redaction: '部门、社区和网格员看到的转办稿',
   noRedaction: '还没有转办稿。写好以前，部门看不到内容。',
-  passedOn: (place: boolean, files: number): string => [place ? '附具体位置' : '不附具体位置（紧急件除外）', files ? `附${files}个文件` : '不附照片和文件'].join('，'),
+  passedOn: (place: boolean, files: number): string =>
+    [place ? '附具体位置' : '不附具体位置（紧急件除外）', files ? `附${files}个文件` : '不附照片和文件'].join('，'),
   write: '写转办稿',
   correct: '修改转办稿',
   mark: '设为保密',
@@ -22,7 +23,11 @@ const en: typeof zh = {
   withheld: 'You see the guidance centre’s version, not the report itself.',
   redaction: 'What departments, the community and the grid worker read',
   noRedaction: 'There is no version for the department yet; until then it cannot read what this is about.',
-  passedOn: (place, files) => [place ? 'With the exact place' : 'Without the exact place, unless urgent', files ? `with ${files} of the files` : 'without photos and files'].join('; '),
+  passedOn: (place, files) =>
+    [
+      place ? 'With the exact place' : 'Without the exact place, unless urgent',
+      files ? `with ${files} of the files` : 'without photos and files',
+    ].join('; '),
   write: 'Write the department’s version',
   correct: 'Correct the version',
   mark: 'Mark as confidential',

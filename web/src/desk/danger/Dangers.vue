@@ -25,13 +25,18 @@ const UNCLASSIFIED = ['reported', 'awaiting_reporter']
 const reading = read(() => '/desks/dangers', { isPrivate: true })
 const answered = shallowReactive(new Map<string, number>())
 const open = computed(() =>
-  (reading.answer.value?.items ?? []).filter(each => each.version > (answered.get(each.case_id) ?? 0) && (props.only ?? each.case_id) === each.case_id),
+  (reading.answer.value?.items ?? []).filter(
+    each => each.version > (answered.get(each.case_id) ?? 0) && (props.only ?? each.case_id) === each.case_id,
+  ),
 )
 const first = computed(() => open.value[0])
 const nameOf = (code: string): string => named(reading.answer.value?.names, code)
 
 let shownAt = 0
-watch(() => first.value?.case_id, () => (shownAt = Date.now()))
+watch(
+  () => first.value?.case_id,
+  () => (shownAt = Date.now()),
+)
 
 const clock = ref(now())
 const ticking = setInterval(() => (clock.value = now()), 1000)
@@ -42,7 +47,13 @@ const standing = computed(() => {
   if (lead && !UNCLASSIFIED.includes(state)) return t.isWith(nameOf(lead))
   const leftS = at ? Math.max(0, Math.round((Date.parse(at) - clock.value) / 1000)) : null
   const next = lead ? t.goesTo(nameOf(lead)) : t.needsCategory
-  return [status === 'alerted' && t.workerKnows, next, leftS !== null && t.confirmsIn(Math.floor(leftS / 60), leftS % 60)].filter(Boolean).join(' ')
+  return [
+    status === 'alerted' && t.workerKnows,
+    next,
+    leftS !== null && t.confirmsIn(Math.floor(leftS / 60), leftS % 60),
+  ]
+    .filter(Boolean)
+    .join(' ')
 })
 
 /** The text, split around the words by which it was recognised. */
@@ -62,7 +73,10 @@ watch(lastDecision, (_now, _before, onCleanup) => {
 function answer(danger: OpenDanger, isConfirmed: boolean, isChange = false) {
   void sending.run(async () => {
     try {
-      await api.post(url(`/cases/{case_id}/danger/${isConfirmed ? 'confirmation' : 'dismissal'}`, danger), { key: uuid(), body: {} })
+      await api.post(url(`/cases/{case_id}/danger/${isConfirmed ? 'confirmation' : 'dismissal'}`, danger), {
+        key: uuid(),
+        body: {},
+      })
       answered.set(danger.case_id, danger.version)
       emit('answered', danger.case_id)
       lastDecision.value = { danger, isConfirmed, isChange }
@@ -72,7 +86,8 @@ function answer(danger: OpenDanger, isConfirmed: boolean, isChange = false) {
   })
 }
 
-const byKey = (isConfirmed: boolean) => () => first.value && Date.now() - shownAt > READING_MS && answer(first.value, isConfirmed)
+const byKey = (isConfirmed: boolean) => () =>
+  first.value && Date.now() - shownAt > READING_MS && answer(first.value, isConfirmed)
 if (!props.only) {
   useKeys([
     { keys: ['y'], name: () => t.confirm, does: byKey(true) },

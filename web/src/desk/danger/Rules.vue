@@ -30,19 +30,32 @@ const typed = ref<RulesForm | null>(null)
 const isChanged = computed(() => JSON.stringify(typed.value) !== JSON.stringify(inForce.value))
 const canSave = may('dispatcher') || may('operator')
 
-watch([() => saved.answer.value?.version, () => edit.value.typed], () => (typed.value = edit.value.typed ?? JSON.parse(JSON.stringify(inForce.value))))
+watch(
+  [() => saved.answer.value?.version, () => edit.value.typed],
+  () => (typed.value = edit.value.typed ?? JSON.parse(JSON.stringify(inForce.value))),
+)
 watch(
   typed,
   () => {
     if (!inForce.value || isChanged.value === !!edit.value.typed) return
-    edit.value = isChanged.value ? { typed: typed.value, version: saved.answer.value!.version } : { typed: null, version: 0 }
+    edit.value = isChanged.value
+      ? { typed: typed.value, version: saved.answer.value!.version }
+      : { typed: null, version: 0 }
   },
   { deep: true },
 )
 
-const kinds = computed(() => categories.value.filter(each => each.parent && isOffered(each)).map(each => ({ key: each.code, name: nameOf(each), hint: '' })))
+const kinds = computed(() =>
+  categories.value
+    .filter(each => each.parent && isOffered(each))
+    .map(each => ({ key: each.code, name: nameOf(each), hint: '' })),
+)
 const rows = computed<Row[]>(() => [
-  ...(typed.value?.rules ?? []).map((each, at) => ({ key: `${at + 1}`, name: each.name || t.newRule, hint: kinds.value.find(({ key }) => key === each.category[0])?.name ?? '' })),
+  ...(typed.value?.rules ?? []).map((each, at) => ({
+    key: `${at + 1}`,
+    name: each.name || t.newRule,
+    hint: kinds.value.find(({ key }) => key === each.category[0])?.name ?? '',
+  })),
   ...SECTIONS.map(key => ({ key, name: t.sections[key], hint: '' })),
 ])
 const shown = computed(() => chosen.value || '1')
@@ -65,14 +78,22 @@ function checked() {
 const sentence = ref('')
 const trial = shallowRef<DangerTrial>()
 const trying = attempt()
-const tryIt = () => trying.run(async () => (trial.value = await api.post('/danger-rules/trial', { body: { text: sentence.value, rules: checked() } })))
+const tryIt = () =>
+  trying.run(
+    async () =>
+      (trial.value = await api.post('/danger-rules/trial', { body: { text: sentence.value, rules: checked() } })),
+  )
 
 const saving = attempt()
 const isSaved = ref(false)
 watch([sentence, typed], () => ([trial.value, trying.fault, saving.fault] = [undefined, '', '']), { deep: true })
 const save = () =>
   saving.run(async () => {
-    await api.post('/danger-rules', { key: uuid(), body: { rules: checked() }, headers: { 'If-Match': `"v${edit.value.version}"` } })
+    await api.post('/danger-rules', {
+      key: uuid(),
+      body: { rules: checked() },
+      headers: { 'If-Match': `"v${edit.value.version}"` },
+    })
     await saved.refresh()
     form.clear()
     isSaved.value = true

@@ -11,7 +11,11 @@ export interface RulesForm {
 }
 
 const COLON = /[:：]/
-const linesOf = (text: string): string[] => text.split('\n').map(line => line.trim()).filter(Boolean)
+const linesOf = (text: string): string[] =>
+  text
+    .split('\n')
+    .map(line => line.trim())
+    .filter(Boolean)
 const written = (lists: WordList[]): string => lists.map(({ name, words }) => `${name}：${words}`).join('\n')
 
 function listsOf(text: string): WordList[] {
@@ -22,7 +26,11 @@ function listsOf(text: string): WordList[] {
 }
 
 export const typedOf = ({ rules, lists, misspellings, context, examples, category }: DangerRules): RulesForm => ({
-  rules: rules.map(each => ({ name: each.name, category: each.category ? [each.category] : [], lines: each.lines.join('\n') })),
+  rules: rules.map(each => ({
+    name: each.name,
+    category: each.category ? [each.category] : [],
+    lines: each.lines.join('\n'),
+  })),
   lists: written(lists),
   misspellings: written(misspellings),
   context: { ...context },
@@ -31,7 +39,11 @@ export const typedOf = ({ rules, lists, misspellings, context, examples, categor
 })
 
 export const rulesOf = ({ rules, lists, misspellings, context, examples, category }: RulesForm): DangerRules => ({
-  rules: rules.map(each => ({ name: each.name.trim(), category: each.category[0] ?? null, lines: linesOf(each.lines) })),
+  rules: rules.map(each => ({
+    name: each.name.trim(),
+    category: each.category[0] ?? null,
+    lines: linesOf(each.lines),
+  })),
   lists: listsOf(lists),
   misspellings: listsOf(misspellings),
   context,

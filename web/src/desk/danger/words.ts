@@ -38,8 +38,16 @@ const zh = {
     '冒烟 - 烟囱：附近出现 - 后面的词就不算。',
   ],
   listsKnown: (names: string[]): string => `现有词表：${names.join('、')}。`,
-  sections: { lists: '词表', misspellings: '常见错别字', context: '否定、假设和过去的事', settings: '其他设置和历史版本' },
-  sectionsHow: { lists: '每行一个词表，如“燃气：煤气、天然气”。', misspellings: '每行先写正确的词，再写它的错写，如“泄漏：泄露、泻漏”。' },
+  sections: {
+    lists: '词表',
+    misspellings: '常见错别字',
+    context: '否定、假设和过去的事',
+    settings: '其他设置和历史版本',
+  },
+  sectionsHow: {
+    lists: '每行一个词表，如“燃气：煤气、天然气”。',
+    misspellings: '每行先写正确的词，再写它的错写，如“泄漏：泄露、泻漏”。',
+  },
   brokenLine: (line: string): string => `“${line}”这一行不完整，请写成“名称：词、词”。`,
   context: {
     denial: '否定词：紧挨在前面就不算，如“没有漏气”',
@@ -63,7 +71,8 @@ const zh = {
   tryIt: '试一试',
   noDanger: '不会识别为危险。',
   byRule: (rule: string, words: string): string => `会识别为危险：“${words}”符合规则“${rule}”。`,
-  byExamples: (words: string): string => `会识别为危险：“${words}”很像险情例句。如属误报，可把其中的说法加到“无害的说法”。`,
+  byExamples: (words: string): string =>
+    `会识别为危险：“${words}”很像险情例句。如属误报，可把其中的说法加到“无害的说法”。`,
   save: '保存并生效',
   discard: '放弃修改',
   notSaved: '修改还没有保存。',
@@ -92,7 +101,8 @@ const en: typeof zh = {
   dismissInstead: 'My mistake: not a danger',
 
   rules: 'Danger rules',
-  rulesHow: 'A report whose words meet any rule alerts the dispatcher at once. Earlier rules take precedence, and a new one comes first.',
+  rulesHow:
+    'A report whose words meet any rule alerts the dispatcher at once. Earlier rules take precedence, and a new one comes first.',
   add: 'Add a rule',
   newRule: 'New rule',
   remove: 'Delete this rule',
@@ -109,8 +119,16 @@ const en: typeof zh = {
     'smoke - chimney: it does not count if what follows - stands nearby.',
   ],
   listsKnown: names => `Lists: ${names.join(', ')}.`,
-  sections: { lists: 'Word lists', misspellings: 'Common misspellings', context: 'Denials, possibilities and past events', settings: 'Other settings and earlier versions' },
-  sectionsHow: { lists: 'One list a line, such as “person: man, woman, child”.', misspellings: 'The right word, then its misspellings, such as “unconscious: unconcious”.' },
+  sections: {
+    lists: 'Word lists',
+    misspellings: 'Common misspellings',
+    context: 'Denials, possibilities and past events',
+    settings: 'Other settings and earlier versions',
+  },
+  sectionsHow: {
+    lists: 'One list a line, such as “person: man, woman, child”.',
+    misspellings: 'The right word, then its misspellings, such as “unconscious: unconcious”.',
+  },
   brokenLine: line => `The line “${line}” is incomplete. Write it as “name: word, word”.`,
   context: {
     denial: 'Denials, directly before it: “no gas leak”',
@@ -124,7 +142,8 @@ const en: typeof zh = {
     harmless: 'Harmless phrases, which are always ignored',
   },
   examples: 'Also alert the dispatcher if a report meets no rule but resembles the examples of emergencies',
-  examplesHow: 'Many people describe what they see without naming it. Turning this off gives fewer false alarms and misses many more dangers.',
+  examplesHow:
+    'Many people describe what they see without naming it. Turning this off gives fewer false alarms and misses many more dangers.',
   otherCategory: 'Category once confirmed, if neither a rule nor the reporter names one',
   earlier: 'Go back to an earlier version (load it, then save)',
   version: n => (n === 1 ? 'the built-in version' : `version ${n}`),
@@ -134,7 +153,8 @@ const en: typeof zh = {
   tryIt: 'Try it',
   noDanger: 'Not recognised as a danger.',
   byRule: (rule, words) => `Recognised: “${words}” meets the rule “${rule}”.`,
-  byExamples: words => `Recognised: “${words}” resembles the examples. If that is wrong, add its wording to the harmless phrases.`,
+  byExamples: words =>
+    `Recognised: “${words}” resembles the examples. If that is wrong, add its wording to the harmless phrases.`,
   save: 'Save and apply',
   discard: 'Discard changes',
   notSaved: 'Your changes are not saved yet.',

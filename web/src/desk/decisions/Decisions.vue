@@ -38,21 +38,73 @@ const HEARING = 'hearing-'
 const TOPIC = 'topic-'
 /** In these states, a time, another part of the system or residents bring the next step. */
 const RUNNING = new Set(['roll_requested', 'noticed', 'open', 'extended'])
-const ENDED = new Set(['failed_quorum', 'certified', 'rejected', 'voided', 'archived', 'cancelled', 'declined', 'withdrawn', 'decided'])
+const ENDED = new Set([
+  'failed_quorum',
+  'certified',
+  'rejected',
+  'voided',
+  'archived',
+  'cancelled',
+  'declined',
+  'withdrawn',
+  'decided',
+])
 type Ranked = Row & { rank: number; at: string }
 
-const rowOf = (key: string, kind: string, name: string, at: string, state: string, word: string | undefined, isRunning = false): Ranked => {
+const rowOf = (
+  key: string,
+  kind: string,
+  name: string,
+  at: string,
+  state: string,
+  word: string | undefined,
+  isRunning = false,
+): Ranked => {
   const rank = ENDED.has(state) ? 2 : isRunning ? 1 : 0
   return { key, name, hint: `${kind} · ${date(at)}`, state: word ?? '', waits: !rank, rank, at }
 }
 /** An admitted topic waits for its committee only until its hearing has been drafted. */
 const isOnItsWay = ({ state, topic_id, hearing_required, hearing_id }: TopicView): boolean =>
-  state === 'admitted' && (!hearing_required || !!hearing_id || [drafts, hearings].some(({ answer }) => answer.value?.items.some(each => each.topic_id === topic_id && !ENDED.has(each.state))))
+  state === 'admitted' &&
+  (!hearing_required ||
+    !!hearing_id ||
+    [drafts, hearings].some(({ answer }) =>
+      answer.value?.items.some(each => each.topic_id === topic_id && !ENDED.has(each.state)),
+    ))
 const rows = computed<Row[]>(() =>
   [
-    ...(votes.answer.value?.items ?? []).map(each => rowOf(each.vote_id, t.vote, each.title, each.drafted_at, each.state, t.states[each.state], RUNNING.has(each.state))),
-    ...[...(drafts.answer.value?.items ?? []), ...(hearings.answer.value?.items ?? [])].map(each => rowOf(HEARING + each.hearing_id, t.hearing, each.title, each.noticed_at ?? new Date(now()).toISOString(), each.state, t.hearingStates[each.state])),
-    ...(topics.answer.value?.items ?? []).map(each => rowOf(TOPIC + each.topic_id, t.topic, each.title, each.raised_at, each.state, t.topicStates[each.state], isOnItsWay(each))),
+    ...(votes.answer.value?.items ?? []).map(each =>
+      rowOf(
+        each.vote_id,
+        t.vote,
+        each.title,
+        each.drafted_at,
+        each.state,
+        t.states[each.state],
+        RUNNING.has(each.state),
+      ),
+    ),
+    ...[...(drafts.answer.value?.items ?? []), ...(hearings.answer.value?.items ?? [])].map(each =>
+      rowOf(
+        HEARING + each.hearing_id,
+        t.hearing,
+        each.title,
+        each.noticed_at ?? new Date(now()).toISOString(),
+        each.state,
+        t.hearingStates[each.state],
+      ),
+    ),
+    ...(topics.answer.value?.items ?? []).map(each =>
+      rowOf(
+        TOPIC + each.topic_id,
+        t.topic,
+        each.title,
+        each.raised_at,
+        each.state,
+        t.topicStates[each.state],
+        isOnItsWay(each),
+      ),
+    ),
   ]
     .filter(({ name }) => name.toLowerCase().includes(search.value.toLowerCase()))
     .sort((one, other) => one.rank - other.rank || other.at.localeCompare(one.at)),

@@ -32,11 +32,16 @@ const people = computed(() => registered.answer.value?.items ?? [])
 const other = ref('')
 
 const action = computed(() => offered.value?.actions.find(({ step }) => step === offered.value!.next))
-const view = computed<View>(() => ({ hearing_id: props.hearingId, given: action.value && givenForHearing(action.value) }))
+const view = computed<View>(() => ({
+  hearing_id: props.hearingId,
+  given: action.value && givenForHearing(action.value),
+}))
 const others = computed<View>(() => ({
   hearing_id: props.hearingId,
   given: other.value === 'hearing.edit' ? { title: offered.value!.title, ...offered.value!.draft } : {},
-  actions: offered.value?.actions.filter(({ step, lacks, not_before }) => step !== offered.value!.next && !lacks?.length && !not_before).map(({ step }) => ({ step: `hearing.${step}` })),
+  actions: offered.value?.actions
+    .filter(({ step, lacks, not_before }) => step !== offered.value!.next && !lacks?.length && !not_before)
+    .map(({ step }) => ({ step: `hearing.${step}` })),
 }))
 
 const readAgain = () => Promise.all([found.refresh(), published.refresh(), registered.refresh()])

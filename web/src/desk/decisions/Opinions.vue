@@ -20,7 +20,9 @@ const seats = computed(() =>
 const open = ref('')
 /** Most opinions are those of whoever speaks, or has just spoken. */
 const given = computed(() => {
-  const latest = props.hearing.speeches.filter(({ started_at: at }) => at).sort((one, other) => other.started_at!.localeCompare(one.started_at!))[0]
+  const latest = props.hearing.speeches
+    .filter(({ started_at: at }) => at)
+    .sort((one, other) => other.started_at!.localeCompare(one.started_at!))[0]
   return { registration_id: props.people.find(({ seat }) => seat === latest?.seat)?.registration_id ?? '' }
 })
 

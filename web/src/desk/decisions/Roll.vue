@@ -21,14 +21,23 @@ const loading = attempt({ concurrent: true })
 
 const rollId = computed(() => props.vote.roll!.roll_id)
 const mandates = props.vote.candidates.length ? read(() => url('/votes/{vote_id}/mandates', props.vote)).answer : null
-const buildings = computed(() => places.value.filter(({ tier, code }) => tier === 'building' && isWithin(code, props.vote.place)))
+const buildings = computed(() =>
+  places.value.filter(({ tier, code }) => tier === 'building' && isWithin(code, props.vote.place)),
+)
 
 const search = () =>
   loading.run(async () => {
     const matches = await find(props.vote, typed.value.trim())
     ;[building.value, found.value, hasMore.value] = ['', matches.items, matches.hasMore]
   })
-watch(building, code => code && loading.run(async () => void ([typed.value, hasMore.value, found.value] = ['', false, await inBuilding(rollId.value, code)])))
+watch(
+  building,
+  code =>
+    code &&
+    loading.run(
+      async () => void ([typed.value, hasMore.value, found.value] = ['', false, await inBuilding(rollId.value, code)]),
+    ),
+)
 </script>
 
 <template>

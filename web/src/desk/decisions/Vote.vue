@@ -31,9 +31,20 @@ const isOver = computed(() => ['voided', 'failed_quorum'].includes(vote.value!.s
 const action = computed(() => offered.answer.value?.actions.find(({ step }) => step === offered.answer.value!.next))
 /** The desk drafts questions alone: a draft that says more would lose it here. */
 const isOffered = ({ step, lacks, not_before }: DecisionAction) =>
-  !lacks?.length && (!not_before || step === 'correct_notice') && (step !== 'edit' || (vote.value!.subject === 'question' && !vote.value!.repeats))
-const view = computed<View>(() => ({ vote_id: props.voteId, version: offered.answer.value?.version, rules: action.value?.rules, given: action.value && givenFor(action.value) }))
-const others = computed<View>(() => ({ ...view.value, given: givenToCorrect(other.value, vote.value!), actions: offered.answer.value?.actions.filter(isOffered) }))
+  !lacks?.length &&
+  (!not_before || step === 'correct_notice') &&
+  (step !== 'edit' || (vote.value!.subject === 'question' && !vote.value!.repeats))
+const view = computed<View>(() => ({
+  vote_id: props.voteId,
+  version: offered.answer.value?.version,
+  rules: action.value?.rules,
+  given: action.value && givenFor(action.value),
+}))
+const others = computed<View>(() => ({
+  ...view.value,
+  given: givenToCorrect(other.value, vote.value!),
+  actions: offered.answer.value?.actions.filter(isOffered),
+}))
 const rollIsOpen = ref(false)
 const until = computed(() => {
   const { state, opens_at, closes_at } = vote.value!

@@ -14,18 +14,35 @@ export function givenFor({ step, not_before, rules = [] }: DecisionAction): Answ
   if (step === 'bind_rule' && rules.length === 1) return { rule: rules[0]! }
   if (step !== 'give_notice') return {}
   const first = Math.max(not_before ? Date.parse(not_before) : 0, now()) + DAY_MS
-  return { opens_at: `${minuteOf(first).slice(0, DATE)}T08:00`, closes_at: `${minuteOf(first + DAYS_OPEN * DAY_MS).slice(0, DATE)}T18:00` }
+  return {
+    opens_at: `${minuteOf(first).slice(0, DATE)}T08:00`,
+    closes_at: `${minuteOf(first + DAYS_OPEN * DAY_MS).slice(0, DATE)}T18:00`,
+  }
 }
 
 /** Return what a form begins with that changes what was written. */
 export function givenToCorrect(step: string, vote: VoteView): Answers {
   if (step === 'edit') {
     const { place, title, text, important, mode, roll_kind, topic_id, topic_subject } = vote
-    return { place, title, text, important, mode, roll_kind, topic_id: topic_id ?? '', topic_subject: topic_subject ?? '' }
+    return {
+      place,
+      title,
+      text,
+      important,
+      mode,
+      roll_kind,
+      topic_id: topic_id ?? '',
+      topic_subject: topic_subject ?? '',
+    }
   }
   if (step !== 'correct_notice') return {}
   const { opens_at, closes_at, extended_until } = vote
-  return Object.fromEntries(Object.entries({ opens_at, closes_at, extended_until }).map(([name, at]) => [name, at ? minuteOf(Date.parse(at)) : '']))
+  return Object.fromEntries(
+    Object.entries({ opens_at, closes_at, extended_until }).map(([name, at]) => [
+      name,
+      at ? minuteOf(Date.parse(at)) : '',
+    ]),
+  )
 }
 
 const SEATED_DAYS = 3
@@ -34,5 +51,8 @@ const SEATED_DAYS = 3
 export function givenForHearing({ step, not_before }: DecisionAction): Answers {
   if (step !== 'notice' || !not_before) return {}
   const held = Date.parse(not_before) + DAY_MS
-  return { held_at: `${minuteOf(held).slice(0, DATE)}T14:00`, registration_until: `${minuteOf(held - SEATED_DAYS * DAY_MS).slice(0, DATE)}T18:00` }
+  return {
+    held_at: `${minuteOf(held).slice(0, DATE)}T14:00`,
+    registration_until: `${minuteOf(held - SEATED_DAYS * DAY_MS).slice(0, DATE)}T18:00`,
+  }
 }

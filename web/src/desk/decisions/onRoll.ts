@@ -26,8 +26,15 @@ const NUMBER = /^[\d\s\-#]+$/
 const homesAt = (place: string): Promise<Homes> => api.get(url('/homes', { place }))
 
 /** Return an entry with the names of its places; a place whose name is not known keeps its code. */
-function row({ entitlement_id, places, electors, organisations }: RollEntryView, homes: ReadonlyMap<string, HomeView>): OnRoll {
-  return { id: entitlement_id, name: places.map(code => nameOf(homes.get(code)) || code).join('、'), electors: [...electors, ...organisations].join('、') }
+function row(
+  { entitlement_id, places, electors, organisations }: RollEntryView,
+  homes: ReadonlyMap<string, HomeView>,
+): OnRoll {
+  return {
+    id: entitlement_id,
+    name: places.map(code => nameOf(homes.get(code)) || code).join('、'),
+    electors: [...electors, ...organisations].join('、'),
+  }
 }
 
 const named = (homes: HomeView[]): Map<string, HomeView> => new Map(homes.map(each => [each.code, each]))
@@ -38,7 +45,9 @@ export async function inBuilding(rollId: string, building: string): Promise<OnRo
   const found: RollEntryView[] = []
   let cursor: string | null = ''
   while (cursor !== null) {
-    const page: RollEntryPage = await api.get(url('/rolls/{roll_id}/entries', { roll_id: rollId }, { place: building, limit: AT_ONCE, cursor: cursor || null }))
+    const page: RollEntryPage = await api.get(
+      url('/rolls/{roll_id}/entries', { roll_id: rollId }, { place: building, limit: AT_ONCE, cursor: cursor || null }),
+    )
     found.push(...page.items)
     cursor = page.next_cursor
   }
@@ -48,7 +57,9 @@ export async function inBuilding(rollId: string, building: string): Promise<OnRo
 /** Return whether a building or a home is where a vote is held: in its community, or in its grid. After their end, in one's own. */
 export function isWithin(code: string, held: string): boolean {
   const grid = buildingOf(code)?.parent
-  const place = places.value.some(each => each.parent === held && isOffered(each)) ? held : (account.value?.community ?? held)
+  const place = places.value.some(each => each.parent === held && isOffered(each))
+    ? held
+    : (account.value?.community ?? held)
   return grid === place || places.value.some(each => each.code === grid && each.parent === place)
 }
 
@@ -60,10 +71,19 @@ export async function find({ place, roll }: Pick<VoteView, 'place' | 'roll'>, te
     isName ? api.post('/people/search', { body: { name: text } }) : null,
   ])
   const known = named(homes.items.filter(({ code }) => isWithin(code, place)))
-  const others = [...new Set((people?.items ?? []).flatMap(({ household }) => (household && !known.has(household) ? [household] : [])))]
-  for (const { items } of await Promise.all(others.slice(0, MOST_HOMES).map(homesAt))) for (const home of items) known.set(home.code, home)
+  const others = [
+    ...new Set(
+      (people?.items ?? []).flatMap(({ household }) => (household && !known.has(household) ? [household] : [])),
+    ),
+  ]
+  for (const { items } of await Promise.all(others.slice(0, MOST_HOMES).map(homesAt)))
+    for (const home of items) known.set(home.code, home)
   const codes = [...known.keys()]
-  const pages = await Promise.all(codes.slice(0, MOST_HOMES).map(home => api.get(url('/rolls/{roll_id}/entries', { roll_id: roll!.roll_id }, { place: home }))))
+  const pages = await Promise.all(
+    codes
+      .slice(0, MOST_HOMES)
+      .map(home => api.get(url('/rolls/{roll_id}/entries', { roll_id: roll!.roll_id }, { place: home }))),
+  )
   const found = new Map(pages.flatMap(({ items }) => items).map(each => [each.entitlement_id, row(each, known)]))
   return { items: [...found.values()], hasMore: homes.more || codes.length > MOST_HOMES || others.length > MOST_HOMES }
 }

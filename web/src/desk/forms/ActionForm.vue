@@ -32,7 +32,11 @@ const visibleFields = form.fields.filter(({ name }) => !(name.endsWith('_id') &&
 const filesIn = form.fields.filter(({ kind }) => kind === 'files').map(({ name }) => name)
 const formDraft = draft<Answers>(
   `step ${props.step} ${props.view.order_id ?? props.view.case_id ?? props.view.item_id ?? props.view.meeting_id ?? props.view.objection_id ?? props.view.opinion_id ?? props.view.vote_id ?? props.view.hearing_id ?? props.view.topic_id ?? ''}`,
-  Object.fromEntries(form.fields.filter(({ kind }) => kind !== 'files').map(field => [field.name, props.view.given?.[field.name] ?? emptyAnswer(field)])),
+  Object.fromEntries(
+    form.fields
+      .filter(({ kind }) => kind !== 'files')
+      .map(field => [field.name, props.view.given?.[field.name] ?? emptyAnswer(field)]),
+  ),
   filesIn,
 )
 const { fields: answers, shots } = formDraft
@@ -49,7 +53,8 @@ const needs = computed(() => props.view.actions?.find(({ step }) => step === pro
 const needed = computed(() => new Set(neededIn(form, needs.value).map(([first]) => first)))
 
 const CONTROLS = ['input', 'textarea', 'button', 'select']
-const focusFirst = (within = ''): void => whole.value?.querySelector<HTMLElement>(CONTROLS.map(control => `${within} ${control}`).join())?.focus()
+const focusFirst = (within = ''): void =>
+  whole.value?.querySelector<HTMLElement>(CONTROLS.map(control => `${within} ${control}`).join())?.focus()
 onMounted(() => props.isFixed || focusFirst())
 
 /** Escape also closes a list that is open over the form, and ends a word of an input method. */
@@ -65,14 +70,24 @@ async function submit() {
   await sending.run(async () => {
     pending = await prepare()
     const { version, body } = pending
-    const receipt = await call(addressOf(form, props.view, answers.value), { key: pending.key, ...(version && { headers: { 'If-Match': `"v${version}"` } }), body })
+    const receipt = await call(addressOf(form, props.view, answers.value), {
+      key: pending.key,
+      ...(version && { headers: { 'If-Match': `"v${version}"` } }),
+      body,
+    })
     formDraft.clear()
     emit('done', receipt)
   }, refused)
 }
 
 async function prepare(): Promise<PendingRequest> {
-  const same = JSON.stringify([answers.value, confirmed.value, ...Object.values(shots.value).flat().map(shot => shot.key)])
+  const same = JSON.stringify([
+    answers.value,
+    confirmed.value,
+    ...Object.values(shots.value)
+      .flat()
+      .map(shot => shot.key),
+  ])
   if (pending?.answers === same) return pending
   const sent: Record<string, string[]> = {}
   for (const name of filesIn) {
@@ -80,7 +95,12 @@ async function prepare(): Promise<PendingRequest> {
     for (const shot of shots.value[name]!) sent[name].push(await upload(shot, shot.bytes))
   }
   // If the first one has arrived after all, its version is refused now.
-  return { answers: same, key: pending ? uuid() : nextKey || formDraft.key(), version: pending?.version ?? props.view.version, body: { ...bodyOf(form, answers.value, sent), ...(confirmed.value && { confirmed: true }) } }
+  return {
+    answers: same,
+    key: pending ? uuid() : nextKey || formDraft.key(),
+    version: pending?.version ?? props.view.version,
+    body: { ...bodyOf(form, answers.value, sent), ...(confirmed.value && { confirmed: true }) },
+  }
 }
 
 function refused(error: unknown) {

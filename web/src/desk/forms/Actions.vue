@@ -10,9 +10,13 @@ const props = defineProps<{ view: View; without?: string[]; keys?: Record<string
 const chosen = defineModel<string>({ default: '' })
 const emit = defineEmits<{ done: [receipt: unknown] }>()
 
-const steps = computed(() => (props.view.actions ?? []).map(({ step }) => step).filter(step => formOf(step) && !props.without?.includes(step)))
+const steps = computed(() =>
+  (props.view.actions ?? []).map(({ step }) => step).filter(step => formOf(step) && !props.without?.includes(step)),
+)
 const usual = computed(() => usualStep(props.view))
-const ordered = computed(() => [...steps.value].sort((one, other) => Number(other === usual.value) - Number(one === usual.value)))
+const ordered = computed(() =>
+  [...steps.value].sort((one, other) => Number(other === usual.value) - Number(one === usual.value)),
+)
 
 function finish(receipt: unknown) {
   chosen.value = ''

@@ -18,7 +18,9 @@ const OPEN = 5
 
 const search = ref('')
 const found = ref<CasePage['items'] | null>(null)
-const offered = computed(() => (found.value ?? []).filter(({ case_id, step }) => case_id !== props.except && step > 0 && step < OPEN).slice(0, MOST))
+const offered = computed(() =>
+  (found.value ?? []).filter(({ case_id, step }) => case_id !== props.except && step > 0 && step < OPEN).slice(0, MOST),
+)
 let timer: ReturnType<typeof setTimeout> | undefined
 
 watch(search, text => {

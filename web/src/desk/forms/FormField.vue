@@ -16,13 +16,22 @@ import { t } from './words'
 import WorkField from './WorkField.vue'
 
 /** One field of a form, as its kind wants it. */
-const props = defineProps<{ id: string; step: string; field: Field; view: View; needed: boolean; fault: string | undefined }>()
+const props = defineProps<{
+  id: string
+  step: string
+  field: Field
+  view: View
+  needed: boolean
+  fault: string | undefined
+}>()
 /** A field for files has those, any other an answer. */
 const answer = defineModel<Answer>({ default: null })
 const files = defineModel<Shot[]>('files', { default: () => [] })
 
 const FEW = 10
-const label = computed(() => t.fields[`${props.step}.${props.field.name}`] ?? t.fields[props.field.name] ?? props.field.name)
+const label = computed(
+  () => t.fields[`${props.step}.${props.field.name}`] ?? t.fields[props.field.name] ?? props.field.name,
+)
 const described = computed(() => (props.fault ? `${props.id}-fault` : undefined))
 const texts = computed({ get: () => (answer.value ?? '') as string, set: typed => (answer.value = typed) })
 const codes = computed({
@@ -39,22 +48,43 @@ const subjects = props.field.kind === 'subject' ? read(() => '/topics/subjects')
 const own = account.value?.community
 const topics = props.field.kind === 'topic' ? read(() => url('/topics', { community: own, limit: 100 })).answer : null
 /** Only a co-handler that is still at work can be excused. */
-const excusable = computed(() => props.view.parts?.filter(({ part, state }) => part !== 'lead' && state === 'open').map(({ department }) => department))
+const excusable = computed(() =>
+  props.view.parts
+    ?.filter(({ part, state }) => part !== 'lead' && state === 'open')
+    .map(({ department }) => department),
+)
 
 const items = computed(() => {
   const offered = {
     category: () => categories.value.filter(each => each.parent && isOffered(each)),
     grid: () => places.value.filter(each => each.tier === 'grid' && isOffered(each)),
   }[props.field.kind as string]
-  const all = offered?.() ?? (departments?.value?.items ?? []).filter(({ code }) => props.step !== 'excuse_part' || excusable.value?.includes(code))
+  const all =
+    offered?.() ??
+    (departments?.value?.items ?? []).filter(
+      ({ code }) => props.step !== 'excuse_part' || excusable.value?.includes(code),
+    )
   return all.map(each => ({ key: each.code, name: nameOf(each), hint: each.code }))
 })
 
 const choices = computed((): { value: Answer; name: string }[] => {
   const { kind, name, values = [], least = 0, most = 0 } = props.field
-  if (kind === 'flag') return [{ value: true, name: t.yes }, { value: false, name: t.no }]
-  if (kind === 'rule') return (rules?.value?.items ?? []).filter(({ rule }) => props.view.rules?.includes(rule.code)).map(({ rule }) => ({ value: rule.code, name: nameOf(rule) }))
-  if (kind === 'place') return [{ value: own!, name: t.wholeCommunity }, ...places.value.filter(each => each.tier === 'grid' && each.parent === own && isOffered(each)).map(each => ({ value: each.code, name: nameOf(each) }))]
+  if (kind === 'flag')
+    return [
+      { value: true, name: t.yes },
+      { value: false, name: t.no },
+    ]
+  if (kind === 'rule')
+    return (rules?.value?.items ?? [])
+      .filter(({ rule }) => props.view.rules?.includes(rule.code))
+      .map(({ rule }) => ({ value: rule.code, name: nameOf(rule) }))
+  if (kind === 'place')
+    return [
+      { value: own!, name: t.wholeCommunity },
+      ...places.value
+        .filter(each => each.tier === 'grid' && each.parent === own && isOffered(each))
+        .map(each => ({ value: each.code, name: nameOf(each) })),
+    ]
   if (kind === 'number') return t.scores.map((score, index) => ({ value: least + index, name: score })).slice(0, most)
   return values.map(value => ({ value, name: t.values[name.split('.')[0]!]?.[value] ?? value }))
 })

@@ -12,7 +12,10 @@ const text = ref(point.value ? `${point.value.latitude_deg}, ${point.value.longi
 const isWrong = ref(false)
 
 watch(text, typed => {
-  const numbers = typed.split(/[\s,，]+/).filter(Boolean).map(Number)
+  const numbers = typed
+    .split(/[\s,，]+/)
+    .filter(Boolean)
+    .map(Number)
   isWrong.value = !!typed.trim() && !(numbers.length === 2 && numbers.every(Number.isFinite))
   // In China a longitude is always the larger one, in whatever order people write them.
   const [latitude_deg, longitude_deg] = numbers.sort((one, other) => one - other) as [number, number]

@@ -22,8 +22,10 @@ async function change(request: Promise<unknown>) {
   await sending.run(() => request)
   await replies.refresh()
 }
-const keep = () => change(api.post('/replies', { key: uuid(), body: { text: props.text.trim(), shared: shared.value } }))
-const drop = (id: string) => change(api.post(url('/replies/{reply_id}/removal', { reply_id: id }), { key: uuid(), body: {} }))
+const keep = () =>
+  change(api.post('/replies', { key: uuid(), body: { text: props.text.trim(), shared: shared.value } }))
+const drop = (id: string) =>
+  change(api.post(url('/replies/{reply_id}/removal', { reply_id: id }), { key: uuid(), body: {} }))
 </script>
 
 <template>

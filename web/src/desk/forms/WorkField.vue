@@ -10,8 +10,13 @@ import { t } from './words'
 defineProps<{ id: string }>()
 const items = defineModel<WorkItem[]>({ required: true })
 
-const listed = (all: typeof categories.value | typeof places.value) => all.map(each => ({ key: each.code, name: nameOf(each), hint: each.code }))
-const grids = computed(() => listed(places.value.filter(each => each.tier === 'grid' && each.parent === account.value?.community && isOffered(each))))
+const listed = (all: typeof categories.value | typeof places.value) =>
+  all.map(each => ({ key: each.code, name: nameOf(each), hint: each.code }))
+const grids = computed(() =>
+  listed(
+    places.value.filter(each => each.tier === 'grid' && each.parent === account.value?.community && isOffered(each)),
+  ),
+)
 const kinds = computed(() => listed(categories.value.filter(each => each.parent && isOffered(each))))
 
 const change = (at: number, changed: Partial<WorkItem>): void => {

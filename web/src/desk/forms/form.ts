@@ -5,8 +5,28 @@ import forms from './forms.json'
 
 /** What can be asked of somebody. */
 export type Kind =
-  | 'category' | 'department' | 'departments' | 'grid' | 'case' | 'choice' | 'flag' | 'number'
-  | 'text' | 'line' | 'day' | 'past' | 'moment' | 'ahead' | 'point' | 'files' | 'place' | 'subject' | 'topic' | 'rule' | 'work' | 'seat'
+  | 'category'
+  | 'department'
+  | 'departments'
+  | 'grid'
+  | 'case'
+  | 'choice'
+  | 'flag'
+  | 'number'
+  | 'text'
+  | 'line'
+  | 'day'
+  | 'past'
+  | 'moment'
+  | 'ahead'
+  | 'point'
+  | 'files'
+  | 'place'
+  | 'subject'
+  | 'topic'
+  | 'rule'
+  | 'work'
+  | 'seat'
 
 export interface Field {
   /** `contact.at` is a field within another. */
@@ -27,7 +47,10 @@ export interface Form {
 
 /** A case, an order or a vote, with what its reader may do; or a meeting, which has no versions. */
 export type View = { [Name in keyof ViewFields]?: ViewFields[Name] | undefined }
-type ViewFields = Pick<CaseView, 'version' | 'case_id'> & Pick<OrderView, 'order_id' | 'parts'> & Pick<AgendaItem, 'meeting_id' | 'item_id'> & OfVote & { actions: { step: string; needs?: string[] }[] }
+type ViewFields = Pick<CaseView, 'version' | 'case_id'> &
+  Pick<OrderView, 'order_id' | 'parts'> &
+  Pick<AgendaItem, 'meeting_id' | 'item_id'> &
+  OfVote & { actions: { step: string; needs?: string[] }[] }
 
 interface OfVote {
   vote_id: string
@@ -60,17 +83,39 @@ const MEETS: Record<string, string[]> = {
 }
 /** What a refusal is about, as `actions` would name it. */
 const ABOUT: Record<string, string> = {
-  text_too_short: 'text', text_too_long: 'text', unknown_category: 'category', unknown_department: 'department', unknown_grid: 'grid',
-  too_far_away: 'point', occurred_in_future: 'at', master_not_open: 'master', same_case: 'master', review_too_far: 'review_on',
-  too_many_days: 'days', unknown_media: 'file',
+  text_too_short: 'text',
+  text_too_long: 'text',
+  unknown_category: 'category',
+  unknown_department: 'department',
+  unknown_grid: 'grid',
+  too_far_away: 'point',
+  occurred_in_future: 'at',
+  master_not_open: 'master',
+  same_case: 'master',
+  review_too_far: 'review_on',
+  too_many_days: 'days',
+  unknown_media: 'file',
 }
 const DISTRICT_AHEAD_MS = 8 * 3_600_000
 
 /** What leads on; of these, one at most is offered in each state. */
-const USUAL = ['classify', 'pass_check', 'record_satisfied', 'archive', 'answer_question', 'sign', 'complete', 'complete_part', 'redirect', 'grant_extension', 'grant_suspension']
+const USUAL = [
+  'classify',
+  'pass_check',
+  'record_satisfied',
+  'archive',
+  'answer_question',
+  'sign',
+  'complete',
+  'complete_part',
+  'redirect',
+  'grant_extension',
+  'grant_suspension',
+]
 
 /** Return the step that most of those who open a case or an order now have come for. */
-export const usualStep = ({ actions = [] }: Pick<View, 'actions'>): string | undefined => USUAL.find(usual => actions.some(({ step }) => step === usual))
+export const usualStep = ({ actions = [] }: Pick<View, 'actions'>): string | undefined =>
+  USUAL.find(usual => actions.some(({ step }) => step === usual))
 
 /** A clerk calls nearly always. */
 const USUAL_CHANNEL = 'phone'
@@ -81,7 +126,10 @@ export function emptyAnswer({ name, kind, values }: Field): Answer {
 }
 
 const isEmpty = (answer: Answer | undefined): boolean =>
-  answer === null || answer === undefined || (typeof answer === 'string' && !answer.trim()) || (Array.isArray(answer) && !answer.length)
+  answer === null ||
+  answer === undefined ||
+  (typeof answer === 'string' && !answer.trim()) ||
+  (Array.isArray(answer) && !answer.length)
 
 /** Return the names of the fields of which at least one is needed, need by need. */
 export function neededIn(form: Form, needs: string[]): string[][] {
@@ -105,12 +153,22 @@ export function fieldOf(form: Form, { code, faults }: Problem): string | undefin
 }
 
 /** Return what is wrong with the answers so far, by field: what is missing, and texts that say too little. */
-export function faultsOf(form: Form, needs: string[], given: Answers, files: string[], texts: { needed: string; atLeast: (n: number) => string }): Faults {
+export function faultsOf(
+  form: Form,
+  needs: string[],
+  given: Answers,
+  files: string[],
+  texts: { needed: string; atLeast: (n: number) => string },
+): Faults {
   const has = (name: string) => files.includes(name) || !isEmpty(given[name])
-  const missing = neededIn(form, needs).filter(names => !names.some(has)).map(names => [names[0]!, texts.needed])
+  const missing = neededIn(form, needs)
+    .filter(names => !names.some(has))
+    .map(names => [names[0]!, texts.needed])
   const short = form.fields.flatMap(({ name, kind, least }) => {
     const answer = given[name]
-    return kind === 'text' && least && typeof answer === 'string' && answer.trim() && answer.trim().length < least ? [[name, texts.atLeast(least)]] : []
+    return kind === 'text' && least && typeof answer === 'string' && answer.trim() && answer.trim().length < least
+      ? [[name, texts.atLeast(least)]]
+      : []
   })
   return Object.fromEntries([...missing, ...short])
 }
@@ -120,11 +178,20 @@ export const addressOf = ({ path }: Form, view: View, given: Answers): string =>
   path.replace(/{(\w+)}/g, (_, name: string) => encodeURIComponent(String(view[name as keyof View] ?? given[name])))
 
 /** Return the body of a request. What is left out is not sent; a time that is left out is now. */
-export function bodyOf({ path, fixed, fields }: Form, given: Answers, files: Record<string, string[]>): Record<string, unknown> {
+export function bodyOf(
+  { path, fixed, fields }: Form,
+  given: Answers,
+  files: Record<string, string[]>,
+): Record<string, unknown> {
   const body: Record<string, unknown> = { ...fixed }
   for (const { name, kind } of fields) {
     if (path.includes(`{${name}}`)) continue
-    const answer = kind === 'files' ? (files[name] ?? []) : kind === 'moment' || (kind === 'ahead' && given[name]) ? momentOf(given[name] as string) : given[name]
+    const answer =
+      kind === 'files'
+        ? (files[name] ?? [])
+        : kind === 'moment' || (kind === 'ahead' && given[name])
+          ? momentOf(given[name] as string)
+          : given[name]
     if (isEmpty(answer)) continue
     const [outer, inner] = name.split('.') as [string, string?]
     const value = typeof answer === 'string' ? answer.trim() : answer

@@ -28,11 +28,24 @@ useKeys([{ keys: ['f'], name: () => t.find, does: () => field.value?.focus() }])
 
 const isVacant = ({ in_charge: charges }: GridView) => !charges.some(each => !each.stands_in)
 const isFound = (grid: GridView) =>
-  [grid.code, nameOf(grid), nameOfCode(grid.community), ...grid.in_charge.map(({ name }) => name)].join(' ').toLowerCase().includes(typed.value.trim().toLowerCase())
+  [grid.code, nameOf(grid), nameOfCode(grid.community), ...grid.in_charge.map(({ name }) => name)]
+    .join(' ')
+    .toLowerCase()
+    .includes(typed.value.trim().toLowerCase())
 const shown = computed(() =>
-  all.value.filter(each => (!community.value || each.community === community.value) && (!onlyVacant.value || isVacant(each)) && isFound(each)),
+  all.value.filter(
+    each =>
+      (!community.value || each.community === community.value) &&
+      (!onlyVacant.value || isVacant(each)) &&
+      isFound(each),
+  ),
 )
-const groups = computed(() => [...new Set(shown.value.map(each => each.community))].map(code => ({ code, grids: shown.value.filter(each => each.community === code) })))
+const groups = computed(() =>
+  [...new Set(shown.value.map(each => each.community))].map(code => ({
+    code,
+    grids: shown.value.filter(each => each.community === code),
+  })),
+)
 const vacant = computed(() => shown.value.filter(isVacant).length)
 
 const own = (grid: GridView) => grid.in_charge.filter(each => !each.stands_in)

@@ -22,8 +22,12 @@ const sending = attempt()
 const colleagues = computed(() => {
   const groups = new Map<string, { id: string; name: string }[]>()
   const own = (community: string) => Number(community !== props.grid.community)
-  for (const { code, community, in_charge: charges } of [...props.grids].sort((one, other) => own(one.community) - own(other.community))) {
-    const here = charges.filter(each => !each.stands_in && code !== props.grid.code).map(each => ({ id: each.account_id, name: each.name }))
+  for (const { code, community, in_charge: charges } of [...props.grids].sort(
+    (one, other) => own(one.community) - own(other.community),
+  )) {
+    const here = charges
+      .filter(each => !each.stands_in && code !== props.grid.code)
+      .map(each => ({ id: each.account_id, name: each.name }))
     groups.set(community, [...(groups.get(community) ?? []), ...here])
   }
   return [...groups].filter(([, people]) => people.length)
@@ -33,8 +37,16 @@ const nameOfWho = () => colleagues.value.flatMap(([, people]) => people).find(({
 async function arrange() {
   await sending.run(async () => {
     const { appointments } = await api.get(url('/accounts/{account_id}', { account_id: who.value }))
-    const cover: AppointmentGiven = { roles: ['grid_worker'], community: props.grid.community, grid: props.grid.code, first_day: first.value, last_day: last.value }
-    await take(url('/accounts/{account_id}/change', { account_id: who.value }), { appointments: [...appointments, cover] })
+    const cover: AppointmentGiven = {
+      roles: ['grid_worker'],
+      community: props.grid.community,
+      grid: props.grid.code,
+      first_day: first.value,
+      last_day: last.value,
+    }
+    await take(url('/accounts/{account_id}/change', { account_id: who.value }), {
+      appointments: [...appointments, cover],
+    })
     emit('done', t.arranged(nameOfWho(), nameOf(props.grid)))
   })
 }

@@ -48,7 +48,8 @@ const en: typeof zh = {
 
   arrange: 'Arrange cover',
   arrangeFor: grid => `Arrange cover: ${grid}`,
-  arrangeHow: 'While the grid worker is away, a colleague looks after this grid beside their own. It ends by itself on the last day.',
+  arrangeHow:
+    'While the grid worker is away, a colleague looks after this grid beside their own. It ends by itself on the last day.',
   who: 'Who stands in',
   choose: 'Choose',
   first: 'First day',

@@ -28,7 +28,8 @@ const nameOf = ({ seat: number, side }: SpeechView) => `${t.seat(number)} · ${t
 const chair = (action: () => Promise<unknown>) =>
   sending.run(() => action().finally(() => reading.refresh().then(() => emit('changed'))))
 
-const move = (step: MoveHearing['step']) => api.post(url('/hearings/{hearing_id}/steps', ids.value), { key: uuid(), body: { step } })
+const move = (step: MoveHearing['step']) =>
+  api.post(url('/hearings/{hearing_id}/steps', ids.value), { key: uuid(), body: { step } })
 const step = (name: MoveHearing['step']) => chair(() => move(name))
 const personOn = (number: number) => {
   const found = people.answer.value?.items.find(each => each.seat === number && each.present)
@@ -44,7 +45,10 @@ const give = ({ seat: number }: SpeechView) =>
 const ask = () =>
   chair(async () => {
     await people.refresh()
-    await api.post(url('/hearings/{hearing_id}/floor/requests', ids.value), { key: uuid(), body: personOn(Number(seat.value)) })
+    await api.post(url('/hearings/{hearing_id}/floor/requests', ids.value), {
+      key: uuid(),
+      body: personOn(Number(seat.value)),
+    })
     seat.value = ''
   })
 async function arrived() {

@@ -14,11 +14,18 @@ const emit = defineEmits<{ signed: [] }>()
 const refusing = ref('')
 const reason = ref('')
 const sending = attempt()
-const left = computed(() => props.people.filter(({ present, signed }) => present && signed === null).sort((one, other) => one.seat! - other.seat!))
+const left = computed(() =>
+  props.people
+    .filter(({ present, signed }) => present && signed === null)
+    .sort((one, other) => one.seat! - other.seat!),
+)
 
 async function sign({ registration_id }: RegistrationView, signs: boolean) {
   await sending.run(async () => {
-    await api.post(url('/hearings/{hearing_id}/signatures', { hearing_id: props.hearingId }), { key: uuid(), body: { registration_id, signs, ...(!signs && { reason: reason.value }) } })
+    await api.post(url('/hearings/{hearing_id}/signatures', { hearing_id: props.hearingId }), {
+      key: uuid(),
+      body: { registration_id, signs, ...(!signs && { reason: reason.value }) },
+    })
     refusing.value = reason.value = ''
     emit('signed')
   })

@@ -14,9 +14,13 @@ const SECOND_MS = 1000
 
 /** Return who has the floor, and who comes next. */
 export function floorOf({ speeches }: Pick<HearingView, 'speeches'>): Floor {
-  const begun = speeches.filter(({ started_at: started }) => started).sort((one, other) => one.started_at!.localeCompare(other.started_at!))
+  const begun = speeches
+    .filter(({ started_at: started }) => started)
+    .sort((one, other) => one.started_at!.localeCompare(other.started_at!))
   let last = begun.filter(({ side }) => side in OPPOSITE).pop()?.side
-  const left = speeches.filter(({ started_at: started }) => !started).sort((one, other) => one.asked_at.localeCompare(other.asked_at))
+  const left = speeches
+    .filter(({ started_at: started }) => !started)
+    .sort((one, other) => one.asked_at.localeCompare(other.asked_at))
   const waiting: SpeechView[] = []
   const freeNow = (): SpeechView[] => {
     const isOthersTurn = !!last && left.some(({ side }) => side === OPPOSITE[last!])

@@ -20,12 +20,16 @@ export interface Following {
 
 /** Follow a hearing while it is held. */
 export function followHearing(id: () => string): Following {
-  const reading = read(() => url('/hearings/{hearing_id}', { hearing_id: id() }), { ask: address => api.get(address, { timeoutS: PATIENCE_S }) })
+  const reading = read(() => url('/hearings/{hearing_id}', { hearing_id: id() }), {
+    ask: address => api.get(address, { timeoutS: PATIENCE_S }),
+  })
   const at = ref(now())
   const timers = [setInterval(() => void reading.refresh(), POLL_MS), setInterval(() => (at.value = now()), TICK_MS)]
   onScopeDispose(() => timers.forEach(clearInterval))
 
   const floor = computed(() => floorOf(reading.answer.value ?? { speeches: [] }))
-  const left = computed(() => (floor.value.speaking ? leftMs(floor.value.speaking, reading.answer.value!.speech_minutes, at.value) : 0))
+  const left = computed(() =>
+    floor.value.speaking ? leftMs(floor.value.speaking, reading.answer.value!.speech_minutes, at.value) : 0,
+  )
   return { reading, floor, left, at }
 }

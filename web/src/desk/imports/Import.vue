@@ -39,7 +39,10 @@ async function check() {
   const bytes = await file.value!.arrayBuffer().catch(() => null)
   if (!bytes) return void (sending.fault = t.changedFile)
   // The right rows are counted although others have errors.
-  await send({ file: new File([bytes], name, { lastModified }), kind: kind.value, correct: correct.value }, { dry_run: true, skip_faulty: true })
+  await send(
+    { file: new File([bytes], name, { lastModified }), kind: kind.value, correct: correct.value },
+    { dry_run: true, skip_faulty: true },
+  )
 }
 
 const take = () => send(checked.value!, { dry_run: false, skip_faulty: !!job.value!.faulty })

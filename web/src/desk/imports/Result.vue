@@ -15,7 +15,9 @@ const heading = computed(() => {
   if (isOnlyChecked) return t.checked(faulty)
   return state === 'refused' ? t.refused(faulty) : t.imported(faulty)
 })
-const counts = computed(() => (['rows', 'new', 'corrected', 'known', 'faulty'] as const).filter(each => each === 'rows' || props.job[each]))
+const counts = computed(() =>
+  (['rows', 'new', 'corrected', 'known', 'faulty'] as const).filter(each => each === 'rows' || props.job[each]),
+)
 const hasMore = computed(() => new Set(props.job.faults.map(({ row }) => row)).size < props.job.faulty)
 const isWorthIt = computed(() => props.job.new + props.job.corrected > 0)
 const canTake = computed(() => props.job.dry_run && props.job.state === 'done' && isWorthIt.value)

@@ -49,8 +49,22 @@ const zh = {
   ignored: '未使用',
   passedOver: (rows: string): string => `没有当作居民或房屋的行（如合计、备注）：${rows}`,
   fields: {
-    address: '户籍地址', area_m2: '建筑面积', birthday: '出生日期', code: '房屋编码', died_on: '死亡日期', household: '户编码', id_number: '身份证号', name: '姓名',
-    owner_id_number: '产权人身份证号', owner_name: '产权人', owner_organisation: '产权单位', phone: '电话', place: '位置编码', relation: '与户主关系', since: '开始日期', use: '用途',
+    address: '户籍地址',
+    area_m2: '建筑面积',
+    birthday: '出生日期',
+    code: '房屋编码',
+    died_on: '死亡日期',
+    household: '户编码',
+    id_number: '身份证号',
+    name: '姓名',
+    owner_id_number: '产权人身份证号',
+    owner_name: '产权人',
+    owner_organisation: '产权单位',
+    phone: '电话',
+    place: '位置编码',
+    relation: '与户主关系',
+    since: '开始日期',
+    use: '用途',
   } as Record<string, string>,
 }
 
@@ -60,10 +74,12 @@ const en: typeof zh = {
   kind: 'The file contains',
   kinds: { persons: 'Residents', units: 'Flats and owners' },
   file: 'File',
-  fileHow: 'A workbook (.xlsx, .xls, .et, .ods) or text (.csv) with up to 50,000 rows. Titles, totals and further columns may stay.',
+  fileHow:
+    'A workbook (.xlsx, .xls, .et, .ods) or text (.csv) with up to 50,000 rows. Titles, totals and further columns may stay.',
   sample: 'Download an empty table',
   needed: {
-    persons: 'It needs the household code, the relation to the head and the name, and for each person an identity number, or a date of birth and a phone.',
+    persons:
+      'It needs the household code, the relation to the head and the name, and for each person an identity number, or a date of birth and a phone.',
     units: 'It needs the code of the unit and its area, with one row for each owner.',
   },
   correct: 'Correct what is on record',
@@ -78,7 +94,8 @@ const en: typeof zh = {
   lost: 'No connection now. The import goes on all the same.',
   leave: 'You can leave this page. It shows the import again when you come back.',
 
-  checked: faulty => (faulty ? `Checked: ${faulty} ${faulty === 1 ? 'row has' : 'rows have'} errors` : 'Checked: no errors'),
+  checked: faulty =>
+    faulty ? `Checked: ${faulty} ${faulty === 1 ? 'row has' : 'rows have'} errors` : 'Checked: no errors',
   imported: faulty => (faulty ? `Imported, except for ${faulty} ${faulty === 1 ? 'row' : 'rows'}` : 'Imported'),
   refused: faulty => `Not imported: ${faulty} ${faulty === 1 ? 'row has' : 'rows have'} errors`,
   failed: 'The import was not completed, and nothing has changed',
@@ -91,7 +108,8 @@ const en: typeof zh = {
   takeRight: n => (n === 1 ? 'Import only the right row' : `Import only the ${n} right rows`),
   another: 'Choose another file',
   download: 'Download the rows with errors',
-  downloadHow: 'The table says what is wrong with each. Once they are right, import it as it is. It is deleted after a day.',
+  downloadHow:
+    'The table says what is wrong with each. Once they are right, import it as it is. It is deleted after a day.',
 
   faults: 'Rows with errors',
   row: 'Row',
@@ -101,8 +119,22 @@ const en: typeof zh = {
   ignored: 'not used',
   passedOver: rows => `Rows that are no person or flat, such as totals and notes: ${rows}`,
   fields: {
-    address: 'registered address', area_m2: 'area', birthday: 'date of birth', code: 'code of the unit', died_on: 'date of death', household: 'household code', id_number: 'identity number', name: 'name',
-    owner_id_number: "owner's identity number", owner_name: 'owner', owner_organisation: 'owning organisation', phone: 'phone', place: 'code of the place', relation: 'relation to the head', since: 'date it begins', use: 'use',
+    address: 'registered address',
+    area_m2: 'area',
+    birthday: 'date of birth',
+    code: 'code of the unit',
+    died_on: 'date of death',
+    household: 'household code',
+    id_number: 'identity number',
+    name: 'name',
+    owner_id_number: "owner's identity number",
+    owner_name: 'owner',
+    owner_organisation: 'owning organisation',
+    phone: 'phone',
+    place: 'code of the place',
+    relation: 'relation to the head',
+    since: 'date it begins',
+    use: 'use',
   },
 }
 

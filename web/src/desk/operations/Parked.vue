@@ -35,12 +35,18 @@ function open(message: ParkedView) {
 
 async function replay() {
   const { service, key: message } = chosen.value!
-  await sending.run(async () => {
-    await api.post(url('/operations/parked/{service}/{key}/replay', { service, key: message }), { key, body: { because: because.value.trim() } })
-    chosen.value = undefined
-    notice.value = t.asked
-    void reading.refresh()
-  }, () => (notice.value = sending.fault))
+  await sending.run(
+    async () => {
+      await api.post(url('/operations/parked/{service}/{key}/replay', { service, key: message }), {
+        key,
+        body: { because: because.value.trim() },
+      })
+      chosen.value = undefined
+      notice.value = t.asked
+      void reading.refresh()
+    },
+    () => (notice.value = sending.fault),
+  )
 }
 </script>
 

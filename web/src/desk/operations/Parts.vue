@@ -16,7 +16,8 @@ const waiting = computed(() => state.departments.filter(each => each.messages))
 const quiet = computed(() => state.departments.filter(each => !each.messages))
 const connected = computed(() => quiet.value.filter(each => each.consumers).length)
 const unconnected = computed(() => quiet.value.length - connected.value)
-const stateOf = ({ up, failing }: ProcessView) => (up ? failing.map(each => t.failing[each] ?? each).join(inChinese() ? '，' : ', ') || t.up : t.down)
+const stateOf = ({ up, failing }: ProcessView) =>
+  up ? failing.map(each => t.failing[each] ?? each).join(inChinese() ? '，' : ', ') || t.up : t.down
 </script>
 
 <template>

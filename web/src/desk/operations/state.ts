@@ -20,7 +20,9 @@ export function readOperations(): Reading<Operations> & { why: () => string } {
 /** Without the database nobody's session can be checked, but the gateway still says how it is. */
 async function whoIsAway(problem: Error): Promise<keyof typeof t.away | null> {
   if (problem instanceof Problem && problem.status < 500) return null
-  const health = await getResponse('/healthz').then(answer => answer.json()).catch(() => null)
+  const health = await getResponse('/healthz')
+    .then(answer => answer.json())
+    .catch(() => null)
   if (!health) return 'gateway'
   return health.checks?.database === false ? 'database' : null
 }

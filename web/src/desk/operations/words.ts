@@ -17,7 +17,8 @@ const zh = {
 
   // Why there is nothing new
   away: {
-    database: '数据库没有响应，所以查不了谁已登录。居民和工作人员现在什么都存不了。它会自动重启；仍不恢复时，在服务器上运行 ./qiaotou doctor。',
+    database:
+      '数据库没有响应，所以查不了谁已登录。居民和工作人员现在什么都存不了。它会自动重启；仍不恢复时，在服务器上运行 ./qiaotou doctor。',
     gateway: '网页和接口没有响应。它会自动重启；仍不恢复时，在服务器上运行 ./qiaotou status。',
   },
 
@@ -35,7 +36,13 @@ const zh = {
   state: '状态',
   up: '正常',
   down: '没有响应',
-  failing: { database: '连不上数据库', broker: '连不上消息总线', http: '网页打不开', messages: '不接收消息', queues: '队列停了' } as Record<string, string>,
+  failing: {
+    database: '连不上数据库',
+    broker: '连不上消息总线',
+    http: '网页打不开',
+    messages: '不接收消息',
+    queues: '队列停了',
+  } as Record<string, string>,
   running: '运行自',
   version: '版本',
 
@@ -63,15 +70,36 @@ const zh = {
   undelivered: '没有送到的通知',
   undeliveredHow: '最近7天的短信、微信、邮件。必须通知到的，已改用下一个渠道。',
   texts: '消息用语预览',
-  textKinds: { urgent: '立即发出，夜里也发', mandatory: '一定发出', optional: '本人可以不收', stays: '只在桥头里显示' } as Record<string, string>,
-  channels: { wecom: '企业微信', wechat: '微信', sms: '短信', email: '邮件', webhook: '其他渠道' } as Record<string, string>,
-  outcomes: { waiting: '还会再试', unknown: '不知是否送到', failed: '没有送到', expired: '过期未发' } as Record<string, string>,
+  textKinds: {
+    urgent: '立即发出，夜里也发',
+    mandatory: '一定发出',
+    optional: '本人可以不收',
+    stays: '只在桥头里显示',
+  } as Record<string, string>,
+  channels: { wecom: '企业微信', wechat: '微信', sms: '短信', email: '邮件', webhook: '其他渠道' } as Record<
+    string,
+    string
+  >,
+  outcomes: { waiting: '还会再试', unknown: '不知是否送到', failed: '没有送到', expired: '过期未发' } as Record<
+    string,
+    string
+  >,
   times: (n: number): string => `${n}条`,
   lastCase: (number: string): string => `最近一条：${number}`,
   vendors: {
-    'isv.AMOUNT_NOT_ENOUGH': '余额不足', 'isv.MOBILE_NUMBER_ILLEGAL': '号码不对', 'isv.BUSINESS_LIMIT_CONTROL': '发得太多', MOBILE_NOT_ON_SERVICE: '停机或空号',
-    errcode_43004: '没有关注公众号', errcode_45009: '今天的次数用完了', invaliduser: '企业微信里没有这个人', no_answer: '对方没有回答', interrupted: '发送时程序中断',
-    not_configured: '这个渠道没有设置', smtp_550: '没有这个邮箱', errcode_40164: '服务器地址不在 IP 白名单里', not_accepted_in_time: '一分钟内没有发出',
+    'isv.AMOUNT_NOT_ENOUGH': '余额不足',
+    'isv.MOBILE_NUMBER_ILLEGAL': '号码不对',
+    'isv.BUSINESS_LIMIT_CONTROL': '发得太多',
+    MOBILE_NOT_ON_SERVICE: '停机或空号',
+    errcode_43004: '没有关注公众号',
+    errcode_45009: '今天的次数用完了',
+    invaliduser: '企业微信里没有这个人',
+    no_answer: '对方没有回答',
+    interrupted: '发送时程序中断',
+    not_configured: '这个渠道没有设置',
+    smtp_550: '没有这个邮箱',
+    errcode_40164: '服务器地址不在 IP 白名单里',
+    not_accepted_in_time: '一分钟内没有发出',
   } as Record<string, string>,
 
   caseMessages: '一个案件的消息',
@@ -82,7 +110,13 @@ const zh = {
   unknownCase: '没有这个编号的案件。',
   notSent: '还没有发出',
   toDepartment: (name: string): string => `放进了${name}的队列`,
-  progress: { underway: '还没有收到', applied: '已处理', waiting: '在等前一条', parked: '已搁置', skipped: '已放弃' } as Record<string, string>,
+  progress: {
+    underway: '还没有收到',
+    applied: '已处理',
+    waiting: '在等前一条',
+    parked: '已搁置',
+    skipped: '已放弃',
+  } as Record<string, string>,
   after: (what: string, seconds: string): string => `${seconds}秒后${what}`,
   tries: (n: number): string => (n > 1 ? `试了${n}次` : ''),
 
@@ -113,13 +147,18 @@ const en: typeof zh = {
   runbookOf: title => `Runbook: ${title}`,
 
   away: {
-    database: 'The database does not answer, so nobody’s sign-in can be checked. Nothing can be stored now. It is restarted by itself; if it stays away, run ./qiaotou doctor on the server.',
-    gateway: 'The web pages and the API do not answer. They are restarted by themselves; if they stay away, run ./qiaotou status on the server.',
+    database:
+      'The database does not answer, so nobody’s sign-in can be checked. Nothing can be stored now. It is restarted by itself; if it stays away, run ./qiaotou doctor on the server.',
+    gateway:
+      'The web pages and the API do not answer. They are restarted by themselves; if they stay away, run ./qiaotou status on the server.',
   },
 
   departments: 'Software of departments',
   connected: n => (n === 1 ? '1 department is connected' : `${n} departments are connected`),
-  unconnected: n => (n === 1 ? '1 department is not connected, and no order waits for it' : `${n} departments are not connected, and no order waits for them`),
+  unconnected: n =>
+    n === 1
+      ? '1 department is not connected, and no order waits for it'
+      : `${n} departments are not connected, and no order waits for them`,
   department: 'Department',
   inQueue: 'Waiting',
   reader: 'Software',
@@ -131,7 +170,13 @@ const en: typeof zh = {
   state: 'State',
   up: 'well',
   down: 'does not answer',
-  failing: { database: 'cannot reach the database', broker: 'cannot reach the message bus', http: 'pages do not open', messages: 'takes no messages', queues: 'queues have stopped' },
+  failing: {
+    database: 'cannot reach the database',
+    broker: 'cannot reach the message bus',
+    http: 'pages do not open',
+    messages: 'takes no messages',
+    queues: 'queues have stopped',
+  },
   running: 'Running since',
   version: 'Version',
 
@@ -142,12 +187,15 @@ const en: typeof zh = {
   parked: 'Parked',
 
   parkedMessages: 'Parked messages',
-  parkedHow: 'No process could handle these. Repair the cause first, then have them handled again; each time is recorded.',
+  parkedHow:
+    'No process could handle these. Repair the cause first, then have them handled again; each time is recorded.',
   waitFor: n => (n ? `${n} more wait behind it` : ''),
   obstacles: {
-    sender: 'It cannot be handled again: have the department send it again, then give this one up on the server with ./qiaotou parked skip.',
+    sender:
+      'It cannot be handled again: have the department send it again, then give this one up on the server with ./qiaotou parked skip.',
     fork: 'It cannot be handled again: compare both messages, then give this one up on the server with ./qiaotou parked skip.',
-    unknown: 'It cannot be handled again, since this system has not sent it. Look at it, then give it up on the server with ./qiaotou parked skip.',
+    unknown:
+      'It cannot be handled again, since this system has not sent it. Look at it, then give it up on the server with ./qiaotou parked skip.',
   },
   replay: 'Handle again',
   because: 'What was repaired',
@@ -157,28 +205,56 @@ const en: typeof zh = {
   and: ', ',
 
   undelivered: 'Notifications that did not arrive',
-  undeliveredHow: 'Text messages, WeChat and e-mails of the last 7 days. What people must know was sent by their next channel.',
+  undeliveredHow:
+    'Text messages, WeChat and e-mails of the last 7 days. What people must know was sent by their next channel.',
   texts: 'The texts of all messages',
-  textKinds: { urgent: 'At once, also at night', mandatory: 'Always sent', optional: 'Can be declined', stays: 'Only in Qiaotou' },
+  textKinds: {
+    urgent: 'At once, also at night',
+    mandatory: 'Always sent',
+    optional: 'Can be declined',
+    stays: 'Only in Qiaotou',
+  },
   channels: { wecom: 'WeCom', wechat: 'WeChat', sms: 'Text message', email: 'E-mail', webhook: 'Other channels' },
-  outcomes: { waiting: 'will be tried again', unknown: 'may have arrived', failed: 'did not arrive', expired: 'not sent in time' },
+  outcomes: {
+    waiting: 'will be tried again',
+    unknown: 'may have arrived',
+    failed: 'did not arrive',
+    expired: 'not sent in time',
+  },
   times: n => `${n}`,
   lastCase: number => `latest: ${number}`,
   vendors: {
-    'isv.AMOUNT_NOT_ENOUGH': 'the credit is used up', 'isv.MOBILE_NUMBER_ILLEGAL': 'wrong number', 'isv.BUSINESS_LIMIT_CONTROL': 'too many', MOBILE_NOT_ON_SERVICE: 'number not in service',
-    errcode_43004: 'does not follow the official account', errcode_45009: 'no more today', invaliduser: 'not in WeCom', no_answer: 'no answer came', interrupted: 'interrupted while sending',
-    not_configured: 'this channel is not set up', smtp_550: 'no such mailbox', errcode_40164: 'the server’s address is not allowed', not_accepted_in_time: 'not accepted within a minute',
+    'isv.AMOUNT_NOT_ENOUGH': 'the credit is used up',
+    'isv.MOBILE_NUMBER_ILLEGAL': 'wrong number',
+    'isv.BUSINESS_LIMIT_CONTROL': 'too many',
+    MOBILE_NOT_ON_SERVICE: 'number not in service',
+    errcode_43004: 'does not follow the official account',
+    errcode_45009: 'no more today',
+    invaliduser: 'not in WeCom',
+    no_answer: 'no answer came',
+    interrupted: 'interrupted while sending',
+    not_configured: 'this channel is not set up',
+    smtp_550: 'no such mailbox',
+    errcode_40164: 'the server’s address is not allowed',
+    not_accepted_in_time: 'not accepted within a minute',
   },
 
   caseMessages: 'Messages of one case',
-  caseHow: 'Which processes a case went through, when, and in how many tries. Messages are deleted a day after all have handled them.',
+  caseHow:
+    'Which processes a case went through, when, and in how many tries. Messages are deleted a day after all have handled them.',
   number: 'Case number',
   look: 'Show',
   noMessages: 'There are none: all were handled, and deleted a day later.',
   unknownCase: 'No case has this number.',
   notSent: 'not sent yet',
   toDepartment: name => `put in the queue of ${name}`,
-  progress: { underway: 'not received yet', applied: 'handled', waiting: 'waits for an earlier one', parked: 'parked', skipped: 'given up' },
+  progress: {
+    underway: 'not received yet',
+    applied: 'handled',
+    waiting: 'waits for an earlier one',
+    parked: 'parked',
+    skipped: 'given up',
+  },
   after: (what, seconds) => `${what} after ${seconds} s`,
   tries: n => (n > 1 ? `${n} tries` : ''),
 

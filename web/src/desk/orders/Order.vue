@@ -30,19 +30,41 @@ const found = read(() => url('/department/orders/{order_id}', { order_id: props.
 const files = read(() => url('/department/orders/{order_id}/evidence', { order_id: props.id })).answer
 const order = found.answer
 
-const place = computed(() => [nameOfCode(order.value?.community), nameOfCode(order.value?.grid), order.value?.case?.address].filter(Boolean).join(' '))
-const state = computed(() => [words.orderStates[order.value!.state], order.value!.sandbox && t.sandbox, order.value!.cycle > 1 && t.cycle(order.value!.cycle)].filter(Boolean).join(' · '))
+const place = computed(() =>
+  [nameOfCode(order.value?.community), nameOfCode(order.value?.grid), order.value?.case?.address]
+    .filter(Boolean)
+    .join(' '),
+)
+const state = computed(() =>
+  [
+    words.orderStates[order.value!.state],
+    order.value!.sandbox && t.sandbox,
+    order.value!.cycle > 1 && t.cycle(order.value!.cycle),
+  ]
+    .filter(Boolean)
+    .join(' · '),
+)
 const pendingRequest = computed(() => {
   const request = order.value?.asked
   if (!request) return ''
   return request.kind === 'extension' ? t.asked.extension(request.days!) : t.asked.suspension(dayOf(request.review_on!))
 })
 const coHandlers = computed(() =>
-  order.value?.parts?.slice(1).map(each => `${nameOfCode(each.department)}（${t.partStates[each.state]}）${each.result_text ? `\n${each.result_text}` : ''}`).join('\n'),
+  order.value?.parts
+    ?.slice(1)
+    .map(
+      each =>
+        `${nameOfCode(each.department)}（${t.partStates[each.state]}）${each.result_text ? `\n${each.result_text}` : ''}`,
+    )
+    .join('\n'),
 )
 const times = computed(() => {
   const { offered_at: offered, signed_at: signed, completed_at: completed } = order.value!
-  return [[t.offeredAt, offered], [t.signedAt, signed], [t.completedAt, completed]].map(([name, at]) => [name!, at && moment(at)] as [string, string | null])
+  return [
+    [t.offeredAt, offered],
+    [t.signedAt, signed],
+    [t.completedAt, completed],
+  ].map(([name, at]) => [name!, at && moment(at)] as [string, string | null])
 })
 const canSign = computed(() => order.value?.actions?.some(each => each.step === 'sign'))
 const print = () => window.print()

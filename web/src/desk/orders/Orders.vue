@@ -25,7 +25,9 @@ const FILTERS: Record<string, Filter<'/department/orders'> & Record<string, stri
   completed: { state: 'completed' },
   returned: { state: 'returned' },
 }
-const views = Object.fromEntries(Object.entries(FILTERS).map(([key, parameters]) => [key, { name: t.views[key]!, parameters }]))
+const views = Object.fromEntries(
+  Object.entries(FILTERS).map(([key, parameters]) => [key, { name: t.views[key]!, parameters }]),
+)
 
 const filter = ref(FILTERS.open!)
 const search = ref('')
@@ -66,7 +68,12 @@ async function sign() {
   if (!orderIds.length) return
   const failed = await each(orderIds, id => take(url('/department/orders/{order_id}/signature', { order_id: id }), {}))
   const [why] = failed.values()
-  notice.value = [orderIds.length - failed.size && t.signed(orderIds.length - failed.size), why && t.notSigned(failed.size, explain(why))].filter(Boolean).join(' ')
+  notice.value = [
+    orderIds.length - failed.size && t.signed(orderIds.length - failed.size),
+    why && t.notSigned(failed.size, explain(why)),
+  ]
+    .filter(Boolean)
+    .join(' ')
   picked.value = [...failed.keys()]
   await orders.refresh()
 }

@@ -10,22 +10,27 @@ import { t } from './words'
 /** Drafts an agreement with its promises, or the one that renews another. */
 const { renews } = defineProps<{ renews: AgreementView | null }>()
 const emit = defineEmits<{ saved: [] }>()
-const form = draft(`agreement ${renews?.agreement_id}`, {
-  unit: renews?.unit ?? '',
-  contact: renews?.contact ?? '',
-  starts_on: localDay(),
-  ends_on: localDay(364),
-  part_time_seat: renews?.part_time_seat ?? false,
-  pledges: (renews?.pledges ?? [{ about: '' }]).map(({ about }) => ({ about, due_on: '' })),
-}, [])
+const form = draft(
+  `agreement ${renews?.agreement_id}`,
+  {
+    unit: renews?.unit ?? '',
+    contact: renews?.contact ?? '',
+    starts_on: localDay(),
+    ends_on: localDay(364),
+    part_time_seat: renews?.part_time_seat ?? false,
+    pledges: (renews?.pledges ?? [{ about: '' }]).map(({ about }) => ({ about, due_on: '' })),
+  },
+  [],
+)
 const terms = form.fields
 const sending = attempt()
 
-const save = () => sending.run(async () => {
-  await take('/agreements', { ...terms.value, ...(renews && { renews: renews.agreement_id }) })
-  form.clear()
-  emit('saved')
-})
+const save = () =>
+  sending.run(async () => {
+    await take('/agreements', { ...terms.value, ...(renews && { renews: renews.agreement_id }) })
+    form.clear()
+    emit('saved')
+  })
 </script>
 
 <template>

@@ -17,8 +17,12 @@ const reading = read(() => '/agreements')
 const found = reading.answer
 const drafting = shallowRef<{ renews: AgreementView | null } | null>(null)
 const { ask, act } = useStepDialog()
-const pledgeUrl = ({ agreement_id }: AgreementView, { commitment_id }: PledgeView) => url('/agreements/{agreement_id}/pledges/{commitment_id}', { agreement_id, commitment_id })
-const withReason = (title: string, path: Url<'/agreements/{agreement_id}/end' | '/agreements/{agreement_id}/pledges/{commitment_id}'>) => ask({ title, path, fields: [{ name: 'reason', label: t.publicReason }] })
+const pledgeUrl = ({ agreement_id }: AgreementView, { commitment_id }: PledgeView) =>
+  url('/agreements/{agreement_id}/pledges/{commitment_id}', { agreement_id, commitment_id })
+const withReason = (
+  title: string,
+  path: Url<'/agreements/{agreement_id}/end' | '/agreements/{agreement_id}/pledges/{commitment_id}'>,
+) => ask({ title, path, fields: [{ name: 'reason', label: t.publicReason }] })
 
 function saved() {
   drafting.value = null

@@ -17,17 +17,30 @@ const reading = read(() => '/organisation')
 const search = ref('')
 const shown = computed(() => {
   const isOwn = (code: string): number => Number(code === account.value?.community)
-  const found = reading.answer.value?.items.filter(({ name }) => inWords(name).toLowerCase().includes(search.value.toLowerCase())) ?? []
+  const found =
+    reading.answer.value?.items.filter(({ name }) =>
+      inWords(name).toLowerCase().includes(search.value.toLowerCase()),
+    ) ?? []
   return found.sort((a, b) => isOwn(b.code) - isOwn(a.code))
 })
 const { ask, sending } = useStepDialog()
 
-const nameSecretary = () => sending.run(async () => {
-  const { items } = await api.get('/organisation/staff')
-  const options = items.filter(({ grid }) => !grid).map(each => ({ value: each.account_id, label: `${nameOfCode(each.community ?? each.department)} · ${each.name}` }))
-  options.sort((a, b) => a.label.localeCompare(b.label))
-  ask({ title: t.nameSecretary, path: '/party/secretaries', fields: [{ name: 'account_id', label: t.who, kind: 'one', options }] })
-})
+const nameSecretary = () =>
+  sending.run(async () => {
+    const { items } = await api.get('/organisation/staff')
+    const options = items
+      .filter(({ grid }) => !grid)
+      .map(each => ({
+        value: each.account_id,
+        label: `${nameOfCode(each.community ?? each.department)} · ${each.name}`,
+      }))
+    options.sort((a, b) => a.label.localeCompare(b.label))
+    ask({
+      title: t.nameSecretary,
+      path: '/party/secretaries',
+      fields: [{ name: 'account_id', label: t.who, kind: 'one', options }],
+    })
+  })
 </script>
 
 <template>

@@ -9,26 +9,50 @@ import { squareMetres, yuan } from './stepDialog'
 import { t } from './words'
 
 /** What a reorganisation does: the units before and after with equal totals, and who and what goes where. */
-const { file, effects, nameOf } = defineProps<{ file: ReorganisationFile; effects: Effects; nameOf: (code: string) => string }>()
+const { file, effects, nameOf } = defineProps<{
+  file: ReorganisationFile
+  effects: Effects
+  nameOf: (code: string) => string
+}>()
 type When = 'before' | 'after'
 // Only the district sees the plan, and the cases and money behind it.
 const preview = file.plan ? read(() => url('/reorganisations/{reorganisation_id}/preview', file.public)).answer : null
 
 function numbers(code: string, size: UnitSize, when: When): number[] {
   const held = preview?.value?.funds.find(({ community }) => community === code)?.[`${when}_fen`] ?? 0
-  return [size.grids, size.households, size.staff, size.area_hundredths_m2, size.activity_hundredths_m2, ...(preview?.value ? [held] : [])]
+  return [
+    size.grids,
+    size.households,
+    size.staff,
+    size.area_hundredths_m2,
+    size.activity_hundredths_m2,
+    ...(preview?.value ? [held] : []),
+  ]
 }
-const written = (value: number, column: number): string => (column === 5 ? yuan(value) : column > 2 ? squareMetres(value) : value.toLocaleString('en'))
+const written = (value: number, column: number): string =>
+  column === 5 ? yuan(value) : column > 2 ? squareMetres(value) : value.toLocaleString('en')
 
-const tables = computed(() => (['before', 'after'] as const).map(when => {
-  const rows = effects.units.flatMap(each => (each[when] ? [{ name: inWords(each.name), numbers: numbers(each.code, each[when], when) }] : []))
-  const columns = rows[0]?.numbers.map((_, index) => index) ?? []
-  const atDistrict = Math.max(0, when === 'after' ? effects.staff_to_district : -effects.staff_to_district)
-  const totals = columns.map(column => rows.reduce((sum, row) => sum + row.numbers[column]!, column === 2 ? atDistrict : 0))
-  return { when, rows, columns, atDistrict, totals }
-}))
-const touched = computed(() => [preview?.value?.open_cases, preview?.value?.open_orders, file.staff.length, effects.premises.length])
-const way = (before: string | null, after: string | null): string => `${before ? nameOf(before) : t.isNew} → ${after ? nameOf(after) : t.ends}`
+const tables = computed(() =>
+  (['before', 'after'] as const).map(when => {
+    const rows = effects.units.flatMap(each =>
+      each[when] ? [{ name: inWords(each.name), numbers: numbers(each.code, each[when], when) }] : [],
+    )
+    const columns = rows[0]?.numbers.map((_, index) => index) ?? []
+    const atDistrict = Math.max(0, when === 'after' ? effects.staff_to_district : -effects.staff_to_district)
+    const totals = columns.map(column =>
+      rows.reduce((sum, row) => sum + row.numbers[column]!, column === 2 ? atDistrict : 0),
+    )
+    return { when, rows, columns, atDistrict, totals }
+  }),
+)
+const touched = computed(() => [
+  preview?.value?.open_cases,
+  preview?.value?.open_orders,
+  file.staff.length,
+  effects.premises.length,
+])
+const way = (before: string | null, after: string | null): string =>
+  `${before ? nameOf(before) : t.isNew} → ${after ? nameOf(after) : t.ends}`
 </script>
 
 <template>

@@ -17,35 +17,87 @@ const YEARS_BACK = 5
 const thisYear = Number(localDay().slice(0, 4))
 const year = ref(thisYear)
 const chosen = ref(account.value?.community)
-const code = computed({ get: () => chosen.value ?? communities.value.find(isOffered)?.code ?? '-', set: each => (chosen.value = each) })
+const code = computed({
+  get: () => chosen.value ?? communities.value.find(isOffered)?.code ?? '-',
+  set: each => (chosen.value = each),
+})
 const keepsBooks = computed(() => may('committee') && code.value === account.value?.community)
-const reading = readList(() => url(`/communities/{code}/${keepsBooks.value || may('inspector') ? 'books' : 'accounts'}`, { code: code.value }, { year: year.value }), 50, { isPrivate: true })
+const reading = readList(
+  () =>
+    url(
+      `/communities/{code}/${keepsBooks.value || may('inspector') ? 'books' : 'accounts'}`,
+      { code: code.value },
+      { year: year.value },
+    ),
+  50,
+  { isPrivate: true },
+)
 const found = reading.answer
 const { ask, act } = useStepDialog()
 
-const amount = (fen?: number): Field<'amount_fen'> => ({ name: 'amount_fen', label: t.amount, kind: 'yuan', value: fen && fen / 100 })
-const voucher = (): Field<'document'> => ({ name: 'document', label: t.document })
-const grant = () => ask({
-  title: `${t.grant} · ${nameOfCode(code.value)}`,
-  path: '/funds/budgets',
-  fields: [amount(), { name: 'party_percent', label: t.partyPercent, kind: 'number', value: 30 }, voucher()],
-  body: answers => ({ ...answers, community: code.value }),
+const amount = (fen?: number): Field<'amount_fen'> => ({
+  name: 'amount_fen',
+  label: t.amount,
+  kind: 'yuan',
+  value: fen && fen / 100,
 })
+const voucher = (): Field<'document'> => ({ name: 'document', label: t.document })
+const grant = () =>
+  ask({
+    title: `${t.grant} · ${nameOfCode(code.value)}`,
+    path: '/funds/budgets',
+    fields: [amount(), { name: 'party_percent', label: t.partyPercent, kind: 'number', value: 30 }, voucher()],
+    body: answers => ({ ...answers, community: code.value }),
+  })
 function pay() {
-  const tasks = found.value!.tasks.filter(({ left_fen }) => left_fen).map(each => ({ value: each.task_id, label: `${t.funds.task} · ${each.text}` }))
+  const tasks = found
+    .value!.tasks.filter(({ left_fen }) => left_fen)
+    .map(each => ({ value: each.task_id, label: `${t.funds.task} · ${each.text}` }))
   const options = [...['work', 'party'].map(value => ({ value, label: t.funds[value]! })), ...tasks]
   ask({
     title: t.pay,
     path: '/funds/payments',
-    fields: [amount(), { name: 'fund', label: t.fund, kind: 'one', options, value: 'work' }, { name: 'purpose', label: t.purpose }, { name: 'payee', label: t.payee }, { name: 'to_person', label: t.toPerson, kind: 'flag' }, voucher()],
+    fields: [
+      amount(),
+      { name: 'fund', label: t.fund, kind: 'one', options, value: 'work' },
+      { name: 'purpose', label: t.purpose },
+      { name: 'payee', label: t.payee },
+      { name: 'to_person', label: t.toPerson, kind: 'flag' },
+      voucher(),
+    ],
     body: answers => (t.funds[answers.fund] ? answers : { ...answers, fund: 'task' as const, task_id: answers.fund }),
   })
 }
-const arrive = (task: TaskMoney) => ask({ title: t.arrival, path: url('/tasks/{task_id}/arrivals', task), fields: [amount(task.funding_fen - task.arrived_fen), { name: 'day', label: t.day, kind: 'date', value: localDay() }, voucher()] })
-const giveBack = (task: TaskMoney) => ask({ title: t.giveBack, path: url('/tasks/{task_id}/returns', task), fields: [amount(task.left_fen), voucher()] })
-const reverse = (line: LedgerLine) => ask({ title: `${t.reverse} · ${yuan(line.amount_fen)}`, path: '/funds/reversals', fields: [{ name: 'reason', label: t.reason }], body: answers => ({ ...answers, reverses: line.entry_id }) })
-const mayReverse = ({ kind, reverses, is_reversed }: LedgerLine): boolean => !reverses && !is_reversed && (kind === 'budget' ? may('dispatcher') : keepsBooks.value && kind !== 'reorganisation')
-const about = (line: LedgerLine): string => [line.reverses && t.reverse, line.purpose ?? t.entries[line.kind], nameOfCode(line.other), line.payee ?? (line.to_person && t.aPerson)].filter(Boolean).join(' · ')
+const arrive = (task: TaskMoney) =>
+  ask({
+    title: t.arrival,
+    path: url('/tasks/{task_id}/arrivals', task),
+    fields: [
+      amount(task.funding_fen - task.arrived_fen),
+      { name: 'day', label: t.day, kind: 'date', value: localDay() },
+      voucher(),
+    ],
+  })
+const giveBack = (task: TaskMoney) =>
+  ask({ title: t.giveBack, path: url('/tasks/{task_id}/returns', task), fields: [amount(task.left_fen), voucher()] })
+const reverse = (line: LedgerLine) =>
+  ask({
+    title: `${t.reverse} · ${yuan(line.amount_fen)}`,
+    path: '/funds/reversals',
+    fields: [{ name: 'reason', label: t.reason }],
+    body: answers => ({ ...answers, reverses: line.entry_id }),
+  })
+const mayReverse = ({ kind, reverses, is_reversed }: LedgerLine): boolean =>
+  !reverses && !is_reversed && (kind === 'budget' ? may('dispatcher') : keepsBooks.value && kind !== 'reorganisation')
+const about = (line: LedgerLine): string =>
+  [
+    line.reverses && t.reverse,
+    line.purpose ?? t.entries[line.kind],
+    nameOfCode(line.other),
+    line.payee ?? (line.to_person && t.aPerson),
+  ]
+    .filter(Boolean)
+    .join(' · ')
 </script>
 
 <template>

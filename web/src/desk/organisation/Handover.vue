@@ -10,31 +10,52 @@ import { t } from './words'
 
 /** The elections that new communities need, and what those that have ended hand over. */
 const { file, nameOf } = defineProps<{ file: ReorganisationFile; nameOf: (code: string) => string }>()
-const rowsOf = <Item,>(items: Item[], key: (item: Item) => string): Item[][] => [...new Set(items.map(key))].map(one => items.filter(each => key(each) === one))
+const rowsOf = <Item>(items: Item[], key: (item: Item) => string): Item[][] =>
+  [...new Set(items.map(key))].map(one => items.filter(each => key(each) === one))
 const elections = computed(() => rowsOf(file.public.elections, each => each.community))
 const handover = computed(() => rowsOf(file.handover, each => each.place))
 const short = (day: string): string => day.slice(5)
 const { ask, sending } = useStepDialog()
 
-const elect = ({ community, body }: ElectionRecord) => sending.run(async () => {
-  const fields: Field<'document' | 'elected_on' | 'members'>[] = [{ name: 'document', label: t.document }, { name: 'elected_on', label: t.electedOn, kind: 'date', value: localDay() }]
-  if (body === 'committee') {
-    const units = file.public.effects!.units.map(({ code }) => code)
-    const { items } = await api.get('/organisation/staff')
-    const coming = file.staff.filter(({ after }) => after === community).map(({ account_id }) => account_id)
-    const standing = items.filter(each => coming.includes(each.account_id) || (!each.grid && units.includes(each.community ?? '')))
-    standing.sort((a, b) => Number(coming.includes(b.account_id)) - Number(coming.includes(a.account_id)))
-    fields.push({ name: 'members', label: t.electedMembers, kind: 'many', options: standing.map(each => ({ value: each.account_id, label: each.name })) })
-  }
-  ask({ title: `${nameOf(community)} · ${t.elected[body]}`, path: url('/reorganisations/{reorganisation_id}/elections', file.public), fields, body: answers => ({ ...answers, community, body }) })
-})
+const elect = ({ community, body }: ElectionRecord) =>
+  sending.run(async () => {
+    const fields: Field<'document' | 'elected_on' | 'members'>[] = [
+      { name: 'document', label: t.document },
+      { name: 'elected_on', label: t.electedOn, kind: 'date', value: localDay() },
+    ]
+    if (body === 'committee') {
+      const units = file.public.effects!.units.map(({ code }) => code)
+      const { items } = await api.get('/organisation/staff')
+      const coming = file.staff.filter(({ after }) => after === community).map(({ account_id }) => account_id)
+      const standing = items.filter(
+        each => coming.includes(each.account_id) || (!each.grid && units.includes(each.community ?? '')),
+      )
+      standing.sort((a, b) => Number(coming.includes(b.account_id)) - Number(coming.includes(a.account_id)))
+      fields.push({
+        name: 'members',
+        label: t.electedMembers,
+        kind: 'many',
+        options: standing.map(each => ({ value: each.account_id, label: each.name })),
+      })
+    }
+    ask({
+      title: `${nameOf(community)} · ${t.elected[body]}`,
+      path: url('/reorganisations/{reorganisation_id}/elections', file.public),
+      fields,
+      body: answers => ({ ...answers, community, body }),
+    })
+  })
 
 const sign = ({ place, kind }: HandoverItem, row: HandoverItem[]) => {
   const before = row.find(({ day }) => day)
   ask({
     title: `${nameOf(place)} · ${t.things[kind]}`,
     path: url('/reorganisations/{reorganisation_id}/handover', file.public),
-    fields: [{ name: 'giver', label: t.giver, value: before?.giver }, { name: 'taker', label: t.taker, value: before?.taker }, { name: 'day', label: t.day, kind: 'date', value: localDay() }],
+    fields: [
+      { name: 'giver', label: t.giver, value: before?.giver },
+      { name: 'taker', label: t.taker, value: before?.taker },
+      { name: 'day', label: t.day, kind: 'date', value: localDay() },
+    ],
     body: answers => ({ ...answers, place, kind }),
   })
 }

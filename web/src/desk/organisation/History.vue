@@ -14,7 +14,9 @@ import { t } from './words'
 const code = ref('')
 const found = shallowRef<PlaceHistory | null>(null)
 const { sending } = useStepDialog()
-watch(code, () => sending.run(async () => (found.value = await api.get(url('/reference/places/{code}/history', { code: code.value })))))
+watch(code, () =>
+  sending.run(async () => (found.value = await api.get(url('/reference/places/{code}/history', { code: code.value })))),
+)
 </script>
 
 <template>

@@ -20,24 +20,42 @@ const isRefused = computed(() => reading.problem.value instanceof Problem && rea
 const { ask, act, sending } = useStepDialog()
 const SORTS = ['branches', 'groups'] as const
 
-const save = (sort: (typeof SORTS)[number], unit?: BranchView) => sending.run(async () => {
-  const [grids, buildings] = await Promise.all([api.get(url('/reference/places', { parent: found.value!.organisation })), api.get(url('/reference/places', { tier: 'building' }))])
-  const own = sort === 'branches' ? grids.items : buildings.items.filter(({ parent }) => grids.items.some(({ code }) => code === parent))
-  ask({
-    title: unit?.name ?? (sort === 'branches' ? t.addBranch : t.addGroup),
-    path: '/party/units',
-    fields: [
-      { name: 'name', label: t.name, value: unit?.name },
-      { name: 'places', label: sort === 'branches' ? t.onGrids : t.inBuildings, kind: 'many', value: unit?.places, options: own.map(each => ({ value: each.code, label: nameOf(each) })) },
-    ],
-    body: answers => ({ ...answers, ...(unit && { replaces: unit.unit_id }) }),
+const save = (sort: (typeof SORTS)[number], unit?: BranchView) =>
+  sending.run(async () => {
+    const [grids, buildings] = await Promise.all([
+      api.get(url('/reference/places', { parent: found.value!.organisation })),
+      api.get(url('/reference/places', { tier: 'building' })),
+    ])
+    const own =
+      sort === 'branches'
+        ? grids.items
+        : buildings.items.filter(({ parent }) => grids.items.some(({ code }) => code === parent))
+    ask({
+      title: unit?.name ?? (sort === 'branches' ? t.addBranch : t.addGroup),
+      path: '/party/units',
+      fields: [
+        { name: 'name', label: t.name, value: unit?.name },
+        {
+          name: 'places',
+          label: sort === 'branches' ? t.onGrids : t.inBuildings,
+          kind: 'many',
+          value: unit?.places,
+          options: own.map(each => ({ value: each.code, label: nameOf(each) })),
+        },
+      ],
+      body: answers => ({ ...answers, ...(unit && { replaces: unit.unit_id }) }),
+    })
   })
-})
-const record = ({ offer_id }: OfferView) => ask({
-  title: t.service,
-  path: url('/party/offers/{offer_id}/services', { offer_id }),
-  fields: [{ name: 'what', label: t.did }, { name: 'minutes', label: t.minutes, kind: 'number' }, { name: 'day', label: t.day, kind: 'date', value: localDay() }],
-})
+const record = ({ offer_id }: OfferView) =>
+  ask({
+    title: t.service,
+    path: url('/party/offers/{offer_id}/services', { offer_id }),
+    fields: [
+      { name: 'what', label: t.did },
+      { name: 'minutes', label: t.minutes, kind: 'number' },
+      { name: 'day', label: t.day, kind: 'date', value: localDay() },
+    ],
+  })
 </script>
 
 <template>

@@ -15,23 +15,37 @@ const given = shallowRef<Omit<InstanceType<typeof PlanForm>['$props'], 'id'> | n
 const loading = attempt()
 const DAYS_AHEAD = 60
 
-const load = () => loading.run(async () => {
-  const [staff, directory, file, ...tiers] = await Promise.all([
-    api.get('/organisation/staff'),
-    api.get('/directory'),
-    id ? api.get(url('/reorganisations/{reorganisation_id}/file', { reorganisation_id: id })) : null,
-    ...(['community', 'grid', 'building'] as const).map(tier => api.get(url('/reference/places', { tier }))),
-  ])
-  const places = tiers.flatMap(({ items }) => items)
-  const named = [...(file?.plan?.moved ?? []), ...(file?.plan?.ended ?? []), ...(file?.plan?.renamed ?? [])].map(({ place }) => place)
-  const above = (code: string): string => {
-    const place = places.find(each => each.code === code)
-    return place && place.tier !== 'community' ? above(place.parent!) : code
-  }
-  const units = [...new Set([...named.map(above), ...(file?.public.effects?.units ?? []).filter(({ before }) => before).map(({ code }) => code)])].sort()
-  const start = edited(file?.public.title ?? '', file?.public.effective_on ?? localDay(DAYS_AHEAD), units, file?.plan)
-  given.value = { start, version: file?.version ?? 0, places, staff: staff.items, listings: directory.items.filter(({ premises }) => premises) }
-})
+const load = () =>
+  loading.run(async () => {
+    const [staff, directory, file, ...tiers] = await Promise.all([
+      api.get('/organisation/staff'),
+      api.get('/directory'),
+      id ? api.get(url('/reorganisations/{reorganisation_id}/file', { reorganisation_id: id })) : null,
+      ...(['community', 'grid', 'building'] as const).map(tier => api.get(url('/reference/places', { tier }))),
+    ])
+    const places = tiers.flatMap(({ items }) => items)
+    const named = [...(file?.plan?.moved ?? []), ...(file?.plan?.ended ?? []), ...(file?.plan?.renamed ?? [])].map(
+      ({ place }) => place,
+    )
+    const above = (code: string): string => {
+      const place = places.find(each => each.code === code)
+      return place && place.tier !== 'community' ? above(place.parent!) : code
+    }
+    const units = [
+      ...new Set([
+        ...named.map(above),
+        ...(file?.public.effects?.units ?? []).filter(({ before }) => before).map(({ code }) => code),
+      ]),
+    ].sort()
+    const start = edited(file?.public.title ?? '', file?.public.effective_on ?? localDay(DAYS_AHEAD), units, file?.plan)
+    given.value = {
+      start,
+      version: file?.version ?? 0,
+      places,
+      staff: staff.items,
+      listings: directory.items.filter(({ premises }) => premises),
+    }
+  })
 void load()
 </script>
 

@@ -13,20 +13,38 @@ import PlanUnit from './PlanUnit.vue'
 import { t } from './words'
 
 /** The plan of a reorganisation: what is new, and what becomes of each unit that it concerns. */
-const { id, start, version, places } = defineProps<{ id: string; start: PlanFields; version: number; places: PlaceView[]; staff: MemberOfStaff[]; listings: Listing[] }>()
+const { id, start, version, places } = defineProps<{
+  id: string
+  start: PlanFields
+  version: number
+  places: PlaceView[]
+  staff: MemberOfStaff[]
+  listings: Listing[]
+}>()
 const emit = defineEmits<{ left: [id: string] }>()
 const form = draft(`reorganisation ${id} ${version}`, start, [])
 const plan = form.fields
 const sending = attempt()
 
 const standing = (each: PlaceView): boolean => !plan.value.fates[each.code]?.startsWith('end')
-const named = (each: { code: string; name_zh: string; name_en: string }) => ({ value: each.code, label: nameOf(each) || each.code })
-const founded = (isGrid: boolean) => plan.value.founded.filter(({ code, sort }) => code && isGrid !== [COMMUNITY, OFFICE].includes(sort))
+const named = (each: { code: string; name_zh: string; name_en: string }) => ({
+  value: each.code,
+  label: nameOf(each) || each.code,
+})
+const founded = (isGrid: boolean) =>
+  plan.value.founded.filter(({ code, sort }) => code && isGrid !== [COMMUNITY, OFFICE].includes(sort))
 const units = computed(() => places.filter(({ code }) => plan.value.units.includes(code)))
 /** Where something can go: the new units, and those concerned that go on. */
 const communities = computed(() => [...founded(false), ...units.value.filter(standing)].map(named))
-const grids = computed(() => [...founded(true), ...places.filter(each => each.tier === 'grid' && plan.value.units.includes(each.parent!) && standing(each))].map(named))
-const others = computed(() => places.filter(({ tier, code }) => tier === 'community' && !plan.value.units.includes(code)))
+const grids = computed(() =>
+  [
+    ...founded(true),
+    ...places.filter(each => each.tier === 'grid' && plan.value.units.includes(each.parent!) && standing(each)),
+  ].map(named),
+)
+const others = computed(() =>
+  places.filter(({ tier, code }) => tier === 'community' && !plan.value.units.includes(code)),
+)
 
 function add({ target }: Event) {
   const select = target as HTMLSelectElement
@@ -34,12 +52,15 @@ function add({ target }: Event) {
   select.value = ''
 }
 
-const save = () => sending.run(async () => {
-  const body = { title: plan.value.title, effective_on: plan.value.effective_on, plan: planOf(plan.value) }
-  const saved = await (id ? take(url('/reorganisations/{reorganisation_id}/plan', { reorganisation_id: id }), body, version) : take('/reorganisations', body, version))
-  form.clear()
-  emit('left', saved.reorganisation_id)
-})
+const save = () =>
+  sending.run(async () => {
+    const body = { title: plan.value.title, effective_on: plan.value.effective_on, plan: planOf(plan.value) }
+    const saved = await (id
+      ? take(url('/reorganisations/{reorganisation_id}/plan', { reorganisation_id: id }), body, version)
+      : take('/reorganisations', body, version))
+    form.clear()
+    emit('left', saved.reorganisation_id)
+  })
 </script>
 
 <template>

@@ -10,14 +10,26 @@ import type { PlanFields } from './plan'
 import { t } from './words'
 
 /** What becomes of one community or street office, of its grids, its staff and its rooms. */
-const props = defineProps<{ unit: PlaceView; places: PlaceView[]; staff: MemberOfStaff[]; listings: Listing[]; communities: Option[]; grids: Option[] }>()
+const props = defineProps<{
+  unit: PlaceView
+  places: PlaceView[]
+  staff: MemberOfStaff[]
+  listings: Listing[]
+  communities: Option[]
+  grids: Option[]
+}>()
 const plan = defineModel<PlanFields>({ required: true })
 const partsOf = (code: string): PlaceView[] => props.places.filter(({ parent }) => parent === code)
 const staff = computed(() => props.staff.filter(({ community, grid }) => community === props.unit.code && !grid))
 const rooms = computed(() => props.listings.filter(({ community }) => community === props.unit.code))
 const choices = (verb: 'move' | 'end', options: Option[], but: string | null = null): Option[] =>
-  options.filter(({ value }) => value !== but).map(({ value, label }) => ({ value: `${verb} ${value}`, label: (verb === 'end' ? t.endsFor : t.goesTo)(label) }))
-const posts = computed(() => [...choices('move', props.communities), ...departments.value.map(each => ({ value: `department ${each.code}`, label: t.goesTo(nameOf(each)) }))])
+  options
+    .filter(({ value }) => value !== but)
+    .map(({ value, label }) => ({ value: `${verb} ${value}`, label: (verb === 'end' ? t.endsFor : t.goesTo)(label) }))
+const posts = computed(() => [
+  ...choices('move', props.communities),
+  ...departments.value.map(each => ({ value: `department ${each.code}`, label: t.goesTo(nameOf(each)) })),
+])
 const rename = ({ code, name_zh, name_en }: PlaceView) => (plan.value.names[code] = { name_zh, name_en })
 const renamed = computed(() => [props.unit, ...partsOf(props.unit.code)].filter(({ code }) => plan.value.names[code]))
 </script>

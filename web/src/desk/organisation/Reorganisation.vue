@@ -29,16 +29,42 @@ const nameOf = (code: string): string => {
 }
 const { ask, act } = useStepDialog()
 
-const consult = () => ask({ title: t.steps.consult!, path: url('/reorganisations/{reorganisation_id}/consultation', ids), fields: [{ name: 'until', label: t.until, kind: 'date', value: [localDay(30), shown.value.effective_on].sort()[0] }], version: file.value!.version })
-const approve = () => ask({ title: t.steps.approve!, path: url('/reorganisations/{reorganisation_id}/approval', ids), fields: [{ name: 'document', label: t.document }, { name: 'opinions', label: t.opinions, kind: 'text' }], version: file.value!.version })
-const withdraw = () => ask({ title: t.steps.withdraw!, path: url('/reorganisations/{reorganisation_id}/withdrawal', ids), fields: [{ name: 'reason', label: t.publicReason }] })
-const undo = () => ask({
-  title: t.steps.undo!,
-  path: '/reorganisations',
-  fields: [{ name: 'title', label: t.planTitle, value: t.undoing(shown.value.title) }, { name: 'effective_on', label: t.effectiveOn, kind: 'date' }],
-  body: answers => ({ ...answers, undoes: id }),
-  then: receipt => emit('drafted', receipt.reorganisation_id),
-})
+const consult = () =>
+  ask({
+    title: t.steps.consult!,
+    path: url('/reorganisations/{reorganisation_id}/consultation', ids),
+    fields: [
+      { name: 'until', label: t.until, kind: 'date', value: [localDay(30), shown.value.effective_on].sort()[0] },
+    ],
+    version: file.value!.version,
+  })
+const approve = () =>
+  ask({
+    title: t.steps.approve!,
+    path: url('/reorganisations/{reorganisation_id}/approval', ids),
+    fields: [
+      { name: 'document', label: t.document },
+      { name: 'opinions', label: t.opinions, kind: 'text' },
+    ],
+    version: file.value!.version,
+  })
+const withdraw = () =>
+  ask({
+    title: t.steps.withdraw!,
+    path: url('/reorganisations/{reorganisation_id}/withdrawal', ids),
+    fields: [{ name: 'reason', label: t.publicReason }],
+  })
+const undo = () =>
+  ask({
+    title: t.steps.undo!,
+    path: '/reorganisations',
+    fields: [
+      { name: 'title', label: t.planTitle, value: t.undoing(shown.value.title) },
+      { name: 'effective_on', label: t.effectiveOn, kind: 'date' },
+    ],
+    body: answers => ({ ...answers, undoes: id }),
+    then: receipt => emit('drafted', receipt.reorganisation_id),
+  })
 
 // Nobody presses anything when its day comes.
 watch(file, (found, before, onCleanup) => {

@@ -10,7 +10,11 @@ const { step } = defineProps<{ step: Step }>()
 const emit = defineEmits<{ done: [] }>()
 const blank = ({ kind, value }: Field): unknown => value ?? (kind === 'many' ? [] : kind === 'flag' ? false : '')
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- Each kind of field binds a type of its own.
-const form = draft<Record<string, any>>(`${step.path} ${step.title}`, Object.fromEntries(step.fields.map(each => [each.name, blank(each)])), [])
+const form = draft<Record<string, any>>(
+  `${step.path} ${step.title}`,
+  Object.fromEntries(step.fields.map(each => [each.name, blank(each)])),
+  [],
+)
 const answers = form.fields
 const sending = attempt()
 
@@ -19,13 +23,14 @@ function sent({ name, kind }: Field): unknown {
   return answer === '' ? undefined : kind === 'yuan' ? Math.round(100 * answer) : answer
 }
 
-const submit = () => sending.run(async () => {
-  const given = Object.fromEntries(step.fields.map(each => [each.name, sent(each)]))
-  const receipt = await takeUnchecked(step.path, step.body?.(given) ?? given, step.version)
-  form.clear()
-  step.then?.(receipt)
-  emit('done')
-})
+const submit = () =>
+  sending.run(async () => {
+    const given = Object.fromEntries(step.fields.map(each => [each.name, sent(each)]))
+    const receipt = await takeUnchecked(step.path, step.body?.(given) ?? given, step.version)
+    form.clear()
+    step.then?.(receipt)
+    emit('done')
+  })
 </script>
 
 <template>

@@ -19,18 +19,24 @@ const allowed = computed(() => list.value?.items.filter(({ departments }) => dep
 const option = (each: { code: string; name_zh: string; name_en: string }) => ({ value: each.code, label: nameOf(each) })
 const { ask } = useStepDialog()
 
-const propose = () => ask({
-  title: t.propose,
-  path: '/tasks',
-  fields: [
-    { name: 'community', label: t.community, kind: 'one', options: communities.value.filter(each => isOffered(each) && !each.street_office).map(option) },
-    { name: 'item', label: t.item, kind: 'one', options: allowed.value.map(option) },
-    { name: 'text', label: t.text, kind: 'text' },
-    { name: 'due_on', label: t.dueOn, kind: 'date' },
-    { name: 'funding_fen', label: t.amount, kind: 'yuan' },
-    { name: 'funding_on', label: t.fundingOn, kind: 'date', value: localDay(30) },
-  ],
-})
+const propose = () =>
+  ask({
+    title: t.propose,
+    path: '/tasks',
+    fields: [
+      {
+        name: 'community',
+        label: t.community,
+        kind: 'one',
+        options: communities.value.filter(each => isOffered(each) && !each.street_office).map(option),
+      },
+      { name: 'item', label: t.item, kind: 'one', options: allowed.value.map(option) },
+      { name: 'text', label: t.text, kind: 'text' },
+      { name: 'due_on', label: t.dueOn, kind: 'date' },
+      { name: 'funding_fen', label: t.amount, kind: 'yuan' },
+      { name: 'funding_on', label: t.fundingOn, kind: 'date', value: localDay(30) },
+    ],
+  })
 </script>
 
 <template>

@@ -21,18 +21,38 @@ export const COMMUNITY = ' community'
 export const OFFICE = ' office'
 
 const chosen = (choices: Record<string, string>, verb: string): [string, string][] =>
-  Object.entries(choices).flatMap(([key, choice]) => (choice.startsWith(`${verb} `) ? [[key, choice.slice(verb.length + 1)]] : []))
+  Object.entries(choices).flatMap(([key, choice]) =>
+    choice.startsWith(`${verb} `) ? [[key, choice.slice(verb.length + 1)]] : [],
+  )
 
-export function edited(title: string, effective_on: string, units: string[], plan?: ReorganisationPlan | null): PlanFields {
+export function edited(
+  title: string,
+  effective_on: string,
+  units: string[],
+  plan?: ReorganisationPlan | null,
+): PlanFields {
   const { founded = [], moved = [], renamed = [], ended = [], staff = [], premises = [], pooled = false } = plan ?? {}
   return {
     title,
     effective_on,
     units,
-    founded: founded.map(({ code, name_zh, name_en, community, street_office }) => ({ code, name_zh, name_en, sort: community ?? (street_office ? OFFICE : COMMUNITY) })),
-    fates: Object.fromEntries([...moved.map(({ place, to }) => [place, `move ${to}`]), ...ended.map(({ place, heir }) => [place, `end ${heir}`])]),
+    founded: founded.map(({ code, name_zh, name_en, community, street_office }) => ({
+      code,
+      name_zh,
+      name_en,
+      sort: community ?? (street_office ? OFFICE : COMMUNITY),
+    })),
+    fates: Object.fromEntries([
+      ...moved.map(({ place, to }) => [place, `move ${to}`]),
+      ...ended.map(({ place, heir }) => [place, `end ${heir}`]),
+    ]),
     names: Object.fromEntries(renamed.map(({ place, ...names }) => [place, names])),
-    posts: Object.fromEntries(staff.map(each => [each.account_id, each.department ? `department ${each.department}` : `move ${each.community}`])),
+    posts: Object.fromEntries(
+      staff.map(each => [
+        each.account_id,
+        each.department ? `department ${each.department}` : `move ${each.community}`,
+      ]),
+    ),
     secretaries: staff.filter(({ secretary }) => secretary).map(({ account_id }) => account_id),
     rooms: Object.fromEntries(premises.map(each => [each.listing_id, `move ${each.community}`])),
     uses: Object.fromEntries(premises.map(each => [each.listing_id, each.use ?? ''])),
@@ -40,17 +60,38 @@ export function edited(title: string, effective_on: string, units: string[], pla
   }
 }
 
-export function planOf({ founded, fates, names, posts, secretaries, rooms, uses, pooled }: PlanFields): ReorganisationPlanGiven {
+export function planOf({
+  founded,
+  fates,
+  names,
+  posts,
+  secretaries,
+  rooms,
+  uses,
+  pooled,
+}: PlanFields): ReorganisationPlanGiven {
   return {
-    founded: founded.map(({ sort, ...named }) => ({ ...named, street_office: sort === OFFICE, community: sort === OFFICE || sort === COMMUNITY ? null : sort })),
+    founded: founded.map(({ sort, ...named }) => ({
+      ...named,
+      street_office: sort === OFFICE,
+      community: sort === OFFICE || sort === COMMUNITY ? null : sort,
+    })),
     moved: chosen(fates, 'move').map(([place, to]) => ({ place, to })),
     ended: chosen(fates, 'end').map(([place, heir]) => ({ place, heir })),
     renamed: Object.entries(names).map(([place, each]) => ({ place, ...each })),
     staff: [
-      ...chosen(posts, 'move').map(([account_id, community]) => ({ account_id, community, secretary: secretaries.includes(account_id) })),
+      ...chosen(posts, 'move').map(([account_id, community]) => ({
+        account_id,
+        community,
+        secretary: secretaries.includes(account_id),
+      })),
       ...chosen(posts, 'department').map(([account_id, department]) => ({ account_id, department })),
     ],
-    premises: chosen(rooms, 'move').map(([listing_id, community]) => ({ listing_id, community, use: (uses[listing_id] as PremisesUse) || null })),
+    premises: chosen(rooms, 'move').map(([listing_id, community]) => ({
+      listing_id,
+      community,
+      use: (uses[listing_id] as PremisesUse) || null,
+    })),
     pooled,
   }
 }

@@ -22,11 +22,17 @@ const counts = computed(() => [
 ])
 
 async function record() {
-  await sending.run(async () => {
-    await api.post(url('/votes/{vote_id}/hand-outs', props.slips), { key: uuid(), body: { handed_out: Number(typed.value) } })
-    isOpen.value = false
-    emit('recorded')
-  }, () => (sending.fault += ` ${t.atLeast(props.slips.handed_in)}`))
+  await sending.run(
+    async () => {
+      await api.post(url('/votes/{vote_id}/hand-outs', props.slips), {
+        key: uuid(),
+        body: { handed_out: Number(typed.value) },
+      })
+      isOpen.value = false
+      emit('recorded')
+    },
+    () => (sending.fault += ` ${t.atLeast(props.slips.handed_in)}`),
+  )
 }
 </script>
 

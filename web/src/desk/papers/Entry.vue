@@ -27,7 +27,9 @@ const field = ref<HTMLInputElement>()
 const numbers = computed(() => (isResolving.value ? differing.value.map(({ number }) => number) : open.value))
 const missing = computed(() => numbers.value.filter(number => !scans.value.has(number)))
 const ready = computed(() => numbers.value.filter(number => scans.value.has(number)))
-const entries = computed(() => (isResolving.value ? differing.value.find(({ number }) => number === current.value)?.entries : undefined))
+const entries = computed(() =>
+  isResolving.value ? differing.value.find(({ number }) => number === current.value)?.entries : undefined,
+)
 const preview = computed(() => {
   try {
     return typed.value && choiceName(props.vote, chosenBy(typed.value, props.vote))
@@ -61,7 +63,13 @@ function take(event: Event) {
 function submit() {
   const number = current.value!
   try {
-    enter({ number, typed: typed.value, choice: chosenBy(typed.value, props.vote), scan: scans.value.get(number)!, resolves: isResolving.value })
+    enter({
+      number,
+      typed: typed.value,
+      choice: chosenBy(typed.value, props.vote),
+      scan: scans.value.get(number)!,
+      resolves: isResolving.value,
+    })
     ;[typed.value, fault.value] = ['', '']
     goOn()
   } catch (error) {

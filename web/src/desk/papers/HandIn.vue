@@ -43,7 +43,10 @@ async function register(entry: OnRoll) {
     const { id, name } = entry
     if (pending.id !== id + channel.value) pending = { id: id + channel.value, key: uuid() }
     try {
-      await api.post(url('/votes/{vote_id}/hand-ins', props.vote), { key: pending.key, body: { entitlement_id: id, channel: channel.value } })
+      await api.post(url('/votes/{vote_id}/hand-ins', props.vote), {
+        key: pending.key,
+        body: { entitlement_id: id, channel: channel.value },
+      })
     } catch (error) {
       last.value = error instanceof Problem && error.code === 'participated' ? entry : null
       throw error
@@ -59,7 +62,10 @@ async function register(entry: OnRoll) {
 const undo = () =>
   run(async () => {
     const { id, name } = last.value!
-    await api.post(url('/votes/{vote_id}/hand-ins/corrections', props.vote), { key: uuid(), body: { entitlement_id: id, reason: reason.value } })
+    await api.post(url('/votes/{vote_id}/hand-ins/corrections', props.vote), {
+      key: uuid(),
+      body: { entitlement_id: id, reason: reason.value },
+    })
     ;[last.value, reason.value, notice.value] = [null, '', t.undone(name)]
     emit('registered')
   })

@@ -17,7 +17,13 @@ const votes = readList(url('/votes', { community: account.value?.community }), 1
 const rows = computed<Row[]>(() =>
   (votes.answer.value?.items ?? [])
     .filter(({ state }) => state in t.states)
-    .map(({ vote_id, title, closes_at, state }) => ({ key: vote_id, name: title, hint: closes_at ? t.until(date(closes_at)) : '', state: t.states[state]!, waits: ['closed', 'counting'].includes(state) })),
+    .map(({ vote_id, title, closes_at, state }) => ({
+      key: vote_id,
+      name: title,
+      hint: closes_at ? t.until(date(closes_at)) : '',
+      state: t.states[state]!,
+      waits: ['closed', 'counting'].includes(state),
+    })),
 )
 </script>
 

@@ -10,7 +10,8 @@ const ONE_DIGIT = 9
 export const optionName = ({ candidates }: Pick<VoteOptions, 'candidates'>, option: string): string =>
   candidates.find(({ code }) => code === option)?.name ?? t.options[option] ?? option
 
-export const choiceName = (vote: VoteOptions, choice: string[]): string => choice.map(option => optionName(vote, option)).join(' · ') || t.invalidSlip
+export const choiceName = (vote: VoteOptions, choice: string[]): string =>
+  choice.map(option => optionName(vote, option)).join(' · ') || t.invalidSlip
 
 /**
  * Return what was typed for a slip: the numbers of its options, or 0 for an invalid slip. With ten options and more,

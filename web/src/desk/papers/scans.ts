@@ -20,4 +20,5 @@ export function numbered(files: Iterable<File>): Scans {
 }
 
 /** `crypto.subtle` exists over TLS alone. */
-export const hashOf = async (scan: File): Promise<string> => bytesToHex(sha256(new Uint8Array(await scan.arrayBuffer())))
+export const hashOf = async (scan: File): Promise<string> =>
+  bytesToHex(sha256(new Uint8Array(await scan.arrayBuffer())))

@@ -43,7 +43,9 @@ export function useEntering(voteId: string, slips: Reading<Slips>): Entering {
   let timer = 0
   let isSending = false
 
-  const typed = computed(() => new Set(lines.value.filter(({ state }) => state !== 'refused').map(({ number }) => number)))
+  const typed = computed(
+    () => new Set(lines.value.filter(({ state }) => state !== 'refused').map(({ number }) => number)),
+  )
   const known = computed(() => new Map(slips.answer.value?.items.map(each => [each.number, each])))
   const open = computed(() =>
     Array.from({ length: slips.answer.value?.handed_in ?? 0 }, (_, index) => index + 1).filter(number => {
@@ -52,7 +54,9 @@ export function useEntering(voteId: string, slips: Reading<Slips>): Entering {
     }),
   )
   const differing = computed(() =>
-    [...known.value.values()].flatMap(({ number, stage, mine, entries }) => (number && stage === 'disputed' && !mine && !typed.value.has(number) ? [{ number, entries }] : [])),
+    [...known.value.values()].flatMap(({ number, stage, mine, entries }) =>
+      number && stage === 'disputed' && !mine && !typed.value.has(number) ? [{ number, entries }] : [],
+    ),
   )
 
   const schedule = (ms: number): void => {
@@ -82,7 +86,10 @@ export function useEntering(voteId: string, slips: Reading<Slips>): Entering {
   async function deliver(line: Line): Promise<void> {
     const { number, choice, key, resolves } = line
     try {
-      await api.post(url(resolves ? '/votes/{vote_id}/slips/resolutions' : '/votes/{vote_id}/slips', { vote_id: voteId }), { key, body: { number, choice, scan_sha256: await hashOf(line.scan) } })
+      await api.post(
+        url(resolves ? '/votes/{vote_id}/slips/resolutions' : '/votes/{vote_id}/slips', { vote_id: voteId }),
+        { key, body: { number, choice, scan_sha256: await hashOf(line.scan) } },
+      )
       line.state = 'sent'
     } catch (error) {
       if (!isFinal(error)) throw error

@@ -93,7 +93,8 @@ const en: typeof zh = {
   more: 'There are more. Write more of the address.',
 
   scans: 'Choose the scans',
-  scansHow: 'One file for each slip, whose name ends with the number on the slip: 0017.jpg. The files stay on this computer.',
+  scansHow:
+    'One file for each slip, whose name ends with the number on the slip: 0017.jpg. The files stay on this computer.',
   scansTaken: n => `${n} scans chosen`,
   scansTwice: n => `Two files have the number ${n}.`,
   scansUnnumbered: name => `This file has no number: ${name}`,
@@ -115,7 +116,8 @@ const en: typeof zh = {
   readings: ['First entry', 'Second entry'],
   filesDiffer: 'The two entries are from different scans.',
   allEntered: 'You have entered every slip that you can.',
-  allEnteredHow: 'Two people enter each slip, and neither sees what the other has entered. A third resolves what differs.',
+  allEnteredHow:
+    'Two people enter each slip, and neither sees what the other has entered. A third resolves what differs.',
   sending: 'to be sent',
   refused: 'Not entered',
 }

@@ -20,13 +20,18 @@ const isDeletion = computed(() => props.request.kind === 'deletion')
 const isMine = computed(() => props.request.checked_by === account.value?.account_id)
 /** Nothing stands against a deletion, and this person may agree to it. */
 const isFree = computed(() => !isMine.value && !props.request.still_needed.length)
-const agree = computed(() => (!isDeletion.value ? t.isCorrected : props.request.state === 'checked' ? t.confirmDeletion : t.agreeToDeletion))
+const agree = computed(() =>
+  !isDeletion.value ? t.isCorrected : props.request.state === 'checked' ? t.confirmDeletion : t.agreeToDeletion,
+)
 
 async function answer(agreed: boolean) {
   if (!agreed && !text.value.trim()) return void (sending.fault = t.sayWhy)
   const { person_id: person, request_id: request } = props.request
   await sending.run(async () => {
-    const { state } = await api.post(url('/people/{person_id}/data-requests/{request_id}/answer', { person_id: person, request_id: request }), { key: uuid(), body: { agreed, answer: text.value.trim() } })
+    const { state } = await api.post(
+      url('/people/{person_id}/data-requests/{request_id}/answer', { person_id: person, request_id: request }),
+      { key: uuid(), body: { agreed, answer: text.value.trim() } },
+    )
     const isDeleted = isDeletion.value && state === 'done'
     emit('answered', isDeleted ? t.isDeleted : state === 'checked' ? t.isChecked : t.isAnswered, isDeleted)
   })

@@ -19,7 +19,10 @@ const key = uuid()
 
 async function note() {
   await sending.run(async () => {
-    await api.post(url('/people/{person_id}/data-requests', props.person), { key, body: { kind: kind.value, text: text.value.trim() } })
+    await api.post(url('/people/{person_id}/data-requests', props.person), {
+      key,
+      body: { kind: kind.value, text: text.value.trim() },
+    })
     emit('done', t.isNoted)
   })
 }

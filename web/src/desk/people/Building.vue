@@ -10,7 +10,10 @@ const emit = defineEmits<{ choose: [key: string] }>()
 
 const isIn = (home: HomeView, whole: HomeView) => home.code.startsWith(`${whole.code}-`)
 /** What a name adds to that of the whole: `四矿小区1号楼1单元101` is 101. */
-const shortOf = (home: HomeView, whole: HomeView | undefined) => nameOf(home).replace(nameOf(whole), '').replace(/^[\s,，]+/, '')
+const shortOf = (home: HomeView, whole: HomeView | undefined) =>
+  nameOf(home)
+    .replace(nameOf(whole), '')
+    .replace(/^[\s,，]+/, '')
 
 const [first] = props.homes
 const doorways = computed(() =>

@@ -13,10 +13,27 @@ import { t } from './words'
 const props = defineProps<{ person: PersonView }>()
 const emit = defineEmits<{ done: [what: string]; cancel: [] }>()
 
-const TEXTS = { name: 'text', birthday: 'date', phone: 'tel', id_number: 'text', address: 'text', died_on: 'date' } as const
+const TEXTS = {
+  name: 'text',
+  birthday: 'date',
+  phone: 'tel',
+  id_number: 'text',
+  address: 'text',
+  died_on: 'date',
+} as const
 const REMOVABLE = ['phone', 'id_number', 'address', 'died_on'] as const
 
-const fields = ref({ name: '', birthday: '', phone: '', id_number: '', address: '', died_on: '', household: '', relation: '', since: '' })
+const fields = ref({
+  name: '',
+  birthday: '',
+  phone: '',
+  id_number: '',
+  address: '',
+  died_on: '',
+  household: '',
+  relation: '',
+  since: '',
+})
 const removed = ref<string[]>([])
 const reason = ref('')
 const sending = attempt()
@@ -24,10 +41,16 @@ const sending = attempt()
 const isKnown = (field: (typeof REMOVABLE)[number]) => !!props.person[field]
 
 async function correct() {
-  const changed = Object.fromEntries(Object.entries(fields.value).flatMap(([field, value]) => (value.trim() ? [[field, value.trim()]] : [])))
+  const changed = Object.fromEntries(
+    Object.entries(fields.value).flatMap(([field, value]) => (value.trim() ? [[field, value.trim()]] : [])),
+  )
   if (!Object.keys(changed).length && !removed.value.length) return void (sending.fault = t.nothing)
   await sending.run(async () => {
-    const body = { ...changed, remove: REMOVABLE.filter(field => removed.value.includes(field)), reason: reason.value.trim() }
+    const body = {
+      ...changed,
+      remove: REMOVABLE.filter(field => removed.value.includes(field)),
+      reason: reason.value.trim(),
+    }
     await api.post(url('/people/{person_id}/corrections', props.person), { key: uuid(), body })
     emit('done', t.saved)
   })

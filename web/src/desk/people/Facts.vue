@@ -26,7 +26,10 @@ const masked = computed<Record<Hidden, string | null>>(() => {
   const { name, born_in: year, phone, id_number: number, address } = props.person
   return { name, birthday: t.born(year), phone, id_number: number, address }
 })
-const shown = (field: Hidden) => (field === 'birthday' && plain.value.birthday ? dayOf(plain.value.birthday) : (plain.value[field] ?? masked.value[field]))
+const shown = (field: Hidden) =>
+  field === 'birthday' && plain.value.birthday
+    ? dayOf(plain.value.birthday)
+    : (plain.value[field] ?? masked.value[field])
 const known = computed(() => {
   const { relation, since, died_on: died } = props.person
   return { relation: relation && t.relations[relation], since: since && dayOf(since), died_on: died && dayOf(died) }
@@ -45,7 +48,9 @@ async function ask(field: Hidden) {
 
 async function reveal() {
   await sending.run(async () => {
-    const found = await api.post(url('/people/{person_id}/reveal', props.person), { body: { fields: [fieldToReveal.value!], reason: reason.value.trim() } })
+    const found = await api.post(url('/people/{person_id}/reveal', props.person), {
+      body: { fields: [fieldToReveal.value!], reason: reason.value.trim() },
+    })
     plain.value = { ...plain.value, ...found }
     fieldToReveal.value = undefined
     emit('revealed')

@@ -18,7 +18,11 @@ const doorways = ref<PlaceView[]>([])
 const households = ref<PlaceView[]>([])
 
 const buildings = computed(() => {
-  const own = new Set(places.value.filter(each => each.tier === 'grid' && each.parent === account.value?.community).map(each => each.code))
+  const own = new Set(
+    places.value
+      .filter(each => each.tier === 'grid' && each.parent === account.value?.community)
+      .map(each => each.code),
+  )
   return places.value.filter(each => each.tier === 'building' && own.has(each.parent ?? '') && isOffered(each))
 })
 const partsOf = async (parent: string): Promise<PlaceView[]> =>

@@ -37,7 +37,10 @@ const about = computed(() => {
 async function read() {
   const query = { place: props.code, limit: MOST }
   await loading.run(async () => {
-    const [within, owned] = await Promise.all([api.get(url('/homes', { place: props.code })), readPages(url('/units', query))])
+    const [within, owned] = await Promise.all([
+      api.get(url('/homes', { place: props.code })),
+      readPages(url('/units', query)),
+    ])
     people.value = within.items[0]?.tier === 'household' ? (await readPages(url('/people', query))).items : []
     units.value = owned.items.filter(({ place }) => place === props.code)
     homes.value = within.items

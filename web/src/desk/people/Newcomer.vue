@@ -11,13 +11,23 @@ const props = defineProps<{ household: string }>()
 const emit = defineEmits<{ added: []; cancel: [] }>()
 
 const OPTIONAL = { id_number: 'text', phone: 'tel', address: 'text' } as const
-const fields = ref({ name: '', birthday: '', relation: 'other' as RegisterPerson['relation'], since: '', id_number: '', phone: '', address: '' })
+const fields = ref({
+  name: '',
+  birthday: '',
+  relation: 'other' as RegisterPerson['relation'],
+  since: '',
+  id_number: '',
+  phone: '',
+  address: '',
+})
 const sending = attempt()
 
 async function register() {
   await sending.run(async () => {
     const { name, birthday, relation, since, ...optional } = fields.value
-    const known = Object.fromEntries(Object.entries(optional).flatMap(([field, text]) => (text.trim() ? [[field, text.trim()]] : [])))
+    const known = Object.fromEntries(
+      Object.entries(optional).flatMap(([field, text]) => (text.trim() ? [[field, text.trim()]] : [])),
+    )
     await take('/people', { household: props.household, name: name.trim(), birthday, relation, since, ...known })
     emit('added')
   })

@@ -55,7 +55,9 @@ const asking = computed<Row[]>(() =>
 
 const isPerson = computed(() => /^[\da-f]{8}-[\da-f]{4}-/.test(chosen.value))
 const buildings = computed<Row[]>(() => {
-  const grids = new Map(places.value.filter(each => each.tier === 'grid' && each.parent === community.value).map(each => [each.code, each]))
+  const grids = new Map(
+    places.value.filter(each => each.tier === 'grid' && each.parent === community.value).map(each => [each.code, each]),
+  )
   return places.value
     .filter(each => each.tier === 'building' && grids.has(each.parent ?? '') && isOffered(each))
     .map(each => ({ key: each.code, name: nameOf(each), hint: nameOf(grids.get(each.parent!)) }))
@@ -84,7 +86,8 @@ const search = () =>
     if (rows.value.length === 1) choose(rows.value[0]!.key)
   })
 
-const read = () => loading.run(async () => void (person.value = await api.get(url('/people/{person_id}', { person_id: chosen.value }))))
+const read = () =>
+  loading.run(async () => void (person.value = await api.get(url('/people/{person_id}', { person_id: chosen.value }))))
 const refresh = () => Promise.all([read(), readRequests()])
 function leave() {
   deleted.value = t.isDeleted

@@ -29,11 +29,18 @@ const home = ref('')
 const done = ref('')
 
 const was = (field: string, value: string | null) =>
-  !value ? t.none : field === 'relation' ? (t.relations[value] ?? value) : /^\d{4}-\d\d-\d\d$/.test(value) ? dayOf(value) : value
+  !value
+    ? t.none
+    : field === 'relation'
+      ? (t.relations[value] ?? value)
+      : /^\d{4}-\d\d-\d\d$/.test(value)
+        ? dayOf(value)
+        : value
 const fieldsOf = (fields: string[]) => fields.map(each => t.fields[each] ?? each).join(inChinese() ? '、' : ', ')
 
 async function readReveals() {
-  reveals.value = (await api.get(url('/people/{person_id}/reveals', props.person)).catch(() => null))?.items ?? reveals.value
+  reveals.value =
+    (await api.get(url('/people/{person_id}/reveals', props.person)).catch(() => null))?.items ?? reveals.value
 }
 
 watch(

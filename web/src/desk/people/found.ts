@@ -22,12 +22,18 @@ export interface Found {
 /** Return what somebody may be known by. A number of a few digits, such as `1-2-101`, is an address. */
 function kindOf(text: string): 'phone' | 'id_number' | 'address' | 'words' {
   const digits = text.replace(/\D/g, '').length
-  if (NUMBER.test(text)) for (const kind of ['phone', 'id_number'] as const) if (digits >= DIGITS[kind][0] && digits <= DIGITS[kind][1]) return kind
+  if (NUMBER.test(text))
+    for (const kind of ['phone', 'id_number'] as const)
+      if (digits >= DIGITS[kind][0] && digits <= DIGITS[kind][1]) return kind
   return NUMBER.test(text) ? 'address' : 'words'
 }
 
 export const homeRows = ({ items }: Homes): Row[] =>
-  items.map(each => ({ key: each.code, name: nameOf(each), hint: each.residents === null ? t.tiers[each.tier]! : each.residents ? t.count(each.residents) : t.nobodyHome }))
+  items.map(each => ({
+    key: each.code,
+    name: nameOf(each),
+    hint: each.residents === null ? t.tiers[each.tier]! : each.residents ? t.count(each.residents) : t.nobodyHome,
+  }))
 
 export const personRows = ({ items }: PersonPage): Row[] =>
   items.map(each => ({
@@ -43,14 +49,17 @@ export async function find(text: string): Promise<Found> {
   const isName = kind === 'words' && text.length > 1
   const [homes, people] = await Promise.all([
     ['address', 'words'].includes(kind) ? api.post('/homes/search', { body: { address: text } }) : null,
-    isName || !['address', 'words'].includes(kind) ? api.post('/people/search', { body: { [isName ? 'name' : kind]: text } }) : null,
+    isName || !['address', 'words'].includes(kind)
+      ? api.post('/people/search', { body: { [isName ? 'name' : kind]: text } })
+      : null,
   ])
   return { homes: homes ? homeRows(homes) : [], people: people ? personRows(people) : [], hasMore: !!homes?.more }
 }
 
 /** The building in which a home is. Its code begins with that of the building. */
 /** Return the community that a home is in today; its code does not say so once its grid has moved. */
-export const communityOf = (home: string): string | undefined => places.value.find(({ code }) => code === buildingOf(home)?.parent)?.parent ?? undefined
+export const communityOf = (home: string): string | undefined =>
+  places.value.find(({ code }) => code === buildingOf(home)?.parent)?.parent ?? undefined
 
 export const buildingOf = (home: string): PlaceView | undefined =>
   places.value.find(({ tier, code }) => tier === 'building' && `${home}-`.startsWith(`${code}-`))

@@ -13,7 +13,9 @@ import { t } from './words'
 const props = defineProps<{ id: string; short?: boolean }>()
 const view = read(() => url('/cases/{case_id}', { case_id: props.id })).answer
 const files = read(() => url('/cases/{case_id}/evidence', { case_id: props.id })).answer
-const place = computed(() => [nameOfCode(view.value?.community), nameOfCode(view.value?.grid), view.value?.address].filter(Boolean).join(' '))
+const place = computed(() =>
+  [nameOfCode(view.value?.community), nameOfCode(view.value?.grid), view.value?.address].filter(Boolean).join(' '),
+)
 </script>
 
 <template>

@@ -17,7 +17,10 @@ import { t } from './words'
 
 /** A case that waits at a desk: the report, what was done about it, and what the desk adds. */
 const props = defineProps<{ id: string }>()
-defineSlots<{ now(given: { view: CaseView; refresh: () => Promise<void> }): unknown; default(given: { view: CaseView }): unknown }>()
+defineSlots<{
+  now(given: { view: CaseView; refresh: () => Promise<void> }): unknown
+  default(given: { view: CaseView }): unknown
+}>()
 
 const found = read(() => url('/cases/{case_id}', { case_id: props.id }))
 const view = found.answer
@@ -26,7 +29,9 @@ const orders = read(() => url('/cases/{case_id}/orders', { case_id: props.id }))
 
 defineExpose({ view })
 
-const place = computed(() => [nameOfCode(view.value?.community), nameOfCode(view.value?.grid), view.value?.address].filter(Boolean).join(' '))
+const place = computed(() =>
+  [nameOfCode(view.value?.community), nameOfCode(view.value?.grid), view.value?.address].filter(Boolean).join(' '),
+)
 const result = computed(() => orders.value?.items.find(({ result_text: text }) => text))
 </script>
 

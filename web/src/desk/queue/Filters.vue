@@ -63,7 +63,10 @@ const shown = computed({
   get: () => SAVED + saved.value.find(each => isSame(each.parameters, chosen.value))?.name,
   set: wanted => open(wanted),
 })
-const selected = computed({ get: () => (saved.value.some(each => SAVED + each.name === shown.value) ? shown.value : view.value), set: open })
+const selected = computed({
+  get: () => (saved.value.some(each => SAVED + each.name === shown.value) ? shown.value : view.value),
+  set: open,
+})
 
 function open(wanted: string) {
   const kept = saved.value.find(each => SAVED + each.name === wanted)

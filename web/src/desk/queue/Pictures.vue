@@ -9,7 +9,11 @@ const props = defineProps<{ files: EvidenceFiles | null }>()
 const STAGES: Record<string, () => string> = { report: () => t.before, result: () => t.after, check: () => t.checked }
 const groups = computed(() =>
   Object.entries(STAGES)
-    .map(([stage, name]) => ({ stage, name: name(), files: props.files?.items.filter(each => each.stage === stage && each.url) ?? [] }))
+    .map(([stage, name]) => ({
+      stage,
+      name: name(),
+      files: props.files?.items.filter(each => each.stage === stage && each.url) ?? [],
+    }))
     .filter(({ files }) => files.length),
 )
 </script>

@@ -6,10 +6,15 @@ import { dueOf } from './due'
 import { t } from './words'
 
 /** How much time is left, until when, and why. */
-const props = defineProps<{ due: string | null | undefined; category?: string | null; provisional?: boolean | undefined }>()
+const props = defineProps<{
+  due: string | null | undefined
+  category?: string | null
+  provisional?: boolean | undefined
+}>()
 const left = computed(() => dueOf(props.due))
 const why = computed(() => {
-  const [, n, unit] = /^(\d+)(\D+)$/.exec(categories.value.find(({ code }) => code === props.category)?.limit ?? '') ?? []
+  const [, n, unit] =
+    /^(\d+)(\D+)$/.exec(categories.value.find(({ code }) => code === props.category)?.limit ?? '') ?? []
   return n && unit ? t.limit(n, unit) : ''
 })
 </script>

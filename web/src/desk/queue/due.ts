@@ -12,7 +12,10 @@ const UNITS = [
 /** `3天`, `2 hours`: whole units, rounded down. */
 export function howLong(ms: number): string {
   const [unit, length] = UNITS.find(([, each]) => ms >= each) ?? UNITS[2]
-  return formatter(`length ${unit}`, of => new Intl.NumberFormat(of, { style: 'unit', unit, unitDisplay: 'long' })).format(Math.floor(ms / length))
+  return formatter(
+    `length ${unit}`,
+    of => new Intl.NumberFormat(of, { style: 'unit', unit, unitDisplay: 'long' }),
+  ).format(Math.floor(ms / length))
 }
 
 export interface Due {

@@ -27,8 +27,12 @@ export async function readNames(anew = false): Promise<void> {
 }
 
 const named = computed(
-  () => new Map([...categories.value, ...places.value, ...communities.value, ...departments.value].map(each => [each.code, each])),
+  () =>
+    new Map(
+      [...categories.value, ...places.value, ...communities.value, ...departments.value].map(each => [each.code, each]),
+    ),
 )
 
 /** Return the name of a category, a place or a department; its code while nothing else is known. */
-export const nameOfCode = (code: string | null | undefined): string => (code ? nameOf(named.value.get(code)) || code : '')
+export const nameOfCode = (code: string | null | undefined): string =>
+  code ? nameOf(named.value.get(code)) || code : ''

@@ -4,7 +4,8 @@ const zh = {
   dueIn: (left: string): string => `剩${left}`,
   lateBy: (late: string): string => `超期${late}`,
   stopped: '时限暂停',
-  limit: (n: string, unit: string): string => `本类案件限${n}${{ h: '小时', wh: '个工作小时', wd: '个工作日', d: '日' }[unit] ?? unit}办结`,
+  limit: (n: string, unit: string): string =>
+    `本类案件限${n}${{ h: '小时', wh: '个工作小时', wd: '个工作日', d: '日' }[unit] ?? unit}办结`,
   dueAt: (when: string): string => `${when}到期`,
   days: (first: string, last: string): string => `${first}至${last}`,
   provisional: '节假日安排公布后可能调整',
@@ -50,7 +51,11 @@ const en: typeof zh = {
   dueIn: left => `${left} left`,
   lateBy: late => `${late} late`,
   stopped: 'clock stopped',
-  limit: (n, unit) => `Limit for this category: ${n} ${{ h: 'hours', wh: 'working hours', wd: 'working days', d: 'days' }[unit] ?? unit}`.replace(/( 1 .*)s$/, '$1'),
+  limit: (n, unit) =>
+    `Limit for this category: ${n} ${{ h: 'hours', wh: 'working hours', wd: 'working days', d: 'days' }[unit] ?? unit}`.replace(
+      /( 1 .*)s$/,
+      '$1',
+    ),
   dueAt: when => `Due ${when}`,
   days: (first, last) => `${first} to ${last}`,
   provisional: 'May change once the holidays are published',

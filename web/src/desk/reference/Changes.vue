@@ -19,7 +19,8 @@ function shown(field: string, value: string | null): string {
   if (field === 'parent' || field === 'successor') return nameOfCode('place', value)
   return field === 'valid_to' ? dayOf(value) : value
 }
-const byWhom = (id: string) => (id === 'system' ? t.system : (staff.value?.find(each => each.account_id === id)?.display_name ?? ''))
+const byWhom = (id: string) =>
+  id === 'system' ? t.system : (staff.value?.find(each => each.account_id === id)?.display_name ?? '')
 </script>
 
 <template>

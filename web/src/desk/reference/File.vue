@@ -22,7 +22,9 @@ const sending = attempt()
 const done = ref('')
 
 const isMap = computed(() => /json$/i.test(file.value?.name ?? ''))
-const cases = computed(() => (found.value?.items ?? []).reduce((sum, { kind, code }) => sum + touchedBy(kind, code).cases, 0))
+const cases = computed(() =>
+  (found.value?.items ?? []).reduce((sum, { kind, code }) => sum + touchedBy(kind, code).cases, 0),
+)
 
 function choose(event: Event) {
   file.value = (event.target as HTMLInputElement).files?.[0]
@@ -37,13 +39,16 @@ async function send(isOnlyChecked: boolean) {
   body.append('dry_run', String(isOnlyChecked))
   if (isMap.value) body.append('coordinates', coordinates.value)
   body.append('file', file.value!)
-  await sending.run(async () => {
-    const answer = await api.post('/reference/changes', { key: uuid(), body })
-    if (isOnlyChecked) return void (found.value = answer)
-    done.value = t.applied(answer.items.length, dayOf(isMap.value ? today() : on.value))
-    found.value = undefined
-    emit('saved')
-  }, () => (found.value = undefined))
+  await sending.run(
+    async () => {
+      const answer = await api.post('/reference/changes', { key: uuid(), body })
+      if (isOnlyChecked) return void (found.value = answer)
+      done.value = t.applied(answer.items.length, dayOf(isMap.value ? today() : on.value))
+      found.value = undefined
+      emit('saved')
+    },
+    () => (found.value = undefined),
+  )
 }
 </script>
 

@@ -21,7 +21,10 @@ const own = computed(() => changes.value.filter(each => each.kind === 'working_h
 async function save() {
   done.value = ''
   await sending.run(async () => {
-    await api.post('/reference/working-hours', { key: uuid(), body: { on: on.value, hours: hours.value.trim().replaceAll('，', ',') } })
+    await api.post('/reference/working-hours', {
+      key: uuid(),
+      body: { on: on.value, hours: hours.value.trim().replaceAll('，', ',') },
+    })
     done.value = t.saved(dayOf(on.value))
     emit('saved')
   })

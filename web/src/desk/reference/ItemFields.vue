@@ -14,11 +14,17 @@ const FIRST_LEVEL = 2
 const hasTask = computed(() => props.kind === 'category' && fields.value.code.length > FIRST_LEVEL)
 const places = computed(() => valuesOf<PlaceView>('place'))
 const communities = computed(() => places.value.filter(each => each.tier === 'community'))
-const successors = computed(() => places.value.filter(each => each.tier === fields.value.tier && each.code !== fields.value.code))
+const successors = computed(() =>
+  places.value.filter(each => each.tier === fields.value.tier && each.code !== fields.value.code),
+)
 const departments = computed(() => valuesOf<DepartmentView>('department'))
 // The district itself is not among the places that are shown: every community names it.
-const district = computed(() => (items.value ?? []).map(each => each.value as PlaceView).find(each => each.tier === 'community')?.parent ?? '')
-const firstLevel = computed(() => valuesOf<CategoryView>('category').find(each => each.code === fields.value.code.slice(0, FIRST_LEVEL)))
+const district = computed(
+  () => (items.value ?? []).map(each => each.value as PlaceView).find(each => each.tier === 'community')?.parent ?? '',
+)
+const firstLevel = computed(() =>
+  valuesOf<CategoryView>('category').find(each => each.code === fields.value.code.slice(0, FIRST_LEVEL)),
+)
 
 function chooseTier(tier: string) {
   fields.value = { ...fields.value, tier, parent: tier === 'community' ? district.value : '' }

@@ -18,7 +18,9 @@ const fields = ref(fieldsOf(props.item))
 const on = ref(today())
 const sending = attempt()
 const done = ref('')
-const own = computed(() => changes.value.filter(each => each.kind === props.kind && each.code === props.item?.value.code))
+const own = computed(() =>
+  changes.value.filter(each => each.kind === props.kind && each.code === props.item?.value.code),
+)
 
 async function save() {
   sending.fault = done.value = ''

@@ -29,18 +29,28 @@ const loading = attempt({ concurrent: true })
 const code = computed(() => chosen.value.split('/')[1] ?? '')
 const item = computed(() => itemOf(kind.value, code.value))
 const year = computed(() => years.value.find(each => `time/${each.year}` === chosen.value))
-const isKnown = computed(() => [HOURS, FILE, REPLIES].includes(chosen.value) || code.value === NEW || !!item.value || !!year.value)
+const isKnown = computed(
+  () => [HOURS, FILE, REPLIES].includes(chosen.value) || code.value === NEW || !!item.value || !!year.value,
+)
 
-const planned = computed(() => new Map(changes.value.filter(each => !each.version).map(each => [keyOf(each.kind, each.code), each.on])))
+const planned = computed(
+  () => new Map(changes.value.filter(each => !each.version).map(each => [keyOf(each.kind, each.code), each.on])),
+)
 const rows = computed<Row[]>(() => {
   const typed = search.value.trim().toLowerCase()
-  const found = kind.value === 'time' ? timeRows() : (items.value ?? []).filter(each => each.kind === kind.value && (withClosed.value || !each.isClosed)).map(rowOf)
+  const found =
+    kind.value === 'time'
+      ? timeRows()
+      : (items.value ?? []).filter(each => each.kind === kind.value && (withClosed.value || !each.isClosed)).map(rowOf)
   return found.filter(each => `${each.name} ${each.hint} ${each.key}`.toLowerCase().includes(typed))
 })
 
 function rowOf({ key, value, isClosed }: Item): Row {
   const day = planned.value.get(key)
-  const hints = ['department' in value && value.department && nameOf(itemOf('department', value.department)?.value), 'limit' in value && value.limit?.replace(/(\d+)(\D+)/, (_, n, unit) => t.within(n, unit))]
+  const hints = [
+    'department' in value && value.department && nameOf(itemOf('department', value.department)?.value),
+    'limit' in value && value.limit?.replace(/(\d+)(\D+)/, (_, n, unit) => t.within(n, unit)),
+  ]
   return {
     key,
     name: nameOf(value),
@@ -53,7 +63,11 @@ function rowOf({ key, value, isClosed }: Item): Row {
 const timeRows = (): Row[] => [
   { key: HOURS, name: t.hours, hint: years.value[0]?.working_hours ?? '' },
   ...years.value.map(each => ({
-    key: `time/${each.year}`, name: t.days(each.year), hint: t.workingDays(each.working_days), state: each.provisional ? t.provisionalShort : '', waits: each.provisional,
+    key: `time/${each.year}`,
+    name: t.days(each.year),
+    hint: t.workingDays(each.working_days),
+    state: each.provisional ? t.provisionalShort : '',
+    waits: each.provisional,
   })),
 ]
 

@@ -2,7 +2,15 @@ import { computed, shallowRef } from 'vue'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import { now } from '../../api/time'
-import type { Appointment, CalendarView, CategoryView, DepartmentView, OpenCases, PlaceView, ReferenceChange } from '../../api/types'
+import type {
+  Appointment,
+  CalendarView,
+  CategoryView,
+  DepartmentView,
+  OpenCases,
+  PlaceView,
+  ReferenceChange,
+} from '../../api/types'
 import { isOffered } from '../../shell/session'
 import { nameOf } from '../../words/words'
 import { readStaff, staff } from '../staff'
@@ -24,7 +32,12 @@ export const today = (): string => new Date(now() + DISTRICT_AHEAD_MS).toISOStri
 
 export const keyOf = (kind: string, code: string): string => `${kind}/${code}`
 const itemsOf = (kind: Kind, values: Value[]): Item[] =>
-  values.map(value => ({ kind, key: keyOf(kind, value.code), isClosed: 'valid_to' in value && !isOffered(value), value }))
+  values.map(value => ({
+    kind,
+    key: keyOf(kind, value.code),
+    isClosed: 'valid_to' in value && !isOffered(value),
+    value,
+  }))
 
 /** Read all that these pages show, and what a change would touch. */
 export async function readReference(): Promise<void> {
@@ -42,7 +55,10 @@ export async function readReference(): Promise<void> {
   items.value = [
     ...itemsOf('category', categories.items),
     ...itemsOf('department', departments.items),
-    ...itemsOf('place', [...communities.items, ...grids.items].sort((one, other) => one.code.localeCompare(other.code))),
+    ...itemsOf(
+      'place',
+      [...communities.items, ...grids.items].sort((one, other) => one.code.localeCompare(other.code)),
+    ),
   ]
   changes.value = changed.items
   openCases.value = cases
@@ -50,7 +66,9 @@ export async function readReference(): Promise<void> {
 
 async function readYears(): Promise<void> {
   const first = Number(today().slice(0, 4))
-  years.value = await Promise.all(Array.from({ length: YEARS_AHEAD + 1 }, (_, ahead) => api.get(url('/calendar/{year}', { year: first + ahead }))))
+  years.value = await Promise.all(
+    Array.from({ length: YEARS_AHEAD + 1 }, (_, ahead) => api.get(url('/calendar/{year}', { year: first + ahead }))),
+  )
 }
 
 const byKey = computed(() => new Map((items.value ?? []).map(each => [each.key, each])))
@@ -73,7 +91,9 @@ export function touchedBy(kind: string, code: string): Touched {
   const people = (staff.value ?? [])
     .filter(({ state, appointments }) => state !== 'closed' && appointments.some(each => isHeldAt(each, kind, isPart)))
     .map(each => ({ id: each.account_id, name: each.display_name }))
-  const cases = { category: () => sum(categories), department: () => departments[code] ?? 0, place: () => sum(grids) }[kind]
+  const cases = { category: () => sum(categories), department: () => departments[code] ?? 0, place: () => sum(grids) }[
+    kind
+  ]
   return { cases: cases?.() ?? total, people }
 }
 
@@ -82,7 +102,11 @@ function parentOf(code: string): string | null {
   return value && 'parent' in value ? value.parent : null
 }
 
-function isHeldAt({ grid, community, department, last_day: last }: Appointment, kind: string, isMeant: (code?: string | null) => boolean): boolean {
+function isHeldAt(
+  { grid, community, department, last_day: last }: Appointment,
+  kind: string,
+  isMeant: (code?: string | null) => boolean,
+): boolean {
   const place = { place: grid ?? community, department }[kind]
   return isMeant(place) && (!last || last >= today())
 }

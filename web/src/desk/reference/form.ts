@@ -20,14 +20,30 @@ export interface Fields {
   closed: boolean
 }
 
-const PATHS = { category: '/reference/categories', department: '/reference/departments', place: '/reference/places' } as const
+const PATHS = {
+  category: '/reference/categories',
+  department: '/reference/departments',
+  place: '/reference/places',
+} as const
 const SENT: Record<Kind, (keyof Fields)[]> = {
   category: ['name_zh', 'name_en', 'kind', 'department', 'urgency', 'limit', 'small', 'photos', 'closed'],
   department: ['name_zh', 'name_en'],
   place: ['tier', 'parent', 'name_zh', 'name_en', 'successor', 'closed'],
 }
 const EMPTY: Fields = {
-  code: '', name_zh: '', name_en: '', tier: 'grid', parent: '', successor: '', kind: '', department: '', urgency: '', limit: '', small: false, photos: false, closed: false,
+  code: '',
+  name_zh: '',
+  name_en: '',
+  tier: 'grid',
+  parent: '',
+  successor: '',
+  kind: '',
+  department: '',
+  urgency: '',
+  limit: '',
+  small: false,
+  photos: false,
+  closed: false,
 }
 
 /** Return an item as its form shows it; without one, an empty form. */
@@ -37,8 +53,19 @@ export function fieldsOf(item?: Item): Fields {
   const { tier, parent } = item.value as PlaceView
   const { kind, department, urgency, limit, small, photos } = item.value as CategoryView
   return {
-    ...EMPTY, code, name_zh, name_en, tier: tier ?? '', parent: parent ?? '', kind: kind ?? '', department: department ?? '', urgency: urgency ?? '',
-    limit: limit ?? '', small: !!small, photos: !!photos, closed: item.isClosed,
+    ...EMPTY,
+    code,
+    name_zh,
+    name_en,
+    tier: tier ?? '',
+    parent: parent ?? '',
+    kind: kind ?? '',
+    department: department ?? '',
+    urgency: urgency ?? '',
+    limit: limit ?? '',
+    small: !!small,
+    photos: !!photos,
+    closed: item.isClosed,
   }
 }
 
@@ -48,7 +75,9 @@ export function fieldsOf(item?: Item): Fields {
  */
 export function differences(kind: Kind, item: Item | undefined, fields: Fields): Partial<Fields> {
   const before = item && fieldsOf(item)
-  const changed = SENT[kind].filter(name => (before ? fields[name] !== '' && fields[name] !== before[name] : fields[name]))
+  const changed = SENT[kind].filter(name =>
+    before ? fields[name] !== '' && fields[name] !== before[name] : fields[name],
+  )
   return Object.fromEntries(changed.map(name => [name, fields[name]]))
 }
 

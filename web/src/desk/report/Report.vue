@@ -50,10 +50,16 @@ const districtBefore = computed(() => sumOf(before.value))
 const rates = computed(() =>
   (figures.value?.groups[0]?.figures ?? [])
     .filter(({ figure, denominator }) => t.figures[figure] && denominator)
-    .map(({ figure, numerator, denominator }) => ({ figure, numerator, denominator, percent: percentOf(numerator, denominator) })),
+    .map(({ figure, numerator, denominator }) => ({
+      figure,
+      numerator,
+      denominator,
+      percent: percentOf(numerator, denominator),
+    })),
 )
 /** Rounded down, so that only all is 100%. */
-const percentOf = (numerator: number, denominator: number): string => `${(Math.floor((1000 * numerator) / denominator) / 10).toFixed(1)}%`
+const percentOf = (numerator: number, denominator: number): string =>
+  `${(Math.floor((1000 * numerator) / denominator) / 10).toFixed(1)}%`
 
 const longest = computed(() =>
   (late.value?.items ?? [])

@@ -23,7 +23,14 @@ const zh = {
   by: '已超期',
   rates: '近半年',
   ratesHow: (days: string): string => `${days}上报的案件，与公开数据一致。`,
-  figures: { completion: '办结率', on_time: '按期办结率', response: '响应率', resolution: '解决率', satisfaction: '满意率', rework: '返工率' } as Record<string, string>,
+  figures: {
+    completion: '办结率',
+    on_time: '按期办结率',
+    response: '响应率',
+    resolution: '解决率',
+    satisfaction: '满意率',
+    rework: '返工率',
+  } as Record<string, string>,
   asOf: (when: string): string => `数据截至${when}`,
 }
 
@@ -40,7 +47,8 @@ const en: typeof zh = {
   lateOf: 'Late/open',
   communities: 'Communities',
   departments: 'Departments',
-  departmentsHow: 'Reported and closed cases count for their lead department; open ones are those that are with it now.',
+  departmentsHow:
+    'Reported and closed cases count for their lead department; open ones are those that are with it now.',
   longest: 'Orders that are late the longest',
   longestOf: (shown, all) => `${shown} of ${all}`,
   nothingLate: 'No order is late.',
@@ -50,7 +58,14 @@ const en: typeof zh = {
   by: 'Late by',
   rates: 'The last half-year',
   ratesHow: days => `Cases reported ${days}, as in the public figures.`,
-  figures: { completion: 'Closed', on_time: 'Answered in time', response: 'Reporter contacted in time', resolution: 'Solved', satisfaction: 'Satisfied', rework: 'Done again' },
+  figures: {
+    completion: 'Closed',
+    on_time: 'Answered in time',
+    response: 'Reporter contacted in time',
+    resolution: 'Solved',
+    satisfaction: 'Satisfied',
+    rework: 'Done again',
+  },
   asOf: when => `As of ${when}`,
 }
 

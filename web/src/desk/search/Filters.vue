@@ -32,7 +32,8 @@ async function save() {
   })
 }
 
-const remove = (which: string) => api.delete(url('/me/filters/{name}', { name: which })).then(saved.refresh, saved.refresh)
+const remove = (which: string) =>
+  api.delete(url('/me/filters/{name}', { name: which })).then(saved.refresh, saved.refresh)
 const open = (at: number) => own.value[at] && searchFor(own.value[at].parameters as Partial<Criteria>)
 useKeys([{ keys: ['1', '2', '3'], name: () => t.openSaved, does: key => open(Number(key) - 1) }])
 </script>

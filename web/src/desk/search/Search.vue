@@ -32,7 +32,10 @@ function move(by: number) {
 }
 
 onMounted(focus)
-watch(() => queryOf(), () => (at.value = -1))
+watch(
+  () => queryOf(),
+  () => (at.value = -1),
+)
 useKeys([
   { keys: ['/'], name: () => t.focus, does: focus },
   { keys: ['j', 'arrowdown'], name: () => t.next, does: () => move(1) },

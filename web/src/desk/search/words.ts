@@ -68,7 +68,8 @@ const en: typeof zh = {
   openSaved: 'Open a saved filter',
 
   handedOver: 'Cases handed over to me',
-  noneHandedOver: 'No case has been handed over to you. Those that colleagues hand over stay here until they are archived or handed on.',
+  noneHandedOver:
+    'No case has been handed over to you. Those that colleagues hand over stay here until they are archived or handed on.',
   done: 'Done.',
 }
 

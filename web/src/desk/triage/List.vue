@@ -10,7 +10,12 @@ import { refusals } from './decisions'
 import { t } from './words'
 
 /** What waits to be decided: danger first, then in the order in which it is due. */
-const props = defineProps<{ items: TriageItem[]; names: TriagePage['names']; current: string; selected: ReadonlySet<string> }>()
+const props = defineProps<{
+  items: TriageItem[]
+  names: TriagePage['names']
+  current: string
+  selected: ReadonlySet<string>
+}>()
 const emit = defineEmits<{ choose: [caseId: string]; select: [caseId: string] }>()
 
 const placeOf = ({ address, grid }: TriageItem): string => address || named(props.names, grid)

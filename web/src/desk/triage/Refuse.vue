@@ -10,8 +10,12 @@ const emit = defineEmits<{ refuse: [body: RefuseCase] }>()
 type Reason = RefuseCase['reason']
 
 const USUAL: Record<Reason, RefuseCase['channel']> = {
-  in_court: 'court', in_arbitration: 'arbitration', discipline: 'discipline_inspection', petition_under_way: 'petition_office',
-  other_district: 'hotline_12345', not_public: 'legal_aid',
+  in_court: 'court',
+  in_arbitration: 'arbitration',
+  discipline: 'discipline_inspection',
+  petition_under_way: 'petition_office',
+  other_district: 'hotline_12345',
+  not_public: 'legal_aid',
 }
 const reasons = Object.keys(USUAL) as Reason[]
 const reason = ref(reasons[0]!)

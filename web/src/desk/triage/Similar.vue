@@ -12,7 +12,10 @@ defineProps<{ cases: SimilarCase[]; opened: Map<string, CaseDetails> }>()
 const marked = defineModel<number>({ required: true })
 const emit = defineEmits<{ merge: [] }>()
 
-const pictureOf = (found: CaseDetails | undefined): string | null | undefined => found?.files.map(({ kind, url, poster_url: poster }) => (kind === 'video' ? poster : kind === 'photo' ? url : null)).find(Boolean)
+const pictureOf = (found: CaseDetails | undefined): string | null | undefined =>
+  found?.files
+    .map(({ kind, url, poster_url: poster }) => (kind === 'video' ? poster : kind === 'photo' ? url : null))
+    .find(Boolean)
 </script>
 
 <template>

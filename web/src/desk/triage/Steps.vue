@@ -6,8 +6,21 @@ import Cap from '../Cap.vue'
 import { t } from './words'
 
 /** What can be decided about the open report, or about those that are selected. */
-const props = defineProps<{ suggestions: readonly Suggestion[]; names: TriagePage['names']; selected: number; canSplit: boolean }>()
-const emit = defineEmits<{ classify: [category: string]; choose: []; merge: []; ask: []; split: []; refuse: []; clear: [] }>()
+const props = defineProps<{
+  suggestions: readonly Suggestion[]
+  names: TriagePage['names']
+  selected: number
+  canSplit: boolean
+}>()
+const emit = defineEmits<{
+  classify: [category: string]
+  choose: []
+  merge: []
+  ask: []
+  split: []
+  refuse: []
+  clear: []
+}>()
 
 const LIKELY_SHARE = 0.5
 const isLikely = computed(() => (props.suggestions[0]?.share ?? 0) >= LIKELY_SHARE)

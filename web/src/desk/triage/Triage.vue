@@ -35,8 +35,14 @@ onMounted(resume)
 
 type Dialog = 'category' | 'refusal' | 'question' | 'split'
 const dialog = ref<Dialog | null>(null)
-const isOpen = (what: Dialog) => computed({ get: () => dialog.value === what, set: open => (dialog.value = open ? what : null) })
-const [choosing, refusing, questioning, splitting] = [isOpen('category'), isOpen('refusal'), isOpen('question'), isOpen('split')]
+const isOpen = (what: Dialog) =>
+  computed({ get: () => dialog.value === what, set: open => (dialog.value = open ? what : null) })
+const [choosing, refusing, questioning, splitting] = [
+  isOpen('category'),
+  isOpen('refusal'),
+  isOpen('question'),
+  isOpen('split'),
+]
 
 const selected = shallowReactive(new Set<string>())
 const marked = ref(0)
@@ -61,12 +67,18 @@ const LEAST_SHARE = 0.02
 const suggestions = computed(() => current.value?.suggestions?.filter(({ share }) => share >= LEAST_SHARE) ?? [])
 const refusal = computed(() => refusals.get(current.value?.case_id ?? ''))
 /** What the next step is about: the selected cases, or the one that is open. */
-const targets = computed(() => (selected.size ? items.value.filter(each => selected.has(each.case_id)) : current.value ? [current.value] : []))
+const targets = computed(() =>
+  selected.size ? items.value.filter(each => selected.has(each.case_id)) : current.value ? [current.value] : [],
+)
 const offered = computed(() => {
   const known = new Map(departments.answer.value?.items.map(each => [each.code, nameOf(each)]))
   return categories.value
     .filter(each => each.parent && isOffered(each))
-    .map(each => ({ key: each.code, name: nameOf(each), hint: [known.get(each.department ?? '') ?? each.department, each.code].filter(Boolean).join(' · ') }))
+    .map(each => ({
+      key: each.code,
+      name: nameOf(each),
+      hint: [known.get(each.department ?? '') ?? each.department, each.code].filter(Boolean).join(' · '),
+    }))
 })
 
 watch(current, () => (marked.value = 0))
@@ -82,7 +94,10 @@ watch(reading.answer, page => {
 
 /** The danger that was answered here last: if that takes the open case out of the queue, the next one opens. */
 const answered = ref('')
-watch([isGone, answered], () => isGone.value && current.value?.case_id === answered.value && choose(after(new Set([answered.value]))?.case_id))
+watch(
+  [isGone, answered],
+  () => isGone.value && current.value?.case_id === answered.value && choose(after(new Set([answered.value]))?.case_id),
+)
 
 function take<S extends Step>(step: S, body: StepBody<S>, what: string, on: readonly TriageItem[] = targets.value) {
   dialog.value = null
@@ -103,9 +118,18 @@ const confidentiality = ref<InstanceType<typeof AtTriage>>()
 /** A confidential report gets its version for the department first, unless help cannot wait. */
 function classify(category: string) {
   const chosen = categories.value.find(({ code }) => code === category)
-  const send = (on?: TriageItem[]) => take('classification', { category }, t.done.classification(nameOf(chosen) || category), on)
+  const send = (on?: TriageItem[]) =>
+    take('classification', { category }, t.done.classification(nameOf(chosen) || category), on)
   const item = current.value
-  if (selected.size || isGone.value || !item?.confidential || view.value?.redaction || item.danger || chosen?.urgency === 'U') return send()
+  if (
+    selected.size ||
+    isGone.value ||
+    !item?.confidential ||
+    view.value?.redaction ||
+    item.danger ||
+    chosen?.urgency === 'U'
+  )
+    return send()
   dialog.value = null
   confidentiality.value?.write(version => send([{ ...item, version }]))
 }
@@ -137,14 +161,26 @@ function select(id: string | undefined) {
 
 const ask = (what: Dialog) => () => void (targets.value.length && (dialog.value = what))
 useKeys([
-  { keys: ['1', '2', '3'], name: () => t.takeSuggestion, does: key => suggestions.value[Number(key) - 1] && classify(suggestions.value[Number(key) - 1]!.category) },
+  {
+    keys: ['1', '2', '3'],
+    name: () => t.takeSuggestion,
+    does: key => suggestions.value[Number(key) - 1] && classify(suggestions.value[Number(key) - 1]!.category),
+  },
   { keys: ['enter', 'c'], name: () => t.more, does: ask('category') },
   { keys: ['m'], name: () => t.merge, does: merge },
-  { keys: ['n'], name: () => t.nextSimilar, does: () => (marked.value = (marked.value + 1) % (similar.value.length || 1)) },
+  {
+    keys: ['n'],
+    name: () => t.nextSimilar,
+    does: () => (marked.value = (marked.value + 1) % (similar.value.length || 1)),
+  },
   { keys: ['a'], name: () => t.ask, does: ask('question') },
   { keys: ['r'], name: () => t.refuse, does: ask('refusal') },
   { keys: ['s'], name: () => t.split, does: () => canSplit.value && (splitting.value = true) },
-  { keys: ['w'], name: () => ofConfidential.write, does: () => current.value?.confidential && confidentiality.value?.write() },
+  {
+    keys: ['w'],
+    name: () => ofConfidential.write,
+    does: () => current.value?.confidential && confidentiality.value?.write(),
+  },
   { keys: ['z'], name: () => t.undo, does: takeBack },
   { keys: ['j', 'arrowdown'], name: () => t.next, does: () => move(1) },
   { keys: ['k', 'arrowup'], name: () => t.previous, does: () => move(-1) },

@@ -90,7 +90,9 @@ function plan(inMs: number): void {
 /** Send what is due; `now` does not wait for those that could still be undone. */
 export function send(now = false): void {
   if (signedOut.value) return
-  const due = [...waiting.values()].filter(each => !sending.has(each.key) && (now || Date.now() - each.madeAt >= UNDO_MS))
+  const due = [...waiting.values()].filter(
+    each => !sending.has(each.key) && (now || Date.now() - each.madeAt >= UNDO_MS),
+  )
   for (const each of due.slice(0, AT_ONCE - sending.size)) void deliver(each)
   const next = [...waiting.values()].find(({ key }) => !sending.has(key))
   if (next) plan(stuck.size ? TRIED_AGAIN_AFTER_MS : Math.max(0, next.madeAt + UNDO_MS - Date.now()))
@@ -100,7 +102,11 @@ async function deliver(decision: Decision): Promise<void> {
   const { key, caseId, version, step, body } = decision
   sending.add(key)
   try {
-    const receipt = await api.post(url(`/cases/{case_id}/${step}`, { case_id: caseId }), { key, body, headers: { 'If-Match': `"v${version}"` } })
+    const receipt = await api.post(url(`/cases/{case_id}/${step}`, { case_id: caseId }), {
+      key,
+      body,
+      headers: { 'If-Match': `"v${version}"` },
+    })
     decided.set(caseId, receipt.version)
     forget(decision)
   } catch (problem) {

@@ -35,7 +35,9 @@ const LOOKED_AT_MS = 400
 export function useQueue(): Queue {
   // What was refused has to be found in the list, wherever it stands.
   let limit = refusals.size ? AT_ONCE : FIRST
-  const reading = read(() => url('/desks/triage', { order: 'due' }), { ask: () => api.get(url('/desks/triage', { order: 'due', limit })) })
+  const reading = read(() => url('/desks/triage', { order: 'due' }), {
+    ask: () => api.get(url('/desks/triage', { order: 'due', limit })),
+  })
   limit = AT_ONCE
   const current = shallowRef<TriageItem>()
   /** Where it stands in the list, or stood. */
@@ -69,7 +71,10 @@ export function useQueue(): Queue {
   )
   watch(current, (now, _, onCleanup) => {
     fetchAhead(items.value.slice(at.value, at.value + AHEAD))
-    const timer = setTimeout(() => fetchAhead(now?.similar?.map(({ case_id }) => ({ case_id, version: 0 })) ?? []), LOOKED_AT_MS)
+    const timer = setTimeout(
+      () => fetchAhead(now?.similar?.map(({ case_id }) => ({ case_id, version: 0 })) ?? []),
+      LOOKED_AT_MS,
+    )
     onCleanup(() => clearTimeout(timer))
   })
   refill(reading, items)

@@ -13,10 +13,13 @@ import { t } from './words'
 const cases = readList(url('/desks/checks', { order: 'due' }), 50)
 const lines = computed(() => linesOf(cases.answer.value))
 const step = ref('')
-const queue = useQueue(() => lines.value, [
-  { keys: ['y'], name: () => t.checks.pass, does: () => (step.value = 'pass_check') },
-  { keys: ['n'], name: () => t.checks.fail, does: () => (step.value = 'fail_check') },
-])
+const queue = useQueue(
+  () => lines.value,
+  [
+    { keys: ['y'], name: () => t.checks.pass, does: () => (step.value = 'pass_check') },
+    { keys: ['n'], name: () => t.checks.fail, does: () => (step.value = 'fail_check') },
+  ],
+)
 const { chosen, notice } = queue
 
 function done() {

@@ -37,9 +37,17 @@ const record = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, notic
   })
 
 const satisfied = (score: number) =>
-  record(url('/cases/{case_id}/visits/satisfied', { case_id: props.id }), { resolved: true, score, channel: channel.value }, t.closed(t.scores[score - 1]!))
+  record(
+    url('/cases/{case_id}/visits/satisfied', { case_id: props.id }),
+    { resolved: true, score, channel: channel.value },
+    t.closed(t.scores[score - 1]!),
+  )
 const nobody = () =>
-  record(url('/cases/{case_id}/visits/attempts', { case_id: props.id }), { channel: channel.value, at: new Date(now()).toISOString() }, t.noted((view.value!.attempts ?? 0) + 1))
+  record(
+    url('/cases/{case_id}/visits/attempts', { case_id: props.id }),
+    { channel: channel.value, at: new Date(now()).toISOString() },
+    t.noted((view.value!.attempts ?? 0) + 1),
+  )
 
 /** A key records what was heard, so it does nothing before the number to call was shown. */
 function press(key: string) {

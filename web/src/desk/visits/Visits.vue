@@ -12,19 +12,27 @@ import Visit from './Visit.vue'
 
 /** 回访: whom the clerk asks about the result, call by call; each outcome is one key. */
 const own = account.value?.community
-const FILTER = { state: 'checked', order: 'due', confidential: 'false', ...(own && { community: own }) } satisfies Filter<'/cases'>
+const FILTER = {
+  state: 'checked',
+  order: 'due',
+  confidential: 'false',
+  ...(own && { community: own }),
+} satisfies Filter<'/cases'>
 const VIEWS = { all: { name: t.views.all, parameters: FILTER } }
 const filter = ref<Record<string, string>>(FILTER)
 const cases = readList(() => filteredUrl('/cases', filter.value), 50)
 const lines = computed(() => linesOf(cases.answer.value, ({ attempts = 0 }) => (attempts ? t.tried(attempts) : '')))
 
 const visit = ref<InstanceType<typeof Visit>>()
-const queue = useQueue(() => lines.value, [
-  { keys: ['t'], name: () => t.call, does: () => visit.value?.reveal() },
-  { keys: ['1', '2', '3', '4', '5'], name: () => t.scoreKey, does: key => visit.value?.press(key) },
-  { keys: ['0'], name: () => t.nobody, does: key => visit.value?.press(key) },
-  { keys: ['n'], name: () => t.notSolved, does: key => visit.value?.press(key) },
-])
+const queue = useQueue(
+  () => lines.value,
+  [
+    { keys: ['t'], name: () => t.call, does: () => visit.value?.reveal() },
+    { keys: ['1', '2', '3', '4', '5'], name: () => t.scoreKey, does: key => visit.value?.press(key) },
+    { keys: ['0'], name: () => t.nobody, does: key => visit.value?.press(key) },
+    { keys: ['n'], name: () => t.notSolved, does: key => visit.value?.press(key) },
+  ],
+)
 const { chosen, notice } = queue
 
 function done(what: string) {

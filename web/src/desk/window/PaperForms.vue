@@ -5,13 +5,37 @@ import { t as round } from '../../phone/round/words'
 import { t } from './words'
 
 /** Blank forms, one a page, which ask what the screens ask. */
-const ticks = (choices: object): string => Object.values(choices).map(each => `□ ${each}`).join('　')
+const ticks = (choices: object): string =>
+  Object.values(choices)
+    .map(each => `□ ${each}`)
+    .join('　')
 const forms = computed(() => [
   { title: t.title, lines: [t.address, ticks(t.kinds), t.text] },
-  { title: t.visit, lines: [t.address, ticks(round.metHow), round.heard, `${round.speaker}　${ticks([round.confidential])}`, round.promise, round.promiseBy] },
-  { title: round.authorisation, note: round.authorise('＿＿＿＿', '＿＿＿＿'), lines: [t.address, round.matter, round.scope, round.until, round.originals, round.copies, ticks([round.returned])] },
-  { title: care.agree, note: `${t.byPhone} ${care.rescue}`, lines: [care.elder, ...care.neighbours, `${care.days}　${ticks(care.weekdays)}`, care.hour, care.sign, care.kin] },
-  { title: care.volunteers, lines: [t.address, care.teams, ticks([care.join, care.quit, care.signUp]), ...care.columns] },
+  {
+    title: t.visit,
+    lines: [
+      t.address,
+      ticks(round.metHow),
+      round.heard,
+      `${round.speaker}　${ticks([round.confidential])}`,
+      round.promise,
+      round.promiseBy,
+    ],
+  },
+  {
+    title: round.authorisation,
+    note: round.authorise('＿＿＿＿', '＿＿＿＿'),
+    lines: [t.address, round.matter, round.scope, round.until, round.originals, round.copies, ticks([round.returned])],
+  },
+  {
+    title: care.agree,
+    note: `${t.byPhone} ${care.rescue}`,
+    lines: [care.elder, ...care.neighbours, `${care.days}　${ticks(care.weekdays)}`, care.hour, care.sign, care.kin],
+  },
+  {
+    title: care.volunteers,
+    lines: [t.address, care.teams, ticks([care.join, care.quit, care.signUp]), ...care.columns],
+  },
 ])
 </script>
 

@@ -27,13 +27,14 @@ const open = computed(() => round.value?.items.filter(each => home.value && each
 const taken = ref('')
 const sending = attempt()
 
-const submit = () => sending.run(async () => {
-  taken.value = ''
-  if (!home.value || !fields.value.person) throw new Error(t.needsWho)
-  const receipt = await takeMatter(fields.value, home.value)
-  taken.value = [t.taken(receipt?.number ?? ''), receipt?.danger && ofCalls.dangerHeard].filter(Boolean).join(' ')
-  form.clear()
-})
+const submit = () =>
+  sending.run(async () => {
+    taken.value = ''
+    if (!home.value || !fields.value.person) throw new Error(t.needsWho)
+    const receipt = await takeMatter(fields.value, home.value)
+    taken.value = [t.taken(receipt?.number ?? ''), receipt?.danger && ofCalls.dangerHeard].filter(Boolean).join(' ')
+    form.clear()
+  })
 const print = () => window.print()
 </script>
 

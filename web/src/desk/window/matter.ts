@@ -4,7 +4,14 @@ import type { CaseReceipt, Doorstep, ReportCase } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { goWith } from '../../shell/prefill'
 
-export const blank = () => ({ household: null as string | null, person: null as string | null, kind: 'question', text: '', settled: false, confidential: false })
+export const blank = () => ({
+  household: null as string | null,
+  person: null as string | null,
+  kind: 'question',
+  text: '',
+  settled: false,
+  confidential: false,
+})
 type Matter = ReturnType<typeof blank>
 
 /** Without a category, the centre finds one. */
@@ -20,9 +27,18 @@ export async function takeMatter(matter: Matter, home: Doorstep): Promise<CaseRe
   const { key, count, at } = pending
   let receipt: CaseReceipt | undefined
   if (settled) await api.post('/diary', { key, body: { household, person_id: person, heard: text } })
-  else if (kind === 'help') await api.post('/volunteers/tasks', { key, body: { place: household, about: text, on: localDay(3) } })
+  else if (kind === 'help')
+    await api.post('/volunteers/tasks', { key, body: { place: household, about: text, on: localDay(3) } })
   else if (kind !== 'errand') {
-    const body: ReportCase = { grid: home.grid, caller: person, channel: 'counter', text, category: CATEGORIES[kind] ?? null, occurred_at: at, ...(matter.confidential && { confidential: true }) }
+    const body: ReportCase = {
+      grid: home.grid,
+      caller: person,
+      channel: 'counter',
+      text,
+      category: CATEGORIES[kind] ?? null,
+      occurred_at: at,
+      ...(matter.confidential && { confidential: true }),
+    }
     receipt = await api.post('/cases', { key, body })
   }
   await api.post('/window/contacts', { key: count, body: { settled } })

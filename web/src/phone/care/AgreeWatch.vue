@@ -20,7 +20,13 @@ async function agree() {
   const [elder, ...neighbours] = new Set(chosen.flatMap(({ id }) => id || []))
   fault.value = neighbours.length === 2 && terms.weekdays.length ? '' : t.needsAll
   if (fault.value) return
-  const body = { ...terms, weekdays: [...terms.weekdays], person_id: elder!, neighbours, ...(kin.trim() && { kin_phone: kin }) }
+  const body = {
+    ...terms,
+    weekdays: [...terms.weekdays],
+    person_id: elder!,
+    neighbours,
+    ...(kin.trim() && { kin_phone: kin }),
+  }
   await keep({ kind: 'watch', path: '/watches', title: t.agree, body, draft: form })
   go('/today')
 }

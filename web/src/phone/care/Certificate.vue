@@ -13,7 +13,10 @@ import { t } from './words'
 /** A volunteer's certificate, for paper. It has a full name, so it is not kept on the device. */
 const found = shallowRef<Certificate>()
 const reading = attempt()
-void reading.run(async () => (found.value = await api.get(url('/volunteers/certificate', { person_id: id.value === 'mine' ? null : id.value }))))
+void reading.run(
+  async () =>
+    (found.value = await api.get(url('/volunteers/certificate', { person_id: id.value === 'mine' ? null : id.value }))),
+)
 const hours = (minutes: number): string => String(Math.round(minutes / 0.6) / 100)
 const print = () => window.print()
 </script>

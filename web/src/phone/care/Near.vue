@@ -19,8 +19,13 @@ void whereAmI().then(found => (here.value = found))
 
 const kinds = computed(() => ({ ...t.kinds, provider: t.sorts.provider, premises: t.sorts.premises }))
 const kindOf = ({ facility, provider }: Entry) => facility?.kind ?? (provider ? 'provider' : 'premises')
-const distance = ({ facility }: Entry) => (here.value && facility ? Math.hypot(...offset(here.value, facility.point)) : 0)
-const shown = computed(() => (reading.answer.value?.items ?? []).filter(each => kindOf(each) === kind.value).sort((one, other) => distance(one) - distance(other)))
+const distance = ({ facility }: Entry) =>
+  here.value && facility ? Math.hypot(...offset(here.value, facility.point)) : 0
+const shown = computed(() =>
+  (reading.answer.value?.items ?? [])
+    .filter(each => kindOf(each) === kind.value)
+    .sort((one, other) => distance(one) - distance(other)),
+)
 </script>
 
 <template>

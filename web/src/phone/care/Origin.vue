@@ -11,7 +11,8 @@ import { t } from './words'
 /** What a case was made of, for those who may see it: a watch with its address, or an entry of the diary. */
 const { caseId } = defineProps<{ caseId: string; urgent: boolean }>()
 const diary = shallowRef<DiaryPage | null>(null)
-if (may('grid_worker') || may('clerk')) watchEffect(async () => (diary.value = await api.get(url('/diary', { case_id: caseId })).catch(() => null)))
+if (may('grid_worker') || may('clerk'))
+  watchEffect(async () => (diary.value = await api.get(url('/diary', { case_id: caseId })).catch(() => null)))
 </script>
 
 <template>

@@ -19,10 +19,20 @@ const isCarer = may('grid_worker') || may('clerk')
 const offer = ref({ team_id: '', task: '' })
 const hours = ref<Record<string, number | ''>>({})
 const isIn = computed(() => (isCarer ? shown.volunteers.some(each => each.person_id === person) : shown.joined))
-const unaccepted = computed(() => shown.volunteers.filter(each => shown.unaccepted?.includes(each.person_id)).map(nameOfDweller).join(' / '))
+const unaccepted = computed(() =>
+  shown.volunteers
+    .filter(each => shown.unaccepted?.includes(each.person_id))
+    .map(nameOfDweller)
+    .join(' / '),
+)
 const sending = attempt()
-const step = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) => sending.run(() => take<T>(path, body).then(() => emit('changed')))
-const given = computed(() => Object.entries(hours.value).flatMap(([person_id, each]) => (each === '' ? [] : [{ person_id, minutes: Math.round(60 * each) }])))
+const step = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) =>
+  sending.run(() => take<T>(path, body).then(() => emit('changed')))
+const given = computed(() =>
+  Object.entries(hours.value).flatMap(([person_id, each]) =>
+    each === '' ? [] : [{ person_id, minutes: Math.round(60 * each) }],
+  ),
+)
 </script>
 
 <template>

@@ -14,13 +14,23 @@ const emit = defineEmits<{ changed: [] }>()
 const isCarer = may('grid_worker') || may('clerk')
 const waiting = computed(() => team.roster?.filter(each => !each.accepted) ?? [])
 const accepted = computed(() => team.roster?.filter(each => each.accepted) ?? [])
-const leader = computed(() => (team.leads ? t.youLead : team.leader ? t.ledBy(nameOfDweller(team.leader)) : (team.joined || may('clerk')) && t.noLeader))
+const leader = computed(() =>
+  team.leads
+    ? t.youLead
+    : team.leader
+      ? t.ledBy(nameOfDweller(team.leader))
+      : (team.joined || may('clerk')) && t.noLeader,
+)
 const sending = attempt()
 
-const step = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) => sending.run(() => take<T>(path, body).then(() => emit('changed')))
+const step = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) =>
+  sending.run(() => take<T>(path, body).then(() => emit('changed')))
 const join = (joins: boolean) => step(url('/volunteers/teams/{team_id}/members', team), { joins, person_id: person })
-const accept = (member: MemberView) => step(url('/volunteers/teams/{team_id}/acceptance', team), { person_id: member.person.person_id })
-const remove = (member: MemberView) => confirm(t.reallyRemove(nameOfDweller(member.person))) && step(url('/volunteers/teams/{team_id}/acceptance', team), { person_id: member.person.person_id, accepts: false })
+const accept = (member: MemberView) =>
+  step(url('/volunteers/teams/{team_id}/acceptance', team), { person_id: member.person.person_id })
+const remove = (member: MemberView) =>
+  confirm(t.reallyRemove(nameOfDweller(member.person))) &&
+  step(url('/volunteers/teams/{team_id}/acceptance', team), { person_id: member.person.person_id, accepts: false })
 </script>
 
 <template>

@@ -27,14 +27,20 @@ const name = ref('')
 const isDone = ref(false)
 const sending = attempt()
 
-const send = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, then?: () => void) => sending.run(async () => {
-  isDone.value = false
-  await take<T>(path, body)
-  then?.()
-  await reading.refresh()
-  isDone.value = true
-})
-const ask = () => send('/volunteers/tasks', { ...wish.value, ...(isCarer && { place: household.value ?? account.value?.grid ?? null }) }, form.clear)
+const send = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, then?: () => void) =>
+  sending.run(async () => {
+    isDone.value = false
+    await take<T>(path, body)
+    then?.()
+    await reading.refresh()
+    isDone.value = true
+  })
+const ask = () =>
+  send(
+    '/volunteers/tasks',
+    { ...wish.value, ...(isCarer && { place: household.value ?? account.value?.grid ?? null }) },
+    form.clear,
+  )
 </script>
 
 <template>

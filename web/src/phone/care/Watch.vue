@@ -30,8 +30,14 @@ const unsent = computed(() => entries.value.filter(each => each.path.startsWith(
 const isWaiting = computed(() => unsent.value.some(({ state }) => state === 'waiting'))
 watch(isWaiting, waits => waits || emit('changed'))
 
-const tell = <T extends Target<'post'>>(step: T, body: Submission<NoInfer<T>>['body'], times: Record<string, number> = { done_at: Date.now() }) => keep<T>({ kind: 'watch', path: step, title: inWords(shown.address), body, times })
-const leave = () => confirm(isOwn ? t.reallyWithdraw : shown.role === 'neighbour' ? t.reallyLeave : t.reallyLeaveKin) && tell(url('/watches/{commitment_id}/leave', shown), {}, {})
+const tell = <T extends Target<'post'>>(
+  step: T,
+  body: Submission<NoInfer<T>>['body'],
+  times: Record<string, number> = { done_at: Date.now() },
+) => keep<T>({ kind: 'watch', path: step, title: inWords(shown.address), body, times })
+const leave = () =>
+  confirm(isOwn ? t.reallyWithdraw : shown.role === 'neighbour' ? t.reallyLeave : t.reallyLeaveKin) &&
+  tell(url('/watches/{commitment_id}/leave', shown), {}, {})
 </script>
 
 <template>

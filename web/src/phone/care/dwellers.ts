@@ -17,16 +17,23 @@ export function readDwellers(household: () => string | null): { people: Computed
   if (ledger) {
     return {
       people: computed(() => ledger.answer.value?.households[household() ?? ''] ?? []),
-      fault: computed(() => (household() && !ledger.answer.value && ledger.problem.value && explain(ledger.problem.value)) || ''),
+      fault: computed(
+        () => (household() && !ledger.answer.value && ledger.problem.value && explain(ledger.problem.value)) || '',
+      ),
     }
   }
   const people = shallowRef<Dweller[]>([])
   const loading = attempt({ concurrent: true })
-  watch(household, code => loading.run(async () => {
-    people.value = []
-    const found = code && (await api.get(url('/round/homes/{household}', { household: code })))
-    if (found && code === household()) people.value = found.items
-  }), { immediate: true })
+  watch(
+    household,
+    code =>
+      loading.run(async () => {
+        people.value = []
+        const found = code && (await api.get(url('/round/homes/{household}', { household: code })))
+        if (found && code === household()) people.value = found.items
+      }),
+    { immediate: true },
+  )
   return { people: computed(() => people.value), fault: computed(() => loading.fault) }
 }
 

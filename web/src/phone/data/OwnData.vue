@@ -21,19 +21,27 @@ const known = computed(() =>
     return value ? [{ field, value: field === 'birthday' || field === 'died_on' ? dayOf(value) : value }] : []
   }),
 )
-const places = computed(() => (['homes', 'property'] as const).map(kind => ({ kind, items: data.value?.record[kind] ?? [] })).filter(({ items }) => items.length))
+const places = computed(() =>
+  (['homes', 'property'] as const)
+    .map(kind => ({ kind, items: data.value?.record[kind] ?? [] }))
+    .filter(({ items }) => items.length),
+)
 
-const period = ({ since, until }: { since: string; until: string | null }) => (until ? t.between(dayOf(since), dayOf(until)) : t.since(dayOf(since)))
+const period = ({ since, until }: { since: string; until: string | null }) =>
+  until ? t.between(dayOf(since), dayOf(until)) : t.since(dayOf(since))
 const fieldsOf = (fields: string[]) => fields.map(each => t.fields[each] ?? each).join(inChinese() ? '、' : ', ')
 
 const read = () => sending.run(async () => (data.value = await api.get('/me/data')))
 
 const saveAll = () =>
-  sending.run(async () => {
-    state.value = 'saving'
-    await download('/me/data/file')
-    state.value = 'saved'
-  }, () => (state.value = ''))
+  sending.run(
+    async () => {
+      state.value = 'saving'
+      await download('/me/data/file')
+      state.value = 'saved'
+    },
+    () => (state.value = ''),
+  )
 
 void read()
 </script>

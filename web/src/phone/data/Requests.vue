@@ -17,7 +17,8 @@ const text = ref('')
 const sending = attempt()
 let key = ''
 
-const waits = (wish: DataWish) => props.requests.some(each => each.kind === wish && ['open', 'checked'].includes(each.state))
+const waits = (wish: DataWish) =>
+  props.requests.some(each => each.kind === wish && ['open', 'checked'].includes(each.state))
 const offered = computed(() => (['correction', 'deletion'] as const).filter(wish => !waits(wish)))
 
 function begin(wish?: DataWish) {

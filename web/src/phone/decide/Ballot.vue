@@ -15,7 +15,8 @@ const chosen = ref<string[]>([])
 const isSure = ref(false)
 const sending = attempt()
 const heading = ref<HTMLElement>()
-const nameOf = (option: string): string => props.vote.candidates.find(({ code }) => code === option)?.name ?? t.options[option] ?? option
+const nameOf = (option: string): string =>
+  props.vote.candidates.find(({ code }) => code === option)?.name ?? t.options[option] ?? option
 const options = computed(() => props.vote.options.map(option => ({ option, name: nameOf(option) })))
 
 function choose(option: string) {
@@ -34,15 +35,18 @@ function turn(confirming: boolean) {
 }
 
 async function send() {
-  await sending.run(async () => {
-    emit('cast', await cast(props.vote, props.entitlement, [...chosen.value]))
-  }, error => {
-    const { co_owner: other } = props.entitlement
-    const isSettled = other && error instanceof Problem && error.code === 'participated'
-    if (error instanceof NotKept) sending.fault = t.notKept
-    else if (isSettled) sending.fault = t.refusedBy[other]
-    emit('refused')
-  })
+  await sending.run(
+    async () => {
+      emit('cast', await cast(props.vote, props.entitlement, [...chosen.value]))
+    },
+    error => {
+      const { co_owner: other } = props.entitlement
+      const isSettled = other && error instanceof Problem && error.code === 'participated'
+      if (error instanceof NotKept) sending.fault = t.notKept
+      else if (isSettled) sending.fault = t.refusedBy[other]
+      emit('refused')
+    },
+  )
 }
 </script>
 

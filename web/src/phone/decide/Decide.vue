@@ -24,8 +24,15 @@ const topics = readList(community ? url('/topics/raised', { community }) : '/top
 const UNSEEN = ['draft', 'studied', 'rule_bound', 'roll_requested']
 const shown = computed(() => votes.answer.value?.items.filter(({ state }) => !UNSEEN.includes(state)) ?? [])
 const kept = computed(() => entries.value.filter(({ kind, state }) => kind === 'topic' && state !== 'arrived'))
-const isEmpty = computed(() => ![shown, kept].some(({ value }) => value.length) && ![hearings, topics].some(({ answer }) => answer.value?.items.length))
-watch(() => kept.value.length, () => void topics.refresh())
+const isEmpty = computed(
+  () =>
+    ![shown, kept].some(({ value }) => value.length) &&
+    ![hearings, topics].some(({ answer }) => answer.value?.items.length),
+)
+watch(
+  () => kept.value.length,
+  () => void topics.refresh(),
+)
 
 const timeOf = (vote: VoteSummary): string => {
   if (vote.state === 'noticed' && vote.opens_at) return t.opens(moment(vote.opens_at))

@@ -11,7 +11,9 @@ const props = defineProps<{ vote: VoteView }>()
 const path = url('/votes/{vote_id}/mandates', props.vote)
 const found = read(() => path)
 const { act, sending } = useSteps(() => void found.refresh())
-const retract = () => confirm(t.reallyRetract) && act(url('/votes/{vote_id}/mandates/revocations', props.vote), { giver: account.value!.account_id })
+const retract = () =>
+  confirm(t.reallyRetract) &&
+  act(url('/votes/{vote_id}/mandates/revocations', props.vote), { giver: account.value!.account_id })
 </script>
 
 <template>

@@ -29,16 +29,20 @@ const isOpen = computed(() => ['open', 'extended'].includes(vote.value?.state ??
 const isPublished = computed(() => !!vote.value?.totals)
 const isUnproven = computed(() => !!account.value?.shared_phone)
 const isKept = (entitlement: string): boolean => !!kept.value?.some(each => each.entitlement === entitlement)
-const coOwnerOf = (entitlement: string) => mine.answer.value?.items.find(each => each.entitlement_id === entitlement)?.co_owner
+const coOwnerOf = (entitlement: string) =>
+  mine.answer.value?.items.find(each => each.entitlement_id === entitlement)?.co_owner
 /** What a co-owner does later changes how one's own ballot stands. */
 function standing(each: StoredBallot): StoredBallot {
   if (coOwnerOf(each.entitlement) === 'disagrees') return { ...each, state: 'quarantined' }
   return each.state === 'quarantined' && mine.answer.value ? { ...each, state: 'counted' } : each
 }
-const contradictable = computed(() => mine.answer.value?.items.find(each => each.co_owner === 'voted' && !isKept(each.entitlement_id)))
+const contradictable = computed(() =>
+  mine.answer.value?.items.find(each => each.co_owner === 'voted' && !isKept(each.entitlement_id)),
+)
 /** The entitlement for which somebody answers a co-owner. */
 const answering = shallowRef<EntitlementView | null>(null)
-const answer = (entitlement: string): void => void (answering.value = mine.answer.value!.items.find(each => each.entitlement_id === entitlement)!)
+const answer = (entitlement: string): void =>
+  void (answering.value = mine.answer.value!.items.find(each => each.entitlement_id === entitlement)!)
 const unused = computed(() => mine.answer.value?.items.find(each => !each.participated && !isKept(each.entitlement_id)))
 
 async function look() {

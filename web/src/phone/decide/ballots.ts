@@ -25,7 +25,8 @@ export interface StoredBallot {
   state: 'sending' | 'unsure' | Standing
 }
 
-const nameOf = ({ vote, entitlement }: Pick<StoredBallot, 'vote' | 'entitlement'>): string => `ballot ${callerId()} ${vote} ${entitlement}`
+const nameOf = ({ vote, entitlement }: Pick<StoredBallot, 'vote' | 'entitlement'>): string =>
+  `ballot ${callerId()} ${vote} ${entitlement}`
 
 /** Return what this device keeps of the caller's ballots, of one vote or of all. */
 export async function keptBallots(vote = ''): Promise<StoredBallot[]> {
@@ -46,7 +47,13 @@ export async function cast(vote: VoteView, entitlement: EntitlementView, choice:
   const { entitlement_id, area_hundredths_m2, co_owner } = entitlement
   const weight = vote.mode === 'open' ? { entitlement_id, area_hundredths_m2 } : {}
   const leaf: Leaf = { ballot_id: uuid(), choice, nonce: hex(crypto.getRandomValues(new Uint8Array(32))), ...weight }
-  const ballot: StoredBallot = { vote: vote.vote_id, entitlement: entitlement_id, receipt: hex(leafHash(leaf as never)), leaf, state: 'sending' }
+  const ballot: StoredBallot = {
+    vote: vote.vote_id,
+    entitlement: entitlement_id,
+    receipt: hex(leafHash(leaf as never)),
+    leaf,
+    state: 'sending',
+  }
   if (co_owner === 'disagrees') return settle(ballot, await post(ballot, leaf))
   const kept = await claim(nameOf(ballot), ballot).catch(() => {
     throw new NotKept()
@@ -63,7 +70,11 @@ const underWay = new Map<string, Promise<StoredBallot>>()
 
 function deliver(kept: StoredBallot, isNew: boolean, isSecond = false): Promise<StoredBallot> {
   const name = nameOf(kept)
-  if (!underWay.has(name)) underWay.set(name, send(kept, isNew, isSecond).finally(() => underWay.delete(name)))
+  if (!underWay.has(name))
+    underWay.set(
+      name,
+      send(kept, isNew, isSecond).finally(() => underWay.delete(name)),
+    )
   return underWay.get(name)!
 }
 

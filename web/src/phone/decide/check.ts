@@ -12,7 +12,8 @@ export type Answer = 'counted' | 'doubtful' | 'missing' | 'unknown'
 /** Recount a vote on this device, and look for a receipt among its ballots. */
 export async function check(vote: string, receipt: string): Promise<Answer> {
   const bundle = await fetchBundle(vote, true)
-  const counted = bundle && (await count(await bundle.arrayBuffer(), { receipts: [receipt] }, () => {}).catch(() => null))
+  const counted =
+    bundle && (await count(await bundle.arrayBuffer(), { receipts: [receipt] }, () => {}).catch(() => null))
   if (counted?.kind !== 'counted') return 'unknown'
   const { findings } = counted.recount
   const own = findings.find(each => each.check === 'receipt')

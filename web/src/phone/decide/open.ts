@@ -18,11 +18,19 @@ export function votesOfMine(): { votes: List<VotePage>; waiting: ComputedRef<Vot
     const open = page?.items.filter(isOpen) ?? []
     const kept = await keptBallots()
     const found = await Promise.all(
-      open.map(({ vote_id: vote }) => api.get(url('/votes/{vote_id}/entitlements', { vote_id: vote })).then(({ items }) => items, () => [])),
+      open.map(({ vote_id: vote }) =>
+        api.get(url('/votes/{vote_id}/entitlements', { vote_id: vote })).then(
+          ({ items }) => items,
+          () => [],
+        ),
+      ),
     )
     const isWaiting = ({ entitlement_id: id, participated, co_owner: other }: Entitlements['items'][number]): boolean =>
       other === 'disagrees' || (!participated && !kept.some(({ entitlement }) => entitlement === id))
     entitled.value = new Set(open.filter((_, at) => found[at]!.some(isWaiting)).map(({ vote_id: vote }) => vote))
   })
-  return { votes, waiting: computed(() => votes.answer.value?.items.filter(({ vote_id: vote }) => entitled.value.has(vote)) ?? []) }
+  return {
+    votes,
+    waiting: computed(() => votes.answer.value?.items.filter(({ vote_id: vote }) => entitled.value.has(vote)) ?? []),
+  }
 }

@@ -7,9 +7,23 @@ const zh = {
   opens: (when: string): string => `${when}开始投票`,
   until: (when: string, left: string): string => `${when}截止（${left}）`,
   states: {
-    draft: '正在准备', studied: '正在准备', rule_bound: '正在准备', roll_requested: '正在准备', roll_published: '名册公示中', roll_frozen: '名册已确定',
-    noticed: '已公告', open: '正在投票', extended: '延长投票', closed: '投票结束，等待计票', counting: '正在计票', preliminary: '正在计票',
-    failed_quorum: '参加人数不够，没有作出决定', published: '结果公示中', certified: '已通过', rejected: '没有通过', voided: '已宣告无效',
+    draft: '正在准备',
+    studied: '正在准备',
+    rule_bound: '正在准备',
+    roll_requested: '正在准备',
+    roll_published: '名册公示中',
+    roll_frozen: '名册已确定',
+    noticed: '已公告',
+    open: '正在投票',
+    extended: '延长投票',
+    closed: '投票结束，等待计票',
+    counting: '正在计票',
+    preliminary: '正在计票',
+    failed_quorum: '参加人数不够，没有作出决定',
+    published: '结果公示中',
+    certified: '已通过',
+    rejected: '没有通过',
+    voided: '已宣告无效',
   } as Record<string, string>,
 
   who: '谁能投',
@@ -97,19 +111,40 @@ const en: typeof zh = {
   opens: when => `Opens ${when}`,
   until: (when, left) => `Until ${when} (${left})`,
   states: {
-    draft: 'Being prepared', studied: 'Being prepared', rule_bound: 'Being prepared', roll_requested: 'Being prepared', roll_published: 'Roll published',
-    roll_frozen: 'Roll final', noticed: 'Announced', open: 'Open', extended: 'Extended', closed: 'Ended, to be counted', counting: 'Being counted',
-    preliminary: 'Being counted', failed_quorum: 'Too few took part, nothing was decided', published: 'Result published', certified: 'Passed',
-    rejected: 'Not passed', voided: 'Void',
+    draft: 'Being prepared',
+    studied: 'Being prepared',
+    rule_bound: 'Being prepared',
+    roll_requested: 'Being prepared',
+    roll_published: 'Roll published',
+    roll_frozen: 'Roll final',
+    noticed: 'Announced',
+    open: 'Open',
+    extended: 'Extended',
+    closed: 'Ended, to be counted',
+    counting: 'Being counted',
+    preliminary: 'Being counted',
+    failed_quorum: 'Too few took part, nothing was decided',
+    published: 'Result published',
+    certified: 'Passed',
+    rejected: 'Not passed',
+    voided: 'Void',
   },
 
   who: 'Who',
-  electors: { households: 'One vote for each household', adults: 'One vote for each adult resident', owners: 'Owners, by area' },
+  electors: {
+    households: 'One vote for each household',
+    adults: 'One vote for each adult resident',
+    owners: 'Owners, by area',
+  },
   untilWhen: 'Until',
   modes: { secret: 'Secret', open: 'Open' },
-  protects: { secret: 'After the vote, nobody can find out who chose what.', open: 'Each ballot is checked against the roll, so false and double votes are found.' },
+  protects: {
+    secret: 'After the vote, nobody can find out who chose what.',
+    open: 'Each ballot is checked against the roll, so false and double votes are found.',
+  },
   doesNot: {
-    secret: 'But it does not protect you from somebody who sees your screen, nor, until the vote ends, from a database administrator.',
+    secret:
+      'But it does not protect you from somebody who sees your screen, nor, until the vote ends, from a database administrator.',
     open: 'But your choice is not secret: other owners, the committee and the guidance centre can see it.',
   },
   byMandate: 'You cast this vote for somebody else. Choose as they told you.',
@@ -121,7 +156,10 @@ const en: typeof zh = {
     voted: 'Only choose otherwise than your co-owner. Neither ballot counts until you agree.',
     disagrees: 'Choose the same as your co-owner. Then their ballot counts for both of you.',
   },
-  refusedBy: { voted: 'Your co-owner chose the same, so there is nothing to cast.', disagrees: 'Your co-owner chose otherwise, so nothing was cast.' },
+  refusedBy: {
+    voted: 'Your co-owner chose the same, so there is nothing to cast.',
+    disagrees: 'Your co-owner chose otherwise, so nothing was cast.',
+  },
   choice: 'Your choice',
   upTo: n => `Up to ${n}`,
   options: { yes: 'Yes', no: 'No', abstain: 'Abstain' },
@@ -133,7 +171,8 @@ const en: typeof zh = {
   final: 'It cannot be changed afterwards.',
   cast: 'Cast my vote',
   chooseAgain: 'Choose again',
-  notKept: 'This phone has no room for the receipt, so nothing was cast. Free some space, use another phone, or vote on paper at the service centre.',
+  notKept:
+    'This phone has no room for the receipt, so nothing was cast. Free some space, use another phone, or vote on paper at the service centre.',
 
   standings: {
     sending: 'Being cast',
@@ -145,12 +184,14 @@ const en: typeof zh = {
   meanings: {
     sending: 'The ballot is saved on this phone and is sent once you are online. It counts once.',
     counted: 'Once the result is published, you can check here that it was counted.',
-    unsure: 'By this ballot, or by one of somebody you live with or who votes for you. Once the result is published, you can check here.',
+    unsure:
+      'By this ballot, or by one of somebody you live with or who votes for you. Once the result is published, you can check here.',
     quarantined: 'Neither ballot counts while you disagree.',
     agreed: 'The ballot that your co-owner cast first counts.',
   },
   receipt: 'Receipt',
-  receiptHow: 'The phone keeps only the receipt, not your choice. Once the ballots are published, whoever has the receipt can look up what you chose: send it to nobody.',
+  receiptHow:
+    'The phone keeps only the receipt, not your choice. Once the ballots are published, whoever has the receipt can look up what you chose: send it to nobody.',
   check: 'Check my ballot',
   checking: 'Checking…',
   answers: {
@@ -159,7 +200,8 @@ const en: typeof zh = {
     missing: 'This ballot is not among the published ones.',
     unknown: 'The published ballots could not be fetched. Please try again later.',
   },
-  missingUnsure: 'This ballot is not among the published ones: somebody you live with, or who votes for you, was quicker.',
+  missingUnsure:
+    'This ballot is not among the published ones: somebody you live with, or who votes for you, was quicker.',
   objections: 'Objections',
   object: { roll: 'Object to the roll', result: 'Object to the result' },
   objectHow: { roll: 'Who is missing, or should not be on it', result: 'What is wrong' },
@@ -178,7 +220,8 @@ const en: typeof zh = {
   used: 'This phone has no receipt for it: somebody you live with, a co-owner or who votes for you was quicker, or you did it elsewhere.',
   notOnRoll: 'You are not on the roll of this vote',
   notOnRollHow: 'If you should be, tell the residents’ committee.',
-  proofNeeded: 'Several people share this phone number. Sign in again with the last four digits of your identity number to vote.',
+  proofNeeded:
+    'Several people share this phone number. Sign in again with the last four digits of your identity number to vote.',
   signInAgain: 'Sign in again',
 }
 

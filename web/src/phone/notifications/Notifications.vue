@@ -23,16 +23,24 @@ const problem = computed(() => settings.problem.value ?? contacts.problem.value)
 const isSaved = ref(false)
 
 /** Only their own browsers know who somebody is at WeChat and WeCom. */
-const browser: Channel | null = /wxwork/i.test(navigator.userAgent) ? 'wecom' : /micromessenger/i.test(navigator.userAgent) ? 'wechat' : null
+const browser: Channel | null = /wxwork/i.test(navigator.userAgent)
+  ? 'wecom'
+  : /micromessenger/i.test(navigator.userAgent)
+    ? 'wechat'
+    : null
 
 /** The channels that reach me: first those in use, in their order. */
 const channels = computed(() => {
   const reached = contacts.answer.value?.items ?? []
   const used = now.value?.channels ?? []
   const place = (channel: Channel) => (used.includes(channel) ? used.indexOf(channel) : used.length)
-  return reached.map(each => ({ ...each, on: used.includes(each.channel) })).sort((a, b) => place(a.channel) - place(b.channel))
+  return reached
+    .map(each => ({ ...each, on: used.includes(each.channel) }))
+    .sort((a, b) => place(a.channel) - place(b.channel))
 })
-const toLink = computed(() => contacts.answer.value?.linkable.filter(each => !channels.value.some(({ channel }) => channel === each)) ?? [])
+const toLink = computed(
+  () => contacts.answer.value?.linkable.filter(each => !channels.value.some(({ channel }) => channel === each)) ?? [],
+)
 
 const update = (action: () => Promise<void>) =>
   sending.run(async () => {
@@ -56,11 +64,14 @@ async function change(changed: Partial<NotificationSettings>) {
 }
 
 const without = (channel: Channel) => now.value!.channels.filter(each => each !== channel)
-const toggle = (channel: Channel, on: boolean) => change({ channels: on ? without(channel) : [...without(channel), channel] })
+const toggle = (channel: Channel, on: boolean) =>
+  change({ channels: on ? without(channel) : [...without(channel), channel] })
 const toFront = (channel: Channel) => change({ channels: [channel, ...without(channel)] })
 
-const link = (channel: Channel) => update(async () => location.assign((await api.post(url('/me/contacts/{channel}/link', { channel }))).url))
-const unlink = (channel: Channel) => update(async () => contacts.take(await api.delete(url('/me/contacts/{channel}', { channel }))))
+const link = (channel: Channel) =>
+  update(async () => location.assign((await api.post(url('/me/contacts/{channel}/link', { channel }))).url))
+const unlink = (channel: Channel) =>
+  update(async () => contacts.take(await api.delete(url('/me/contacts/{channel}', { channel }))))
 
 /** WeChat has led back here with a code. */
 async function comeBack() {
@@ -69,7 +80,9 @@ async function comeBack() {
   if (!id.value || !authorization_code) return
   const path = url('/me/contacts/{channel}/accept', { channel: id.value })
   go('/notifications', 'replaceState')
-  await update(async () => contacts.take(await api.post(path, { body: { authorization_code, state: query.get('state') ?? '' } })))
+  await update(async () =>
+    contacts.take(await api.post(path, { body: { authorization_code, state: query.get('state') ?? '' } })),
+  )
 }
 
 void comeBack()

@@ -19,12 +19,18 @@ const terms = ref(blank())
 const sending = attempt()
 void readNames()
 
-const send = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) => sending.run(async () => {
-  await take<T>(path, body)
-  terms.value = blank()
-  await reading.refresh()
-})
-const offer = () => send('/party/offers', { ...terms.value, home: terms.value.home || null, certificate: terms.value.certificate || null })
+const send = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>) =>
+  sending.run(async () => {
+    await take<T>(path, body)
+    terms.value = blank()
+    await reading.refresh()
+  })
+const offer = () =>
+  send('/party/offers', {
+    ...terms.value,
+    home: terms.value.home || null,
+    certificate: terms.value.certificate || null,
+  })
 </script>
 
 <template>

@@ -11,16 +11,21 @@ import { t } from './words'
 /** 更正: the text of an entry, who spoke, and whether it is confidential. */
 const { entry } = defineProps<{ entry: DiaryEntryView }>()
 const emit = defineEmits<{ corrected: [] }>()
-const form = reactive({ heard: entry.heard, person_id: entry.speaker?.person_id ?? null, confidential: !!entry.confidential })
+const form = reactive({
+  heard: entry.heard,
+  person_id: entry.speaker?.person_id ?? null,
+  confidential: !!entry.confidential,
+})
 const isOpen = ref(false)
 const sending = attempt()
 
-const save = () => sending.run(async () => {
-  const { heard, ...others } = form
-  await take(url('/diary/{entry_id}/corrections', entry), heard === entry.heard ? others : form)
-  isOpen.value = false
-  emit('corrected')
-})
+const save = () =>
+  sending.run(async () => {
+    const { heard, ...others } = form
+    await take(url('/diary/{entry_id}/corrections', entry), heard === entry.heard ? others : form)
+    isOpen.value = false
+    emit('corrected')
+  })
 </script>
 
 <template>

@@ -12,7 +12,12 @@ const props = defineProps<{ id: string; title: string }>()
 const reason = ref<string | null>(null)
 
 async function end() {
-  await keep({ kind: 'visits', path: url('/round/{commitment_id}/end', { commitment_id: props.id }), title: [t.end, props.title].join(' · '), body: { reason: reason.value!.trim() } })
+  await keep({
+    kind: 'visits',
+    path: url('/round/{commitment_id}/end', { commitment_id: props.id }),
+    title: [t.end, props.title].join(' · '),
+    body: { reason: reason.value!.trim() },
+  })
   go('/today')
 }
 </script>

@@ -27,30 +27,38 @@ const PERIODS = [7, 30, 90]
 const household = id.value === 'new' ? null : id.value
 /** The promise that the link was about. */
 const promised = location.hash.slice(1) || null
-const form = draft(`diary ${id.value} ${promised ?? ''}`, {
-  household,
-  met: null as Required<WriteEntry>['met'],
-  heard: '',
-  person: null as string | null,
-  confidential: false,
-  isKept: !!promised,
-  promises: false,
-  promise: '',
-  promiseBy: localDay(1),
-  everyDays: null as number | null,
-  why: '',
-}, [])
+const form = draft(
+  `diary ${id.value} ${promised ?? ''}`,
+  {
+    household,
+    met: null as Required<WriteEntry>['met'],
+    heard: '',
+    person: null as string | null,
+    confidential: false,
+    isKept: !!promised,
+    promises: false,
+    promise: '',
+    promiseBy: localDay(1),
+    everyDays: null as number | null,
+    why: '',
+  },
+  [],
+)
 const { fields } = form
 const fault = ref('')
 
 const homes = read(() => '/round/homes')
 const round = read(() => '/round')
-const earlier = read(() => url('/diary', { limit: 3, household: fields.value.household || null }), { stored: withoutConfidential })
+const earlier = read(() => url('/diary', { limit: 3, household: fields.value.household || null }), {
+  stored: withoutConfidential,
+})
 const home = computed(() => homes.answer.value?.items.find(({ code }) => code === fields.value.household))
 const promise = computed(() => round.answer.value?.items.find(({ commitment_id: each }) => each === promised))
 /** What this page can end: the promise, or the regular visits. */
 const ending = computed(() => promised ?? (household && home.value?.visits))
-const visits = computed(() => round.answer.value?.items.find(each => each.kind === 'visit' && each.household === fields.value.household))
+const visits = computed(() =>
+  round.answer.value?.items.find(each => each.kind === 'visit' && each.household === fields.value.household),
+)
 const isConfidential = computed(() => fields.value.confidential || !!promise.value?.confidential)
 
 function faultOf(reports: boolean): string {
@@ -90,7 +98,14 @@ async function submit(reports: boolean) {
       kind: 'report',
       path: '/cases',
       title: confidential ? t.confidentialEntry : heard.trim(),
-      body: { grid, text: heard.trim(), category: null, channel: 'app', ...(address && { address }), ...(confidential && { confidential }) },
+      body: {
+        grid,
+        text: heard.trim(),
+        category: null,
+        channel: 'app',
+        ...(address && { address }),
+        ...(confidential && { confidential }),
+      },
       isPrivate: confidential,
       times: { occurred_at: Date.now() },
       draft: form,

@@ -24,7 +24,18 @@ const lastDay = localDay(DAYS)
 const begun = prefilled()
 const form = draft(
   `errand ${id.value}`,
-  { household: null as string | null, person: null as string | null, about: '', scope: '', deputy: '', until: lastDay, originals: '', copies: '', signed: false, office: '' },
+  {
+    household: null as string | null,
+    person: null as string | null,
+    about: '',
+    scope: '',
+    deputy: '',
+    until: lastDay,
+    originals: '',
+    copies: '',
+    signed: false,
+    office: '',
+  },
   [],
   // What was left unfinished for somebody else does not belong into this authorisation.
   'person' in begun,
@@ -38,18 +49,44 @@ const homes = read(() => '/round/homes')
 const errand = computed(() => round.answer.value?.items.find(({ commitment_id: each }) => each === id.value))
 const address = computed(() => {
   const given = errand.value?.address
-  return given ? nameOf({ name_zh: given.zh, name_en: given.en }) : nameOf(homes.answer.value?.items.find(({ code }) => code === fields.value.household))
+  return given
+    ? nameOf({ name_zh: given.zh, name_en: given.en })
+    : nameOf(homes.answer.value?.items.find(({ code }) => code === fields.value.household))
 })
 const agent = computed(() => account.value?.display_name ?? '')
-const linesOf = (typed: string) => typed.split('\n').map(line => line.trim()).filter(Boolean)
+const linesOf = (typed: string) =>
+  typed
+    .split('\n')
+    .map(line => line.trim())
+    .filter(Boolean)
 
 async function take() {
   const { household, about, scope, deputy, until, originals, copies, signed } = fields.value
-  const isWhole = household && !isTooShort(about, TakeErrandLimits.about) && !isTooShort(scope, TakeErrandLimits.scope) && !isTooShort(deputy, TakeErrandLimits.deputy)
+  const isWhole =
+    household &&
+    !isTooShort(about, TakeErrandLimits.about) &&
+    !isTooShort(scope, TakeErrandLimits.scope) &&
+    !isTooShort(deputy, TakeErrandLimits.deputy)
   fault.value = isWhole ? (signed ? '' : t.needsSignature) : t.needsAll
   if (fault.value) return
-  const body = { household: household!, person_id: fields.value.person, about: about.trim(), scope: scope.trim(), deputy: deputy.trim(), until, signed, originals: linesOf(originals), copies: linesOf(copies) }
-  await keep({ kind: 'errand', path: '/round/errands', title: [address.value, about.trim()].join(' · '), body, draft: form })
+  const body = {
+    household: household!,
+    person_id: fields.value.person,
+    about: about.trim(),
+    scope: scope.trim(),
+    deputy: deputy.trim(),
+    until,
+    signed,
+    originals: linesOf(originals),
+    copies: linesOf(copies),
+  }
+  await keep({
+    kind: 'errand',
+    path: '/round/errands',
+    title: [address.value, about.trim()].join(' · '),
+    body,
+    draft: form,
+  })
   go('/today')
 }
 

@@ -5,10 +5,16 @@ import { nameOfDweller, readDwellers } from '../care/dwellers'
 import { t } from './words'
 
 /** Who spoke at a household. Nobody is chosen in advance: whoever is named can read the entry. `named` may have left since. */
-const { household, named } = defineProps<{ household: string; named?: Dweller | null | undefined; confidential: boolean }>()
+const { household, named } = defineProps<{
+  household: string
+  named?: Dweller | null | undefined
+  confidential: boolean
+}>()
 const person = defineModel<string | null>({ required: true })
 const { people, fault } = readDwellers(() => household)
-const choices = computed(() => (named && !people.value.some(each => each.person_id === named.person_id) ? [...people.value, named] : people.value))
+const choices = computed(() =>
+  named && !people.value.some(each => each.person_id === named.person_id) ? [...people.value, named] : people.value,
+)
 const name = useId()
 </script>
 

@@ -22,26 +22,44 @@ import { t } from './words'
 const checks = may('grid_worker') ? readList(url('/desks/checks', { order: 'due' })) : null
 const round = read(() => '/round')
 const help = read(() => '/volunteers').answer
-const applicants = computed(() => help.value?.teams.flatMap(({ roster = [] }) => roster.filter(({ accepted }) => !accepted)).length ?? 0)
-const requests = computed(() => applicants.value + (help.value?.tasks.filter(({ state }) => state === 'open').length ?? 0))
+const applicants = computed(
+  () => help.value?.teams.flatMap(({ roster = [] }) => roster.filter(({ accepted }) => !accepted)).length ?? 0,
+)
+const requests = computed(
+  () => applicants.value + (help.value?.tasks.filter(({ state }) => state === 'open').length ?? 0),
+)
 // Whoever spoke can then be named without a network.
 readGridLedger(true)
 
-const written = computed(() => entries.value.filter(({ kind, state }) => ['diary', 'visits', 'errand', 'watch'].includes(kind) && state !== 'arrived'))
+const written = computed(() =>
+  entries.value.filter(
+    ({ kind, state }) => ['diary', 'visits', 'errand', 'watch'].includes(kind) && state !== 'arrived',
+  ),
+)
 /** What has been written down already, and waits for a network. */
 const isWritten = (each: CommitmentView) =>
-  written.value.some(({ body, state }) => state === 'waiting' && (each.kind === 'visit' ? !!body.met && body.household === each.household : body.keeps === each.commitment_id))
+  written.value.some(
+    ({ body, state }) =>
+      state === 'waiting' &&
+      (each.kind === 'visit' ? !!body.met && body.household === each.household : body.keeps === each.commitment_id),
+  )
 const items = computed(() => round.answer.value?.items.filter(each => !isWritten(each)) ?? [])
 const due = computed(() => items.value.filter(({ kind }) => kind !== 'errand'))
 const errands = computed(() => items.value.filter(({ kind }) => kind === 'errand'))
 
 const DAYS = [t.today, t.tomorrow, t.dayAfter]
-const daysUntil = ({ due_on: day }: CommitmentView) => (Date.parse(day) - Date.parse(round.answer.value!.today)) / 86_400_000
-const whenOf = (each: CommitmentView) => (daysUntil(each) < 0 ? t.late : DAYS[daysUntil(each)] ?? dayOf(each.due_on))
+const daysUntil = ({ due_on: day }: CommitmentView) =>
+  (Date.parse(day) - Date.parse(round.answer.value!.today)) / 86_400_000
+const whenOf = (each: CommitmentView) => (daysUntil(each) < 0 ? t.late : (DAYS[daysUntil(each)] ?? dayOf(each.due_on)))
 const noteOf = ({ kind, seen_on: seen, household, confidential }: CommitmentView, address: string) =>
-  kind === 'visit' ? (seen ? t.seen(dayOf(seen)) : t.neverSeen) : [t.promised, confidential && t.confidential, household && address].filter(Boolean).join(' · ')
+  kind === 'visit'
+    ? seen
+      ? t.seen(dayOf(seen))
+      : t.neverSeen
+    : [t.promised, confidential && t.confidential, household && address].filter(Boolean).join(' · ')
 const named = ({ address }: CommitmentView) => inWords(address)
-const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) => `/diary/${household ?? 'new'}${kind === 'promise' ? `#${id}` : ''}`
+const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) =>
+  `/diary/${household ?? 'new'}${kind === 'promise' ? `#${id}` : ''}`
 </script>
 
 <template>

@@ -13,7 +13,9 @@ const zh = {
   write: '写日志',
   diary: '民情日志',
   done: ({ entries, visits, kept, cases }: Written): string =>
-    [`已走访${visits}户`, `记了${entries}条`, kept && `办到${kept}件答应的事`, cases && `上报${cases}件`].filter(Boolean).join('，'),
+    [`已走访${visits}户`, `记了${entries}条`, kept && `办到${kept}件答应的事`, cases && `上报${cases}件`]
+      .filter(Boolean)
+      .join('，'),
 
   home: '哪一户',
   noHome: '不在某一户',
@@ -86,7 +88,8 @@ const zh = {
   export: '导出最近90天',
   finish: '办结',
   authorisation: '授权委托书',
-  authorise: (agent: string, deputy: string): string => `我委托${agent}办理下列事项；${agent}不能办理时，由${deputy}代办。`,
+  authorise: (agent: string, deputy: string): string =>
+    `我委托${agent}办理下列事项；${agent}不能办理时，由${deputy}代办。`,
   principal: '委托人住址',
   signature: '委托人签字：',
   signedOn: '日期：',
@@ -106,7 +109,9 @@ const en: typeof zh = {
   write: 'Write in the diary',
   diary: 'Diary',
   done: ({ entries, visits, kept, cases }) =>
-    [`visits: ${visits}`, `entries: ${entries}`, kept && `promises kept: ${kept}`, cases && `cases reported: ${cases}`].filter(Boolean).join(', '),
+    [`visits: ${visits}`, `entries: ${entries}`, kept && `promises kept: ${kept}`, cases && `cases reported: ${cases}`]
+      .filter(Boolean)
+      .join(', '),
 
   home: 'Household',
   noHome: 'None in particular',
@@ -122,9 +127,11 @@ const en: typeof zh = {
   speakerLater: 'The list of residents is not available now. Save the entry, and add who said it in the diary later.',
   saidBy: who => `Said by ${who}`,
   confidential: 'Confidential',
-  confidentialHow: 'Only you and the workers of this grid read it. It is not exported, and not shown even on the speaker’s phone.',
+  confidentialHow:
+    'Only you and the workers of this grid read it. It is not exported, and not shown even on the speaker’s phone.',
   confidentialEntry: 'Confidential entry',
-  reportedInConfidence: 'A case made of it is confidential too: the guidance centre reads your words, and departments only the dispatcher’s version.',
+  reportedInConfidence:
+    'A case made of it is confidential too: the guidance centre reads your words, and departments only the dispatcher’s version.',
   whyIsOpen: 'The service centre reads this reason too. Leave out what is confidential.',
   needsSomething: 'Write a sentence, or say what came of the visit.',
   promise: 'I promised something',

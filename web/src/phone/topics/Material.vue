@@ -16,7 +16,8 @@ const form = draft(`statement ${props.hearing.hearing_id}`, {}, ['evidence'])
 const shots = computed({ get: () => form.shots.value.evidence!, set: taken => (form.shots.value.evidence = taken) })
 const sent = computed(() => entries.value.filter(entry => entry.path === path))
 
-const send = () => keep({ kind: 'statement', path, title: props.hearing.title, body: {}, shots: form.shots.value, draft: form })
+const send = () =>
+  keep({ kind: 'statement', path, title: props.hearing.title, body: {}, shots: form.shots.value, draft: form })
 </script>
 
 <template>

@@ -16,9 +16,15 @@ const reason = ref('')
 const { act, sending } = useSteps(() => emit('acted'))
 
 const me = computed(() => ({ registration_id: props.own!.registration_id }))
-const waiting = computed(() => props.hearing.speeches.filter(({ ended_at: ended, started_at: started }) => !ended && !started))
+const waiting = computed(() =>
+  props.hearing.speeches.filter(({ ended_at: ended, started_at: started }) => !ended && !started),
+)
 const place = computed(() => waiting.value.findIndex(({ seat }) => seat === props.own?.seat))
-const speaks = computed(() => props.hearing.speeches.some(({ seat, started_at: started, ended_at: ended }) => seat === props.own?.seat && started && !ended))
+const speaks = computed(() =>
+  props.hearing.speeches.some(
+    ({ seat, started_at: started, ended_at: ended }) => seat === props.own?.seat && started && !ended,
+  ),
+)
 const isDrawn = computed(() => props.hearing.panel > 0)
 </script>
 

@@ -1,7 +1,19 @@
 import type { Bundle } from '../bundle'
 
 export const CHECKS = [
-  'signature', 'key', 'board', 'vote', 'question', 'rule', 'roll', 'ballots', 'tally', 'outcome', 'corrections', 'earlier', 'receipt',
+  'signature',
+  'key',
+  'board',
+  'vote',
+  'question',
+  'rule',
+  'roll',
+  'ballots',
+  'tally',
+  'outcome',
+  'corrections',
+  'earlier',
+  'receipt',
 ] as const
 export type CheckName = (typeof CHECKS)[number]
 

@@ -34,21 +34,32 @@ export const question: HeadCheck = ({ vote: { question } }) =>
 
 const LISTS = ['electorates', 'demand', 'valid_if', 'passes_if'] as const
 const PLAIN = [
-  'set', 'subject', 'effective_from', 'notice_days', 'roll_days', 'objection_days', 'ruling_days', 'publication_days', 'proxies',
+  'set',
+  'subject',
+  'effective_from',
+  'notice_days',
+  'roll_days',
+  'objection_days',
+  'ruling_days',
+  'publication_days',
+  'proxies',
 ] as const satisfies (keyof Rule)[]
 
 export const rule: HeadCheck = ({ rule, rule_hash }) => {
   if (hashOf(rule) !== rule_hash) return ['ruleHash']
   const law = RULES.get(String(rule.code))
   if (!law) return ['unknownRule', String(rule.code)]
-  const other = PLAIN.find(name => rule[name] !== law[name]) ?? LISTS.find(name => written(rule[name]) !== law[name].join())
+  const other =
+    PLAIN.find(name => rule[name] !== law[name]) ?? LISTS.find(name => written(rule[name]) !== law[name].join())
   return other && ['otherRule', other]
 }
 
 /** Write a list as the page of the rules does, with inequalities such as `2p > n`. */
 function written(list: Json | undefined): string {
   if (!Array.isArray(list)) return '?'
-  return list.map(each => (isObject(each) ? `${term(each.left)} ${String(each.op)} ${term(each.right)}` : String(each))).join()
+  return list
+    .map(each => (isObject(each) ? `${term(each.left)} ${String(each.op)} ${term(each.right)}` : String(each)))
+    .join()
 }
 
 const term = (side: Json | undefined): string =>

@@ -9,8 +9,11 @@ export function corrections({ corrections: list = [], vote }: Bundle): Fault {
   let last: Json[] = []
   for (const [at, { decided_at, decided_by, count }] of list.entries()) {
     if (!decided_at || !decided_by) return ['undecided', at + 1]
-    const times = isObject(count) ? [vote.closed_at, ...last, count.counted_at, decided_at] : [...last, decided_at, vote.opened_at]
-    if (times.some((time, place) => typeof time !== 'string' || (place && time < times[place - 1]!))) return ['decidedTimes', at + 1]
+    const times = isObject(count)
+      ? [vote.closed_at, ...last, count.counted_at, decided_at]
+      : [...last, decided_at, vote.opened_at]
+    if (times.some((time, place) => typeof time !== 'string' || (place && time < times[place - 1]!)))
+      return ['decidedTimes', at + 1]
     last = [decided_at]
   }
   return undefined

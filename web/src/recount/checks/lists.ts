@@ -10,7 +10,8 @@ export type Step = () => void
 const isWhole = (value: Json | undefined): value is number => typeof value === 'number' && value >= 0
 
 /** Whether a value is an object with these names and no others. */
-const isLeaf = (value: Json, names: string): value is JsonObject => isObject(value) && Object.keys(value).sort().join() === names
+const isLeaf = (value: Json, names: string): value is JsonObject =>
+  isObject(value) && Object.keys(value).sort().join() === names
 
 /** Keeps the first of several faults. */
 class First {
@@ -38,7 +39,12 @@ export function readRoll({ roll }: Bundle, step: Step): RollRead {
   roll.leaves.forEach((leaf, at) => {
     step()
     tree.add(leafHash(leaf))
-    if (!isLeaf(leaf, ROLL_LEAF) || typeof leaf.entitlement_id !== 'string' || !isWhole(leaf.area_hundredths_m2) || !HASH.test(String(leaf.electors)))
+    if (
+      !isLeaf(leaf, ROLL_LEAF) ||
+      typeof leaf.entitlement_id !== 'string' ||
+      !isWhole(leaf.area_hundredths_m2) ||
+      !HASH.test(String(leaf.electors))
+    )
       return first.found('entry', at + 1)
     if (leaf.entitlement_id <= before) first.found(leaf.entitlement_id === before ? 'repeated' : 'order', at + 1)
     before = leaf.entitlement_id
@@ -95,7 +101,8 @@ export function readBallots(bundle: Bundle, ballots: Json[], areas: Map<string, 
     if (isOpen) {
       if (voters.has(ballot.entitlement_id)) first.found('votedTwice', at + 1)
       voters.add(ballot.entitlement_id)
-      if (areas.get(ballot.entitlement_id) !== ballot.area) first.found(areas.has(ballot.entitlement_id) ? 'otherArea' : 'notOnRoll', at + 1)
+      if (areas.get(ballot.entitlement_id) !== ballot.area)
+        first.found(areas.has(ballot.entitlement_id) ? 'otherArea' : 'notOnRoll', at + 1)
     }
     tally.add(ballot)
   })
@@ -115,8 +122,12 @@ function ballotOf(leaf: Json, isOpen: boolean): Ballot | undefined {
   if (!isLeaf(leaf, isOpen ? OPEN_LEAF : SECRET_LEAF)) return undefined
   const { ballot_id, choice, nonce, area_hundredths_m2: area = 0, entitlement_id = '' } = leaf
   const isSound =
-    UUID.test(String(ballot_id)) && HASH.test(String(nonce)) && isWhole(area) && typeof entitlement_id === 'string' &&
-    Array.isArray(choice) && choice.every(each => typeof each === 'string')
+    UUID.test(String(ballot_id)) &&
+    HASH.test(String(nonce)) &&
+    isWhole(area) &&
+    typeof entitlement_id === 'string' &&
+    Array.isArray(choice) &&
+    choice.every(each => typeof each === 'string')
   return isSound ? { ballot_id: String(ballot_id), choice: choice as string[], area, entitlement_id } : undefined
 }
 
@@ -129,7 +140,11 @@ class Tally {
 
   constructor(options: string[]) {
     const nobody = (): Votes => ({ heads: 0, area_hundredths_m2: 0 })
-    this.totals = { all: nobody(), options: Object.fromEntries(options.map(option => [option, nobody()])), invalid: nobody() }
+    this.totals = {
+      all: nobody(),
+      options: Object.fromEntries(options.map(option => [option, nobody()])),
+      invalid: nobody(),
+    }
   }
 
   add({ choice, area }: Ballot): void {

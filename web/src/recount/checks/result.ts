@@ -21,7 +21,9 @@ export function tally(stated: Bundle['totals'], counted: Bundle['totals']): Faul
 
 /** Two totals as what differs: the votes, or the area if these are the same. */
 const differing = (found?: Votes, stated?: Votes): [string | number, string | number] =>
-  found?.heads === stated?.heads ? [squareMetres(found), squareMetres(stated)] : [found?.heads ?? '–', stated?.heads ?? '–']
+  found?.heads === stated?.heads
+    ? [squareMetres(found), squareMetres(stated)]
+    : [found?.heads ?? '–', stated?.heads ?? '–']
 
 const squareMetres = (votes?: Votes): string => `${(votes?.area_hundredths_m2 ?? 0) / 100} m²`
 
@@ -38,8 +40,12 @@ export function sums({ ballots_count, totals: { all, options, invalid }, vote: {
 function countsOf({ roll, totals: { all, options } }: Bundle): Counts {
   const { yes } = options
   return {
-    n: roll.count, p: all.heads,
-    T_heads: roll.count, P_heads: all.heads, T_area: roll.area_hundredths_m2, P_area: all.area_hundredths_m2,
+    n: roll.count,
+    p: all.heads,
+    T_heads: roll.count,
+    P_heads: all.heads,
+    T_area: roll.area_hundredths_m2,
+    P_area: all.area_hundredths_m2,
     ...(yes && { y: yes.heads, Y_heads: yes.heads, Y_area: yes.area_hundredths_m2 }),
   }
 }
@@ -51,7 +57,9 @@ export function outcome(bundle: Bundle): Fault {
   const derived = countsOf(bundle)
   const wrong = Object.keys(counts).find(name => counts[name] !== (derived[name] ?? counts[name]))
   if (wrong) return ['counts', wrong, derived[wrong]!, counts[wrong]!]
-  const missing = namesIn(isElection(law) ? law.valid_if : [...law.valid_if, ...law.passes_if]).find(name => !has(counts, name))
+  const missing = namesIn(isElection(law) ? law.valid_if : [...law.valid_if, ...law.passes_if]).find(
+    name => !has(counts, name),
+  )
   const impossible = missing ?? tooLarge(counts)
   if (impossible) return ['impossible', impossible]
   const found = isElection(law) ? elect(bundle, law) : decide(law.valid_if, law.passes_if, counts)
@@ -60,7 +68,9 @@ export function outcome(bundle: Bundle): Fault {
 
 function elect({ counts, totals, vote: { options, seats } }: Bundle, law: Rule): Elected {
   const votes = (code: string): number => totals.options[code]?.heads ?? 0
-  const judged = options.map(code => [code, decide(law.valid_if, law.passes_if, { ...counts, y: votes(code) })] as const)
+  const judged = options.map(
+    code => [code, decide(law.valid_if, law.passes_if, { ...counts, y: votes(code) })] as const,
+  )
   const best = judged.filter(([, { passed }]) => passed).map(([code]) => code)
   best.sort((one, other) => votes(other) - votes(one) || (one < other ? -1 : 1))
   const last = best[seats - 1]
