@@ -45,7 +45,7 @@ def run_script(name: str, *arguments: str) -> None:
 
 
 def stale() -> list[str]:
-    """Return the committed files that differ from a new build; `prepare` comes first. Raises: OperatorError."""
+    """Return the committed files that differ from a new build, after `prepare`. Raises: OperatorError."""
     with TemporaryDirectory() as folder:
         built = Path(folder) / "dist"
         run_script("build", "--outDir", str(built), "--logLevel", "error")

@@ -1,4 +1,4 @@
-"""The web client passes its checks, and the committed build is current and small enough for a weak network."""
+"""The web client passes its checks, and its committed build is current and small."""
 
 import gzip
 import re
