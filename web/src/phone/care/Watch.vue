@@ -50,7 +50,7 @@ const leave = () =>
       <p v-else class="soft">{{ t.lookFor(shown.about) }}</p>
       <p v-if="isCarer && shown.neighbours < 2">{{ t.short }} <a href="/watches/new">{{ t.agreeAgain }}</a></p>
       <p v-if="isMissed" class="soft">{{ t.rescue }}</p>
-      <p v-for="each in unsent" :key="each.key" :class="{ fault: each.problem }" role="status">{{ each.problem ? `${each.problem.title} ${each.problem.detail}` : t.noted }}</p>
+      <p v-for="each in unsent" :key="each.key" :class="{ fault: each.problem }" role="status">{{ each.problem ? [each.problem.title, each.problem.detail].join(' ') : t.noted }}</p>
     </div>
     <div v-if="!isWaiting && (isCarer || may('resident'))">
       <div class="choice">

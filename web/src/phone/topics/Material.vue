@@ -24,5 +24,5 @@ const send = () =>
   <p class="soft">{{ t.materialHow }}</p>
   <Photos v-model="shots" :label="t.material" compact />
   <button v-if="shots.length" type="button" class="button" :disabled="unready > 0" @click="send">{{ t.hand }}</button>
-  <p v-for="entry in sent" :key="entry.key" role="status">{{ words.entryKinds[entry.kind] }} · {{ entry.problem ? `${entry.problem.title} ${entry.problem.detail}` : words.entryStates[entry.state] }}</p>
+  <p v-for="entry in sent" :key="entry.key" role="status">{{ words.entryKinds[entry.kind] }} · {{ entry.problem ? [entry.problem.title, entry.problem.detail].join(' ') : words.entryStates[entry.state] }}</p>
 </template>
