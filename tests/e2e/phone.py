@@ -25,6 +25,8 @@ _OPTIONS: dict[str, Any] = {
     "locale": "zh-CN",
     "geolocation": PLACE,
     "permissions": ["geolocation"],
+    # Drawing every frame of a transition takes CPU; test_phone_loop.py has them.
+    "reduced_motion": "reduce",
 }
 # Pages are drawn without an emulated graphics card, which would take CPU.
 _ARGUMENTS = ["--disable-gpu", "--disable-software-rasterizer"]
@@ -145,6 +147,21 @@ def show_as(page: Page, language: str, *, elder: bool) -> None:
         "elder ? localStorage.elder = '1' : localStorage.removeItem('elder') }",
         [language, elder],
     )
+
+
+def restyle(page: Page, *, dark: bool = False, elder: bool = False) -> None:
+    """Switch the night colours and 长辈模式 of an open page, as its own buttons do."""
+    page.evaluate(
+        "([dark, elder]) => { const root = document.documentElement; "
+        "root.dataset.theme = dark ? 'dark' : 'light'; root.toggleAttribute('data-elder', elder) }",
+        [dark, elder],
+    )
+
+
+def resize(page: Page, size: Any) -> None:
+    """Change the size of the window, and wait until the page has been drawn for it."""
+    page.set_viewport_size(size)
+    page.evaluate("() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))")
 
 
 def has_no_barriers(page: Page) -> None:

@@ -61,14 +61,15 @@ def a_colleague(district: District, role: str, **place: str) -> str:
 
 
 def choose(page: Page, case_id: str) -> None:
-    """Go down the list to a case."""
+    """Open a case of the list; the keyboard's focus stays where it is."""
+    page.locator(f"[data-waiting='{case_id}'] button").dispatch_event("click")
+    page.locator(f"article[data-case='{case_id}'] .channel").wait_for()
+
+
+def go_to(page: Page, case_id: str) -> None:
+    """Go through the list to a case by keyboard."""
     page.locator("article .channel").wait_for()
     page.locator(f"[data-waiting='{case_id}']").wait_for(state="attached")
-    while open_case(page) != case_id:
-        page.keyboard.press("j" if is_below(page, case_id) else "k")
-
-
-def is_below(page: Page, case_id: str) -> bool:
-    """Return whether a case stands after the open one."""
-    ids = [each.get_attribute("data-waiting") for each in page.locator("[data-waiting]").all()]
-    return ids.index(case_id) > ids.index(open_case(page))
+    while (current := open_case(page)) != case_id:
+        ids = page.locator("[data-waiting]").evaluate_all("rows => rows.map(row => row.dataset.waiting)")
+        page.keyboard.press("j" if ids.index(case_id) > ids.index(current) else "k")

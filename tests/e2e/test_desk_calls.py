@@ -8,7 +8,7 @@ from playwright.sync_api import Browser, Page
 from tests.e2e.conftest import District
 from tests.e2e.desk import DESK, check, open_desk
 from tests.e2e.district import CLERK
-from tests.e2e.phone import SIZE, show_as
+from tests.e2e.phone import SIZE, resize, show_as
 from tests.e2e.walking import Trail
 
 pytestmark = pytest.mark.slow
@@ -76,8 +76,8 @@ def test_a_resident_who_calls_has_the_case_as_their_own(district: District, desk
 def test_the_page_fits_a_phone_and_both_languages(desk: Page) -> None:
     for language, title in (("en", "Calls"), ("zh-CN", "来电登记")):
         show_as(desk, language, elder=False)
+        desk.goto(desk.url.partition("/desk")[0] + "/desk/calls")
+        desk.get_by_role("heading", name=title).last.wait_for()
         for size in (SIZE, DESK):
-            desk.set_viewport_size(size)
-            desk.goto(desk.url.partition("/desk")[0] + "/desk/calls")
-            desk.get_by_role("heading", name=title).last.wait_for()
+            resize(desk, size)
             check(desk)

@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.e2e.conftest import District
+from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check
 from tests.e2e.district import eventually
 from tests.e2e.sorting import GRIDS, choose, report
@@ -11,8 +11,7 @@ from tests.e2e.sorting import GRIDS, choose, report
 pytestmark = pytest.mark.slow
 
 
-def select(district: District, triage: Page, ids: list[str]) -> None:
-    triage.goto(f"{district.base}/desk/triage")
+def select(triage: Page, ids: list[str]) -> None:
     for case_id in ids:
         choose(triage, case_id)
         triage.keyboard.press("x")
@@ -23,9 +22,12 @@ def states(district: District, ids: list[str]) -> set[str]:
     return {district.person("dispatcher").get(f"/cases/{each}").json()["state"] for each in ids}
 
 
-def test_several_reports_are_merged_into_the_earliest_with_one_key(district: District, triage: Page) -> None:
+def test_several_reports_are_merged_into_the_earliest_with_one_key(
+    district: District, sit_down: SitDown
+) -> None:
     ids = report(district, 3)
-    select(district, triage, ids)
+    triage = sit_down("dispatcher", "/desk/triage")
+    select(triage, ids)
     check(triage)
     triage.keyboard.press("m")
     dispatcher = district.person("dispatcher")
@@ -36,9 +38,10 @@ def test_several_reports_are_merged_into_the_earliest_with_one_key(district: Dis
     assert found == ["merged", "merged", "reported"]
 
 
-def test_several_reports_are_classified_at_once(district: District, triage: Page) -> None:
+def test_several_reports_are_classified_at_once(district: District, sit_down: SitDown) -> None:
     ids = report(district, 3)
-    select(district, triage, ids)
+    triage = sit_down("dispatcher", "/desk/triage")
+    select(triage, ids)
     triage.keyboard.press("Enter")
     triage.get_by_role("combobox").fill("0202")
     triage.keyboard.press("Enter")
@@ -48,11 +51,14 @@ def test_several_reports_are_classified_at_once(district: District, triage: Page
     assert {each["category"] for each in cases} == {"0202"}
 
 
-def test_several_reports_are_refused_at_once_and_taken_back_at_once(district: District, triage: Page) -> None:
+def test_several_reports_are_refused_at_once_and_taken_back_at_once(
+    district: District, sit_down: SitDown
+) -> None:
     ids = report(district, 3)
+    triage = sit_down("dispatcher", "/desk/triage")
 
     def refuse() -> None:
-        select(district, triage, ids)
+        select(triage, ids)
         triage.keyboard.press("r")
         triage.keyboard.press("5")
         triage.keyboard.press("Enter")
@@ -67,21 +73,23 @@ def test_several_reports_are_refused_at_once_and_taken_back_at_once(district: Di
 
 
 def test_what_the_system_refuses_comes_back_to_the_top_with_its_reason(
-    district: District, triage: Page
+    district: District, sit_down: SitDown
 ) -> None:
     _, case_id = report(district, 2)
-    triage.goto(f"{district.base}/desk/triage")
+    triage = sit_down("dispatcher", "/desk/triage")
     choose(triage, case_id)
     triage.keyboard.press("Enter")
     triage.get_by_role("combobox").fill("0202")
+    triage.context.set_offline(offline=True)
     triage.keyboard.press("Enter")
     # Before the decision is sent, the reporter adds a photo that the dispatcher has not seen.
     reporter = district.person(f"worker-{GRIDS[1]}")
     added = reporter.post(f"/cases/{case_id}/evidence", {"evidence": [reporter.photo()]})
     assert added.ok, added.text
+    triage.context.set_offline(offline=False)
     first = triage.locator("[data-waiting]").first
     # The decision is sent once it can no longer be undone.
-    expect(first).to_have_attribute("data-waiting", case_id, timeout=30_000)
+    expect(first).to_have_attribute("data-waiting", case_id)
     expect(first).to_contain_text("没有办成")
     first.get_by_role("button").click()
     expect(triage.get_by_role("alert")).to_contain_text("内容已有变化")

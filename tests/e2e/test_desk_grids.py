@@ -52,9 +52,11 @@ def test_an_operator_arranges_who_looks_after_a_grid_in_an_absence(
 @pytest.mark.parametrize("login", ["clerk-c03", "dispatcher"])
 def test_other_staff_see_who_is_in_charge_and_change_nothing(sit_down: SitDown, login: str) -> None:
     page = sit_down(login, "/desk/grids")
-    for language in ("en", "zh-CN"):
-        show_as(page, language, elder=False)
-        page.reload()
-        page.get_by_role("row", name=OWN).wait_for()
-        check(page)
+    page.get_by_role("row", name=OWN).wait_for()
+    check(page)
+
+    show_as(page, "en", elder=False)
+    page.reload()
+    page.get_by_role("row", name=OWN).wait_for()
+    check(page)
     assert page.get_by_role("row", name=OWN).get_by_role("button").count() == 0

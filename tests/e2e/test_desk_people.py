@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from datetime import date
+from itertools import product
 from typing import Any
 from uuid import uuid4
 
@@ -10,7 +11,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import DESK, LARGE, check, open_desk, picture
-from tests.e2e.phone import TABLET, show_as
+from tests.e2e.phone import TABLET, resize, restyle, show_as
 
 pytestmark = pytest.mark.slow
 
@@ -92,28 +93,27 @@ def test_the_guidance_centre_sees_every_community_behind_masks_and_changes_nothi
 
 
 @pytest.mark.parametrize(
-    ("language", "look", "headings"),
+    ("language", "styles", "headings"),
     [
-        ("en", "dark", ("On record", "Residents", "doorway 1")),
-        ("zh-CN", "elder", ("登记内容", "居民", "1单元")),
-        ("zh-CN", "usual", ("登记内容", "居民", "1单元")),
+        ("en", [{"dark": True}], ("On record", "Residents", "doorway 1")),
+        ("zh-CN", [{"elder": True}, {}], ("登记内容", "居民", "1单元")),
     ],
-    ids=["english at night", "elder", "usual"],
+    ids=["english at night", "elder and usual"],
 )
 def test_a_person_a_household_and_a_building_have_no_barriers(
-    district: District, desk: Page, language: str, look: str, headings: tuple[str, ...]
+    district: District, desk: Page, language: str, styles: list[dict[str, bool]], headings: tuple[str, ...]
 ) -> None:
     (person, *_) = district.person("clerk-c02").get("/people", place=BUILDING).json()["items"]
-    show_as(desk, language, elder=look == "elder")
-    desk.evaluate("theme => localStorage.theme = theme", "dark" if look == "dark" else "light")
+    show_as(desk, language, elder=False)
     for what, heading in zip((person["person_id"], person["household"], BUILDING), headings, strict=True):
-        for size in (LARGE, TABLET):
-            desk.set_viewport_size(size)
-            desk.goto(f"{district.base}/people#{what}")
-            desk.reload()
-            desk.locator(".detail").get_by_role("heading", name=heading, exact=True).wait_for()
+        desk.goto(f"{district.base}/people#{what}")
+        desk.reload()
+        desk.locator(".detail").get_by_role("heading", name=heading, exact=True).wait_for()
+        for size, style in product((TABLET, LARGE), styles):
+            resize(desk, size)
+            restyle(desk, **style)
             check(desk)
-    if look == "usual":
+    if language == "zh-CN":
         picture(desk, "building")
     desk.set_viewport_size(DESK)
 

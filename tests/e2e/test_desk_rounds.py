@@ -13,7 +13,7 @@ from demo import pictures
 from demo.plans import matters
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import LARGE, check, picture
-from tests.e2e.phone import TABLET
+from tests.e2e.phone import TABLET, resize
 from tests.e2e.walking import DISPATCHER, RESIDENT, Trail
 
 pytestmark = pytest.mark.slow
@@ -34,7 +34,7 @@ LOGINS = {
     "report": DISPATCHER,
     "calls": "hotline",
 }
-LOOKS = ({"language": "en", "theme": "dark", "elder": "1"}, {"language": "zh-CN"})
+HARDEST_LOOK = {"language": "en", "theme": "dark", "elder": "1"}
 SATISFIED = {"resolved": True, "score": 5, "channel": "phone"}
 STILL_WRONG = {"reason": "补过的地方下了一场雨又塌了，骑车还是会摔。", "channel": "phone"}
 
@@ -115,20 +115,32 @@ def show(desk: Page, screen: str) -> None:
         desk.get_by_role("heading", name="附近已经有人上报").wait_for()
 
 
+def check_in_both_sizes(desk: Page) -> None:
+    desk.locator("main :is(.queue li, .list li, .report td, form)").first.wait_for()
+    desk.wait_for_load_state("networkidle")
+    # A narrow window shows the list while nothing is open.
+    resize(desk, TABLET)
+    opened = desk.evaluate("() => location.hash")
+    desk.evaluate("() => (location.hash = '')")
+    check(desk)
+    desk.evaluate("hash => (location.hash = hash)", opened)
+    resize(desk, LARGE)
+    if opened:
+        desk.locator("article h2").first.wait_for()
+    check(desk)
+
+
 @pytest.mark.usefixtures("neighbourhood")
 @pytest.mark.parametrize("screen", list(LOGINS))
 def test_every_desk_has_no_barriers(district: District, sit_down: SitDown, screen: str) -> None:
     desk = sit_down(LOGINS[screen], f"/desk/{screen}")
-    for look in LOOKS:
-        desk.evaluate("look => { localStorage.clear(); Object.assign(localStorage, look) }", look)
-        for size in (TABLET, LARGE):
-            desk.set_viewport_size(size)
-            desk.goto(f"{district.base}/desk/{screen}")
-            desk.locator("main :is(.queue li, .list li, .report td, form)").first.wait_for()
-            desk.wait_for_load_state("networkidle")
-            check(desk)
+    check_in_both_sizes(desk)
     show(desk, screen)
     check(desk)
     # The cockpit's tests have a district of cases for the report.
     if screen != "report":
         picture(desk, screen)
+
+    desk.evaluate("look => Object.assign(localStorage, look)", HARDEST_LOOK)
+    desk.goto(f"{district.base}/desk/{screen}")
+    check_in_both_sizes(desk)

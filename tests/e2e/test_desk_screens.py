@@ -12,19 +12,15 @@ from demo.plans import matters
 from tests.e2e.conftest import District
 from tests.e2e.desk import LARGE, check, open_desk, picture
 from tests.e2e.district import a_report
-from tests.e2e.phone import TABLET
+from tests.e2e.phone import TABLET, resize, restyle, show_as
 
 pytestmark = pytest.mark.slow
 
 GRID = "c04-g01"
 REPORTS = 14
 SCREENS = {"triage": "/desk/triage", "search": "/desk/search"}
-LOOKS = {
-    "usual": {"language": "zh-CN"},
-    "night": {"language": "zh-CN", "theme": "dark"},
-    "elder": {"language": "zh-CN", "elder": "1"},
-    "english": {"language": "en"},
-}
+# The styles of each language: by day, by night and in 长辈模式.
+STYLES = {"zh-CN": ({"dark": True}, {"elder": True}, {}), "en": ({},)}
 
 
 @pytest.fixture(scope="module")
@@ -43,19 +39,18 @@ def desk(district: District, browser: Browser) -> Iterator[Page]:
         yield page
 
 
-@pytest.mark.parametrize("look", list(LOOKS))
+@pytest.mark.parametrize("language", list(STYLES))
 @pytest.mark.parametrize("screen", list(SCREENS))
-def test_a_desk_has_no_barriers(district: District, desk: Page, screen: str, look: str) -> None:
-    desk.evaluate(
-        "look => { for (const name of ['theme', 'elder']) localStorage.removeItem(name);"
-        "Object.assign(localStorage, look) }",
-        LOOKS[look],
-    )
-    for size in (LARGE, TABLET):
-        desk.set_viewport_size(size)
-        desk.goto(f"{district.base}{SCREENS[screen]}")
-        desk.locator("article .channel, .results li").first.wait_for()
-        desk.wait_for_load_state("networkidle")
-        check(desk)
-    if look == "usual":
+def test_a_desk_has_no_barriers(district: District, desk: Page, screen: str, language: str) -> None:
+    show_as(desk, language, elder=False)
+    desk.goto(f"{district.base}{SCREENS[screen]}")
+    desk.locator("article .channel, .results li").first.wait_for()
+    desk.wait_for_load_state("networkidle")
+
+    for size in (TABLET, LARGE):
+        resize(desk, size)
+        for style in STYLES[language]:
+            restyle(desk, **style)
+            check(desk)
+    if language == "zh-CN":
         picture(desk, screen)

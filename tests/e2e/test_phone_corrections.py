@@ -7,7 +7,7 @@ from playwright.sync_api import Browser
 
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, eventually
-from tests.e2e.phone import Handset, choose, found, handset, has_no_barriers, show_as, write
+from tests.e2e.phone import Handset, choose, found, handset, has_no_barriers, restyle, show_as, write
 from tests.e2e.test_reference_changes import today
 
 pytestmark = pytest.mark.slow
@@ -47,13 +47,14 @@ def refused(district: District, browser: Browser) -> Iterator[Handset]:
     phone.context.close()
 
 
-@pytest.mark.parametrize("elder", [False, True], ids=["usual", "elder"])
 @pytest.mark.parametrize("language", ["en", "zh-CN"])
-def test_a_refused_report_is_shown_without_barriers(refused: Handset, language: str, *, elder: bool) -> None:
-    show_as(refused.context.pages[0], language, elder=elder)
+def test_a_refused_report_is_shown_without_barriers(refused: Handset, language: str) -> None:
+    show_as(refused.context.pages[0], language, elder=False)
     page = refused.open("/records")
     page.locator("section button.main").wait_for()
-    has_no_barriers(page)
+    for elder in (False, True):
+        restyle(page, elder=elder)
+        has_no_barriers(page)
     show_as(page, "zh-CN", elder=False)
 
 
@@ -79,10 +80,9 @@ def test_a_report_whose_category_was_closed_meanwhile_is_corrected_and_arrives_o
 
 
 def test_what_cannot_be_settled_on_the_spot_is_reported_though_that_was_ticked_before(
-    district: District, browser: Browser
+    district: District, phone: Handset
 ) -> None:
     text = "楼上的水管漏水，已经渗到楼下的厨房。"
-    phone = handset(browser, district.base)
     page = phone.sign_in(WORKER)
     write(page, text)
     choose(page, "0101")
@@ -93,4 +93,3 @@ def test_what_cannot_be_settled_on_the_spot_is_reported_though_that_was_ticked_b
     page.locator("form button.main").click()
     [case_id] = eventually(lambda: found(district.person(WORKER), text), bool)
     district.person(WORKER).case_when(case_id, "classified")
-    phone.context.close()

@@ -3,7 +3,6 @@
 import math
 import re
 from collections.abc import Iterator
-from contextlib import ExitStack
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
@@ -30,11 +29,12 @@ TEXT = "三号楼门口的路灯两晚不亮，老人看不清台阶。"
 @pytest.fixture
 def phones(district: District, browser: Browser) -> Iterator[dict[str, Handset]]:
     """A phone each for the resident, the department's officer and the grid worker."""
-    with ExitStack() as stack:
-        yield {
-            who: stack.enter_context(handset(browser, district.base, service_workers=workers))
-            for who, workers in (("resident", "allow"), ("officer", "block"), ("worker", "block"))
-        }
+    with (
+        handset(browser, district.base, reduced_motion="no-preference") as resident,
+        handset(browser, district.base, service_workers="block") as officer,
+        handset(browser, district.base, service_workers="block") as worker,
+    ):
+        yield {"resident": resident, "officer": officer, "worker": worker}
 
 
 def mark_place(page: Page) -> str:

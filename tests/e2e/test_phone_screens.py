@@ -14,7 +14,7 @@ from playwright.sync_api import Browser, Page
 
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report
-from tests.e2e.phone import SIZE, TABLET, Handset, handset, has_no_barriers, show_as
+from tests.e2e.phone import SIZE, TABLET, Handset, handset, has_no_barriers, restyle, show_as
 from tests.e2e.walking import Trail
 from tests.e2e.walks_cases import SATISFIED
 from tests.support.pictures import retake
@@ -52,12 +52,9 @@ SCREENS = {
     "cases": (DISPATCHER, "/"),
 }
 
-LOOKS = [
-    pytest.param("zh-CN", False, id="usual"),
-    pytest.param("zh-CN", True, id="elder"),
-    pytest.param("en", False, id="english"),
-    pytest.param("en", True, id="english-elder"),
-]
+LANGUAGES = ("zh-CN", "en")
+# These have other parts in 长辈模式, and not only other styles.
+SIMPLIFIED = {"report", "me"}
 
 
 @pytest.fixture(scope="module")
@@ -106,19 +103,30 @@ def _orders(trail: Trail) -> dict[str, str]:
     return {name: str(order_id) for name, order_id in ids.items()}
 
 
-@pytest.mark.parametrize(("language", "elder"), LOOKS)
+@pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("screen", list(SCREENS))
-def test_a_screen_has_no_barriers(
-    phones: Callable[[str], Handset], things: dict[str, str], screen: str, language: str, *, elder: bool
+def test_a_screen_has_no_barriers_in_usual_and_large_letters(
+    phones: Callable[[str], Handset], things: dict[str, str], screen: str, language: str
 ) -> None:
     login, address = SCREENS[screen]
     phone = phones(login)
-    show_as(phone.context.pages[0], language, elder=elder)
-    page = phone.open(address.format(**things))
-    page.get_by_role("heading", level=1).wait_for()
+
+    def opened(*, elder: bool) -> Page:
+        show_as(phone.context.pages[0], language, elder=elder)
+        page = phone.open(address.format(**things))
+        page.locator(f"html[lang={language}] h1").wait_for()
+        return page
+
+    page = opened(elder=False)
     has_no_barriers(page)
-    if os.environ.get("QIAOTOU_PICTURES") and screen in PICTURED and language == "zh-CN" and not elder:
+    if os.environ.get("QIAOTOU_PICTURES") and screen in PICTURED and language == "zh-CN":
         take_pictures(page, screen)
+
+    if screen in SIMPLIFIED:
+        opened(elder=True)
+    else:
+        restyle(page, elder=True)
+    has_no_barriers(page)
 
 
 def test_a_refused_list_says_why_and_not_that_the_phone_is_offline(phones: Callable[[str], Handset]) -> None:
@@ -142,18 +150,23 @@ def take_pictures(page: Page, screen: str) -> None:
         retake(page, PICTURES / f"{screen}-{size['width']}.png")
 
 
-@pytest.mark.parametrize(("language", "elder"), LOOKS)
-def test_signing_in_has_no_barriers(phone: Handset, language: str, *, elder: bool) -> None:
-    show_as(phone.open(), language, elder=elder)
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_signing_in_has_no_barriers(phone: Handset, language: str) -> None:
+    def check_in_both_sizes() -> None:
+        for elder in (True, False):
+            restyle(page, elder=elder)
+            has_no_barriers(page)
+
+    phone.context.add_init_script(f"localStorage.language = '{language}'")
     page = phone.open()
     resident, staff = (page.locator(".choice label").nth(number) for number in range(2))
     for who in (staff, resident):
         who.click()
-        has_no_barriers(page)
+        check_in_both_sizes()
     # Whoever has no phone with this number is told the same: nobody learns who is registered.
     page.fill("#phone", "12000000000")
     page.locator("button.main").click()
     page.locator("#code").fill("000000")
     page.locator("button.main").click()
     page.get_by_role("alert").wait_for()
-    has_no_barriers(page)
+    check_in_both_sizes()

@@ -8,7 +8,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_photo, a_report
-from tests.e2e.phone import Handset, add_photos, choose, handset, show_as
+from tests.e2e.phone import Handset, add_photos, choose, handset
 
 pytestmark = pytest.mark.slow
 
@@ -35,8 +35,8 @@ def send(page: Page) -> None:
 
 @pytest.mark.parametrize(("login", "address"), [("resident", "/"), (WORKER, "/diary/new")])
 def test_the_sticky_button_hides_no_error_in_elder_mode(phone: Handset, login: str, address: str) -> None:
-    show_as(phone.sign_in(login), "zh-CN", elder=True)
-    page = phone.open(address)
+    phone.context.add_init_script("localStorage.elder = '1'")
+    page = phone.sign_in(login, address)
     for _ in ("when it appears", "when it is the same again"):
         page.evaluate("() => scrollTo(0, 0)")
         assert not page.evaluate(IS_READABLE)

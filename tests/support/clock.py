@@ -1,7 +1,10 @@
 """Moves the cell clock of a running cell, for tests that span several days."""
 
 import time
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
+from typing import cast
+
+import psycopg
 
 from gateway.clock import READ_AGAIN_S
 from ops.admin import clock
@@ -11,7 +14,10 @@ from tests.support.cells import RunningCell
 
 def now(cell: RunningCell) -> datetime:
     """Return the current time of the cell's services, aware UTC."""
-    return clock.of(cell.cell).read().now
+    # Tests ask very often, and one database costs a fifth of all five.
+    with psycopg.connect(cell.database("intake")) as connection:
+        ((found,),) = connection.execute("SELECT cell_now()").fetchall()
+    return cast("datetime", found).astimezone(UTC)
 
 
 def ahead(cell: RunningCell) -> timedelta:
