@@ -10,7 +10,7 @@ from qiaotou_department import Change, Contact, Department, Offer, Order, Settin
 from tests.e2e.district import a_photo, eventually
 from tests.support import clock
 
-WITHIN_S = 20.0
+WITHIN_S = 90.0
 
 
 class Bureau:

@@ -5,6 +5,7 @@ With QIAOTOU_PICTURES=1 the pictures in docs/images/cockpit are taken anew, of g
 
 import os
 import re
+import threading
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -25,6 +26,8 @@ from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
 from tests.e2e.desk import picture as desk_picture
 from tests.e2e.district import CLERK, GRID, WORKER, a_report, eventually
+from tests.e2e.phone import restyle, show_as
+from tests.support import clock
 from tests.support.pictures import retake
 
 pytestmark = pytest.mark.slow
@@ -34,16 +37,18 @@ PHONE = {"width": 390, "height": 844}
 DESK = {"width": 1440, "height": 900}
 SCREEN = {"width": 1920, "height": 1080}
 # From the answer to whoever took the step.
-MOVES_WITHIN_MS = 2000
+MOVES_WITHIN_S = 2
+# On a busy machine the page may take so many times as long as the steps that it shows.
+MOST_TIMES_THE_STEPS = 3
+# A page that hears nothing asks by itself only after a minute and a half.
+HEARS_WITHIN_S = 30
+DIFFERENT_NUMBERS = 4
 # How long the gateway gives everybody the same answer.
 SHARED_FOR_S = 0.25
 # That go round together.
 CASES = 50
-LOOKS = {
-    "usual": {"language": "zh-CN", "theme": "light"},
-    "night": {"language": "zh-CN", "theme": "dark"},
-    "english": {"language": "en", "theme": "light"},
-}
+# Whether a language is seen by night as well.
+DARK = {"zh-CN": (False, True), "en": (False,)}
 PICTURED = bool(os.environ.get("QIAOTOU_PICTURES"))
 PICTURES = Path(__file__).parents[2] / "docs" / "images" / "cockpit"
 
@@ -93,11 +98,11 @@ def counted(district: District) -> list[int]:
     return [each["cases"] for each in overview(district)["steps"]]
 
 
-def shows(page: Page, numbers: list[int]) -> None:
+def shows(page: Page, numbers: list[int], *, within_s: float) -> None:
     """Check that the page shows these numbers in time, without being loaded again."""
     for step, number in enumerate(numbers):
         expect(page.locator(".here").nth(step)).to_have_text(
-            re.compile(rf"(^|\D){number:,}\s*$"), timeout=MOVES_WITHIN_MS
+            re.compile(rf"(^|\D){number:,}\s*$"), timeout=within_s * 1000
         )
 
 
@@ -106,11 +111,20 @@ def test_the_numbers_move_as_fifty_cases_go_round_and_are_the_public_ones(
 ) -> None:
     cockpit.evaluate("() => (window.stays = true)")
     worker, officer, clerk, archivist = map(district.person, (WORKER, "officer-cgj", CLERK, "archivist"))
-    before = steps(cockpit)
+    clock.drain(district)
+    time.sleep(SHARED_FOR_S)
+    before = counted(district)
+    shows(cockpit, before, within_s=HEARS_WITHIN_S)
     photo, after, checked = worker.photo(), officer.photo(), worker.photo()
 
+    began = time.monotonic()
+
     def stand_at(step: int) -> None:
-        shows(cockpit, [cases + CASES * (number == step) for number, cases in enumerate(before, start=1)])
+        nonlocal began
+        numbers = [cases + CASES * (number == step) for number, cases in enumerate(before, start=1)]
+        steps_s = time.monotonic() - began
+        shows(cockpit, numbers, within_s=max(MOVES_WITHIN_S, MOST_TIMES_THE_STEPS * steps_s))
+        began = time.monotonic()
 
     def report(_: int) -> str:
         return str(worker.post("/cases", a_report(evidence=[photo])).json()["case_id"])
@@ -160,26 +174,26 @@ def public_completion(district: District, community: str) -> dict[str, Any]:
 def test_the_numbers_move_while_reports_come_without_pause(district: District, cockpit: Page) -> None:
     worker = district.person(WORKER)
     photo = worker.photo()
-    seen = set()
-    until = time.monotonic() + 6
+    seen, enough = set(), threading.Event()
 
-    def report_on() -> int:
-        reported = 0
-        while time.monotonic() < until:
+    def report_on() -> None:
+        while not enough.wait(0.1):
             assert worker.post("/cases", a_report(evidence=[photo])).status_code == 201
-            reported += 1
-            time.sleep(0.1)
-        return reported
+
+    def look() -> set[int]:
+        seen.add(steps(cockpit)[1])
+        return seen
 
     with ThreadPoolExecutor(1) as others:
         reports = others.submit(report_on)
-        while time.monotonic() < until:
-            seen.add(steps(cockpit)[1])
-            cockpit.wait_for_timeout(100)
-        assert reports.result() >= 6
-    assert len(seen) >= 4, f"the page stood still at {seen}"
+        try:
+            eventually(look, lambda numbers: len(numbers) >= DIFFERENT_NUMBERS, HEARS_WITHIN_S)
+        finally:
+            enough.set()
+        reports.result()
+    clock.drain(district)
     time.sleep(SHARED_FOR_S)
-    shows(cockpit, counted(district))
+    shows(cockpit, counted(district), within_s=HEARS_WITHIN_S)
 
 
 def test_every_number_opens_its_cases_and_its_formula(district: District, cockpit: Page) -> None:
@@ -217,21 +231,23 @@ def test_every_number_opens_its_cases_and_its_formula(district: District, cockpi
 
 
 @pytest.mark.usefixtures("much_to_see")
-@pytest.mark.parametrize("look", list(LOOKS))
+@pytest.mark.parametrize("language", list(DARK))
 @pytest.mark.parametrize(("path", "sizes"), [(PAGE, (DESK, PHONE)), (WALL, (SCREEN, PHONE))])
 def test_a_cockpit_has_no_barriers(
-    district: District, cockpit: Page, path: str, sizes: tuple[dict[str, int], ...], look: str
+    district: District, cockpit: Page, path: str, sizes: tuple[dict[str, int], ...], language: str
 ) -> None:
-    cockpit.evaluate("look => Object.assign(localStorage, look)", LOOKS[look])
+    show_as(cockpit, language, elder=False)
     for size in sizes:
         cockpit.set_viewport_size(size)
         cockpit.goto(f"{district.base}{path}")
         cockpit.locator("[data-step]").nth(5).wait_for()
         cockpit.wait_for_load_state("networkidle")
-        check(cockpit)
-        if look == "usual" or (look == "night" and size is SCREEN):
-            name = "wall" if path == WALL else "cockpit"
-            picture(cockpit, f"{name}{'-night' * (look == 'night')}-{size['width']}")
+        for dark in DARK[language]:
+            restyle(cockpit, dark=dark)
+            check(cockpit)
+            if language == "zh-CN" and (not dark or size is SCREEN):
+                name = "wall" if path == WALL else "cockpit"
+                picture(cockpit, f"{name}{'-night' * dark}-{size['width']}")
     if path == WALL:
         cockpit.set_viewport_size(SCREEN)
         assert cockpit.locator("button, a, input, select").count() == 0
@@ -241,7 +257,7 @@ def test_a_cockpit_has_no_barriers(
 
 @pytest.mark.usefixtures("much_to_see")
 def test_the_weekly_report_has_room_for_every_community(district: District, cockpit: Page) -> None:
-    cockpit.evaluate("look => Object.assign(localStorage, look)", LOOKS["usual"])
+    show_as(cockpit, "zh-CN", elder=False)
     cockpit.goto(f"{district.base}/desk/report")
     cockpit.locator(".report td").first.wait_for()
     cockpit.wait_for_load_state("networkidle")

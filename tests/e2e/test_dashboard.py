@@ -18,7 +18,6 @@ pytestmark = pytest.mark.slow
 # What Grafana puts in the place of its variables; at one scrape a second these are short.
 VARIABLES = {"$__rate_interval": "30s", "$__range": "5m", "$community": ".*"}
 BROKER_JOBS = 2
-BETWEEN_SCRAPES_S = 2.5
 ARCHIVED = 'sum(qiaotou_case_steps_total{step="archived"}) > 0'
 STILL_OPEN = "sum(qiaotou_cases_open) > 0"
 
@@ -36,13 +35,22 @@ def prometheus(district: Any, tmp_path_factory: pytest.TempPathFactory) -> Itera
     with Prometheus(tmp_path_factory.mktemp("prometheus"), district.cell.ports) as started:
         started.wait_for_targets(len(PROCESSES) + BROKER_JOBS)
         go_round(district)
-        time.sleep(BETWEEN_SCRAPES_S)
+        scraped_again(started)
         # A series that was born with its first count has not grown yet: only the next one is a rate.
         go_round(district)
         for sign in (ARCHIVED, STILL_OPEN):
             eventually(lambda sign=sign: started.query(sign), bool)
-        time.sleep(BETWEEN_SCRAPES_S)
+        scraped_again(started)
         yield started
+
+
+def scraped_again(prometheus: Prometheus) -> None:
+    """Wait until every process has been scraped twice from now on."""
+    for _ in range(2):
+        since = time.time()
+        eventually(
+            lambda since=since: prometheus.query(f"min(timestamp(up)) > {since} and min(up) == 1"), bool
+        )
 
 
 def go_round(district: Any) -> None:

@@ -94,14 +94,13 @@ def test_an_operator_sees_which_services_a_case_went_through(district: District,
     page.get_by_label("案件编号").fill(case["number"])
     show = page.get_by_role("button", name="查看")
     reported = page.get_by_role("listitem").filter(has_text="intake.case.reported.v1").first
-    for _ in range(20):
+
+    def shown() -> str:
         show.click()
-        reported.wait_for()
-        if "还没有收到" not in reported.inner_text():
-            break
-    said = reported.inner_text()
+        return reported.inner_text()
+
+    said = eventually(shown, lambda text: text.count("后已处理") == 3)
     assert all(service in said for service in ("工单", "议事和表决", "通知"))
-    assert said.count("后已处理") == 3
     page.set_viewport_size(SIZE)
     check(page)
 

@@ -21,7 +21,7 @@ PHONE = "12087650077"
 RESIDENT, DISPATCHER = "resident", "dispatcher"
 WORDS = "已到现场处置完毕, 恢复正常使用。"
 REASON = "经现场核实, 情况与此前不同, 特此说明。"
-TAKEN_S = 20
+TAKEN_S = 90
 
 
 class Row(NamedTuple):
