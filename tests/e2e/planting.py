@@ -1,0 +1,227 @@
+"""A flat in which private things were said: names, flats, numbers and photos that can be searched for."""
+
+import secrets
+import socket
+import time
+from collections import defaultdict
+from contextlib import ExitStack, suppress
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
+from urllib.parse import urlsplit
+from uuid import uuid4
+
+from gateway.auth.sessions import CACHED_S
+from tests.e2e import http_client
+from tests.e2e.conftest import District
+from tests.e2e.district import PASSWORD, Person, a_photo, a_report, eventually
+from tests.e2e.neighbours import signed_in
+from tests.support import clock
+
+API, COMMUNITY, GRID, CATEGORY = "/api/v1", "c02", "c02-g06", "0202"
+HOME, NEXT_DOOR, DOWNSTAIRS = (f"{GRID}-s60-d6-h{flat}" for flat in (502, 501, 401))
+ADDRESS = "60号楼6单元502"
+CHANGES = f"{API}/changes"
+
+# What is planted. The neighbour's report is merged into the reporter's.
+REPORT, ANSWER, MERGED = "report", "answer", "merged report"
+DIARY, ERRAND, HELP = "diary entry", "errand", "request for help"
+PHOTOS = {"report's photo": "#1b6f3a", "answer's photo": "#7a1fa2", "merged report's photo": "#0b57d0"}
+HELP_ADDRESS = "address of the request for help"
+
+# Kinds of objects that the scene does not make. Any other unknown parameter is tried with every planted id.
+NOT_PLANTED = {
+    *("assembly_id", "hearing_id", "topic_id", "vote_id", "roll_id", "reorganisation_id"),
+    *("export_id", "import_id", "upload_id", "message_id"),
+}
+
+
+class Words(NamedTuple):
+    """The personal data in one text."""
+
+    name: str
+    flat: str
+    number: str
+
+    @property
+    def text(self) -> str:
+        return f"{self.name} {self.flat} {self.number} 门前的路灯不亮。"
+
+
+def new_words() -> Words:
+    return Words(
+        new_name("欧阳"), f"{100 + secrets.randbelow(900)}栋{secrets.randbelow(9000)}室", new_phone()
+    )
+
+
+def new_name(surname: str) -> str:
+    return surname + "".join(chr(0x9A00 + secrets.randbelow(0x400)) for _ in range(3))
+
+
+def new_phone() -> str:
+    return f"120{secrets.randbelow(10**8):08}"
+
+
+def posted(person: Person, path: str, body: dict[str, Any]) -> dict[str, Any]:
+    answer = person.post(path, body)
+    assert answer.ok, f"{path}: {answer.text}"
+    return dict(answer.json())
+
+
+@dataclass
+class Reader:
+    """Somebody with the session that they first got, and everything that their event stream has brought."""
+
+    person: Person
+    account_id: str
+    roles: frozenset[str]
+    stream: socket.socket
+    events: bytearray = field(default_factory=bytearray)
+
+    def streamed(self) -> bytes:
+        with suppress(BlockingIOError):
+            while received := self.stream.recv(2**16):
+                self.events += received
+        return bytes(self.events)
+
+
+class Scene:
+    """A flat in which private things were said, and the people around it."""
+
+    def __init__(self, district: District, streams: ExitStack) -> None:
+        self.district, self._streams = district, streams
+        self.clerk, self.operator = district.person(f"clerk-{COMMUNITY}"), district.person("operator")
+        self.today: str = self.clerk.get("/round").json()["today"]
+        self.words = {each: new_words() for each in (REPORT, ANSWER, MERGED, DIARY, ERRAND, HELP)}
+        self.ids: dict[str, list[str]] = defaultdict(list)
+        self.readers: dict[str, Reader] = {}
+        self.searched: set[str] = set()
+        for name in ("reporter", "principal", "flatmate"):
+            self._add_resident(name, HOME)
+        for name in ("neighbour", "supporter", "volunteer", "merged reporter", "leader"):
+            self._add_resident(name, NEXT_DOOR)
+        for name in ("worker", "colleague"):
+            self._add_worker(name)
+        self._add("committee", district.person(f"committee-{COMMUNITY}"))
+        self._card = self.readers["worker"].person.get("/round/cards").json()["items"][-1]["code"]
+        self._plant_reports()
+        self._plant_diary()
+        self._plant_request_for_help()
+        clock.drain(district)
+
+    def id_of(self, name: str) -> str:
+        return self.readers[name].account_id
+
+    def change(self, person: Person, path: str, body: dict[str, Any]) -> None:
+        """Send a command, and wait until every service and every process of the gateway knows of it."""
+        posted(person, path, body)
+        clock.drain(self.district)
+        time.sleep(CACHED_S)
+
+    @property
+    def values(self) -> dict[str, list[Any]]:
+        """What is tried for a parameter, by its name."""
+        return {
+            **self.ids,
+            **{name: [str(uuid4())] for name in NOT_PLANTED},
+            **{name: ["none"] for name in ("name", "page", "table", "kind", "rest", "other")},
+            "person_id": [self.id_of("reporter"), self.id_of("principal")],
+            "account_id": [self.id_of("reporter")],
+            "token": self.ids["number"],
+            "code": [COMMUNITY, CATEGORY, self._card],
+            "community": [COMMUNITY],
+            "grid": [GRID],
+            "place": [GRID, HOME],
+            "parent": [f"{GRID}-s60-d6"],
+            "group": [COMMUNITY],
+            "household": [HOME],
+            "category": [CATEGORY],
+            "department": ["CGJ"],
+            "lead": ["CGJ"],
+            "figure": ["accepted"],
+            "year": [self.today[:4]],
+        }
+
+    @property
+    def bodies(self) -> dict[str, dict[str, Any]]:
+        """The body of each POST that only reads."""
+        reason = {"reason": "本人到窗口申请, 已核对身份证"}
+        return {
+            f"{API}/decision-rules/<code>/outcome": {"counts": {}},
+            f"{API}/homes/search": {"address": ADDRESS},
+            f"{API}/people/search": {"name": self.words[REPORT].name},
+            f"{API}/people/<uuid:person_id>/data": reason,
+            f"{API}/people/<uuid:person_id>/reveal": reason | {"fields": ["name", "phone", "address"]},
+        }
+
+    def _add(self, name: str, person: Person) -> None:
+        account, address = person.get("/me").json()["account"], urlsplit(self.district.base)
+        stream = self._streams.enter_context(socket.create_connection((address.hostname, address.port), 60))
+        head = f"GET {CHANGES} HTTP/1.1\r\nHost: {address.netloc}\r\nAuthorization: Bearer {person.token}"
+        stream.sendall(f"{head}\r\n\r\n".encode())
+        assert stream.recv(12) == b"HTTP/1.1 200"
+        stream.settimeout(0)
+        self.readers[name] = Reader(person, account["account_id"], frozenset(account["roles"]), stream)
+
+    def _add_resident(self, name: str, household: str) -> None:
+        phone = new_phone()
+        person = {"name": new_name("王"), "birthday": "1960-03-07", "phone": phone, "relation": "other"}
+        posted(self.clerk, "/people", person | {"household": household, "since": "2012-06-01"})
+        self._add(name, signed_in(self.district, phone))
+
+    def _add_worker(self, name: str) -> None:
+        login, base = f"worker.{uuid4().hex[:8]}", f"{self.district.base}{API}"
+        appointment = {"roles": ["grid_worker"], "community": COMMUNITY, "grid": GRID}
+        account = {"login": login, "display_name": "网格员", "appointments": [appointment]}
+        token = posted(self.operator, "/accounts", account)["invitation"]["link"].partition("#")[2]
+        accepting = {"token": token, "password": PASSWORD}
+        http_client.post(f"{base}/invitations/accept", json=accepting).raise_for_status()
+        self._add(name, self.district.person(login))
+
+    def _photo(self, person: Person, of: str) -> list[str]:
+        self.ids["media_id"].append(person.upload(a_photo(PHOTOS[f"{of}'s photo"])).json()["media_id"])
+        return self.ids["media_id"][-1:]
+
+    def _report(self, name: str, planted: str) -> str:
+        person = self.readers[name].person
+        words, photos = self.words[planted], self._photo(person, planted)
+        report = a_report(grid=GRID, category=None, text=words.text, address=words.flat, evidence=photos)
+        case = posted(person, "/cases", report)
+        self.ids["case_id"].append(case["case_id"])
+        self.ids["number"].append(case["number"])
+        return str(case["case_id"])
+
+    def _plant_reports(self) -> None:
+        dispatcher, reporter = self.district.person("dispatcher"), self.readers["reporter"].person
+        case, duplicate = self._report("reporter", REPORT), self._report("merged reporter", MERGED)
+        posted(dispatcher, f"/cases/{case}/question", {"question": "请问是哪一盏路灯?"})
+        answer = {"text": self.words[ANSWER].text, "evidence": self._photo(reporter, ANSWER)}
+        posted(reporter, f"/cases/{case}/answer", answer)
+        posted(dispatcher, f"/cases/{case}/classification", {"category": CATEGORY})
+        posted(dispatcher, f"/cases/{duplicate}/merge", {"master": case})
+        posted(self.readers["supporter"].person, f"/cases/{case}/support", {})
+        # Progress makes messages and further entries in the timeline.
+        self.district.handle("CGJ", case)
+        dispatcher.case_when(case, "answered")
+        orders = eventually(lambda: dispatcher.get(f"/cases/{case}/orders").json()["items"], bool)
+        self.ids["order_id"] = [each["order_id"] for each in orders]
+
+    def _plant_diary(self) -> None:
+        worker, heard, errand = self.readers["worker"].person, self.words[DIARY].text, self.words[ERRAND]
+        entry = {"household": HOME, "person_id": self.id_of("reporter"), "met": "spoke", "heard": heard}
+        written = posted(worker, "/diary", entry | {"promise": heard, "promise_by": self.today})
+        self.ids["entry_id"].append(written["entry_id"])
+        terms = {"about": errand.text, "scope": errand.text, "deputy": errand.name, "until": self.today}
+        signed = {"household": HOME, "person_id": self.id_of("principal"), "signed": True}
+        self.ids["commitment_id"].append(posted(worker, "/round/errands", terms | signed)["commitment_id"])
+
+    def _plant_request_for_help(self) -> None:
+        team = posted(self.clerk, "/volunteers/teams", {"name": f"服务队{uuid4().hex[:6]}"})["team_id"]
+        self.ids["team_id"].append(team)
+        for name in ("leader", "volunteer"):
+            posted(self.readers[name].person, f"/volunteers/teams/{team}/members", {})
+        posted(self.clerk, f"/volunteers/teams/{team}/leader", {"person_id": self.id_of("leader")})
+        request = {"place": HOME, "about": self.words[HELP].text, "on": self.today}
+        self.task: str = posted(self.clerk, "/volunteers/tasks", request)["commitment_id"]
+        self.ids["commitment_id"].append(self.task)
+        posted(self.clerk, f"/volunteers/tasks/{self.task}/offer", {"team_id": team, "task": "帮老人换灯泡"})
+        posted(self.readers["volunteer"].person, f"/volunteers/tasks/{self.task}/volunteers", {})

@@ -1,0 +1,210 @@
+"""Reads every route of the gateway as one person, and notes where something planted is found."""
+
+import base64
+import html
+import io
+import json
+import re
+from collections import defaultdict
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from functools import cache
+from itertools import islice, product
+from typing import Any, NamedTuple
+
+import requests
+from PIL import Image, ImageColor
+
+from gateway.auth.access import PUBLIC, Access
+from gateway.policy import POLICY, routes_of
+from gateway.routing.document import rendered
+from gateway.wsgi import describe_only
+from tests.e2e import http_client
+from tests.e2e.planting import (
+    ADDRESS,
+    ANSWER,
+    API,
+    CHANGES,
+    GRID,
+    HELP_ADDRESS,
+    HOME,
+    MERGED,
+    PHOTOS,
+    REPORT,
+    Scene,
+    new_words,
+)
+
+# A POST with an Idempotency-Key is a command. Any other that a reader may use is here or in `Scene.bodies`.
+WRITING_POSTS = re.compile(
+    rf"{API}/(sessions|second-factor|invitations|me/password|me/contacts)(/.*)?"
+    rf"|{API}/(accounts/[^/]+/invitations|messages/[^/]+/read|votes/[^/]+/ballots)"
+    r"|/open311/v2/requests.*"
+)
+# These only narrow or continue a list.
+NARROWING = {"cursor", "since", "until", "on", "cut_on", "due_before", "state", "ever_in", "order"}
+WORD_SEARCHES = ("q", "text")
+_PARAMETER = re.compile(r"<(?:any\((?P<choices>[^)]*)\):|[^:>]+:)?(?P<name>\w+)>")
+_LINK = re.compile(rf"{API}/files/[\w.~=-]+")
+_INLINE_IMAGE = re.compile(r"data:image/\w+;base64,([\w+/=]+)")
+
+
+class Route(NamedTuple):
+    """A route that reads, with the parameters of its query."""
+
+    method: str
+    rule: str
+    access: Access
+    query: list[dict[str, Any]]
+
+
+class Call(NamedTuple):
+    """One request."""
+
+    path: str
+    query: dict[str, Any]
+    body: dict[str, Any] | None = None
+
+
+@cache
+def reading_routes() -> list[Route]:
+    """Return every route of the gateway that is not a command."""
+    app = describe_only()
+    document, found = json.loads(rendered(app)), []
+    for method, rule, _ in routes_of(app):
+        operation = document["paths"].get(_PARAMETER.sub(r"{\g<name>}", rule), {}).get(method.lower(), {})
+        assert operation or not rule.startswith(API), f"{method} {rule} is not in the OpenAPI document"
+        parameters = operation.get("parameters", [])
+        is_command = "Idempotency-Key" in json.dumps(parameters) or WRITING_POSTS.fullmatch(rule)
+        if method == "GET" or (method == "POST" and not is_command):
+            query = [each for each in parameters if each.get("in") == "query"]
+            found.append(Route(method, rule, POLICY.get((method, rule), PUBLIC), query))
+    return found
+
+
+class Search:
+    """Reads everything that one session, or nobody's, can read; notes where it finds what was planted."""
+
+    def __init__(self, scene: Scene, name: str) -> None:
+        self._scene, self._values = scene, scene.values
+        self._reader = None if name == "public" else scene.readers[name]
+        self._http = http_client.Client()
+        if self._reader:
+            self._http.headers["Authorization"] = f"Bearer {self._reader.person.token}"
+        self.found: dict[str, set[str]] = defaultdict(set)
+
+    def run(self, routes: list[Route]) -> dict[str, set[str]]:
+        """Return the routes at which each planted thing was found."""
+        with self._http, ThreadPoolExecutor(4) as threads:
+            list(threads.map(self._search, [each for each in routes if each.rule != CHANGES]))
+        if self._reader:
+            self._inspect_text(self._reader.streamed(), CHANGES)
+        return dict(self.found)
+
+    def _search(self, route: Route) -> None:
+        access, statuses = route.access, set()
+        has_role = self._reader is not None and access.allows(self._reader.roles)
+        # The public tries every variant of a public route. One shows whether a session adds anything.
+        is_public = not access.signed_in
+        if route.method == "POST" and (is_public or has_role):
+            assert route.rule in self._scene.bodies, f"add {route.rule} to WRITING_POSTS or Scene.bodies"
+        for call in islice(self._calls(route), 1 if is_public and self._reader else None):
+            status = self._send(call, route.rule).status_code
+            statuses.add(status)
+            # The gateway refuses a session or a role before it looks at parameters.
+            if status == 401 or (status == 403 and not is_public and not has_role):
+                return
+        assert statuses - {400, 422}, f"{route.rule} needs a value that the scene does not have"
+        for name in {each["name"] for each in route.query}.intersection(WORD_SEARCHES):
+            self._search_by_words(route, name)
+
+    def _calls(self, route: Route) -> Iterator[Call]:
+        """Yield every combination of what is required, and with it each optional value alone."""
+        body = self._scene.bodies.get(route.rule, {}) if route.method == "POST" else None
+        required = [each for each in route.query if each.get("required")]
+        optional = [
+            {each["name"]: value}
+            for each in route.query
+            if each not in required
+            for value in self._tried(each["name"], each["schema"], is_optional=True)
+        ]
+        names = [each["name"] for each in required]
+        longest = {each["name"]: each["schema"]["maximum"] for each in route.query if each["name"] == "limit"}
+        for path in self._paths(route.rule):
+            for values in product(*(self._tried(each["name"], each["schema"]) for each in required)):
+                for option in ({}, *optional):
+                    query = longest | dict(zip(names, values, strict=True)) | option
+                    yield Call(path, query, body)
+
+    def _paths(self, rule: str) -> list[str]:
+        part = _PARAMETER.search(rule)
+        if part is None:
+            return [rule]
+        values = part["choices"].split(", ") if part["choices"] else self._tried(part["name"], {})
+        return [path for value in values for path in self._paths(rule.replace(part[0], value))]
+
+    def _tried(self, name: str, schema: dict[str, Any], *, is_optional: bool = False) -> list[Any]:
+        # One type, or a list of it and null.
+        types = str(schema.get("type"))
+        if is_optional and (name in {*NARROWING, *WORD_SEARCHES} or "integer" in types or "number" in types):
+            return []
+        choices = ["true", "false"] if "boolean" in types else schema.get("enum")
+        if choices:
+            default = str(schema.get("default")).lower() if is_optional else None
+            return [each for each in choices if each != default]
+        return self._values.get(name) or [HOME, *(each for ids in self._scene.ids.values() for each in ids)]
+
+    def _search_by_words(self, route: Route, parameter: str) -> None:
+        """Note a text whose words select a case that other words do not: that tells who has written it."""
+        place = {"grid": GRID} if any(each["name"] == "grid" for each in route.query) else {}
+
+        def cases_with(word: str) -> set[str]:
+            texts = [
+                self._send(Call(path, place | {parameter: word}), route.rule).text
+                for path in self._paths(route.rule)
+            ]
+            return {case for case in self._scene.ids["case_id"] if any(case in text for text in texts)}
+
+        anyway = set[str]().union(*map(cases_with, new_words()))
+        for planted in (REPORT, ANSWER, MERGED):
+            if any(cases_with(word) - anyway for word in self._scene.words[planted]):
+                self.found[planted].add(f"{route.rule}?{parameter}=")
+
+    def _send(self, call: Call, where: str) -> requests.Response:
+        method, url = "GET" if call.body is None else "POST", f"{self._scene.district.base}{call.path}"
+        answer = self._http.request(method, url, params=call.query, json=call.body, timeout=60)
+        assert answer.status_code < 500, f"{call} was not searched: {answer.text}"
+        assert answer.status_code != 429, f"{call} was not searched"
+        if answer.headers.get("Content-Type", "").startswith("image/"):
+            self._inspect_image(answer.content, where)
+            return answer
+        text = self._inspect_text(answer.content, where)
+        for image in _INLINE_IMAGE.findall(text):
+            self._inspect_image(base64.b64decode(image), where)
+        if self._is_about_the_case(text):
+            for link in set(_LINK.findall(text)):
+                self._send(Call(link, {}), where)
+        return answer
+
+    def _is_about_the_case(self, text: str) -> bool:
+        return any(each in text for name in ("case_id", "media_id") for each in self._scene.ids[name])
+
+    def _inspect_text(self, content: bytes, where: str) -> str:
+        text = html.unescape(content.decode(errors="replace"))
+        for planted, words in self._scene.words.items():
+            if any(
+                word in text or json.dumps(word)[1:-1] in text or word.encode("gb18030") in content
+                for word in words
+            ):
+                self.found[planted].add(where)
+        # The flat's address is public; that help is needed there is not.
+        if self._scene.task in text and (ADDRESS in text or HOME in text):
+            self.found[HELP_ADDRESS].add(where)
+        return text
+
+    def _inspect_image(self, content: bytes, where: str) -> None:
+        with Image.open(io.BytesIO(content)) as image:
+            pixel = image.convert("RGB").resize((1, 1)).tobytes()
+        for planted, colour in PHOTOS.items():
+            if all(abs(seen - own) < 8 for seen, own in zip(pixel, ImageColor.getrgb(colour), strict=True)):
+                self.found[planted].add(where)
