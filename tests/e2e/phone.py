@@ -14,7 +14,7 @@ from playwright.sync_api import Browser, BrowserContext, Error, Page, Playwright
 
 from gateway.routing.authentication import COOKIE
 from ops.servers.debian import CHROMIUM, HEADLESS_SHELL
-from tests.e2e.district import PASSWORD, Person, new_session
+from tests.e2e.district import PASSWORD, Person, eventually, new_session
 
 SIZE = {"width": 360, "height": 780}
 TABLET = {"width": 768, "height": 1024}
@@ -34,6 +34,13 @@ _WHOLE = shutil.which(CHROMIUM)
 # The same engine without the browser's own windows; the tests take a third less CPU in it.
 _SHELL = shutil.which(HEADLESS_SHELL) or _WHOLE
 
+_HAS_LEARNT = """async () => {
+  const result = request => new Promise(done => (request.onsuccess = () => done(request.result)))
+  const database = await result(indexedDB.open('qiaotou'))
+  const count = await result(database.transaction('facts').objectStore('facts').count('learntAt'))
+  database.close()
+  return count > 0
+}"""
 # Only violations leave the page: passing the other results on takes longer than finding them.
 _VIOLATIONS = """async () => {
   const ending = document.getAnimations().filter(each => each.effect.getComputedTiming().endTime < Infinity)
@@ -86,6 +93,8 @@ class Handset:
         page.evaluate("() => navigator.serviceWorker.ready.then(() => true)")
         page.reload()
         page.wait_for_function("() => !!navigator.serviceWorker.controller")
+        # Categories and places are stored soon after signing in.
+        eventually(lambda: page.evaluate(_HAS_LEARNT), bool)
 
     @contextmanager
     def offline(self) -> Iterator[None]:

@@ -2,6 +2,7 @@
 
 import json
 import os
+from contextlib import suppress
 from datetime import date
 from pathlib import Path
 from typing import Any
@@ -241,7 +242,9 @@ def test_what_names_a_person_is_found_nowhere_in_a_cell(district: District, cler
         for path in (Path(folder, name) for name in names):
             if path.is_file():
                 seen.add(Path(folder).name)
-                assert find(path.read_bytes()) == [], path
+                # The servers delete files of their own at any time.
+                with suppress(FileNotFoundError):
+                    assert find(path.read_bytes()) == [], path
     assert {"log", "run"} <= seen
     assert district.servers.postgres is None or "pg_wal" in seen
     # Who was told all this is on record, and nobody has changed that.

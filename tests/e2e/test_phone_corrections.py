@@ -31,6 +31,7 @@ def refused(district: District, browser: Browser) -> Iterator[Handset]:
         assert answer.status_code == 200, answer.text
     phone = handset(browser, district.base)
     page = phone.sign_in(WORKER)
+    phone.signed_in(page)
     with phone.offline():
         write(page, TEXT)
         choose(page, category)

@@ -152,6 +152,7 @@ def handled(district: District, browser: Browser) -> str:
 
     officer = handset(browser, district.base)
     page = officer.sign_in("officer-cgj", f"/orders/{order['order_id']}")
+    officer.signed_in(page)
     page.get_by_role("button", name="签收").wait_for()
     signed = posts(officer, "/signature")
     completed = posts(officer, "/completion")
@@ -318,8 +319,11 @@ def test_a_full_phone_says_so_and_loses_nothing(district: District, browser: Bro
     page = phone.context.new_page()
     full = {"origin": district.base, "quotaSize": 1}
     phone.context.new_cdp_session(page).send("Storage.overrideQuotaForOrigin", full)
+    # Nothing can be stored, so only pages that were open before work without a network.
     page = phone.sign_in(WORKER)
-    page.wait_for_load_state("networkidle")
+    page.locator("#text").wait_for()
+    page.locator("nav a[href='/records']").click()
+    page.get_by_role("heading", name="我的上报").wait_for()
     text = "楼道里堆满了纸箱，挡住了消防通道。"
     warning = page.get_by_role("alert").filter(has_text="不要关闭本页")
     with phone.offline():
@@ -355,6 +359,7 @@ def test_a_browser_that_can_do_little_sends_all_the_same(
     page = phone.sign_in(WORKER)
     text = f"围墙的砖掉了几块，路过的人要绕着走。{request.node.callspec.id}"
     report(page, text, district.photo)
+    eventually(lambda: found(district.person(WORKER), text), bool)
     nothing_waits(page)
     assert len(found(district.person(WORKER), text)) == 1
     phone.context.close()
