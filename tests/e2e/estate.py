@@ -1,4 +1,4 @@
-"""A community whose households each have a phone: a window of one browser, with the session of its owner."""
+"""A community whose households have phones: each a window of one browser, with the session of its owner."""
 
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
@@ -22,7 +22,7 @@ class Estate(Neighbourhood):
         super().__init__(district, residents)
         self.browser = browser
         self.windows = ExitStack()
-        self.phones = [self.phone_of(each) for each in residents]
+        self._phones: list[Handset] = []
 
     def phone_of(self, owner: Person) -> Handset:
         """Return the phone of somebody who is signed in."""
@@ -33,8 +33,9 @@ class Estate(Neighbourhood):
         return phone
 
     def open(self, path: str, phones: int = 1) -> list[Page]:
-        """Open a page on so many phones at the same time."""
-        pages = [each.context.pages[0] for each in self.phones[:phones]]
+        """Open a page on the phones of the first so many residents at the same time."""
+        self._phones += map(self.phone_of, self.residents[len(self._phones) : phones])
+        pages = [each.context.pages[0] for each in self._phones[:phones]]
         for page in pages:
             page.goto(f"{self.district.base}{path}", wait_until="commit")
         return pages

@@ -45,8 +45,8 @@ HEARS_WITHIN_S = 30
 DIFFERENT_NUMBERS = 4
 # How long the gateway gives everybody the same answer.
 SHARED_FOR_S = 0.25
-# That go round together.
-CASES = 50
+# That go round together: more than a number lists when it is opened.
+CASES = 24
 # Whether a language is seen by night as well.
 DARK = {"zh-CN": (False, True), "en": (False,)}
 PICTURED = bool(os.environ.get("QIAOTOU_PICTURES"))
@@ -106,7 +106,7 @@ def shows(page: Page, numbers: list[int], *, within_s: float) -> None:
         )
 
 
-def test_the_numbers_move_as_fifty_cases_go_round_and_are_the_public_ones(
+def test_the_numbers_move_as_many_cases_go_round_and_are_the_public_ones(
     district: District, cockpit: Page
 ) -> None:
     cockpit.evaluate("() => (window.stays = true)")

@@ -19,6 +19,8 @@ from tests.e2e.walking import DISPATCHER, PHONE, REASON, RESIDENT, Trail
 pytestmark = pytest.mark.slow
 
 TEN = 10
+# The second one finds the form as the first one has left it.
+COMPLETED = 2
 LAMP = Path(__file__).parents[2] / "docs" / "tour" / "lamp-before.jpg"
 DONE = "灯泡和线路都已更换，现场试灯正常。"
 
@@ -57,7 +59,7 @@ def line(desk: Page, text: str) -> Any:
     return desk.locator(".queue li", has_text=text)
 
 
-def test_an_officer_signs_ten_orders_at_once_and_completes_them(
+def test_an_officer_signs_ten_orders_at_once_and_completes_one_after_the_other(
     district: District, trail: Trail, sit_down: SitDown
 ) -> None:
     word = a_number()
@@ -78,7 +80,7 @@ def test_an_officer_signs_ten_orders_at_once_and_completes_them(
     check(desk)
     picture(desk, "orders")
 
-    for number in range(TEN):
+    for number in range(COMPLETED):
         line(desk, f"第{number}盏").get_by_role("button").click()
         desk.locator("article h2", has_text=f"第{number}盏").wait_for()
         desk.keyboard.press("e")
@@ -90,8 +92,8 @@ def test_an_officer_signs_ten_orders_at_once_and_completes_them(
             assert sheets(desk) == 1
         desk.locator("form button.main").click()
         desk.locator("form").wait_for(state="detached")
-    for case_id in cases:
-        trail.case_when(case_id, "answered")
+    for number, case_id in enumerate(cases):
+        trail.case_when(case_id, "answered" if number < COMPLETED else "in_progress")
 
 
 def test_a_clerk_records_return_visits_by_one_key_each(trail: Trail, sit_down: SitDown) -> None:
@@ -153,13 +155,9 @@ def test_a_grid_worker_checks_at_the_desk(district: District, trail: Trail, sit_
     expect(line(desk, word)).to_have_count(0)
 
 
-def test_an_officer_begins_with_the_open_orders(trail: Trail, sit_down: SitDown) -> None:
-    trail.signed(trail.report())
-    desk = sit_down("officer-cgj", "/desk/orders")
-    desk.locator(".queue li").first.wait_for()
-
-
-def test_keys_lead_through_the_orders_and_into_their_own_search(trail: Trail, sit_down: SitDown) -> None:
+def test_an_officer_begins_with_the_open_orders_and_keys_lead_through_them_and_into_their_search(
+    trail: Trail, sit_down: SitDown
+) -> None:
     for _ in range(2):
         trail.signed(trail.report())
     desk = sit_down("officer-cgj", "/desk/orders")

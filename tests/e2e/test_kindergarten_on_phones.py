@@ -1,11 +1,12 @@
-"""The kindergarten by the law of 2026, on the phones of forty households: from a wish to two cases.
+"""The kindergarten by the law of 2026, decided by forty households: from a wish to two cases.
 
-The committee's steps are taken over HTTP here; test_desk_votes.py takes them at the desk. Open pages are not
-loaded again: they hear what the committee does.
+The committee's steps are taken over HTTP here; test_desk_votes.py takes them at the desk. Four households
+have a browser, whose open pages are not loaded again: they hear what the committee does.
 """
 
 import json
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 import pytest
@@ -17,7 +18,17 @@ from tests.e2e.district import eventually
 from tests.e2e.estate import Estate, choose, estate, press
 from tests.e2e.neighbours import heads_of
 from tests.e2e.phone import add_photos, handset, has_no_barriers
-from tests.e2e.test_kindergarten import ACTIONS, GRID, PRESCHOOL, counted, drafted, made, noticed, refused
+from tests.e2e.test_kindergarten import (
+    ACTIONS,
+    GRID,
+    PRESCHOOL,
+    cast,
+    counted,
+    drafted,
+    made,
+    noticed,
+    refused,
+)
 
 pytestmark = pytest.mark.slow
 
@@ -41,9 +52,7 @@ def test_forty_households_decide_on_a_kindergarten(people: Estate) -> None:
     page.get_by_text("参加人数不够，没有作出决定").wait_for()
 
     second = noticed(people, drafted(people, topic, repeats=first.rpartition("/")[2]))
-    page, *others, last = voted(people, second, HOUSEHOLDS)
-    for each in others:
-        each.context.close()
+    page, *_, last = voted(people, second, HOUSEHOLDS)
     assert counted(people, second) == "preliminary"
     made(people.committee, f"{second}/publication", {})
     last.locator("summary").first.click()
@@ -128,11 +137,17 @@ def is_drawn(page: Page) -> bool:
 
 
 def voted(people: Estate, vote: str, households: int) -> list[Page]:
-    """So many households choose yes, and cast their ballots in the same moment."""
-    pages = people.open(vote, households)
+    """So many households choose yes, and cast their ballots in the same moment, four of them on phones."""
+    pages = people.open(vote, min(households, INTERESTED))
     for page in pages:
         choose(page, "赞成")
     press(pages, "投出")
+    with ThreadPoolExecutor(households) as others:
+        list(
+            others.map(
+                lambda who: cast(people, vote, [who], "yes"), people.residents[len(pages) : households]
+            )
+        )
     for page in pages:
         page.get_by_role("heading", name="已经投出").wait_for()
     return pages
