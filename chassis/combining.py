@@ -5,7 +5,7 @@ from typing import NamedTuple
 from zlib import crc32
 
 from chassis.bus.publisher import Message
-from chassis.data.outbox import Unsent
+from chassis.data.outbox import UnsentRow
 from contracts.envelope import BATCH_CONTENT_TYPE, join
 from contracts.naming import EVENTS_EXCHANGE, LANES
 
@@ -17,16 +17,16 @@ class OutgoingBatch(NamedTuple):
     """A broker message and the outbox rows that it contains."""
 
     message: Message
-    rows: tuple[Unsent, ...]
+    rows: tuple[UnsentRow, ...]
 
 
-def combine(rows: Sequence[Unsent], *, lanes: Sequence[str] = LANES) -> list[OutgoingBatch]:
+def combine(rows: Sequence[UnsentRow], *, lanes: Sequence[str] = LANES) -> list[OutgoingBatch]:
     """Group outbox rows into messages, preserving their order within each ordering key.
 
     The events of a stream are spread over `lanes`. Fewer lanes make fewer and larger messages.
     """
-    groups: list[list[Unsent]] = []
-    last: dict[str, list[Unsent]] = {}
+    groups: list[list[UnsentRow]] = []
+    last: dict[str, list[UnsentRow]] = {}
     for row in rows:
         lane = _lane(row, lanes)
         if lane not in last or not _has_room(last[lane], row):
@@ -36,7 +36,7 @@ def combine(rows: Sequence[Unsent], *, lanes: Sequence[str] = LANES) -> list[Out
     return [OutgoingBatch(_message(group, _lane(group[0], lanes)), tuple(group)) for group in groups]
 
 
-def _lane(row: Unsent, lanes: Sequence[str]) -> str:
+def _lane(row: UnsentRow, lanes: Sequence[str]) -> str:
     """Return the ordering key of the message for a row: a lane for events, otherwise the row's own key.
 
     The publisher refuses a row without an ordering key.
@@ -46,7 +46,7 @@ def _lane(row: Unsent, lanes: Sequence[str]) -> str:
     return lanes[crc32(row.ordering_key.encode()) % len(lanes)]
 
 
-def _has_room(group: list[Unsent], row: Unsent) -> bool:
+def _has_room(group: list[UnsentRow], row: UnsentRow) -> bool:
     return (
         row.exchange == group[0].exchange == EVENTS_EXCHANGE
         and _stream(row) == _stream(group[0])
@@ -55,12 +55,12 @@ def _has_room(group: list[Unsent], row: Unsent) -> bool:
     )
 
 
-def _stream(row: Unsent) -> str:
+def _stream(row: UnsentRow) -> str:
     """Return the stream of a row: the first two parts of its type, such as `intake.case`."""
     return ".".join(row.type.split(".")[:2])
 
 
-def _message(rows: list[Unsent], lane: str) -> Message:
+def _message(rows: list[UnsentRow], lane: str) -> Message:
     first = rows[0]
     single = Message(str(first.id), first.exchange, first.routing_key, lane, first.type, bytes(first.body))
     if len(rows) == 1:

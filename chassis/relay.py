@@ -28,8 +28,8 @@ from chassis.bus.publisher import Publisher
 from chassis.combining import combine
 from chassis.config import Settings
 from chassis.data.engine import Database
-from chassis.data.outbox import Unsent, mark_sent, unsent
-from chassis.data.outbox_signal import SILENT_S, OutboxListener
+from chassis.data.outbox import UnsentRow, mark_sent, unsent
+from chassis.data.outbox_signal import NOTIFY_INTERVAL_S, OutboxListener
 from chassis.garbage import tune_garbage_collector
 from chassis.health_server import HealthServer
 from chassis.log_files import LogArchiver
@@ -47,7 +47,7 @@ _BATCH = 500
 _SHORTEST_POLL_S, _LOCK_POLL_S = 0.04, 0.25
 _SLOWER = 1.05
 # A resting relay is woken by the service. It still looks, in case the waking transaction has failed.
-_RESTS_AFTER_S, _RESTING_POLL_S = 2 * SILENT_S, 2.0
+_RESTS_AFTER_S, _RESTING_POLL_S = 2 * NOTIFY_INTERVAL_S, 2.0
 # The more rows at a time, the longer the wait for the next ones: larger messages save more CPU than anything
 # else, in every process that handles them.
 _POLL_PER_ROW_S, _LONGEST_POLL_S = 0.002, 0.2
@@ -177,7 +177,7 @@ class DatabaseRelay(threading.Thread):
             else:
                 poll = min(poll * _SLOWER, _LONGEST_POLL_S)
 
-    def _publish(self, connection: Connection, publisher: Publisher, rows: list[Unsent]) -> None:
+    def _publish(self, connection: Connection, publisher: Publisher, rows: list[UnsentRow]) -> None:
         batches = combine(rows, lanes=self._lanes)
         try:
             published = publisher.publish_all([each.message for each in batches])
@@ -195,7 +195,7 @@ class DatabaseRelay(threading.Thread):
             self._backoff.failed(destination, now)
         self._record_metrics(sent, failed)
 
-    def _hold_unconfirmed(self, rows: list[Unsent]) -> None:
+    def _hold_unconfirmed(self, rows: list[UnsentRow]) -> None:
         """Pause the department queues of a batch that timed out, so that the next batch has other rows.
 
         If the batch contains events, the broker itself may be the cause, and not a department's queue.
@@ -206,7 +206,7 @@ class DatabaseRelay(threading.Thread):
             log.warning("relay.held", database=self._database_name, destination=destination)
             self._backoff.failed(destination, now, is_certain=is_certain)
 
-    def _record_metrics(self, sent: list[Unsent], failed: list[Unsent]) -> None:
+    def _record_metrics(self, sent: list[UnsentRow], failed: list[UnsentRow]) -> None:
         name, now = self._database_name, datetime.now(UTC)
         for exchange, number in Counter(row.exchange for row in sent).items():
             metrics.RELAY_PUBLISHED.labels(name, exchange).inc(number)

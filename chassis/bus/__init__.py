@@ -1,1 +1,1 @@
-"""The message bus: connections, publishing, batched consumers, the wire form of RPC."""
+"""The message bus: broker connections, publishing, batch consumers and the RPC wire format."""

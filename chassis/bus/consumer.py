@@ -23,18 +23,18 @@ PREFETCH = 2 * MAX_BATCH
 # Under load, waiting this long for more messages saves CPU; an idle consumer does not wait.
 LINGER_S = 0.025
 # On a busy machine a batch takes long. Waiting as long for the next one makes it larger, up to a limit.
-LINGER_PER_HANDLED_S, MOST_LINGERS = 1.0, 4.0
+LINGER_PER_HANDLED_S, MAX_LINGER_FACTOR = 1.0, 4.0
 # If nothing arrives for this part of the wait, the burst is over: do not keep its last messages waiting.
-QUIET_PART = 0.25
-# As many messages within this time, or within the wait if that is longer, are load.
+QUIET_FRACTION = 0.25
+# The consumer is under load if this many messages arrive within this time, or within a longer linger.
 BUSY_MESSAGES, BUSY_WITHIN_S = 4, 0.1
 QUIET_BEFORE_CLOSE_S = 0.3
 IDLE_READ_S = 1.0
-FIRST_PAUSE_S, LONGEST_PAUSE_S = 0.2, 5.0
+FIRST_PAUSE_S, MAX_PAUSE_S = 0.2, 5.0
 
 
 class Acks(Enum):
-    """Who acknowledges messages."""
+    """Whether the consumer or its handler acknowledges messages."""
 
     BATCH = auto()  # the consumer, once per batch, after the handler has returned
     HANDLER = auto()  # the handler, each message separately
@@ -80,7 +80,7 @@ class Consumer:
         try:
             while not self._stopping.is_set():
                 try:
-                    self._session()
+                    self._run_connection()
                     pause = FIRST_PAUSE_S
                 except BROKER_ERRORS as error:
                     if self.connected.is_set():
@@ -90,7 +90,7 @@ class Consumer:
                     self.connected.clear()
                     metrics.BROKER_CONNECTED.labels(self._service).set(0)
                 if not self._stopping.wait(pause):
-                    pause = min(pause * 2, LONGEST_PAUSE_S)
+                    pause = min(pause * 2, MAX_PAUSE_S)
         finally:
             self._stopped.set()
 
@@ -99,65 +99,65 @@ class Consumer:
         self._stopping.set()
         self._stopped.wait(timeout_s)
 
-    def _session(self) -> None:
+    def _run_connection(self) -> None:
         self._pending.clear()
         self._arrivals.clear()
         self._tags.clear()
         link = Link(self._uri)
-        over = threading.Event()
+        closed = threading.Event()
         try:
-            self._begin(link)
+            self._subscribe(link)
             self.connected.set()
             metrics.BROKER_CONNECTED.labels(self._service).set(1)
-            threading.Thread(target=_keep_alive, args=(link, over), daemon=True).start()
+            threading.Thread(target=_send_heartbeats, args=(link, closed), daemon=True).start()
             while not self._stopping.is_set():
-                self._turn(link)
-            self._finish(link, list(self._tags.values()))
+                self._process_next_batch(link)
+            self._shut_down(link, list(self._tags.values()))
         finally:
-            over.set()
+            closed.set()
             link.drop()
 
-    def _begin(self, link: Link) -> None:
+    def _subscribe(self, link: Link) -> None:
         # The limit applies to each consumer: quorum queues do not support one for the whole channel.
         link.channel.basic_qos(0, max(1, self._prefetch // len(self._queues)), a_global=False)
         for queue in self._queues:
             self._consume(link, queue)
 
     def _consume(self, link: Link, queue: str) -> None:
-        self._tags[queue] = link.consume(queue, self._arrived)
+        self._tags[queue] = link.consume(queue, self._on_message)
 
-    def _arrived(self, message: Inbound) -> None:
+    def _on_message(self, message: Inbound) -> None:
         self._pending.append(message)
         self._arrivals.append(time.monotonic())
 
-    def _turn(self, link: Link) -> None:
-        """Wait for a message, collect those that arrive with it, and handle them."""
+    def _process_next_batch(self, link: Link) -> None:
+        """Wait for a message, collect a batch and handle it."""
         if not self._pending and not link.drain(IDLE_READ_S):
             return
-        self._gather(link)
-        self._hand_over(link)
+        self._collect_batch(link)
+        self._handle_pending(link)
 
-    def _gather(self, link: Link) -> None:
-        self._until_dry(link)
-        if not self._busy():
+    def _collect_batch(self, link: Link) -> None:
+        self._read_available(link)
+        if not self._is_under_load():
             return
-        longest_s = self._linger_s * MOST_LINGERS
-        linger_s = min(max(self._linger_s, self._handled_s * LINGER_PER_HANDLED_S), longest_s)
+        max_linger_s = self._linger_s * MAX_LINGER_FACTOR
+        linger_s = min(max(self._linger_s, self._handled_s * LINGER_PER_HANDLED_S), max_linger_s)
         until = time.monotonic() + linger_s
-        quiet_s = linger_s * QUIET_PART
+        quiet_s = linger_s * QUIET_FRACTION
         while len(self._pending) < MAX_BATCH and (left := until - time.monotonic()) > 0:
             if not link.drain(min(left, quiet_s)):
                 break
 
-    def _until_dry(self, link: Link) -> None:
+    def _read_available(self, link: Link) -> None:
         while len(self._pending) < MAX_BATCH and link.drain(0):
             pass
 
-    def _busy(self) -> bool:
+    def _is_under_load(self) -> bool:
         full = len(self._arrivals) == BUSY_MESSAGES
         return full and time.monotonic() - self._arrivals[0] < max(BUSY_WITHIN_S, self._linger_s)
 
-    def _hand_over(self, link: Link) -> None:
+    def _handle_pending(self, link: Link) -> None:
         batch, self._pending = self._pending[:MAX_BATCH], self._pending[MAX_BATCH:]
         if not batch:
             return
@@ -170,10 +170,10 @@ class Consumer:
                 break
             except BROKER_ERRORS:
                 raise
-            except Exception as error:  # noqa: BLE001 - whatever it is, the messages must not be lost
+            except Exception as error:  # noqa: BLE001 - no error may lose the messages
                 log.warning("batch.kept", service=self._service, error=type(error).__name__, size=len(batch))
                 self._pause(link, pause)
-                pause = min(pause * 2, LONGEST_PAUSE_S)
+                pause = min(pause * 2, MAX_PAUSE_S)
         link.resume()
         if self._acks is Acks.BATCH:
             link.ack(batch[-1].delivery_tag, multiple=True)
@@ -186,7 +186,7 @@ class Consumer:
         while (left := until - time.monotonic()) > 0:
             link.drain(left)
 
-    def _finish(self, link: Link, tags: list[str]) -> None:
+    def _shut_down(self, link: Link, tags: list[str]) -> None:
         for tag in tags:
             link.cancel(tag)
         quiet_since = time.monotonic()
@@ -194,17 +194,17 @@ class Consumer:
             if link.drain(0.05) or not all(map(link.is_cancelled, tags)):
                 # A quorum queue confirms the cancellation only after writing its log, which can take longer.
                 quiet_since = time.monotonic()
-            self._until_dry(link)
+            self._read_available(link)
             if self._pending:
-                self._hand_over(link)
+                self._handle_pending(link)
                 # Nothing was read while the handler was running, so this time does not count.
                 quiet_since = time.monotonic()
         link.close()
 
 
-def _keep_alive(link: Link, over: threading.Event) -> None:
+def _send_heartbeats(link: Link, closed: threading.Event) -> None:
     """Send heartbeats from a separate thread, so that a long batch does not look like a dead connection."""
-    while not over.wait(HEARTBEAT_S / 2.5):
+    while not closed.wait(HEARTBEAT_S / 2.5):
         try:
             link.beat()
         except LINK_ERRORS:

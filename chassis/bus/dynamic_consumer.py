@@ -8,23 +8,23 @@ from chassis.bus.consumer import LINGER_S, Consumer
 from chassis.bus.inbound import Inbound
 from chassis.bus.link import Link
 
-LOOK_AGAIN_S, LOOK_AT_LEAST_EVERY_S = 2.0, 60.0
+DISCOVERY_INTERVAL_S, MAX_DISCOVERY_INTERVAL_S = 2.0, 60.0
 
 
-class _Absence(NamedTuple):
-    """When to look again for a missing queue (monotonic seconds), and the pause after that."""
+class _Backoff(NamedTuple):
+    """When to check a missing queue again (monotonic seconds), and the pause after that check."""
 
     until: float
     pause_s: float
 
 
-_NEVER_LOOKED_FOR = _Absence(0.0, LOOK_AGAIN_S)
+_NO_BACKOFF = _Backoff(0.0, DISCOVERY_INTERVAL_S)
 
 
 class DynamicConsumer(Consumer):
-    """Consumes those queues named by `find` that exist, and looks for new ones every two seconds.
+    """Consumes the existing queues among those that `find` names, and checks for new ones every 2 seconds.
 
-    For a missing queue the interval doubles up to one minute, because the broker logs an error at each look,
+    For a missing queue the interval doubles up to one minute, because the broker logs an error at each check,
     and some queues existed only in an older cell.
 
     At most `window` messages of each queue are in progress, so a long queue does not block the others.
@@ -43,33 +43,33 @@ class DynamicConsumer(Consumer):
     ) -> None:
         super().__init__(uri, (), handle, service=service, linger_s=linger_s, prefetch=window)
         self._find = find
-        self._looked_at = 0.0
-        self._absent: dict[str, _Absence] = {}
+        self._discovered_at = 0.0
+        self._backoffs: dict[str, _Backoff] = {}
 
-    def _begin(self, link: Link) -> None:
+    def _subscribe(self, link: Link) -> None:
         link.channel.basic_qos(0, self._prefetch, a_global=False)
-        self._absent.clear()
-        self._look(link)
+        self._backoffs.clear()
+        self._discover_queues(link)
 
-    def _turn(self, link: Link) -> None:
-        super()._turn(link)
-        if time.monotonic() - self._looked_at > LOOK_AGAIN_S:
-            self._look(link)
+    def _process_next_batch(self, link: Link) -> None:
+        super()._process_next_batch(link)
+        if time.monotonic() - self._discovered_at > DISCOVERY_INTERVAL_S:
+            self._discover_queues(link)
 
-    def _look(self, link: Link) -> None:
+    def _discover_queues(self, link: Link) -> None:
         for queue in self._find():
             if queue not in self._tags:
-                self._look_for(link, queue)
-        self._looked_at = time.monotonic()
+                self._consume_if_exists(link, queue)
+        self._discovered_at = time.monotonic()
         link.resume()
 
-    def _look_for(self, link: Link, queue: str) -> None:
+    def _consume_if_exists(self, link: Link, queue: str) -> None:
         now = time.monotonic()
-        absence = self._absent.get(queue, _NEVER_LOOKED_FOR)
-        if now < absence.until:
+        backoff = self._backoffs.get(queue, _NO_BACKOFF)
+        if now < backoff.until:
             return
-        if link.has(queue):
+        if link.queue_exists(queue):
             self._consume(link, queue)
         else:
-            pause_s = absence.pause_s
-            self._absent[queue] = _Absence(now + pause_s, min(pause_s * 2, LOOK_AT_LEAST_EVERY_S))
+            pause_s = backoff.pause_s
+            self._backoffs[queue] = _Backoff(now + pause_s, min(pause_s * 2, MAX_DISCOVERY_INTERVAL_S))

@@ -1,4 +1,4 @@
-"""A message as it was received. Pure."""
+"""A message received from the broker. Pure."""
 
 from collections.abc import Mapping
 from hashlib import sha256

@@ -25,9 +25,9 @@ class Link:
 
     def __init__(self, uri: str) -> None:
         self._connection = connect(uri)
-        self._writing = threading.Lock()
+        self._write_lock = threading.Lock()
         self._frames = -1
-        self._heard_at = time.monotonic()
+        self._last_frame_at = time.monotonic()
         self.channel = open_channel(self._connection)
         self._producer = kombu.Producer(self.channel, auto_declare=False)
 
@@ -35,47 +35,47 @@ class Link:
         """Start a consumer on an existing queue and return its tag. Never declares a queue."""
 
         def received(message: Any) -> None:
-            on_message(_inbound(message, queue))
+            on_message(_to_inbound(message, queue))
 
         tag = f"{queue}:{time.monotonic_ns()}"
         self.channel.basic_consume(queue, consumer_tag=tag, no_ack=no_ack, callback=received)
         return tag
 
-    def has(self, queue: str) -> bool:
+    def queue_exists(self, queue: str) -> bool:
         """Return whether a queue exists. Uses a separate channel, which the broker closes if it does not."""
-        with self._writing:
+        with self._write_lock:
             channel = open_channel(self._connection)
-            is_there = True
+            exists = True
             try:
                 kombu.Queue(queue, channel=channel).queue_declare(passive=True)
             except amqp.NotFound:
-                is_there = False
+                exists = False
             except amqp.AccessRefused:
                 # RabbitMQ 4.2.6 and 4.3.0 ask for the right to declare, which no service has.
-                is_there = _can_consume(channel, queue)
+                exists = _can_consume(channel, queue)
             # Needed in both cases: py-amqp reopens a channel that the broker has closed before it raises.
             channel.close()
-        return is_there
+        return exists
 
     def drain(self, timeout_s: float) -> bool:
-        """Read until one AMQP method has been handled; return False if none arrives in time.
+        """Read until one AMQP method has been handled; return False on time-out.
 
-        py-amqp's `drain_events` starts waiting anew after each heartbeat, so a time-out longer than the
-        heartbeat interval would never expire.
+        py-amqp's `drain_events` restarts its time-out after each heartbeat, so one longer than the heartbeat
+        interval would never expire.
         """
         until = time.monotonic() + timeout_s
         try:
             while not self._connection.blocking_read(timeout_s):
                 timeout_s = max(0.0, until - time.monotonic())
         except TimeoutError:
-            self._notice_silence()
+            self._check_silence()
             return False
-        self._heard_at = time.monotonic()
+        self._last_frame_at = time.monotonic()
         return True
 
     def resume(self) -> None:
         """Restart the silence timer after the reading thread was busy elsewhere."""
-        self._heard_at = time.monotonic()
+        self._last_frame_at = time.monotonic()
 
     def publish(
         self,
@@ -93,7 +93,7 @@ class Link:
 
         `properties` are those of `kombu.Producer.publish`; `expiration` is in seconds.
         """
-        with self._writing:
+        with self._write_lock:
             self._producer.publish(
                 body,
                 exchange=exchange,
@@ -107,26 +107,26 @@ class Link:
             )
 
     def reply(self, message: Inbound, body: bytes) -> None:
-        """Send the answer to a request, unless the caller gave no address for it."""
+        """Send the reply to a request, unless it has no reply address."""
         if message.reply_to:
-            self._answer(message.reply_to, body, message.correlation_id or "")
+            self._send_reply(message.reply_to, body, message.correlation_id or "")
 
     def reply_to_all(self, messages: Sequence[Inbound], bodies: Sequence[bytes]) -> None:
-        """Answer several requests: those of one caller in one message, if it can read that."""
-        together: dict[str, dict[str, bytes]] = defaultdict(dict)
+        """Reply to several requests, with one message per caller if the caller supports that."""
+        by_address: dict[str, dict[str, bytes]] = defaultdict(dict)
         for message, body in zip(messages, bodies, strict=True):
             if message.reply_to and message.correlation_id and message.headers.get(SEVERAL_REPLIES):
-                together[message.reply_to][message.correlation_id] = body
+                by_address[message.reply_to][message.correlation_id] = body
             else:
                 self.reply(message, body)
-        for address, replies in together.items():
+        for address, replies in by_address.items():
             if len(replies) == 1:
                 ((correlation_id, body),) = replies.items()
-                self._answer(address, body, correlation_id)
+                self._send_reply(address, body, correlation_id)
             else:
-                self._answer(address, join_replies(replies), "")
+                self._send_reply(address, join_replies(replies), "")
 
-    def _answer(self, address: str, body: bytes, correlation_id: str) -> None:
+    def _send_reply(self, address: str, body: bytes, correlation_id: str) -> None:
         self.publish(
             body,
             exchange="",
@@ -138,12 +138,12 @@ class Link:
 
     def ack(self, delivery_tag: int, *, multiple: bool = False) -> None:
         """Acknowledge one message, or all messages up to it."""
-        with self._writing:
+        with self._write_lock:
             self.channel.basic_ack(delivery_tag, multiple=multiple)
 
     def cancel(self, tag: str) -> None:
         """Stop taking messages, without waiting: those in transit still arrive."""
-        with self._writing:
+        with self._write_lock:
             self.channel.request_cancel(tag)
 
     def is_cancelled(self, tag: str) -> bool:
@@ -152,28 +152,28 @@ class Link:
 
     def beat(self) -> None:
         """Send a heartbeat."""
-        with self._writing:
+        with self._write_lock:
             self._connection.send_heartbeat()
 
     def close(self) -> None:
-        """Close the connection in an orderly way."""
-        with self._writing:
+        """Close the connection gracefully."""
+        with self._write_lock:
             self._connection.close()
 
     def drop(self) -> None:
-        """Close the socket without telling the broker: on a dead connection that could block."""
+        """Close the socket without the closing handshake, which could block on a dead connection."""
         self._connection.collect()
 
-    def _notice_silence(self) -> None:
+    def _check_silence(self) -> None:
         frames = self._connection.bytes_recv
         now = time.monotonic()
         if frames != self._frames:
-            self._frames, self._heard_at = frames, now
-        elif now - self._heard_at > SILENCE_S:
+            self._frames, self._last_frame_at = frames, now
+        elif now - self._last_frame_at > SILENCE_S:
             raise SilentLinkError("nothing received from the broker")
 
 
-def _inbound(message: Any, queue: str) -> Inbound:
+def _to_inbound(message: Any, queue: str) -> Inbound:
     properties = message.properties
     body = message.body
     return Inbound(
@@ -191,7 +191,7 @@ def _inbound(message: Any, queue: str) -> Inbound:
 
 
 def _can_consume(channel: amqp.Channel, queue: str) -> bool:
-    """Return whether a queue exists; a message that arrives goes back when the channel is closed."""
+    """Return whether a queue exists, by consuming from it. Closing the channel requeues any delivery."""
     channel.basic_qos(0, 1, a_global=False)
     try:
         channel.basic_consume(queue, callback=lambda _message: None)

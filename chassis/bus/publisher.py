@@ -9,7 +9,7 @@ from contracts.envelope import CONTENT_TYPE, ORDERING_KEY_HEADER
 
 
 class Message(NamedTuple):
-    """One persistent message. It needs an ordering key; without one, all would go to the same partition."""
+    """A persistent message to publish. Its ordering key selects the partition, and must not be empty."""
 
     id: str
     exchange: str
@@ -21,7 +21,7 @@ class Message(NamedTuple):
 
 
 class Published(NamedTuple):
-    """The ids that the broker has confirmed, and those that it returned or rejected."""
+    """The result of publishing: the ids that were confirmed, and those that were not."""
 
     confirmed: set[str]
     failed: set[str]
@@ -58,7 +58,7 @@ class Publisher:
         while self._outstanding:
             left = until - time.monotonic()
             if left <= 0:
-                self._give_up()
+                self._fail_outstanding()
                 break
             self._link.drain(left)
         return Published(self._confirmed - self._failed, self._failed)
@@ -72,7 +72,7 @@ class Publisher:
         """Close the connection; confirmed messages are safe."""
         self._link.drop()
 
-    def _give_up(self) -> None:
+    def _fail_outstanding(self) -> None:
         if not self._confirmed:
             raise TimeoutError("the broker did not confirm in time")
         self._failed.update(self._outstanding.values())

@@ -1,4 +1,4 @@
-"""The wire form of requests and replies: nameko's, with a problem added to the error."""
+"""The wire format of RPC requests and replies: nameko's, with a problem added to errors."""
 
 from collections.abc import Callable, Mapping
 from typing import Any, Generic, TypeVar
@@ -15,14 +15,14 @@ SEVERAL_REPLIES = "several-replies"
 
 
 class _Request(msgspec.Struct, Generic[T], frozen=True):
-    """A request's body; arguments are given by name alone."""
+    """The body of a request. Only keyword arguments are supported."""
 
     kwargs: T
     args: tuple[()] = ()
 
 
 class Problem(msgspec.Struct, frozen=True, kw_only=True):
-    """Why a request was refused: a public code, a sentence and further fields."""
+    """The reason for a refusal: a public code, a message and additional fields."""
 
     code: str
     detail: str = ""
@@ -44,7 +44,7 @@ class Reply(msgspec.Struct, frozen=True, kw_only=True):
     error: _Error | None = None
 
 
-_replies = msgspec.json.Decoder(Reply)
+_reply_decoder = msgspec.json.Decoder(Reply)
 
 
 def encode_request(**arguments: object) -> bytes:
@@ -57,9 +57,9 @@ def encode_arguments(arguments: object) -> bytes:
     return msgspec.json.encode({"args": [], "kwargs": arguments})
 
 
-def arguments_decoder(wanted: type[T]) -> Callable[[bytes], T]:
-    """Return a function that reads the arguments of a request as `wanted`. It raises: MalformedRequest."""
-    decoder = msgspec.json.Decoder(_Request[wanted])  # type: ignore[valid-type]
+def arguments_decoder(target: type[T]) -> Callable[[bytes], T]:
+    """Return a function that decodes a request's arguments as `target`, or raises MalformedRequest."""
+    decoder = msgspec.json.Decoder(_Request[target])  # type: ignore[valid-type]
 
     def decode(body: bytes) -> T:
         try:
@@ -73,10 +73,10 @@ def arguments_decoder(wanted: type[T]) -> Callable[[bytes], T]:
 decode_request = arguments_decoder(dict[str, msgspec.Raw])
 
 
-def decode_as(raw: msgspec.Raw | bytes, wanted: Any) -> Any:
-    """Return raw JSON as `wanted`. Raises: MalformedRequest."""
+def decode_as(raw: msgspec.Raw | bytes, target: Any) -> Any:
+    """Decode raw JSON as the type `target`. Raises: MalformedRequest."""
     try:
-        return msgspec.json.decode(raw, type=wanted)
+        return msgspec.json.decode(raw, type=target)
     except UNREADABLE as error:
         raise MalformedRequest(str(error)) from error
 
@@ -95,10 +95,10 @@ def encode_refusal(refusal: Refusal) -> bytes:
 
 def decode_reply(body: bytes) -> Reply:
     """Read a reply. Raises: msgspec.MsgspecError."""
-    return _replies.decode(body)
+    return _reply_decoder.decode(body)
 
 
-_several = msgspec.json.Decoder(dict[str, msgspec.Raw])
+_joined_decoder = msgspec.json.Decoder(dict[str, msgspec.Raw])
 
 
 def join_replies(replies: Mapping[str, bytes]) -> bytes:
@@ -107,5 +107,5 @@ def join_replies(replies: Mapping[str, bytes]) -> bytes:
 
 
 def split_replies(body: bytes) -> dict[str, bytes]:
-    """Return the replies that `join_replies` has put together. Raises: msgspec.MsgspecError."""
-    return {key: bytes(reply) for key, reply in _several.decode(body).items()}
+    """Split a body made by `join_replies` into replies by correlation id. Raises: msgspec.MsgspecError."""
+    return {key: bytes(reply) for key, reply in _joined_decoder.decode(body).items()}

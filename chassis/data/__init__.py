@@ -1,1 +1,1 @@
-"""PostgreSQL: the engine, units of work, stores, the outbox, the cell clock."""
+"""Access to PostgreSQL: the connection pool, units of work, stores, the outbox and the cell clock."""

@@ -13,7 +13,7 @@ MOVABLE_MODES = ("demo", "test")
 
 
 class ClockIsFixedError(RuntimeError):
-    """Somebody tried to move a production cell's clock, or it was found moved."""
+    """The clock of a production cell was about to be moved, or has been moved."""
 
 
 def cell_now(connection: Connection) -> datetime:
@@ -27,7 +27,7 @@ def offset(connection: Connection) -> timedelta:
 
 
 def set_offset(connection: Connection, ahead: timedelta, *, mode: str) -> None:
-    """Move this database's cell clock. The cell must be drained, and all of its databases moved alike.
+    """Move this database's cell clock. Drain the cell first, and give all its databases the same offset.
 
     Raises: ClockIsFixedError outside of demo and test cells.
     """
@@ -37,7 +37,7 @@ def set_offset(connection: Connection, ahead: timedelta, *, mode: str) -> None:
 
 
 def refuse_moved_clock(connection: Connection, *, mode: str) -> None:
-    """Check at the start that a production cell runs on real time. Raises: ClockIsFixedError."""
+    """Check at startup that a production cell runs on real time. Raises: ClockIsFixedError."""
     if mode not in MOVABLE_MODES and offset(connection) != timedelta(0):
         raise ClockIsFixedError(
             "The clock of these databases was moved, as in a demo, and a production cell goes by real time: "

@@ -15,11 +15,11 @@ from chassis.data.parameters import bind
 from chassis.data.pipelining import PipeliningConnection, Rows, Statement
 
 V = TypeVar("V")
-_NOTHING: Mapping[str, object] = MappingProxyType({})
+_NO_PARAMETERS: Mapping[str, object] = MappingProxyType({})
 
 
 def driver(connection: Connection) -> PipeliningConnection:
-    """Return the driver's connection; it must be one of a `Database`."""
+    """Return the psycopg connection behind a connection of a `Database`."""
     return cast("PipeliningConnection", connection.connection.dbapi_connection)
 
 
@@ -28,29 +28,31 @@ def is_lost(connection: Connection) -> bool:
     return not connection.closed and not connection.invalidated and driver(connection).closed
 
 
-def rows(connection: Connection, sql: str, given: Mapping[str, object], *, prepare: bool = True) -> Rows:
+def rows(connection: Connection, sql: str, parameters: Mapping[str, object], *, prepare: bool = True) -> Rows:
     """Return every row of a query with `%(name)s` parameters. Raises: psycopg.Error.
 
     Without `prepare` the query is planned anew for these parameters.
     """
-    plain = driver(connection)
-    (result,) = plain.run([Statement(bind(plain.transformer, sql, given), prepare)])
-    return plain.rows(result)
+    raw = driver(connection)
+    (result,) = raw.run([Statement(bind(raw.transformer, sql, parameters), prepare)])
+    return raw.rows(result)
 
 
-def records(connection: Connection, sql: str, given: Mapping[str, object] = _NOTHING) -> list[dict[str, Any]]:
+def records(
+    connection: Connection, sql: str, parameters: Mapping[str, object] = _NO_PARAMETERS
+) -> list[dict[str, Any]]:
     """Return every row as a dictionary. Raises: psycopg.Error."""
-    plain = driver(connection)
-    (result,) = plain.run([Statement(bind(plain.transformer, sql, given))])
+    raw = driver(connection)
+    (result,) = raw.run([Statement(bind(raw.transformer, sql, parameters))])
     names = [(result.fname(column) or b"").decode() for column in range(result.nfields)]
-    return [dict(zip(names, row, strict=True)) for row in plain.rows(result)]
+    return [dict(zip(names, row, strict=True)) for row in raw.rows(result)]
 
 
 def values(
-    connection: Connection, kind: type[V], sql: str, given: Mapping[str, object] = _NOTHING
+    connection: Connection, kind: type[V], sql: str, parameters: Mapping[str, object] = _NO_PARAMETERS
 ) -> list[V]:
     """Return every row as a struct with a field for each column. Raises: psycopg.Error."""
-    return [msgspec.convert(record, kind) for record in records(connection, sql, given)]
+    return [msgspec.convert(record, kind) for record in records(connection, sql, parameters)]
 
 
 Query = tuple[str, Mapping[str, object]]
@@ -58,15 +60,15 @@ Query = tuple[str, Mapping[str, object]]
 
 def rows_of_each(connection: Connection, queries: Sequence[Query]) -> list[Rows]:
     """Send several queries in one round trip and return the rows of each. Raises: psycopg.Error."""
-    plain = driver(connection)
-    results = plain.run([Statement(bind(plain.transformer, sql, given)) for sql, given in queries])
-    return [plain.rows(result) for result in results]
+    raw = driver(connection)
+    results = raw.run([Statement(bind(raw.transformer, sql, parameters)) for sql, parameters in queries])
+    return [raw.rows(result) for result in results]
 
 
-def execute(connection: Connection, sql: str, given: Mapping[str, object]) -> None:
+def execute(connection: Connection, sql: str, parameters: Mapping[str, object]) -> None:
     """Execute a statement that returns nothing. Raises: psycopg.Error; in a pipeline, only at its end."""
-    plain = driver(connection)
-    plain.run_or_defer(Statement(bind(plain.transformer, sql, given)))
+    raw = driver(connection)
+    raw.run_or_defer(Statement(bind(raw.transformer, sql, parameters)))
 
 
 def pipeline(connection: Connection) -> AbstractContextManager[None]:

@@ -1,4 +1,4 @@
-"""A service's database connection pool, and the ways to use it."""
+"""A service's database: its connection pool and transactions."""
 
 import time
 from collections.abc import Iterator, Sequence
@@ -11,7 +11,7 @@ from sqlalchemy import Connection, Engine
 
 from chassis.context import Context
 from chassis.data import direct
-from chassis.data.fail_fast import FailFastPool, Silence
+from chassis.data.fail_fast import DatabaseBreaker, FailFastPool
 from chassis.data.outbox_signal import OutboxSignal
 from chassis.data.timeouts import TIMEOUT_S, connect
 from chassis.data.unit_of_work import UnitOfWork
@@ -48,7 +48,7 @@ class Database:
         self._signal = OutboxSignal()
         address = sa.make_url(url.replace("postgresql://", "postgresql+psycopg://", 1))
         # The arguments below would replace those of the URL.
-        given = address.query.get("options", "")
+        url_options = address.query.get("options", "")
         self.engine: Engine = sa.create_engine(
             address,
             poolclass=FailFastPool if fail_fast else sa.QueuePool,
@@ -66,21 +66,21 @@ class Database:
             hide_parameters=True,
             connect_args={
                 "connect_timeout": CONNECT_TIMEOUT_S,
-                "options": f"{given} -c statement_timeout={limit_ms} -c timezone=UTC",
+                "options": f"{url_options} -c statement_timeout={limit_ms} -c timezone=UTC",
                 "keepalives_idle": 5,
                 "keepalives_interval": 2,
                 "keepalives_count": 3,
                 "tcp_user_timeout": 8000,
             },
         )
-        silence = Silence(timeout_s) if fail_fast else None
-        if isinstance(self.engine.pool, FailFastPool) and silence is not None:
-            self.engine.pool.silence = silence
-        sa.event.listen(self.engine, "do_connect", partial(connect, timeout_s, silence))
+        breaker = DatabaseBreaker(timeout_s) if fail_fast else None
+        if isinstance(self.engine.pool, FailFastPool) and breaker is not None:
+            self.engine.pool.breaker = breaker
+        sa.event.listen(self.engine, "do_connect", partial(connect, timeout_s, breaker))
 
     @contextmanager
     def reading(self) -> Iterator[Connection]:
-        """Yield a connection for queries, each with its own snapshot. Nothing prevents it from writing."""
+        """Yield an autocommit connection for queries. Writes are not prevented."""
         with self._autocommit() as connection:
             yield connection
 
@@ -100,7 +100,7 @@ class Database:
 
     @contextmanager
     def transaction(self, context: Context, *, opening: Sequence[direct.Query] = ()) -> Iterator[UnitOfWork]:
-        """Yield a unit of work that the caller keeps, discards and flushes; it is committed at the end."""
+        """Yield a unit of work and commit at the end. The caller must keep and flush its changes."""
         with self.engine.connect() as connection:
             with connection.begin():
                 uow = UnitOfWork(connection, source=self.source, context=context, opening=opening)
@@ -112,7 +112,7 @@ class Database:
 
     @contextmanager
     def writing(self, context: Context) -> Iterator[UnitOfWork]:
-        """Yield a unit of work that is kept, flushed and committed at the end."""
+        """Yield a unit of work whose changes are all written and committed at the end."""
         with self.transaction(context) as uow:
             yield uow
             uow.keep()

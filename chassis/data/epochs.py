@@ -1,4 +1,4 @@
-"""Epochs 纪元: how events sent before a restore are told from those sent after it.
+"""Epochs 纪元: distinguish events sent before a restore from those sent after it.
 
 A cell that is restored from a backup forgets what it has sent since, and sends other events with the same
 sequence numbers. Each restore therefore increases the epoch of every source; events of an older epoch were
@@ -23,15 +23,15 @@ epochs = sa.Table(
 
 # Read together with the time, at the start of every unit of work.
 NOW_AND_EPOCH = "SELECT cell_now(), coalesce((SELECT epoch FROM source_epoch WHERE source = %(source)s), 1)"
-HEARD = "SELECT source, epoch FROM source_epoch"
-RAISE = (
+SELECT_EPOCHS = "SELECT source, epoch FROM source_epoch"
+ADVANCE_EPOCHS = (
     "INSERT INTO source_epoch (source, epoch) "
     "SELECT * FROM unnest(%(sources)s::text[], %(epochs)s::bigint[]) "
     "ON CONFLICT (source) DO UPDATE SET epoch = greatest(source_epoch.epoch, EXCLUDED.epoch)"
 )
-_OWN = sa.text("SELECT epoch FROM source_epoch WHERE source = :source")
+_SELECT_EPOCH = sa.text("SELECT epoch FROM source_epoch WHERE source = :source")
 
 
 def own_epoch(connection: Connection, source: str) -> int:
     """Return a source's current epoch."""
-    return int(connection.scalar(_OWN, {"source": source}) or FIRST)
+    return int(connection.scalar(_SELECT_EPOCH, {"source": source}) or FIRST)

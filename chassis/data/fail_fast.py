@@ -7,12 +7,12 @@ from collections.abc import Callable
 import sqlalchemy as sa
 from sqlalchemy.pool import PoolProxiedConnection
 
-# A time-out means silence only if nobody else had an answer for this long.
+# A time-out opens the circuit only if no other caller has had a response for this long.
 SILENT_AFTER_S = 2.0
 
 
-class Silence:
-    """Whether a database has stopped responding; only one caller at a time then tries it.
+class DatabaseBreaker:
+    """A circuit breaker for a database: while it is not responding, one caller at a time may try it.
 
     Without it, every caller would hold one of this process's threads until its time-out.
     """
@@ -21,44 +21,44 @@ class Silence:
         self._trial_s = trial_s
         self._clock = clock
         self._answered_at = 0.0
-        self._is_silent = False
+        self._is_open = False
         self._next_trial = 0.0
-        self._on_trial = 0
+        self._trial_thread = 0
 
     def admit(self) -> None:
-        """Let this thread use the database. Raises: sqlalchemy.exc.TimeoutError while another tries it."""
-        if not self._is_silent:
+        """Check that this thread may use the database. Raises: sqlalchemy.exc.TimeoutError."""
+        if not self._is_open:
             return
         now, thread = self._clock(), threading.get_ident()
         if now >= self._next_trial:
-            self._next_trial, self._on_trial = now + self._trial_s, thread
-        elif thread != self._on_trial:
+            self._next_trial, self._trial_thread = now + self._trial_s, thread
+        elif thread != self._trial_thread:
             raise sa.exc.TimeoutError("the database is not responding")
 
     def answered(self) -> None:
-        """Record an answer, which ends the silence."""
+        """Record a response, which closes the circuit."""
         self._answered_at = self._clock()
-        self._is_silent = False
+        self._is_open = False
 
     def timed_out(self) -> None:
-        """Record that an answer did not arrive in time."""
+        """Record a time-out, which may open the circuit."""
         if self._clock() - self._answered_at > SILENT_AFTER_S:
-            self._is_silent = True
+            self._is_open = True
 
 
 class FailFastPool(sa.QueuePool):
-    """A pool that gives out no connection to a database that does not respond, but for trials."""
+    """A pool that refuses connections while its circuit breaker is open, except for a trial."""
 
-    silence: Silence
+    breaker: DatabaseBreaker
 
     def connect(self) -> PoolProxiedConnection:
         """Return a connection. Raises: sqlalchemy.exc.TimeoutError."""
-        self.silence.admit()
+        self.breaker.admit()
         return super().connect()
 
     def recreate(self) -> "FailFastPool":
         """Return a new pool for the same database."""
-        made = super().recreate()
-        assert isinstance(made, FailFastPool)
-        made.silence = self.silence
-        return made
+        pool = super().recreate()
+        assert isinstance(pool, FailFastPool)
+        pool.breaker = self.breaker
+        return pool

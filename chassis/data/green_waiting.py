@@ -23,13 +23,13 @@ def is_green() -> bool:
 
 
 def wait(gen: PQGen[RV], fileno: int, timeout_s: float) -> RV:
-    """Run one of psycopg's generators to its end. Raises: WaitTimeout."""
+    """Run one of psycopg's generators to completion. Raises: WaitTimeout."""
     until = monotonic() + timeout_s
     try:
-        wanted = next(gen)
+        events = next(gen)
         while True:
-            wanted = gen.send(_ready(fileno, wanted, until))
-            # Only now: an answer that is there in full counts, however late this process reads it.
+            events = gen.send(_wait_until_ready(fileno, events, until))
+            # Checked after reading: a complete response counts, however late this process reads it.
             if monotonic() >= until:
                 raise WaitTimeout
     except StopIteration as done:
@@ -37,40 +37,40 @@ def wait(gen: PQGen[RV], fileno: int, timeout_s: float) -> RV:
         return result
 
 
-def _ready(fileno: int, wanted: int, until: float) -> int:
-    """Return what the socket is ready for, once it is."""
+def _wait_until_ready(fileno: int, events: int, until: float) -> int:
+    """Wait until the socket is ready, and return psycopg's readiness flags."""
     # There is nearly always room to write.
-    if wanted != WAIT_R and (ready := _now(fileno, wanted)):
+    if events != WAIT_R and (ready := _poll(fileno, events)):
         return ready
     try:
-        _wait_on_hub(fileno, wanted, max(0.0, until - monotonic()))
+        _wait_on_hub(fileno, events, max(0.0, until - monotonic()))
     except WaitTimeout:
-        # A process that was stopped or busy for as long finds the time over before it has looked.
-        if not (ready := _now(fileno, wanted)):
+        # A process that was stopped or busy for as long can time out although data has arrived.
+        if not (ready := _poll(fileno, events)):
             raise
         return ready
-    return READY_R if wanted == WAIT_R else _now(fileno, wanted)
+    return READY_R if events == WAIT_R else _poll(fileno, events)
 
 
-def _wait_on_hub(fileno: int, wanted: int, seconds: float) -> None:
+def _wait_on_hub(fileno: int, events: int, seconds: float) -> None:
     """Let other threads run until the socket is ready. Raises: WaitTimeout."""
     from eventlet.hubs import trampoline  # noqa: PLC0415 - only nameko's processes have it
 
-    if wanted == WAIT_RW:
-        # A long statement: the server may want to be heard before it reads on.
+    if events == WAIT_RW:
+        # A long statement: the server may send output before it reads more.
         if not any(select.select([fileno], [fileno], [], seconds)):
             raise WaitTimeout
     else:
         trampoline(
-            fileno, read=wanted == WAIT_R, write=wanted == WAIT_W, timeout=seconds, timeout_exc=WaitTimeout
+            fileno, read=events == WAIT_R, write=events == WAIT_W, timeout=seconds, timeout_exc=WaitTimeout
         )
 
 
-def _now(fileno: int, wanted: int) -> int:
-    """Return what the socket is ready for at this moment."""
-    poll = _select().poll()
+def _poll(fileno: int, events: int) -> int:
+    """Return the socket's readiness flags without waiting."""
+    poll = _unpatched_select().poll()
     poll.register(
-        fileno, (select.POLLIN if wanted & WAIT_R else 0) | (select.POLLOUT if wanted & WAIT_W else 0)
+        fileno, (select.POLLIN if events & WAIT_R else 0) | (select.POLLOUT if events & WAIT_W else 0)
     )
     found = poll.poll(0)
     event = found[0][1] if found else 0
@@ -79,6 +79,6 @@ def _now(fileno: int, wanted: int) -> int:
 
 
 @cache
-def _select() -> Any:
-    """Return the module without eventlet's changes. Its `poll` is used only to look, never to wait."""
+def _unpatched_select() -> Any:
+    """Return the `select` module as it was before eventlet patched it. Never block on it."""
     return sys.modules["eventlet.patcher"].original("select")

@@ -18,27 +18,29 @@ from alembic.util import CommandError
 # Everything else queues behind a migration that waits for a table, so it gives up early and retries.
 LOCK_WAIT_S = 1.0
 TIMEOUT_S = 120.0
-_LONGEST_PAUSE_S = 8.0
-_ALONE = sa.text("SELECT pg_try_advisory_lock(:key)")
-_LOCK = 0x51_71_A0
+_MAX_PAUSE_S = 8.0
+_TRY_LOCK = sa.text("SELECT pg_try_advisory_lock(:key)")
+_LOCK_KEY = 0x51_71_A0
 
 
-class Blocked(Exception):  # noqa: N818 - named for what it is, not for a fault of ours
+class MigrationBlockedError(Exception):
     """A lock that a migration needs was not released in time."""
 
 
-class Newer(Exception):  # noqa: N818 - named for what it is, not for a fault of ours
-    """The database has been migrated by a newer version, whose migrations are not here."""
+class SchemaTooNewError(Exception):
+    """The database was migrated by a newer release, whose migrations this one does not have."""
 
 
 def migrate(url: str, package: str, *, to: str = "head", timeout_s: float = TIMEOUT_S) -> None:
     """Bring the database at `url` to a revision of `package`, e.g. `services.x.migrations`.
 
     Each migration is a separate transaction; if it does not get a lock within a second, it is rolled back and
-    retried. Raises: Blocked after `timeout_s`; completed migrations stay in place. Newer.
+    retried. Completed migrations stay in place.
+
+    Raises: MigrationBlockedError after `timeout_s`; SchemaTooNewError.
     """
     config = _config(package)
-    config.attributes["url"] = _dialect(url)
+    config.attributes["url"] = _sqlalchemy_url(url)
     until, pause_s = time.monotonic() + timeout_s, LOCK_WAIT_S
     while True:
         try:
@@ -47,24 +49,24 @@ def migrate(url: str, package: str, *, to: str = "head", timeout_s: float = TIME
             if not isinstance(error.orig, psycopg.errors.LockNotAvailable):
                 raise
             if time.monotonic() > until:
-                raise Blocked(f"{package}: a table that it changes stays locked") from error
+                raise MigrationBlockedError(f"{package}: a table that it changes stays locked") from error
         except CommandError as error:
             if isinstance(error.__cause__, ResolutionError):
-                raise Newer(str(error)) from error
+                raise SchemaTooNewError(str(error)) from error
             raise
         else:
             return
         time.sleep(pause_s)
-        pause_s = min(2 * pause_s, _LONGEST_PAUSE_S)
+        pause_s = min(2 * pause_s, _MAX_PAUSE_S)
 
 
 def pending(url: str, package: str) -> list[str]:
-    """Return what each migration does that the database at `url` still needs. Raises: Newer."""
-    engine = sa.create_engine(_dialect(url), poolclass=sa.NullPool)
+    """Return the descriptions of the migrations that the database still needs. Raises: SchemaTooNewError."""
+    engine = sa.create_engine(_sqlalchemy_url(url), poolclass=sa.NullPool)
     with engine.connect() as connection:
         current = MigrationContext.configure(connection).get_current_revision()
     if current is not None and current not in revisions(package):
-        raise Newer(current)
+        raise SchemaTooNewError(current)
     needed = ScriptDirectory.from_config(_config(package)).iterate_revisions("head", current or "base")
     return [each.doc for each in reversed([*needed])]
 
@@ -74,7 +76,7 @@ def revisions(package: str) -> set[str]:
     return {each.revision for each in ScriptDirectory.from_config(_config(package)).walk_revisions()}
 
 
-def _dialect(url: str) -> str:
+def _sqlalchemy_url(url: str) -> str:
     return url.replace("postgresql://", "postgresql+psycopg://", 1)
 
 
@@ -85,21 +87,21 @@ def _config(package: str) -> Config:
 
 
 def run() -> None:
-    """The body of every `migrations/env.py`: one migration at a time, none waiting long for a lock."""
+    """Run migrations for alembic's `env.py`: one migrator at a time, with a short lock time-out."""
     options = f"-c lock_timeout={int(LOCK_WAIT_S * 1000)}"
     engine = sa.create_engine(
         cast("str", context.config.attributes["url"]),
         poolclass=sa.NullPool,
         connect_args={"options": options},
     )
-    with _alone(engine), engine.connect() as connection:
+    with _migration_lock(engine), engine.connect() as connection:
         context.configure(connection=connection, transaction_per_migration=True)
         with context.begin_transaction():
             context.run_migrations()
 
 
 @contextmanager
-def _alone(engine: sa.Engine) -> Iterator[None]:
+def _migration_lock(engine: sa.Engine) -> Iterator[None]:
     """Keep other migrators out by an advisory lock that is held outside of a transaction.
 
     A statement that waits for a lock holds a snapshot, and a concurrent index build waits for every older
@@ -107,8 +109,8 @@ def _alone(engine: sa.Engine) -> Iterator[None]:
     """
     with engine.connect().execution_options(isolation_level="AUTOCOMMIT") as connection:
         until = time.monotonic() + TIMEOUT_S
-        while not connection.scalar(_ALONE, {"key": _LOCK}):
+        while not connection.scalar(_TRY_LOCK, {"key": _LOCK_KEY}):
             if time.monotonic() > until:
-                raise Blocked("another migration is still running")
+                raise MigrationBlockedError("another migration is still running")
             time.sleep(0.2)
         yield

@@ -10,7 +10,7 @@ from contextlib import contextmanager
 import sqlalchemy as sa
 from alembic.operations import Operations
 
-_VALID = sa.text("SELECT indisvalid FROM pg_index WHERE indexrelid = to_regclass(:name)")
+_IS_INDEX_VALID = sa.text("SELECT indisvalid FROM pg_index WHERE indexrelid = to_regclass(:name)")
 
 
 def add_column(op: Operations, table: str, column: str, kind: str, *, default: str | None = None) -> None:
@@ -18,7 +18,7 @@ def add_column(op: Operations, table: str, column: str, kind: str, *, default: s
 
     Old code need not know the column; the rows that it inserts get the default.
     """
-    with _step_by_step(op) as connection:
+    with _autocommit(op) as connection:
         connection.execute(sa.text(f"ALTER TABLE {table} ADD COLUMN IF NOT EXISTS {column} {kind}"))
         if default is not None:
             connection.execute(sa.text(f"ALTER TABLE {table} ALTER {column} SET DEFAULT {default}"))
@@ -31,7 +31,7 @@ def fill(op: Operations, statement: str) -> int:
     WHERE origin IS NULL ORDER BY id LIMIT 500 FOR UPDATE)`.
     """
     filled = 0
-    with _step_by_step(op) as connection:
+    with _autocommit(op) as connection:
         while rows := connection.execute(sa.text(statement)).rowcount:
             filled += rows
     return filled
@@ -39,8 +39,8 @@ def fill(op: Operations, statement: str) -> int:
 
 def build_index(op: Operations, name: str, on: str) -> None:
     """Build an index, e.g. `on="cases (origin)"`, without blocking writes."""
-    with _step_by_step(op) as connection:
-        if connection.scalar(_VALID, {"name": name}):
+    with _autocommit(op) as connection:
+        if connection.scalar(_IS_INDEX_VALID, {"name": name}):
             return
         # It waits for running queries on the table, but blocks nobody itself.
         connection.execute(sa.text("SET lock_timeout = 0"))
@@ -53,7 +53,7 @@ def build_index(op: Operations, name: str, on: str) -> None:
 def require(op: Operations, table: str, column: str) -> None:
     """Make a column NOT NULL; other transactions can write while the table is scanned."""
     check = f"{table}_{column}_given"
-    with _step_by_step(op) as connection:
+    with _autocommit(op) as connection:
         connection.execute(
             sa.text(
                 f"ALTER TABLE {table} DROP CONSTRAINT IF EXISTS {check}, "
@@ -67,6 +67,6 @@ def require(op: Operations, table: str, column: str) -> None:
 
 
 @contextmanager
-def _step_by_step(op: Operations) -> Iterator[sa.Connection]:
+def _autocommit(op: Operations) -> Iterator[sa.Connection]:
     with op.get_context().autocommit_block():
         yield op.get_bind()

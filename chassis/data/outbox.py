@@ -13,7 +13,7 @@ from contracts import envelope
 from contracts.naming import DEPARTMENTS_EXCHANGE, EVENTS_EXCHANGE, department_queue
 
 
-class Outgoing(NamedTuple):
+class OutboxMessage(NamedTuple):
     """A message for the relay to publish. Retries are delayed per `destination`."""
 
     id: UUID
@@ -25,7 +25,7 @@ class Outgoing(NamedTuple):
     body: bytes
 
 
-class Outbox(Journal[Outgoing]):
+class Outbox(Journal[OutboxMessage]):
     """The messages sent by one unit of work."""
 
     flush_order: ClassVar[int] = 50
@@ -63,15 +63,17 @@ class Outbox(Journal[Outgoing]):
             data=envelope.raw(payload),
         )
         body = envelope.encode(event)
-        self.append(Outgoing(event.id, exchange, routing_key, destination, ordering_key, event.type, body))
+        self.append(
+            OutboxMessage(event.id, exchange, routing_key, destination, ordering_key, event.type, body)
+        )
 
-    def write_many(self, rows: list[Outgoing]) -> None:
+    def write_many(self, rows: list[OutboxMessage]) -> None:
         """Insert the messages; the relay finds them by `sent_at IS NULL`."""
         bulk.insert(self.connection, outbox, [row._asdict() for row in rows])
         self.has_written = True
 
 
-class Unsent(NamedTuple):
+class UnsentRow(NamedTuple):
     """An outbox row as the relay reads it."""
 
     position: int
@@ -85,18 +87,20 @@ class Unsent(NamedTuple):
     created_at: datetime
 
 
-_UNSENT = (
+_SELECT_UNSENT = (
     "SELECT position, id, exchange, routing_key, destination, ordering_key, type, body, created_at "
     "FROM outbox WHERE sent_at IS NULL AND destination <> ALL(%(held)s) ORDER BY position LIMIT %(limit)s"
 )
-_SENT = "UPDATE outbox SET sent_at = clock_timestamp() WHERE position = ANY(%(positions)s)"
+_MARK_SENT = "UPDATE outbox SET sent_at = clock_timestamp() WHERE position = ANY(%(positions)s)"
 
 
-def unsent(connection: sa.Connection, *, held: list[str], limit: int) -> list[Unsent]:
+def unsent(connection: sa.Connection, *, held: list[str], limit: int) -> list[UnsentRow]:
     """Return the oldest unsent rows whose destination is not in `held`. Raises: psycopg.Error."""
-    return [Unsent(*row) for row in direct.rows(connection, _UNSENT, {"held": held, "limit": limit})]
+    return [
+        UnsentRow(*row) for row in direct.rows(connection, _SELECT_UNSENT, {"held": held, "limit": limit})
+    ]
 
 
 def mark_sent(connection: sa.Connection, positions: list[int]) -> None:
     """Mark rows that the broker has confirmed. Raises: psycopg.Error."""
-    direct.execute(connection, _SENT, {"positions": positions})
+    direct.execute(connection, _MARK_SENT, {"positions": positions})

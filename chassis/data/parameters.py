@@ -19,7 +19,7 @@ _ARRAY_TYPES = {UUID: postgres.types["uuid"].array_oid, int: postgres.types["int
 _encode = msgspec.json.Encoder().encode
 
 
-class Bound(NamedTuple):
+class BoundStatement(NamedTuple):
     """A statement with numbered parameters, and their values, types and formats."""
 
     sql: bytes
@@ -28,25 +28,29 @@ class Bound(NamedTuple):
     formats: Sequence[Format]
 
 
-def bind(transformer: Transformer, sql: str, given: Mapping[str, object]) -> Bound:
+def bind(transformer: Transformer, sql: str, parameters: Mapping[str, object]) -> BoundStatement:
     """Return a statement with its parameters converted. Raises: psycopg.Error."""
-    numbered, names = _numbered(sql)
+    numbered, names = _number_placeholders(sql)
     try:
-        wanted = [given[name] for name in names]
+        arguments = [parameters[name] for name in names]
     except KeyError as missing:
         raise psycopg.ProgrammingError(f"query parameter missing: {missing}") from None
-    arrays = {at: array for at, each in enumerate(wanted) if type(each) is list and (array := _array(each))}
+    arrays = {
+        at: array
+        for at, each in enumerate(arguments)
+        if type(each) is list and (array := _encode_array(each))
+    }
     for at in arrays:
-        wanted[at] = None
-    values = list(transformer.dump_sequence(wanted, [PyFormat.AUTO] * len(wanted)))
+        arguments[at] = None
+    values = list(transformer.dump_sequence(arguments, [PyFormat.AUTO] * len(arguments)))
     types = list(transformer.types or ())
     for at, (value, oid) in arrays.items():
         values[at], types[at] = value, oid
-    return Bound(numbered, values, tuple(types), transformer.formats or ())
+    return BoundStatement(numbered, values, tuple(types), transformer.formats or ())
 
 
 @lru_cache(maxsize=512)
-def _numbered(sql: str) -> tuple[bytes, tuple[str, ...]]:
+def _number_placeholders(sql: str) -> tuple[bytes, tuple[str, ...]]:
     """Return a statement with `$1`, `$2` and so on, and the names that they stand for."""
     numbers: dict[str, int] = {}
 
@@ -56,7 +60,7 @@ def _numbered(sql: str) -> tuple[bytes, tuple[str, ...]]:
     return _PLACEHOLDER.sub(number, sql).encode(), tuple(numbers)
 
 
-def _array(items: list[Any]) -> tuple[bytes, int] | None:
+def _encode_array(items: list[Any]) -> tuple[bytes, int] | None:
     """Return ids, integers or texts as an array with its type, None if psycopg has to convert them.
 
     psycopg converts item by item in Python. Without escapes, JSON differs from an array only in its brackets.

@@ -16,35 +16,35 @@ from psycopg.abc import PQGen, Transformer
 from psycopg.pq import ConnStatus, ExecStatus, TransactionStatus
 from psycopg.pq.abc import PGresult
 
-from chassis.data.parameters import Bound
+from chassis.data.parameters import BoundStatement
 from chassis.data.psycopg_internals import HookedConnection, fetch_many, send
 
 # For each connection; the server keeps a plan for each.
-MOST_PREPARED = 100
+MAX_PREPARED = 100
 Rows = list[tuple[Any, ...]]
 _Key = tuple[bytes, tuple[int, ...]]
-_numbers = count()
+_statement_numbers = count()
 
 
 class Statement(NamedTuple):
-    """What to execute. Unless it `is_prepared`, the server plans it anew for its values."""
+    """A statement to execute. Without `is_prepared`, the server plans it for each execution."""
 
-    bound: Bound
+    bound: BoundStatement
     is_prepared: bool = True
 
 
-class _Sent(NamedTuple):
-    """A request to the server, which answers each with one result; `key` is that of a prepared statement."""
+class _PendingRequest(NamedTuple):
+    """A request in the pipeline, which has one result. `key` identifies its prepared statement."""
 
     key: _Key | None = None
     is_execution: bool = False
 
 
 class PipeliningConnection(HookedConnection):
-    """One thread at a time may use it."""
+    """A psycopg connection that can send several statements in one round trip. Not thread-safe."""
 
-    def __init__(self, *arguments: Any, **named: Any) -> None:
-        super().__init__(*arguments, **named)
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         # The names of prepared statements; the one used last comes last.
         self._names: dict[_Key, bytes] = {}
         self._unused: list[bytes] = []
@@ -53,7 +53,7 @@ class PipeliningConnection(HookedConnection):
 
     @cached_property
     def transformer(self) -> Transformer:
-        """What converts values; it remembers how, for each type."""
+        """The converter between Python and PostgreSQL values, which caches its adapters."""
         return psycopg.adapt.Transformer(self)
 
     def run(self, statements: Sequence[Statement]) -> list[PGresult]:
@@ -73,7 +73,7 @@ class PipeliningConnection(HookedConnection):
         return executed[len(before) :]
 
     def run_or_defer(self, statement: Statement) -> None:
-        """Execute a statement whose result nobody needs. Raises: psycopg.Error."""
+        """Execute a statement without a result, or queue it inside `deferring`. Raises: psycopg.Error."""
         if self._is_deferring:
             self._deferred.append(statement)
         else:
@@ -81,7 +81,7 @@ class PipeliningConnection(HookedConnection):
 
     @contextmanager
     def deferring(self) -> Iterator[None]:
-        """Send the statements of `run_or_defer` with the next other one, or at the end of the block."""
+        """Queue the statements of `run_or_defer` until another statement runs or the block ends."""
         was_deferring, self._is_deferring = self._is_deferring, True
         try:
             yield
@@ -97,10 +97,10 @@ class PipeliningConnection(HookedConnection):
         finally:
             self.transformer.set_pgresult(None)
 
-    def cursor(self, *arguments: Any, **named: Any) -> Any:
-        """Return a cursor of psycopg, whose statements come after those that were deferred."""
+    def cursor(self, *args: Any, **kwargs: Any) -> Any:
+        """Send any deferred statements, then return a psycopg cursor."""
         self._run_deferred()
-        return super().cursor(*arguments, **named)
+        return super().cursor(*args, **kwargs)
 
     def on_deallocate_all(self) -> None:
         """Forget the prepared statements, which the server no longer has."""
@@ -111,13 +111,13 @@ class PipeliningConnection(HookedConnection):
             self.run([])
 
     def _begin(self) -> Statement:
-        return Statement(Bound(self.begin_command(), (), (), ()))
+        return Statement(BoundStatement(self.begin_command(), (), (), ()))
 
-    def _send(self, statements: Sequence[Statement]) -> list[_Sent]:
+    def _send(self, statements: Sequence[Statement]) -> list[_PendingRequest]:
         """Put the statements into libpq's buffer."""
         server = self.pgconn
         server.enter_pipeline_mode()
-        sent = [_Sent() for _ in self._unused]
+        sent = [_PendingRequest() for _ in self._unused]
         while self._unused:
             server.send_close_prepared(self._unused.pop())
         for (sql, values, types, formats), is_prepared in statements:
@@ -127,19 +127,19 @@ class PipeliningConnection(HookedConnection):
             else:
                 name = self._names.pop(key, None)
                 if name is None:
-                    name = b"direct_%d" % next(_numbers)
+                    name = b"direct_%d" % next(_statement_numbers)
                     server.send_prepare(name, sql, types)
-                    sent.append(_Sent(key))
+                    sent.append(_PendingRequest(key))
                 self._names[key] = name
                 server.send_query_prepared(name, values, formats)
-            sent.append(_Sent(key, is_execution=True))
+            sent.append(_PendingRequest(key, is_execution=True))
         server.pipeline_sync()
-        while len(self._names) > MOST_PREPARED:
+        while len(self._names) > MAX_PREPARED:
             self._forget(next(iter(self._names)))
         return sent
 
     def _results(self, number: int) -> PQGen[list[PGresult]]:
-        """Send the buffer and return so many results. Raises: psycopg.Error if the connection has ended."""
+        """Flush the buffer and return `number` results. Raises: psycopg.Error if the connection is lost."""
         server = self.pgconn
         yield from send(server)
         results: list[PGresult] = []
@@ -154,8 +154,8 @@ class PipeliningConnection(HookedConnection):
         server.exit_pipeline_mode()
         return results[:-1]
 
-    def _check(self, sent: Sequence[_Sent], results: Sequence[PGresult]) -> None:
-        """Raise the first error. The server has skipped what follows it, also preparations."""
+    def _check(self, sent: Sequence[_PendingRequest], results: Sequence[PGresult]) -> None:
+        """Raise the first error, and forget the prepared statements that the server skipped after it."""
         for at, result in enumerate(results):
             if result.status == ExecStatus.FATAL_ERROR:
                 for each in sent[at:]:

@@ -9,7 +9,7 @@ from chassis.data.epochs import epochs
 from chassis.data.tables import CELL_NOW, metadata
 from chassis.data.working_years import working_hours, working_years
 
-# What people did with messages that could not be handled. Rows are only ever added.
+# The append-only record of parked messages that operators replayed or skipped.
 settled_tables = sa.MetaData()
 
 message_settled = sa.Table(
@@ -34,11 +34,11 @@ message_settled = sa.Table(
     sa.CheckConstraint("action IN ('replayed', 'skipped')", name="message_settled_action"),
 )
 
-_STANDS = """
+_REFUSE_CHANGE_FUNCTION = """
 CREATE FUNCTION message_settled_stands() RETURNS trigger LANGUAGE plpgsql AS
 $$ BEGIN RAISE EXCEPTION 'what was settled stays on record'; END $$
 """
-_NEVER_CHANGES = """
+_APPEND_ONLY_TRIGGER = """
 CREATE TRIGGER message_settled_never_changes BEFORE UPDATE OR DELETE OR TRUNCATE ON message_settled
 FOR EACH STATEMENT EXECUTE FUNCTION message_settled_stands()
 """
@@ -74,10 +74,10 @@ def create_working_hours(op: Operations) -> None:
 
 
 def create_settled(op: Operations) -> None:
-    """Create the append-only record of what people did with parked messages."""
+    """Create the append-only record of the parked messages that operators replayed or skipped."""
     op.execute(CreateTable(message_settled))
-    op.execute(_STANDS)
-    op.execute(_NEVER_CHANGES)
+    op.execute(_REFUSE_CHANGE_FUNCTION)
+    op.execute(_APPEND_ONLY_TRIGGER)
 
 
 def drop_settled(op: Operations) -> None:

@@ -1,4 +1,4 @@
-"""Stores and journals: what a unit of work has loaded and changed, written in bulk at its end.
+"""Stores and journals: track the changes of a unit of work and write them in bulk at its end.
 
 A batch of messages shares one transaction. The changes of each message are staged separately: they are
 dropped if the message is refused, and otherwise written at the end.
@@ -21,7 +21,7 @@ S = TypeVar("S", bound="Staged")
 
 
 class Unit(Protocol):
-    """What a store uses of its unit of work; see `unit_of_work`."""
+    """The part of `UnitOfWork` that stores depend on."""
 
     connection: Connection
     source: str
@@ -79,7 +79,7 @@ class Store(Staged, Generic[K, A]):
 
     @abstractmethod
     def load_many(self, keys: list[K]) -> dict[K, A]:
-        """Read what exists under `keys`. Aggregates are locked, in the order of their keys."""
+        """Load the values that exist for `keys`. Aggregates are locked, in the order of their keys."""
 
     def save_many(self, changes: list[Change[K, A]]) -> None:
         """Write new and changed values in bulk. Read-only stores do not implement it."""
@@ -125,7 +125,7 @@ class Store(Staged, Generic[K, A]):
 
 
 class Journal(Staged, Generic[R]):
-    """Rows that are only ever added."""
+    """An append-only collection of rows, inserted when the unit of work is flushed."""
 
     flush_order: ClassVar[int] = 10
 

@@ -1,4 +1,4 @@
-"""Stores and journals for a single table, whose columns are named as the fields of its values."""
+"""Stores and journals for a single table, whose columns have the same names as the values' fields."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import compress
@@ -25,35 +25,35 @@ def columns(table: sa.Table, alias: str = "") -> str:
     return ", ".join(f'{alias or table.name}."{column.name}"' for column in table.c)
 
 
-class _OfTable(Generic[V]):
-    """A table and the class of its values."""
+class _TableMapping(Generic[V]):
+    """Maps the rows of a table to values of one class."""
 
     table: ClassVar[sa.Table]
     value: ClassVar[Any]
     _columns: ClassVar[tuple[str, ...]]
     # The columns with a field or property of the same name.
-    _filled: ClassVar[tuple[str, ...]]
+    _mapped_columns: ClassVar[tuple[str, ...]]
     _get: ClassVar["attrgetter[tuple[Any, ...]]"]
     _select: ClassVar[str]
 
-    def __init_subclass__(cls, *, table: sa.Table | None = None, **others: Any) -> None:
-        super().__init_subclass__(**others)
+    def __init_subclass__(cls, *, table: sa.Table | None = None, **kwargs: Any) -> None:
+        super().__init_subclass__(**kwargs)
         if table is None:
             return
         # The last argument of the generic base class: `Topic` in `TableStore[UUID, Topic]` or `[UUID, Topic |
         # None]`.
         last = get_args(cls.__orig_bases__[0])[-1]  # type: ignore[attr-defined]
         cls.table, cls.value = table, (*get_args(last), last)[0]
-        cls._columns = _names(table.c)
-        cls._filled = tuple(name for name in cls._columns if _fills(cls.value, name))
+        cls._columns = _column_names(table.c)
+        cls._mapped_columns = tuple(name for name in cls._columns if _has_attribute(cls.value, name))
         # One more attribute, because `attrgetter` returns a tuple only for several.
-        cls._get = attrgetter(*cls._filled, "__class__")
+        cls._get = attrgetter(*cls._mapped_columns, "__class__")
         cls._select = f"SELECT {columns(table)} FROM {table.name}"  # noqa: S608 - all names are the model's
 
     @classmethod
-    def read(cls, connection: Connection, clause: str, given: Mapping[str, object]) -> list[V]:
+    def read(cls, connection: Connection, clause: str, parameters: Mapping[str, object]) -> list[V]:
         """Return the values of the rows selected by `clause`, e.g. `WHERE …` or `JOIN …`."""
-        return [cls.from_row(row) for row in cls._rows(connection, clause, given)]
+        return [cls.from_row(row) for row in cls._rows(connection, clause, parameters)]
 
     @classmethod
     def from_row(cls, row: Mapping[str, Any]) -> V:
@@ -67,17 +67,17 @@ class _OfTable(Generic[V]):
 
         Override if a column needs a conversion. Such a store needs `upsert`: updates read single fields.
         """
-        return dict(zip(cls._filled, cls._get(value), strict=False))
+        return dict(zip(cls._mapped_columns, cls._get(value), strict=False))
 
     @classmethod
     def _rows(
-        cls, connection: Connection, clause: str, given: Mapping[str, object]
+        cls, connection: Connection, clause: str, parameters: Mapping[str, object]
     ) -> Iterator[dict[str, Any]]:
-        for row in direct.rows(connection, f"{cls._select} {clause}", given):
+        for row in direct.rows(connection, f"{cls._select} {clause}", parameters):
             yield dict(zip(cls._columns, row, strict=True))
 
 
-class TableStore(_OfTable[V], Store[K, V], Generic[K, V]):
+class TableStore(_TableMapping[V], Store[K, V], Generic[K, V]):
     """Frozen structs by the primary key of their table.
 
     `class Topics(TableStore[UUID, Topic], table=topic, lock="UPDATE")` is a complete repository. With `lock`,
@@ -85,33 +85,33 @@ class TableStore(_OfTable[V], Store[K, V], Generic[K, V]):
     existing row, so it need not be loaded first.
     """
 
-    _sql: ClassVar["_Statements"]
+    _sql: ClassVar["_SqlFragments"]
 
     def __init_subclass__(
-        cls, *, table: sa.Table | None = None, lock: Lock | None = None, upsert: bool = False, **others: Any
+        cls, *, table: sa.Table | None = None, lock: Lock | None = None, upsert: bool = False, **kwargs: Any
     ) -> None:
-        super().__init_subclass__(table=table, **others)
+        super().__init_subclass__(table=table, **kwargs)
         if table is not None:
-            cls._sql = _statements(table, lock=lock, upsert=upsert)
+            cls._sql = _sql_fragments(table, lock=lock, upsert=upsert)
 
     @classmethod
     def find(cls, connection: Connection, keys: Iterable[K], *, lock: str = "") -> dict[K, V]:
-        """Return the values that exist under `keys`."""
+        """Load the values that exist for `keys`, without a unit of work."""
         # Keys may come from a caller, and PostgreSQL rejects null characters even in comparisons.
-        possible = [key for key in keys if not isinstance(key, str) or "\0" not in key]
-        parts = [possible] if len(cls._sql.key) == 1 else map(list, zip(*possible, strict=True))
+        valid_keys = [key for key in keys if not isinstance(key, str) or "\0" not in key]
+        parts = [valid_keys] if len(cls._sql.key) == 1 else map(list, zip(*valid_keys, strict=True))
         return cls._by_key(
             connection, f"{cls._sql.by_key} {lock}", dict(zip(cls._sql.key, parts, strict=True))
         )
 
-    def lock_where(self, clause: str, given: Mapping[str, object]) -> list[V]:
+    def lock_where(self, clause: str, parameters: Mapping[str, object]) -> list[V]:
         """Load values by a clause that locks their rows."""
-        found = self._by_key(self.connection, clause, given)
+        found = self._by_key(self.connection, clause, parameters)
         self._loaded.update(found)
         return list(found.values())
 
     def load_many(self, keys: list[K]) -> dict[K, V]:
-        """Read what exists under `keys`."""
+        """Load the values that exist for `keys`."""
         return self.find(self.connection, keys, lock=self._sql.lock)
 
     def save_many(self, changes: list[Change[K, V]]) -> None:
@@ -133,20 +133,20 @@ class TableStore(_OfTable[V], Store[K, V], Generic[K, V]):
         changed = set[str]()
         for old, new in ((each.old, each.new) for each in changes):
             # Identity first: `msgspec.structs.replace` keeps the objects that it does not replace.
-            other = compress(self._filled, map(is_not, self._get(old), self._get(new)))
+            other = compress(self._mapped_columns, map(is_not, self._get(old), self._get(new)))
             changed.update(name for name in other if getattr(old, name) != getattr(new, name))
         # In a fixed order, so that equal changes make equal statements.
-        names = [name for name in self._filled if name in changed and name not in self._sql.key]
+        names = [name for name in self._mapped_columns if name in changed and name not in self._sql.key]
         rows = [self._key(each.key) | {name: getattr(each.new, name) for name in names} for each in changes]
         if names:
             bulk.update(self.connection, self.table, rows, key=self._sql.key)
 
     @classmethod
-    def _by_key(cls, connection: Connection, clause: str, given: Mapping[str, object]) -> dict[K, V]:
+    def _by_key(cls, connection: Connection, clause: str, parameters: Mapping[str, object]) -> dict[K, V]:
         found: dict[Any, V] = {}
-        for row in cls._rows(connection, clause, given):
-            first, *others = (row[name] for name in cls._sql.key)
-            found[(first, *others) if others else first] = cls.from_row(row)
+        for row in cls._rows(connection, clause, parameters):
+            first, *rest = (row[name] for name in cls._sql.key)
+            found[(first, *rest) if rest else first] = cls.from_row(row)
         return found
 
     def _key(self, key: Any) -> dict[str, Any]:
@@ -154,16 +154,16 @@ class TableStore(_OfTable[V], Store[K, V], Generic[K, V]):
         return dict(zip(names, key if len(names) > 1 else (key,), strict=True))
 
 
-class TableJournal(_OfTable[V], Journal[V]):
-    """Rows that are only ever added, e.g. `class Record(TableJournal[Line], table=civic_record)`."""
+class TableJournal(_TableMapping[V], Journal[V]):
+    """An append-only table, e.g. `class Record(TableJournal[Line], table=civic_record)`."""
 
     def write_many(self, rows: list[V]) -> None:
         """Insert the rows, in order."""
         bulk.insert(self.connection, self.table, [self.to_row(row) for row in rows])
 
 
-class _Statements(NamedTuple):
-    """The other parts of a store's SQL."""
+class _SqlFragments(NamedTuple):
+    """The key columns and SQL clauses of a store."""
 
     key: tuple[str, ...]
     by_key: str
@@ -171,12 +171,12 @@ class _Statements(NamedTuple):
     on_conflict: str
 
 
-def _statements(table: sa.Table, *, lock: Lock | None, upsert: bool) -> _Statements:
-    key = _names(table.primary_key)
+def _sql_fragments(table: sa.Table, *, lock: Lock | None, upsert: bool) -> _SqlFragments:
+    key = _column_names(table.primary_key)
     named = ", ".join(f'"{name}"' for name in key)
-    sets = ", ".join(f'"{name}" = EXCLUDED."{name}"' for name in _names(table.c) if name not in key)
+    sets = ", ".join(f'"{name}" = EXCLUDED."{name}"' for name in _column_names(table.c) if name not in key)
     replace = f"ON CONFLICT ({named}) DO {f'UPDATE SET {sets}' if sets else 'NOTHING'}"
-    return _Statements(
+    return _SqlFragments(
         key=key,
         by_key="WHERE " + " AND ".join(f'"{name}" = ANY(%({name})s)' for name in key),
         lock=f"ORDER BY {named} FOR {lock}" if lock else "",
@@ -184,12 +184,12 @@ def _statements(table: sa.Table, *, lock: Lock | None, upsert: bool) -> _Stateme
     )
 
 
-def _names(columns: Iterable[sa.Column[Any]]) -> tuple[str, ...]:
+def _column_names(columns: Iterable[sa.Column[Any]]) -> tuple[str, ...]:
     # SQLAlchemy uses a subclass of str for reserved words, which msgspec does not accept as a key.
     return tuple(str(column.name) for column in columns)
 
 
-def _fills(value: Any, name: str) -> bool:
+def _has_attribute(value: Any, name: str) -> bool:
     """Return whether a struct or named tuple has a field or property of this name."""
     fields: tuple[str, ...] = getattr(value, "__struct_fields__", ()) or getattr(value, "_fields", ())
     return name in fields or isinstance(getattr(value, name, None), property)

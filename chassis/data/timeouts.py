@@ -7,13 +7,13 @@ from psycopg import errors
 from psycopg.abc import RV, PQGen
 
 from chassis.data import green_waiting
-from chassis.data.fail_fast import Silence
+from chassis.data.fail_fast import DatabaseBreaker
 from chassis.data.pipelining import PipeliningConnection
 from chassis.data.psycopg_internals import WaitTimeout
 
 # HTTP clients wait no longer than 10 s.
 TIMEOUT_S = 8.0
-_LOOK_S = 0.1
+_POLL_INTERVAL_S = 0.1
 
 
 class TimedConnection(PipeliningConnection):
@@ -24,10 +24,10 @@ class TimedConnection(PipeliningConnection):
     """
 
     timeout_s = TIMEOUT_S
-    silence: Silence | None = None
+    breaker: DatabaseBreaker | None = None
     is_green = False
 
-    def wait(self, gen: PQGen[RV], interval: float = _LOOK_S, timeout: float | None = None) -> RV:
+    def wait(self, gen: PQGen[RV], interval: float = _POLL_INTERVAL_S, timeout: float | None = None) -> RV:
         """Wait for an answer. Raises: psycopg.OperationalError if none arrives in time."""
         limit_s = self.timeout_s if timeout is None else timeout
         try:
@@ -38,34 +38,34 @@ class TimedConnection(PipeliningConnection):
         except WaitTimeout as error:
             if timeout is not None:
                 raise
-            if self.silence is not None:
-                self.silence.timed_out()
+            if self.breaker is not None:
+                self.breaker.timed_out()
             # The rest of this answer could be mistaken for the next one.
             self.pgconn.finish()
             raise psycopg.OperationalError("the database did not answer in time") from error
-        if self.silence is not None:
-            self.silence.answered()
+        if self.breaker is not None:
+            self.breaker.answered()
         return answer
 
 
 def connect(
     timeout_s: float,
-    silence: Silence | None,
+    breaker: DatabaseBreaker | None,
     _dialect: object,
     _record: object,
-    arguments: list[Any],
-    named: dict[str, Any],
+    args: list[Any],
+    kwargs: dict[str, Any],
 ) -> TimedConnection:
-    """Connect in place of SQLAlchemy. Raises: psycopg.OperationalError, sqlalchemy.exc.TimeoutError."""
-    # Callers who waited for a free connection may find a database that has fallen silent meanwhile.
-    if silence is not None:
-        silence.admit()
+    """Open a connection for the pool. Raises: psycopg.OperationalError, sqlalchemy.exc.TimeoutError."""
+    # The circuit may have opened while this caller waited for a free connection.
+    if breaker is not None:
+        breaker.admit()
     try:
-        connection = TimedConnection.connect(*arguments, **named)
+        connection = TimedConnection.connect(*args, **kwargs)
     except errors.ConnectionTimeout:
-        if silence is not None:
-            silence.timed_out()
+        if breaker is not None:
+            breaker.timed_out()
         raise
-    connection.timeout_s, connection.silence = timeout_s, silence
+    connection.timeout_s, connection.breaker = timeout_s, breaker
     connection.is_green = green_waiting.is_green()
     return connection

@@ -49,7 +49,7 @@ class UnitOfWork:
 
     @property
     def principal(self) -> Principal:
-        """Who is asking. Raises: Forbidden if nobody is."""
+        """The caller of the current message. Raises: Forbidden if there is none."""
         return self.context.required()
 
     def store(self, cls: type[S]) -> S:
@@ -82,6 +82,6 @@ class UnitOfWork:
                 also()
 
     def committed(self) -> None:
-        """Run the actions that waited for the commit."""
+        """Run the actions registered with `after_commit`."""
         for action in self.store(AfterCommit).ready:
             action()

@@ -40,7 +40,7 @@ _Versions = tuple[tuple[int, str], ...]
 
 
 class DistrictHours(msgspec.Struct, frozen=True):
-    """The hours of every working day."""
+    """The district's working hours, which apply to every working day."""
 
     code: str
     hours: str
@@ -50,8 +50,8 @@ class WorkingHours(TableStore[str, DistrictHours], table=working_hours, upsert=T
     """The working hours that the district has set: one row, or none."""
 
 
-class _Held(NamedTuple):
-    """The years in the database, and the calendar made of them."""
+class _CachedCalendar(NamedTuple):
+    """The stored years, and the calendar built from them."""
 
     years: dict[int, Year]
     calendar: Calendar
@@ -62,49 +62,49 @@ class WorkingYears(TableStore[int, Year], table=working_years, upsert=True):
 
     def __init__(self, uow: Unit) -> None:
         super().__init__(uow)
-        self._held: _Held | None = None
+        self._cached: _CachedCalendar | None = None
 
     def save_many(self, changes: list[Change[int, Year]]) -> None:
         """Write new and changed years."""
         super().save_many(changes)
-        self._held = None
+        self._cached = None
 
     @property
     def calendar(self) -> Calendar:
         """The calendar including changes of the current message; read once per unit of work."""
-        if self._held is None:
-            self._held = _held(self.connection)
+        if self._cached is None:
+            self._cached = _load_calendar(self.connection)
         changed = self._kept | self._staged
         if not changed:
-            return self._held.calendar
-        return Calendar.of((self._held.years | changed).values(), hours=self._held.calendar.hours)
+            return self._cached.calendar
+        return Calendar.of((self._cached.years | changed).values(), hours=self._cached.calendar.hours)
 
 
 def calendar_of(connection: Connection) -> Calendar:
     """Return the calendar in a database, outside of a unit of work."""
-    return _held(connection).calendar
+    return _load_calendar(connection).calendar
 
 
 @cache
 def office_hours() -> Hours:
-    """Return the working hours of a district that has not set any. Raises: ValueError."""
+    """Return the default working hours, for a district that has not set any. Raises: ValueError."""
     return Hours.parse(Settings.from_env().working_hours)
 
 
 # The last calendar read, which stays valid as long as the versions in the database are the same.
-_last: dict[tuple[Hours, _Versions], _Held] = {}
+_cache: dict[tuple[Hours, _Versions], _CachedCalendar] = {}
 
 
-def _held(connection: Connection) -> _Held:
+def _load_calendar(connection: Connection) -> _CachedCalendar:
     versions = tuple(direct.rows(connection, _VERSIONS, {}))
-    held = _last.get((office_hours(), versions))
-    if held is None:
+    cached = _cache.get((office_hours(), versions))
+    if cached is None:
         hours = next((Hours.parse(text) for year, text in versions if year == 0), office_hours())
         years = {year.year: year for year in WorkingYears.read(connection, "ORDER BY year", {})}
-        held = _Held(years, Calendar.of(years.values(), hours=hours))
-        _last.clear()
+        cached = _CachedCalendar(years, Calendar.of(years.values(), hours=hours))
+        _cache.clear()
         # The key is built from the rows just read: they may have changed since the first query.
         district = tuple(each for each in versions if each[0] == 0)
         read = (*district, *((year, each.version) for year, each in years.items()))
-        _last[office_hours(), read] = held
-    return held
+        _cache[office_hours(), read] = cached
+    return cached

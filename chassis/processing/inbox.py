@@ -6,7 +6,7 @@ from uuid import UUID
 
 from chassis.bus.inbound import Inbound
 from chassis.data import bulk, direct
-from chassis.data.epochs import HEARD, RAISE
+from chassis.data.epochs import ADVANCE_EPOCHS, SELECT_EPOCHS
 from chassis.data.tables import inbox, inbox_waiting
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.envelope import FIRST_EPOCH, CloudEvent, epoch_of
@@ -52,7 +52,7 @@ def preload_queries(incoming: list[IncomingEvent]) -> list[direct.Query]:
     """Return the queries that start a batch's transaction: cursors, waiting events and source epochs."""
     keys = sorted({each.key for each in incoming})
     parameters = {"sources": [key[0] for key in keys], "aggregates": [key[1] for key in keys]}
-    return [(_CURSORS, parameters), (_WAITING, parameters), (HEARD, {})]
+    return [(_CURSORS, parameters), (_WAITING, parameters), (SELECT_EPOCHS, {})]
 
 
 class Inbox:
@@ -109,7 +109,7 @@ class Inbox:
         bulk.insert(connection, inbox, rows)
         if self._new_epochs:
             sources, epochs = zip(*sorted(self._new_epochs.items()), strict=True)
-            direct.execute(connection, RAISE, {"sources": list(sources), "epochs": list(epochs)})
+            direct.execute(connection, ADVANCE_EPOCHS, {"sources": list(sources), "epochs": list(epochs)})
         if self._applied:
             moved = {each.key: self._cursors[each.key] for each in self._applied}
             direct.execute(

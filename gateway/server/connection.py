@@ -1,4 +1,4 @@
-"""A client's connection: what has arrived on it, and the answers to its requests."""
+"""A client's HTTP connection: buffers its input, and serves its requests with gunicorn's parser."""
 
 import socket
 import time
@@ -10,28 +10,28 @@ from gunicorn.http import get_parser, wsgi
 from gateway.http.errors import report
 from gateway.server.paced_socket import SILENCE_S, PacedSocket
 
-_PIECE_BYTES = 64 * 1024
+_RECEIVE_BYTES = 64 * 1024
 # The rest of a body that is discarded after the answer, so that the connection can be kept.
-_MOST_UNREAD_BYTES = 64 * 1024
+_MAX_UNREAD_BYTES = 64 * 1024
 
 Application = Callable[[dict[str, Any], Any], Iterable[bytes]]
 
 
 class Connection:
-    """A client's connection, which one thread uses at a time.
+    """A client's connection, used by one thread at a time.
 
-    `go_on` is called when something has arrived, or when the time `until` (monotonic seconds) has come.
+    `on_ready` is called when data has arrived, or when `deadline` (monotonic seconds) has passed.
     """
 
     def __init__(self, cfg: Any, accepted: socket.socket, client: Any, server: Any) -> None:
         self.sock = PacedSocket(accepted)
         self.descriptor = self.sock.fileno()
         self.client = client
-        self.go_on: Callable[[Connection], None] = lambda _: None
-        self.until = 0.0
+        self.on_ready: Callable[[Connection], None] = lambda _: None
+        self.deadline = 0.0
         self.has_timed_out = False
-        # What has arrived of the next request.
-        self.held = b""
+        # The bytes of the next request that have arrived so far.
+        self.buffer = b""
         self.drained_bytes = 0
         self.request: Any = None
         self._cfg = cfg
@@ -40,37 +40,37 @@ class Connection:
 
     def is_overdue(self) -> bool:
         """Return whether the time limit has passed."""
-        return self.until <= time.monotonic()
+        return self.deadline <= time.monotonic()
 
     def receive(self) -> bytes | None:
-        """Return the data that has arrived, None if there is none, and no bytes if the client has ended."""
+        """Return the available data: None if there is none yet, empty at the end of the stream."""
         self.sock.wait_at_most(0)
         try:
-            return self.sock.recv(_PIECE_BYTES)
+            return self.sock.recv(_RECEIVE_BYTES)
         except TimeoutError:
             return None
         except OSError:
             return b""
 
     def parse(self) -> None:
-        """Parse the request that has arrived. Raises: StopIteration, gunicorn's errors."""
+        """Parse the buffered request. Raises: StopIteration, gunicorn's errors."""
         # The parser must not wait for more data.
         self.sock.wait_at_most(0)
-        self._parser.unreader.unread(self.held)
-        self.held = b""
+        self._parser.unreader.unread(self.buffer)
+        self.buffer = b""
         self.request = next(self._parser)
 
     def answer(self, application: Application, *, is_last: bool) -> bool:
-        """Answer the request; return whether the connection can take another one."""
+        """Run the application and send its response; return whether the connection can be reused."""
         self.sock.close_after_answer = self.request.force_close
         self.sock.wait_at_most(SILENCE_S)
         response, environ = wsgi.create(self.request, self.sock, self.client, self._server, self._cfg)
         environ["wsgi.multithread"] = True
         if is_last:
             response.force_close()
-        response.sock = _JoinedStart(self.sock)
+        response.sock = _CoalescingSocket(self.sock)
         try:
-            _write(application(environ, response.start_response), response)
+            _write_response(application(environ, response.start_response), response)
         except OSError:
             raise
         except Exception as error:
@@ -78,22 +78,22 @@ class Connection:
                 raise
             report("http.interrupted", error)
             return False
-        return not response.should_close() and self._has_whole_request()
+        return not response.should_close() and self._finish_request()
 
-    def _has_whole_request(self) -> bool:
-        """Discard what the application has not read, and take over what follows it.
+    def _finish_request(self) -> bool:
+        """Discard the unread body and buffer the data after it; return whether the body was complete.
 
         Only data that has arrived is read, so that no thread waits for the rest of a body.
         """
         self.sock.wait_at_most(0)
-        if not self._parser.finish_body(max_bytes=_MOST_UNREAD_BYTES):
+        if not self._parser.finish_body(max_bytes=_MAX_UNREAD_BYTES):
             return False
-        self.held = self._parser.unreader.take_buffered()
+        self.buffer = self._parser.unreader.take_buffered()
         return True
 
 
-class _JoinedStart:
-    """Sends the head of an answer together with the start of the body: one packet for a short answer."""
+class _CoalescingSocket:
+    """Sends the response headers together with the first body chunk, so a short response is one packet."""
 
     def __init__(self, sock: PacedSocket) -> None:
         self._sock = sock
@@ -110,15 +110,15 @@ class _JoinedStart:
             self._head = data
 
     def end(self) -> None:
-        """Send the head of an answer without a body."""
+        """Send the headers if no body has followed them."""
         if not self._has_begun:
             self._sock.sendall(self._head)
 
 
-def _write(body: Iterable[bytes], response: Any) -> None:
+def _write_response(body: Iterable[bytes], response: Any) -> None:
     try:
-        for piece in body:
-            response.write(piece)
+        for chunk in body:
+            response.write(chunk)
         response.close()
         response.sock.end()
     finally:

@@ -1,7 +1,7 @@
 """gunicorn's worker for the gateway: threads that answer requests, and do not wait for slow clients.
 
 The main thread accepts connections. The others wait together for connections on which something arrives, and
-whoever receives the end of a request answers it, so that no request changes its thread. Requests that cannot
+the thread that receives the end of a request answers it, so no request changes threads. Requests that cannot
 be parsed are answered with a problem document as well.
 """
 
@@ -37,31 +37,31 @@ log = structlog.get_logger()
 
 # Errors in headers of an answer, which are not the client's fault.
 _SERVER_FAULTS = (InvalidResponseHeader, InvalidResponseHeaderName)
-_CLIENT_HAS_GONE = (errno.EPIPE, errno.ECONNRESET, errno.ENOTCONN)
+_DISCONNECT_ERRNOS = (errno.EPIPE, errno.ECONNRESET, errno.ENOTCONN)
 # The time limit for a head and a short body: twice what a connection needs that loses four packets in a row.
 HEAD_S = 20.0
 # The limit for a head and a short body.
-_MOST_HELD_BYTES = 64 * 1024
+_MAX_BUFFERED_BYTES = 64 * 1024
 # A client reads the answer only after it has sent its body, so the rest of the body is received and
 # discarded.
 LINGER_S = 10.0
-_MOST_DRAINED_BYTES = LARGEST_BYTES
+_MAX_DRAINED_BYTES = LARGEST_BYTES
 # The time limit for every client that the worker waits for while it stops.
 _STOPPING_S = 2.0
-# How often time limits are checked at least, and how often the worker looks whether connections have ended.
-_CHECK_S, _OFTEN_S = 1.0, 0.05
+# How often time limits are checked at least, and how often the worker polls for closed connections.
+_CHECK_S, _POLL_S = 1.0, 0.05
 # After an event, the poller ignores a connection until the thread that got the event lets it wait again.
 _READABLE = select.EPOLLIN | select.EPOLLONESHOT
 _WRITABLE = select.EPOLLOUT | select.EPOLLONESHOT
 
 
 class Worker(BaseWorker):  # type: ignore[misc]
-    """A worker whose error answers are problem documents, and whose log has no addresses and queries."""
+    """A gunicorn worker that sends errors as problem documents, and logs no addresses or query strings."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self._connections: set[Connection] = set()
-        # Connections that no thread uses, by descriptor. Whoever removes one goes on with it.
+        # Connections that no thread uses, by descriptor. The thread that removes one owns it.
         self._waiting: dict[int, Connection] = {}
 
     def run(self) -> None:
@@ -76,17 +76,17 @@ class Worker(BaseWorker):  # type: ignore[misc]
             self.notify()
             self._accept(max(0.0, check_at - time.monotonic()))
             if check_at <= time.monotonic():
-                check_at = self._check_limits()
+                check_at = self._check_deadlines()
         for listener in self.sockets:
             listener.close()
-        until = time.monotonic() + self.cfg.graceful_timeout
-        while self._connections and time.monotonic() < until:
+        deadline = time.monotonic() + self.cfg.graceful_timeout
+        while self._connections and time.monotonic() < deadline:
             self.notify()
-            self._check_limits()
-            time.sleep(_OFTEN_S)
+            self._check_deadlines()
+            time.sleep(_POLL_S)
 
     def is_parent_alive(self) -> bool:
-        """Stop like after SIGTERM if the master has died, so that a new master can use the port."""
+        """Return whether to keep running. If the master has died, stop so that a new one can use the port."""
         if self.ppid != os.getppid():
             self.alive = False
         return bool(self.alive)
@@ -104,41 +104,41 @@ class Worker(BaseWorker):  # type: ignore[misc]
             util.write_nonblock(client, raw_problem(code))
 
     def _accept(self, wait_s: float) -> None:
-        """Accept a connection, or return after this time or a signal."""
+        """Accept pending connections, waiting at most `wait_s` or until a signal arrives."""
         is_full = len(self._connections) >= self.cfg.worker_connections
         signals, *_ = self.PIPE
-        waited_for, wait_s = ([signals], _OFTEN_S) if is_full else (self.wait_fds, wait_s)
-        for ready in select.select(waited_for, [], [], wait_s)[0]:
+        descriptors, wait_s = ([signals], _POLL_S) if is_full else (self.wait_fds, wait_s)
+        for ready in select.select(descriptors, [], [], wait_s)[0]:
             if ready == signals:
                 os.read(signals, 1024)
                 continue
             # Another worker may have accepted it, or the client may have closed it.
             with contextlib.suppress(BlockingIOError, ConnectionError):
                 accepted, client = ready.accept()
-                self._welcome(Connection(self.cfg, accepted, client, ready.getsockname()))
+                self._register(Connection(self.cfg, accepted, client, ready.getsockname()))
 
-    def _welcome(self, connection: Connection) -> None:
-        connection.go_on = self._receive
-        connection.until = time.monotonic() + HEAD_S
+    def _register(self, connection: Connection) -> None:
+        connection.on_ready = self._receive
+        connection.deadline = time.monotonic() + HEAD_S
         self._connections.add(connection)
         self._waiting[connection.descriptor] = connection
         self._poller.register(connection.descriptor, _READABLE)
 
-    def _check_limits(self) -> float:
-        """Wake a thread for each connection whose time has come; return when to check again."""
+    def _check_deadlines(self) -> float:
+        """Wake a thread for each connection past its deadline; return when to check again."""
         now = time.monotonic()
         next_at = now + _CHECK_S
-        for descriptor, seen in list(self._waiting.items()):
+        for descriptor, waiting in list(self._waiting.items()):
             if not self.alive:
-                seen.until = min(seen.until, now + _STOPPING_S)
-            if seen.until > now:
-                next_at = min(next_at, seen.until)
+                waiting.deadline = min(waiting.deadline, now + _STOPPING_S)
+            if waiting.deadline > now:
+                next_at = min(next_at, waiting.deadline)
             elif (connection := self._waiting.pop(descriptor, None)) is not None:
                 self._wake(connection)
         return next_at
 
     def _wake(self, connection: Connection) -> None:
-        """Have a thread go on with a connection although nothing has arrived."""
+        """Hand a connection to a thread although no data has arrived."""
         if connection.sock.is_postponed:
             self._wait(connection, _WRITABLE)
             return
@@ -154,40 +154,40 @@ class Worker(BaseWorker):  # type: ignore[misc]
         self._poller.modify(connection.descriptor, event)
 
     def _serve(self) -> None:
-        """Go on with one connection after the other."""
+        """Handle ready connections one at a time; the main loop of each thread."""
         while True:
             for descriptor, _ in self._poller.poll(maxevents=1):
                 connection = self._waiting.pop(descriptor, None)
                 if connection is None:
                     continue
                 try:
-                    connection.go_on(connection)
+                    connection.on_ready(connection)
                 except Exception as error:  # noqa: BLE001 - the thread has to serve others
                     report("http.failed", error)
                     self._close(connection)
 
     def _receive(self, connection: Connection) -> None:
         """Receive a part of a request, and answer it once enough has arrived."""
-        piece = connection.receive()
-        if piece is None:
+        chunk = connection.receive()
+        if chunk is None:
             self._wait(connection)
-        elif not piece and connection.has_timed_out:
+        elif not chunk and connection.has_timed_out:
             self._close(connection)
         else:
-            if not connection.held:
-                connection.until = time.monotonic() + HEAD_S
-            connection.held += piece
-            self._answer_all(connection, has_ended=not piece)
+            if not connection.buffer:
+                connection.deadline = time.monotonic() + HEAD_S
+            connection.buffer += chunk
+            self._answer_all(connection, has_ended=not chunk)
 
     def _answer_all(self, connection: Connection, *, has_ended: bool = False) -> None:
-        """Answer the requests that have arrived, and wait for the next one unless the client has ended."""
-        while has_arrived(connection.held) or (has_ended and connection.held):
+        """Answer all buffered requests, then wait for the next one unless the client has disconnected."""
+        while has_arrived(connection.buffer) or (has_ended and connection.buffer):
             if not self._answer(connection):
                 return
-            connection.until = time.monotonic() + (HEAD_S if connection.held else self.cfg.keepalive)
+            connection.deadline = time.monotonic() + (HEAD_S if connection.buffer else self.cfg.keepalive)
         if has_ended:
             self._close(connection)
-        elif len(connection.held) > _MOST_HELD_BYTES:
+        elif len(connection.buffer) > _MAX_BUFFERED_BYTES:
             error = LimitRequestHeaders("no end of the head")
             self.handle_error(None, connection.sock, connection.client, error)
             self._close_after_answer(connection)
@@ -195,12 +195,12 @@ class Worker(BaseWorker):  # type: ignore[misc]
             self._wait(connection)
 
     def _answer(self, connection: Connection) -> bool:
-        """Answer a request; return whether the connection can take another one now."""
+        """Answer one request; return whether the connection is ready for the next."""
         sock = connection.sock
         try:
             if not sock.was_postponed:
                 connection.parse()
-            if connection.answer(self.wsgi, is_last=not self.alive or self._is_crowded()):
+            if connection.answer(self.wsgi, is_last=not self.alive or self._is_near_limit()):
                 return True
         except (StopIteration, NoMoreData):
             # The client has ended without a complete request.
@@ -213,51 +213,51 @@ class Worker(BaseWorker):  # type: ignore[misc]
             if sock.is_postponed:
                 self._postpone(connection)
                 return False
-            if error.errno not in _CLIENT_HAS_GONE:
+            if error.errno not in _DISCONNECT_ERRNOS:
                 report("http.failed", error)
         except Exception as error:  # noqa: BLE001 - what the parser refuses; the application answers its own
             self.handle_error(None, sock, connection.client, error)
         self._close_after_answer(connection)
         return False
 
-    def _is_crowded(self) -> bool:
-        """Return whether connections are closed after their answer, so that others can be accepted."""
+    def _is_near_limit(self) -> bool:
+        """Return whether the connection limit is so near that keep-alive must be refused."""
         return bool(len(self._connections) > self.cfg.worker_connections - self.cfg.threads)
 
     def _postpone(self, connection: Connection) -> None:
         """Answer a request later. Until then nothing is received."""
-        connection.go_on = self._answer_postponed
-        connection.until = time.monotonic() + POSTPONED_S
+        connection.on_ready = self._answer_postponed
+        connection.deadline = time.monotonic() + POSTPONED_S
         self._waiting[connection.descriptor] = connection
 
     def _answer_postponed(self, connection: Connection) -> None:
-        """Call the application again, which now answers."""
-        connection.go_on = self._receive
+        """Run the application again for a postponed request."""
+        connection.on_ready = self._receive
         connection.sock.is_postponed, connection.sock.was_postponed = False, True
-        is_kept = self._answer(connection)
+        is_reusable = self._answer(connection)
         connection.sock.was_postponed = False
-        if is_kept:
-            connection.until = time.monotonic() + (HEAD_S if connection.held else self.cfg.keepalive)
+        if is_reusable:
+            connection.deadline = time.monotonic() + (HEAD_S if connection.buffer else self.cfg.keepalive)
             self._answer_all(connection)
 
     def _close_after_answer(self, connection: Connection) -> None:
-        """Close a connection for sending, and let the poller wait for what still arrives, to discard it.
+        """Shut down the sending side, then discard incoming data until the client closes.
 
-        If a socket is closed with unread data, the client can lose the answer (RFC 9112, 9.6).
+        If a socket is closed with unread data, the client can lose the response (RFC 9112, 9.6).
         """
         try:
             connection.sock.shutdown(socket.SHUT_WR)
         except OSError:
             self._close(connection)
             return
-        connection.go_on = self._drain
-        connection.until = time.monotonic() + LINGER_S
+        connection.on_ready = self._drain
+        connection.deadline = time.monotonic() + LINGER_S
         self._wait(connection)
 
     def _drain(self, connection: Connection) -> None:
-        piece = connection.receive()
-        connection.drained_bytes += len(piece or b"")
-        if piece == b"" or connection.is_overdue() or connection.drained_bytes > _MOST_DRAINED_BYTES:
+        chunk = connection.receive()
+        connection.drained_bytes += len(chunk or b"")
+        if chunk == b"" or connection.is_overdue() or connection.drained_bytes > _MAX_DRAINED_BYTES:
             self._close(connection)
         else:
             self._wait(connection)

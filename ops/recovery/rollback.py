@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 import msgspec
 import psycopg
 
-from chassis.data.epochs import RAISE
+from chassis.data.epochs import ADVANCE_EPOCHS
 from contracts import envelope
 from contracts.naming import EVENTS_EXCHANGE
 from contracts.streams import STREAMS, follows
@@ -78,7 +78,7 @@ def roll_forward(urls: Mapping[str, str]) -> RollbackResult:
         epoch = next_epoch(max(_number(each, _EPOCH) for each in services.values()), now=datetime.now(UTC))
         raised = {"sources": list(SERVICES), "epochs": [epoch] * len(SERVICES)}
         for connection in services.values():
-            connection.execute(RAISE, raised)
+            connection.execute(ADVANCE_EPOCHS, raised)
             for table in _KEPT:
                 _tell_in(epoch, connection, *table)
             connection.execute(_FORGET_ATTEMPTS)

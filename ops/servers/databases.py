@@ -7,7 +7,7 @@ from urllib.parse import parse_qsl, quote, urlencode, urlsplit, urlunsplit
 import psycopg
 from psycopg import sql
 
-from chassis.data.migrate import Blocked, Newer, migrate, pending
+from chassis.data.migrate import MigrationBlockedError, SchemaTooNewError, migrate, pending
 from ops.cell import DATABASES, SERVICES, Cell
 from ops.errors import OperatorError
 
@@ -63,11 +63,11 @@ class Databases:
         """Migrate a database, and grant the relay access to its outbox. Raises: OperatorError."""
         try:
             migrate(self.url(service), migrations_of(service))
-        except Blocked as error:
+        except MigrationBlockedError as error:
             raise OperatorError(
                 f"{error}. Try again once those transactions have ended; pg_stat_activity shows them."
             ) from error
-        except Newer as error:
+        except SchemaTooNewError as error:
             raise OperatorError(_NEWER.format(service=service)) from error
         if service in SERVICES:
             self.grant_outbox(self.name(service))
@@ -76,7 +76,7 @@ class Databases:
         """Return what each migration does that a database still needs. Raises: OperatorError."""
         try:
             return pending(self.url(service), migrations_of(service))
-        except Newer as error:
+        except SchemaTooNewError as error:
             raise OperatorError(_NEWER.format(service=service)) from error
 
     def size(self, service: str) -> int:

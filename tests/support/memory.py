@@ -11,7 +11,7 @@ from typing import Any, TypeVar, cast
 from uuid import UUID
 
 from chassis.context import Context
-from chassis.data.outbox import Outbox, Outgoing
+from chassis.data.outbox import Outbox, OutboxMessage
 from chassis.data.store import AfterCommit, Change, Journal, Staged, Store
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import Principal, the_system
@@ -136,7 +136,7 @@ class MemoryService:
     def _save(self, cls: type[Any], changes: list[Change[Any, Any]]) -> None:
         self.tables[cls].update({change.key: change.new for change in changes})
 
-    def _send(self, rows: list[Outgoing]) -> None:
+    def _send(self, rows: list[OutboxMessage]) -> None:
         for row in rows:
             event = envelope.decode(row.body)
             if row.destination == "events":

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 
 from chassis.data import bulk, direct
 from chassis.data.engine import Database
-from chassis.data.pipelining import MOST_PREPARED
+from chassis.data.pipelining import MAX_PREPARED
 from chassis.processing.faults import is_infrastructure_error
 
 NOTE = sa.Table(
@@ -115,10 +115,10 @@ def test_a_statement_whose_column_has_changed_its_type_fails_once(notes: Databas
 
 def test_the_server_keeps_a_limited_number_of_statements(notes: Database) -> None:
     with notes.reading() as connection:
-        for each in range(2 * MOST_PREPARED):
+        for each in range(2 * MAX_PREPARED):
             assert direct.rows(connection, f"SELECT {each}", {}) == [(each,)]
         kept = direct.rows(connection, "SELECT count(*) FROM pg_prepared_statements", {}, prepare=False)
-    assert kept == [(MOST_PREPARED,)]
+    assert kept == [(MAX_PREPARED,)]
 
 
 def test_a_connection_that_the_server_ends_is_an_infrastructure_error_and_is_replaced(

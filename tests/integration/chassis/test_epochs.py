@@ -10,7 +10,7 @@ from chassis import metrics
 from chassis.bus.inbound import Inbound
 from chassis.context import Context
 from chassis.data.engine import Database
-from chassis.data.epochs import RAISE
+from chassis.data.epochs import ADVANCE_EPOCHS
 from contracts import envelope
 from tests.support.messages import an_event, rows, sent
 from tests.support.toy.cell import a_thing
@@ -44,7 +44,7 @@ def left_out() -> float:
 def raise_epochs(database: Database, **epochs: int) -> None:
     given = {"sources": list(epochs), "epochs": list(epochs.values())}
     with database.engine.begin() as connection:
-        connection.exec_driver_sql(RAISE, given)
+        connection.exec_driver_sql(ADVANCE_EPOCHS, given)
 
 
 def test_what_was_rolled_back_is_left_out_and_no_fork(inbox: Database) -> None:

@@ -16,8 +16,8 @@ def test_a_link_may_look_for_what_is_not_there_as_often_as_it_likes(rabbitmq_nod
     link = Link(rabbitmq_node.url("operator"))
     looks = topology.CHANNELS_PER_CONNECTION + 6
     try:
-        assert not any(link.has("nobody.made.this") for _ in range(looks))
-        assert all(link.has(naming.inbox_queue("intake", 0)) for _ in range(looks))
+        assert not any(link.queue_exists("nobody.made.this") for _ in range(looks))
+        assert all(link.queue_exists(naming.inbox_queue("intake", 0)) for _ in range(looks))
     finally:
         link.drop()
 
@@ -39,7 +39,7 @@ def test_a_broker_that_wants_the_right_to_declare_is_asked_by_consuming(
         link = Link(rabbitmq.url("dispatch"))
         with monkeypatch.context() as patched:
             patched.setattr(amqp.Channel, "queue_declare", refused)
-            assert link.has(queue)
-            assert not link.has(naming.reply_queue("NOBODY"))
+            assert link.queue_exists(queue)
+            assert not link.queue_exists(naming.reply_queue("NOBODY"))
         link.drop()
         assert channel.basic_get(queue).body == b"waits"

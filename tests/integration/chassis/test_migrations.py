@@ -10,7 +10,7 @@ import psycopg
 import pytest
 
 from chassis.data import migrate as migrating
-from chassis.data.migrate import Blocked, migrate
+from chassis.data.migrate import MigrationBlockedError, migrate
 from tests.support.migrations import Release
 
 HELD_S = 4.0
@@ -97,7 +97,7 @@ def test_a_migration_that_never_gets_its_lock_says_so_and_what_was_done_before_i
 ) -> None:
     release.add('op.execute("CREATE TABLE bulb (id int)")')
     release.add('op.execute("ALTER TABLE lamp ADD COLUMN bulb text")')
-    with reading_for(url, HELD_S), pytest.raises(Blocked):
+    with reading_for(url, HELD_S), pytest.raises(MigrationBlockedError):
         migrate(url, release.package, timeout_s=1)
     assert ask(url, "SELECT version_num FROM alembic_version") == [("0001",)]
     migrate(url, release.package)
@@ -133,7 +133,7 @@ def test_an_index_that_was_broken_off_is_built_anew(url: str, release: Release) 
 def test_two_migrators_at_once_do_not_wait_for_each_other_for_ever(url: str, release: Release) -> None:
     release.add("online.build_index(op, 'lamp_street', 'lamp (street)')")
     with psycopg.connect(url, autocommit=True) as first:
-        first.execute("SELECT pg_advisory_lock(%s)", (migrating._LOCK,))
+        first.execute("SELECT pg_advisory_lock(%s)", (migrating._LOCK_KEY,))
         second = threading.Thread(target=migrate, args=(url, release.package))
         second.start()
         time.sleep(1)

@@ -7,7 +7,7 @@ from uuid import UUID
 import pytest
 
 from chassis.combining import MAX_BYTES, MAX_EVENTS, combine
-from chassis.data.outbox import Unsent
+from chassis.data.outbox import UnsentRow
 from contracts.envelope import BATCH_CONTENT_TYPE, CONTENT_TYPE, join, split
 from contracts.naming import DEPARTMENTS_EXCHANGE, EVENTS_EXCHANGE, LANES
 from contracts.streams import STREAMS
@@ -21,14 +21,14 @@ def row(
     type_: str = "intake.case.closed.v1",
     size: int = 0,
     exchange: str = EVENTS_EXCHANGE,
-) -> Unsent:
+) -> UnsentRow:
     body = b'{"n":%d,"x":"%s"}' % (position, b"x" * size)
     routing_key = type_ if exchange == EVENTS_EXCHANGE else "CGJ"
     now = datetime.now(UTC)
-    return Unsent(position, UUID(int=position), exchange, routing_key, "events", key, type_, body, now)
+    return UnsentRow(position, UUID(int=position), exchange, routing_key, "events", key, type_, body, now)
 
 
-def sizes(rows: Sequence[Unsent]) -> list[int]:
+def sizes(rows: Sequence[UnsentRow]) -> list[int]:
     return [len(parcel.rows) for parcel in combine(rows)]
 
 

@@ -8,7 +8,7 @@ import pytest
 from amqp.exceptions import ConnectionForced
 
 from chassis.bus import consumer as module
-from chassis.bus.consumer import LINGER_S, MAX_BATCH, QUIET_PART, Acks, Consumer
+from chassis.bus.consumer import LINGER_S, MAX_BATCH, QUIET_FRACTION, Acks, Consumer
 from chassis.bus.inbound import Inbound
 from tests.unit.chassis.fake_links import Arrival, Clock, ScriptedLink
 
@@ -125,7 +125,7 @@ def test_where_batches_take_long_the_next_one_waits_longer(monkeypatch: pytest.M
     stage.during = during
     stage.run()
     # The first waits as long as the others would if they took no time; then as long as a batch takes.
-    assert stage.handed_over_at[0] == pytest.approx(0.2 + 0.05 * QUIET_PART)
+    assert stage.handed_over_at[0] == pytest.approx(0.2 + 0.05 * QUIET_FRACTION)
     assert stage.handed_over_at[2] - stage.handed_over_at[1] == pytest.approx(0.07 + 0.07, abs=0.011)
 
 
@@ -294,7 +294,7 @@ def test_heartbeats_are_sent_until_the_session_is_over() -> None:
     over = Stopping([])
     waits = iter([False, False, False, True])
     over.wait = lambda _timeout=None: next(waits)  # type: ignore[method-assign, assignment]
-    module._keep_alive(link, over)  # type: ignore[arg-type]
+    module._send_heartbeats(link, over)  # type: ignore[arg-type]
     assert link.beats == 3
 
 
@@ -306,4 +306,4 @@ def test_heartbeats_end_quietly_where_the_link_is_gone() -> None:
 
     link.beat = gone  # type: ignore[method-assign]
     over = Stopping([])
-    module._keep_alive(link, over)  # type: ignore[arg-type]
+    module._send_heartbeats(link, over)  # type: ignore[arg-type]

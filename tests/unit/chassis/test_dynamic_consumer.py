@@ -8,7 +8,7 @@ import pytest
 
 from chassis.bus import consumer as consumer_module
 from chassis.bus import dynamic_consumer as module
-from chassis.bus.dynamic_consumer import LOOK_AGAIN_S, LOOK_AT_LEAST_EVERY_S, DynamicConsumer
+from chassis.bus.dynamic_consumer import DISCOVERY_INTERVAL_S, MAX_DISCOVERY_INTERVAL_S, DynamicConsumer
 from tests.unit.chassis.fake_links import Arrival, Clock, ScriptedLink
 
 OLD, NEW = "dispatch.replies", "dispatch.replies.NEU"
@@ -22,7 +22,7 @@ class Broker(ScriptedLink):
         self.queues: dict[str, float] = {NEW: 0.0}
         self.looks: list[tuple[str, float]] = []
 
-    def has(self, queue: str) -> bool:
+    def queue_exists(self, queue: str) -> bool:
         at = self._clock.now - 1000.0
         self.looks.append((queue, at))
         return at >= self.queues.get(queue, float("inf"))
@@ -52,19 +52,19 @@ def test_a_queue_that_is_not_there_is_looked_for_less_and_less_often(monkeypatch
     """The broker logs an error at each look. Seen failing: with every look two seconds after the last."""
     looks = seen(monkeypatch, ends_at=600.0).looks_for(OLD)
     pauses = [later - earlier for earlier, later in itertools.pairwise(looks)]
-    assert pauses[0] == pytest.approx(LOOK_AGAIN_S, abs=1.0)
-    assert all(pause <= LOOK_AT_LEAST_EVERY_S + LOOK_AGAIN_S + 1.0 for pause in pauses)
+    assert pauses[0] == pytest.approx(DISCOVERY_INTERVAL_S, abs=1.0)
+    assert all(pause <= MAX_DISCOVERY_INTERVAL_S + DISCOVERY_INTERVAL_S + 1.0 for pause in pauses)
     assert len(looks) < 16
 
 
 def test_a_queue_that_comes_soon_after_the_first_look_is_found_soon(monkeypatch: pytest.MonkeyPatch) -> None:
     broker = seen(monkeypatch, ends_at=30.0, new=3.0)
-    assert 3.0 <= broker.looks_for(NEW)[-1] <= 3.0 + 2 * LOOK_AGAIN_S + 1.0
+    assert 3.0 <= broker.looks_for(NEW)[-1] <= 3.0 + 2 * DISCOVERY_INTERVAL_S + 1.0
 
 
 def test_a_queue_that_comes_at_last_is_found_within_a_minute(monkeypatch: pytest.MonkeyPatch) -> None:
     found = seen(monkeypatch, ends_at=600.0, old=300.0).looks_for(OLD)[-1]
-    assert 300.0 <= found <= 300.0 + LOOK_AT_LEAST_EVERY_S + LOOK_AGAIN_S + 1.0
+    assert 300.0 <= found <= 300.0 + MAX_DISCOVERY_INTERVAL_S + DISCOVERY_INTERVAL_S + 1.0
 
 
 def test_a_queue_that_is_consumed_is_not_looked_for_again(monkeypatch: pytest.MonkeyPatch) -> None:
