@@ -1,1 +1,1 @@
-"""The HTTP API."""
+"""The HTTP gateway: it authenticates callers and forwards their requests to the services."""

@@ -1,4 +1,4 @@
-"""Answers that the gateway makes itself. The others are the answers of the services."""
+"""Response bodies that the gateway builds itself; all others come from the services' contracts."""
 
 from datetime import datetime
 from uuid import UUID
@@ -15,10 +15,10 @@ from gateway.http.errors import ProblemDocument
 
 
 class Account(msgspec.Struct, frozen=True, kw_only=True):
-    """The account that is signed in, with its roles and its place.
+    """The signed-in account, with its roles and its place.
 
-    With `shared_phone`, a resident has to prove who they are before they can vote: others have the phone too.
-    A grid worker looks after `further_grids` besides `grid`.
+    `shared_phone` means that the resident signed in by a phone that others share, and must prove their
+    identity before voting. `further_grids` are a grid worker's grids besides `grid`.
     """
 
     account_id: str
@@ -32,7 +32,7 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class SessionOpened(msgspec.Struct, frozen=True, kw_only=True):
-    """A new session. Only this answer has the token; browsers use the cookie instead."""
+    """A new session. The token appears only in this response; browsers use the cookie instead."""
 
     token: str
     expires_at: datetime
@@ -40,13 +40,13 @@ class SessionOpened(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class IdentityProviderView(msgspec.Struct, frozen=True, kw_only=True):
-    """The district's own identity provider, by the name that people know; null if there is none."""
+    """The display name of the district's identity provider; null if there is none."""
 
     name: str | None
 
 
 class SignInBegun(msgspec.Struct, frozen=True, kw_only=True):
-    """Where the browser goes next. The provider sends it back to `/signed-in` of the web client."""
+    """The provider's sign-in URL. The provider redirects back to `/signed-in` of the web client."""
 
     url: str
 
@@ -80,7 +80,7 @@ class MediaStored(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class UploadState(msgspec.Struct, frozen=True, kw_only=True):
-    """An upload that can be resumed at `offset_bytes`. `media` is there once the file is stored."""
+    """An upload that can be resumed at `offset_bytes`. `media` is set once the file is stored."""
 
     upload_id: UUID
     offset_bytes: int
@@ -114,7 +114,7 @@ class EvidenceFile(msgspec.Struct, frozen=True, kw_only=True):
 class EvidenceFiles(msgspec.Struct, frozen=True, kw_only=True):
     """The evidence of a case that the caller may see, oldest first.
 
-    `exactly` says whether the caller may know where photos were taken.
+    `exactly` says whether the caller may see the positions where photos were taken.
     """
 
     items: tuple[EvidenceFile, ...]
@@ -122,7 +122,7 @@ class EvidenceFiles(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class MediaPosition(msgspec.Struct, frozen=True, kw_only=True):
-    """Where (WGS-84) and when a photo or a video was taken, from its metadata; null if that is missing."""
+    """Where (WGS-84) and when a photo or a video was taken, from its metadata; null if missing."""
 
     media_id: UUID
     point: Point | None
@@ -152,7 +152,7 @@ class BulkOutcome(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class BulkDone(msgspec.Struct, frozen=True, kw_only=True):
-    """The outcomes, in the order of the request."""
+    """The outcome for each case of a bulk request, in the order of the request."""
 
     items: tuple[BulkOutcome, ...]
 
@@ -164,26 +164,26 @@ class SavedFilters(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class HoldView(msgspec.Struct, frozen=True, kw_only=True):
-    """The colleague who is at work on a case, null if nobody else is, and until when that counts."""
+    """The colleague who is working on a case (null if there is none), and when that hold expires."""
 
     held_by: str | None
     until: datetime | None
 
 
 class Places(msgspec.Struct, frozen=True, kw_only=True):
-    """Units of the tree of places."""
+    """A list of places: communities, grids and buildings."""
 
     items: tuple[PlaceView, ...]
 
 
 class Categories(msgspec.Struct, frozen=True, kw_only=True):
-    """Categories of both levels."""
+    """The case categories, of both levels."""
 
     items: tuple[CategoryView, ...]
 
 
 class Departments(msgspec.Struct, frozen=True, kw_only=True):
-    """Departments."""
+    """The district's departments."""
 
     items: tuple[DepartmentView, ...]
 

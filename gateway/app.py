@@ -27,14 +27,14 @@ from contracts.vocabulary import Name
 from gateway import open311
 from gateway.app_services import AppServices, Rpc, install
 from gateway.auth import limits
-from gateway.auth.register import Register
+from gateway.auth.register import ResidentRegister
 from gateway.auth.reorganised import Reorganisations
 from gateway.auth.repository import SqlFilters, SqlSessions
 from gateway.auth.sessions import SessionRepository, Sessions
 from gateway.caches.cached import Cached
-from gateway.caches.finished import FinishedPages
+from gateway.caches.finished import PageCache
 from gateway.caches.places import Places
-from gateway.caches.shared import Shared
+from gateway.caches.shared import SharedResult
 from gateway.clock import SystemClock
 from gateway.filters import Filters
 from gateway.health import Health
@@ -42,7 +42,7 @@ from gateway.holds import Holds, SqlHolds
 from gateway.http import errors
 from gateway.http.method_override import MethodOverride
 from gateway.http.request_log import RequestLog
-from gateway.http.security import Protected
+from gateway.http.security import SecurityHeaders
 from gateway.identity.provider import IdentityProvider
 from gateway.identity.settings import provider_settings
 from gateway.identity.ticket import Tickets
@@ -75,7 +75,7 @@ _STATEMENT_TIMEOUT_S, _POOL_WAIT_S = 4.0, 2.0
 
 
 def create_app(settings: GatewaySettings, rpc: Rpc) -> Flask:
-    """Return the application.
+    """Create the Flask application.
 
     Raises: PolicyGapError if a route has no policy.
     """
@@ -96,7 +96,7 @@ def create_app(settings: GatewaySettings, rpc: Rpc) -> Flask:
     limits.register(app, login_rate=settings.login_rate)
     hooks.register(app, compile_policy(app), threads=settings.threads)
     errors.register(app)
-    _wrap(app, settings)
+    _install_middleware(app, settings)
     return app
 
 
@@ -113,9 +113,9 @@ def install_services(
     holds: Holds | None = None,
     names: Cached[Mapping[str, Name]] | None = None,
     clock: SystemClock | None = None,
-    register: Register | None = None,
+    register: ResidentRegister | None = None,
 ) -> None:
-    """Make the objects that routes share. Tests can replace repositories, which use PostgreSQL."""
+    """Create the objects that routes share. Tests can pass substitutes for the PostgreSQL repositories."""
     database = Database(
         settings.database_url or "postgresql://",
         timeout_s=_STATEMENT_TIMEOUT_S,
@@ -131,9 +131,9 @@ def install_services(
     provider = provider_settings(settings)
     # Without a configured key, what it signs is valid until the gateway restarts.
     key = settings.file_key or random_key()
-    places, names = Places(lambda: _communities(rpc)), names or Cached(lambda: _names(rpc))
-    reorganisations = Reorganisations(partial(_account, rpc), on_change=(places.expire, names.expire))
-    clock = clock or SystemClock(partial(_time, rpc, reorganisations))
+    places, names = Places(lambda: _fetch_grid_communities(rpc)), names or Cached(lambda: _fetch_names(rpc))
+    reorganisations = Reorganisations(partial(_fetch_account, rpc), on_change=(places.expire, names.expire))
+    clock = clock or SystemClock(partial(_fetch_cell_time, rpc, reorganisations))
     install(
         app,
         AppServices(
@@ -146,7 +146,9 @@ def install_services(
                 system_time=clock.now,
                 reorganisations=reorganisations,
                 register=register
-                or Register(partial(_ask_registry, rpc, GetAccountRevision()), partial(_status, rpc)),
+                or ResidentRegister(
+                    partial(_query_registry, rpc, GetAccountRevision()), partial(_fetch_session_status, rpc)
+                ),
             ),
             uploads=kept,
             transfers=Transfers(transfers or SqlTransfers(database), storage, kept),
@@ -159,8 +161,8 @@ def install_services(
             places=places,
             names=names,
             clock=clock,
-            overview=Shared(age_s=_OVERVIEW_AGE_S),
-            pages=FinishedPages(),
+            overview=SharedResult(age_s=_OVERVIEW_AGE_S),
+            pages=PageCache(),
             filters=filters or SqlFilters(database),
             holds=holds or SqlHolds(database),
             health=Health({"database": lambda: _is_reachable(database), "broker": rpc.connected}),
@@ -170,9 +172,9 @@ def install_services(
     )
 
 
-def _wrap(app: Flask, settings: GatewaySettings) -> None:
+def _install_middleware(app: Flask, settings: GatewaySettings) -> None:
     pages = WebClient(MethodOverride(app.wsgi_app), pictures_from=origin_of(map_of(settings)))
-    wrapped: Any = Protected(pages, over_tls=settings.secure_cookies)
+    wrapped: Any = SecurityHeaders(pages, over_tls=settings.secure_cookies)
     if settings.trusted_proxies:
         wrapped = ProxyFix(wrapped, x_for=settings.trusted_proxies, x_proto=settings.trusted_proxies)
     app.wsgi_app = wrapped  # type: ignore[method-assign]
@@ -184,44 +186,44 @@ def _is_reachable(database: Database) -> bool:
     return True
 
 
-def _communities(rpc: Rpc) -> Mapping[str, str] | None:
-    """Return the community of each grid, None while registry is not available."""
-    grids = _ask_registry(rpc, ListPlaces(tier=Tier.GRID))
+def _fetch_grid_communities(rpc: Rpc) -> Mapping[str, str] | None:
+    """Return the community of each grid, or None while registry is unavailable."""
+    grids = _query_registry(rpc, ListPlaces(tier=Tier.GRID))
     return None if grids is None else {each.code: each.parent for each in grids if each.parent is not None}
 
 
-def _names(rpc: Rpc) -> Mapping[str, Name] | None:
-    """Return the names of communities, grids, categories and departments by code, None without registry."""
+def _fetch_names(rpc: Rpc) -> Mapping[str, Name] | None:
+    """Return the names of places, categories and departments by code; None if registry is unavailable."""
     places = (ListPlaces(tier=tier, ended=True) for tier in (Tier.COMMUNITY, Tier.GRID))
     queries: tuple[Query[Any], ...] = (*places, ListCategories(), ListDepartments())
     names: dict[str, Name] = {}
     for query in queries:
-        found = _ask_registry(rpc, query)
+        found = _query_registry(rpc, query)
         if found is None:
             return None
         names.update({each.code: Name(zh=each.name_zh, en=each.name_en) for each in found})
     return names
 
 
-def _time(rpc: Rpc, reorganisations: Reorganisations) -> datetime | None:
-    """Return the time of the cell. A registry that has answered is asked about reorganisations too."""
-    now = _ask_registry(rpc, GetTime())
+def _fetch_cell_time(rpc: Rpc, reorganisations: Reorganisations) -> datetime | None:
+    """Return the cell's time from registry and, if it answers, refresh the reorganisations too."""
+    now = _query_registry(rpc, GetTime())
     if now is not None:
-        reorganisations.learn(_ask_registry(rpc, GetReorganised()))
+        reorganisations.learn(_query_registry(rpc, GetReorganised()))
     return now
 
 
-def _account(rpc: Rpc, principal: Principal) -> AccountView | None:
+def _fetch_account(rpc: Rpc, principal: Principal) -> AccountView | None:
     account_id = principal.account
-    return None if account_id is None else _ask_registry(rpc, GetAccount(account_id=account_id), principal)
+    return None if account_id is None else _query_registry(rpc, GetAccount(account_id=account_id), principal)
 
 
-def _status(rpc: Rpc, principal: Principal, last_sign_out: int) -> SessionStatus | None:
-    return _ask_registry(rpc, GetSessionStatus(last_sign_out=last_sign_out), principal)
+def _fetch_session_status(rpc: Rpc, principal: Principal, last_sign_out: int) -> SessionStatus | None:
+    return _query_registry(rpc, GetSessionStatus(last_sign_out=last_sign_out), principal)
 
 
-def _ask_registry(rpc: Rpc, query: Query[T], principal: Principal | None = None) -> T | None:
-    """Return the answer of registry, None if there is none after a short time-out."""
+def _query_registry(rpc: Rpc, query: Query[T], principal: Principal | None = None) -> T | None:
+    """Send a query to registry; return None if it does not answer within a short timeout."""
     context = Context(principal=principal, correlation_id=f"gateway.{query.method}")
     try:
         return rpc.query(query, context=context, timeout_s=_REFERENCE_TIMEOUT_S)

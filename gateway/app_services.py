@@ -1,4 +1,4 @@
-"""The objects that routes share, made once for each process."""
+"""The per-process objects that routes share, and helpers for calling services from a route."""
 
 import time
 from collections.abc import Mapping
@@ -15,15 +15,15 @@ from contracts.rpc import Command, Query
 from contracts.vocabulary import Name
 from gateway.auth.sessions import Caller, Sessions
 from gateway.caches.cached import Cached
-from gateway.caches.finished import FinishedPages
+from gateway.caches.finished import PageCache
 from gateway.caches.places import Places
-from gateway.caches.shared import Shared
+from gateway.caches.shared import SharedResult
 from gateway.clock import SystemClock
 from gateway.filters import Filters
 from gateway.health import Health
 from gateway.holds import Holds
 from gateway.http.request_log import RequestLog
-from gateway.http.responses import Prepared
+from gateway.http.responses import PreparedResponse
 from gateway.identity.provider import IdentityProvider
 from gateway.identity.ticket import Tickets
 from gateway.media.links import Links
@@ -55,7 +55,7 @@ class Rpc(Protocol):
 
 
 class AppServices(msgspec.Struct, frozen=True, kw_only=True):
-    """The shared objects."""
+    """The clients, repositories and caches that all routes of a process share."""
 
     settings: GatewaySettings
     rpc: Rpc
@@ -72,8 +72,8 @@ class AppServices(msgspec.Struct, frozen=True, kw_only=True):
     # Of communities, grids, categories and departments, by code.
     names: Cached[Mapping[str, Name]]
     clock: SystemClock
-    overview: Shared[Prepared]
-    pages: FinishedPages
+    overview: SharedResult[PreparedResponse]
+    pages: PageCache
     filters: Filters
     holds: Holds
     health: Health
@@ -104,13 +104,13 @@ def app_services() -> AppServices:
     return app_services_of(current_app)
 
 
-def site() -> str:
-    """Return the address at which people open the web client."""
+def public_url() -> str:
+    """Return the public URL of the web client."""
     return app_services().settings.public_url or request.host_url
 
 
 def system_time() -> datetime:
-    """Return the time of the cell, or that of this machine if it was never read."""
+    """Return the cell's time, or this machine's if the cell clock has not been read yet."""
     return app_services().clock.now() or datetime.now(UTC)
 
 
@@ -124,18 +124,18 @@ def principal() -> Principal:
     return caller().principal
 
 
-def carry_out(command: Command[T], *, timeout_s: float = TIMEOUT_S) -> T:
-    """Send a command in the name of the caller and return its receipt."""
+def send_command(command: Command[T], *, timeout_s: float = TIMEOUT_S) -> T:
+    """Send a command on behalf of the caller and return its receipt."""
     return app_services().rpc.call(command, context=context(timeout_s), timeout_s=timeout_s)
 
 
-def ask(query: Query[T], *, timeout_s: float = TIMEOUT_S) -> T:
-    """Send a query in the name of the caller and return its answer."""
+def send_query(query: Query[T], *, timeout_s: float = TIMEOUT_S) -> T:
+    """Send a query on behalf of the caller and return its result."""
     return app_services().rpc.query(query, context=context(timeout_s), timeout_s=timeout_s)
 
 
 def context(timeout_s: float = TIMEOUT_S) -> Context:
-    """Return the context of the present request: its principal, its id and its deadline."""
+    """Return the context of the current request: its principal, id and deadline."""
     somebody: Caller | None = g.get("caller")
     return Context(
         principal=None if somebody is None else somebody.principal,

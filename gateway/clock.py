@@ -1,7 +1,7 @@
-"""The time of the cell, which every answer has in a header.
+"""The cell's time, which every response carries in a header.
 
-Business rules use the time of the databases, which is another day in a demo cell. Clients cannot know it
-from their own clock.
+Business rules use the databases' time, which is a different day in a demo cell. Clients therefore cannot rely
+on their own clock.
 """
 
 import threading
@@ -24,10 +24,10 @@ class _Reading(NamedTuple):
 
 
 class SystemClock:
-    """The time of the cell, computed from the last reading.
+    """The cell's time, extrapolated from the last reading.
 
-    The first request after `READ_AGAIN_S` reads it again, or after `RETRY_S` if there was no answer; others
-    do not wait for that.
+    The first request after `READ_AGAIN_S` (or `RETRY_S` after a failure) refreshes the reading; other
+    requests do not wait for it.
     """
 
     def __init__(

@@ -14,7 +14,7 @@ _NAME = re.compile(rf"[\w-](?:[\w -]{{0,{_LONGEST_NAME - 2}}}[\w-])?")
 
 
 class SavedFilter(msgspec.Struct, frozen=True, kw_only=True):
-    """A list and the parameters of its query as text."""
+    """A saved filter: the name of a list and its query parameters as text."""
 
     name: Annotated[str, words(1, _LONGEST_NAME)]
     list: str
@@ -36,13 +36,13 @@ class Filters(Protocol):
     def find(self, account_id: str, name: str) -> SavedFilter | None:
         """Return one filter."""
 
-    def keep(self, account_id: str, kept: SavedFilter) -> bool:
-        """Save a filter, or replace that of the same name. Return False if there are too many."""
+    def keep(self, account_id: str, saved: SavedFilter) -> bool:
+        """Save a filter, replacing one with the same name. Return False if there are too many."""
 
     def drop(self, account_id: str, name: str) -> None:
         """Delete a filter if it exists."""
 
 
-def is_name(text: str) -> bool:
+def is_valid_name(text: str) -> bool:
     """Return whether a name is valid: up to 40 letters, digits, hyphens and inner spaces."""
     return _NAME.fullmatch(text) is not None

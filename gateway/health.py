@@ -23,12 +23,12 @@ class Health:
         """Return the outcome of each check, which is at most a second old."""
         with self._lock:
             if not self._outcome or self._until < self._monotonic():
-                self._outcome = {name: _passes(check) for name, check in self._checks.items()}
+                self._outcome = {name: _run_check(check) for name, check in self._checks.items()}
                 self._until = self._monotonic() + KEPT_S
             return self._outcome
 
 
-def _passes(check: Callable[[], bool]) -> bool:
+def _run_check(check: Callable[[], bool]) -> bool:
     try:
         return check()
     except Exception:  # noqa: BLE001 - any exception is a failed check

@@ -1,4 +1,4 @@
-"""Who is at work on a case now. A hold is short and stops nobody: it tells colleagues of each other."""
+"""Holds: short advisory locks that show colleagues who is working on a case. They block nobody."""
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
@@ -30,7 +30,7 @@ DELETE FROM holds WHERE case_id IN (SELECT case_id FROM holds WHERE until <= now
 
 
 class Hold(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody who is at work on a case."""
+    """The account that is working on a case, and when its hold expires."""
 
     case_id: UUID
     account_id: str
@@ -42,13 +42,13 @@ class Holds(Protocol):
     """The repository of holds."""
 
     def take(self, case_id: UUID, account_id: str, name: str) -> Hold | None:
-        """Take or renew the hold of a case if nobody else has it. Return who has it now."""
+        """Take or renew the hold on a case unless another account has it; return the current hold."""
 
     def drop(self, case_id: UUID, account_id: str) -> None:
-        """Let go of a case."""
+        """Release an account's hold on a case."""
 
     def of(self, case_ids: Sequence[UUID]) -> dict[UUID, Hold]:
-        """Return who is at work on the cases."""
+        """Return the current holds on these cases, by case id."""
 
 
 class SqlHolds:
@@ -59,7 +59,7 @@ class SqlHolds:
         self._lasts = lasts
 
     def take(self, case_id: UUID, account_id: str, name: str) -> Hold | None:
-        """Take or renew the hold of a case if nobody else has it. Return who has it now."""
+        """Take or renew the hold on a case unless another account has it; return the current hold."""
         given = {"case_id": case_id, "account_id": account_id, "name": name, "lasts": self._lasts}
         with self._database.autocommitting() as connection:
             connection.execute(_DROP_EXPIRED)
@@ -67,12 +67,12 @@ class SqlHolds:
         return self.of([case_id]).get(case_id)
 
     def drop(self, case_id: UUID, account_id: str) -> None:
-        """Let go of a case."""
+        """Release an account's hold on a case."""
         with self._database.autocommitting() as connection:
             connection.execute(_DROP, {"case_id": case_id, "account_id": account_id})
 
     def of(self, case_ids: Sequence[UUID]) -> dict[UUID, Hold]:
-        """Return who is at work on the cases."""
+        """Return the current holds on these cases, by case id."""
         with self._database.reading() as connection:
             rows = connection.execute(_HELD, {"ids": list(case_ids)}).mappings().all()
         return {row["case_id"]: msgspec.convert(dict(row), Hold) for row in rows}

@@ -1,4 +1,4 @@
-"""The map service whose tiles lie under the district's outlines, if it has one."""
+"""The optional map service whose tiles are drawn under the district's outlines."""
 
 import re
 
@@ -12,9 +12,9 @@ _PLACEHOLDERS = {"{x}", "{y}", "{z}"}
 
 
 class MapView(msgspec.Struct, frozen=True, kw_only=True):
-    """The tiles of maps: their address with `{z}`, `{x}` and `{y}`, their coordinates, and whom to credit.
+    """A map service: its tile URL with `{z}`, `{x}` and `{y}`, its coordinate system and its attribution.
 
-    Without tiles, maps show the outlines of communities and grids alone.
+    Without tiles, maps show only the outlines of communities and grids.
     """
 
     tiles: str | None
@@ -23,7 +23,7 @@ class MapView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def map_of(settings: GatewaySettings) -> MapView:
-    """Return the configured map. Raises: ValueError if the address of its tiles is none."""
+    """Return the configured map service. Raises: ValueError if its tile URL is invalid."""
     tiles = settings.map_tiles
     if tiles and (_ADDRESS.fullmatch(tiles) is None or {*re.findall(r"\{.*?\}", tiles)} != _PLACEHOLDERS):
         raise ValueError(
@@ -34,6 +34,6 @@ def map_of(settings: GatewaySettings) -> MapView:
 
 
 def origin_of(view: MapView) -> str:
-    """Return the scheme, host and port of its tiles, all that pages may load pictures from; or nothing."""
+    """Return the origin of the tile URL, from which pages may load images; empty without tiles."""
     found = _ADDRESS.fullmatch(view.tiles or "")
     return found["origin"] if found else ""

@@ -10,7 +10,7 @@ from typing import Any
 from prometheus_client import CollectorRegistry, multiprocess
 
 from chassis.health_server import HealthServer
-from gateway.operations.watch import STATE, Watch
+from gateway.operations.watch import STATE, CellMonitor
 from gateway.server.process_metrics import GunicornCollector
 from gateway.settings import GatewaySettings
 
@@ -20,7 +20,7 @@ _NAMES = ("http", "database", "broker")
 
 
 class Master:
-    """The health server of a gateway. At the address `workers_at` it asks its own workers."""
+    """The health server in gunicorn's master process. It checks its own workers at `workers_at`."""
 
     def __init__(self, settings: GatewaySettings, *, workers_at: str) -> None:
         registry = CollectorRegistry()
@@ -30,7 +30,7 @@ class Master:
         self._seen: dict[str, bool] = {}
         self._until = 0.0
         checks = {name: self._check(name) for name in _NAMES}
-        self._watch = Watch(settings)
+        self._watch = CellMonitor(settings)
         self._health_server = HealthServer(
             settings.metrics_port,
             checks,
@@ -40,7 +40,7 @@ class Master:
         )
 
     def start(self) -> None:
-        """Start the server, and to watch the other processes."""
+        """Start the server and the monitoring of the other processes."""
         self._health_server.start()
         self._watch.start()
 
@@ -54,17 +54,17 @@ class Master:
         multiprocess.mark_process_dead(pid)  # type: ignore[no-untyped-call]
 
     def _check(self, name: str) -> Any:
-        return lambda: self._ask_worker().get(name, False)
+        return lambda: self._fetch_worker_checks().get(name, False)
 
-    def _ask_worker(self) -> dict[str, bool]:
+    def _fetch_worker_checks(self) -> dict[str, bool]:
         """Return the health checks of a worker, requested over HTTP."""
         if self._until < time.monotonic():
-            self._seen = _ask(self._url)
+            self._seen = _fetch_checks(self._url)
             self._until = time.monotonic() + _CACHED_S
         return self._seen
 
 
-def _ask(url: str) -> dict[str, bool]:
+def _fetch_checks(url: str) -> dict[str, bool]:
     try:
         with urllib.request.urlopen(url, timeout=_TIMEOUT_S) as answer:  # noqa: S310 - our own address
             checks = json.load(answer)["checks"]

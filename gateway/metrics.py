@@ -1,4 +1,4 @@
-"""The metrics of requests. Their labels have the templates of routes, without ids."""
+"""Request metrics, labelled by route template so that labels contain no ids."""
 
 from functools import lru_cache
 from typing import Any
@@ -20,21 +20,21 @@ UPLOADS = Counter("qiaotou_uploads_total", "Uploads taken in", ["kind"])
 
 
 @lru_cache(maxsize=1024)
-def _count(method: str, route: str, status: int) -> Any:
+def _request_counter(method: str, route: str, status: int) -> Any:
     return REQUESTS.labels(method, route, str(status))
 
 
 @lru_cache(maxsize=256)
-def _time(route: str) -> Any:
+def _duration_histogram(route: str) -> Any:
     return SECONDS.labels(route)
 
 
-def known(method: str) -> str:
+def method_label(method: str) -> str:
     """Return the label of a method. Unknown methods share one, because clients can send any."""
     return method if method in _METHODS else "other"
 
 
 def observe(*, method: str, route: str, status: int, seconds: float) -> None:
     """Count a request."""
-    _count(method, route, status).inc()
-    _time(route).observe(seconds)
+    _request_counter(method, route, status).inc()
+    _duration_histogram(route).observe(seconds)

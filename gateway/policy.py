@@ -1,7 +1,7 @@
-"""The access that each route declares. The gateway does not start if a route has none.
+"""The access policy: every route declares an access rule, or the gateway does not start.
 
-The pages of the public site are for everybody. So are the addresses of Open311: whoever reports there has
-a key in the form.
+The pages of the public site are open to all. So are the Open311 routes, where a report carries an API key in
+its form.
 """
 
 from collections.abc import Iterator
@@ -19,11 +19,11 @@ POLICY: dict[tuple[str, str], Access] = {
 
 
 class PolicyGapError(RuntimeError):
-    """A route without an access, or an access without a route."""
+    """A route has no access rule, or an access rule has no route."""
 
 
 def routes_of(app: Flask) -> Iterator[tuple[str, str, str]]:
-    """Yield method, route and endpoint of everything that the application answers."""
+    """Yield the method, path and endpoint of every route of the application."""
     for rule in app.url_map.iter_rules():
         # A rule without methods accepts all of them, which no access covers.
         for method in sorted((rule.methods or {"any"}) - {"HEAD"}):
@@ -31,7 +31,7 @@ def routes_of(app: Flask) -> Iterator[tuple[str, str, str]]:
 
 
 def compile_policy(app: Flask) -> dict[str, Access]:
-    """Return the access by endpoint. Raises: PolicyGapError if the application has other routes."""
+    """Return the access rule of each endpoint. Raises: PolicyGapError if rules and routes differ."""
     accesses = POLICY | dict.fromkeys(ROUTES | open311.ROUTES, PUBLIC)
     routes = list(routes_of(app))
     uncovered = {(method, route) for method, route, _ in routes} ^ set(accesses)

@@ -7,17 +7,18 @@ MIB = 1024 * 1024
 
 
 class GatewaySettings(Settings, frozen=True, kw_only=True):
-    """The settings of the gateway's processes, beside those of every process.
+    """The gateway's own settings, in addition to those of every process.
 
-    `http_bind` is `address:port`; `media_dir` holds uploads, originals included, and is backed up
-    with the database; `file_key` signs the links to them, and every gateway of a cell has the same;
-    `trusted_proxies` is how many proxies in front set `X-Forwarded-For`; at `live_socket` the process
-    that serves live changes takes connections; `public_url` is the address that people open, by default
-    the one that an administrator has opened; `observed` is where the processes serve their metrics, such as
-    `intake=127.0.0.1:9101,rabbitmq=127.0.0.1:15692`, and `backup_record` the file with the time of the last
-    backup; `alerts_record` is the file with the alerts that people were told of. `map_…` are the
-    address, the coordinates and the credit of a map service's tiles. For `oidc_…` see
-    `gateway.identity.settings`.
+    `http_bind` is `address:port`. `media_dir` holds the uploads, originals included, and is backed up with
+    the database. `file_key` signs links to them, and is the same for every gateway of a cell.
+    `trusted_proxies` is the number of proxies that set `X-Forwarded-For`. `live_socket` is where the
+    live-changes process accepts connections. `public_url` is the URL that users open, by default the one that
+    an administrator has opened.
+
+    `observed` lists the processes' metrics addresses, such as
+    `intake=127.0.0.1:9101,rabbitmq=127.0.0.1:15692`. `backup_record` is the file with the time of the last
+    backup, and `alerts_record` the file of alerts already e-mailed. `map_…` are the URL, coordinate system
+    and attribution of a map service's tiles. For `oidc_…` see `gateway.identity.settings`.
     """
 
     http_bind: str = "127.0.0.1:8080"

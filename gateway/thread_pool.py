@@ -1,4 +1,4 @@
-"""A thread pool for requests that need many answers of services at the same time."""
+"""A thread pool for requests that call services several times concurrently."""
 
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -19,5 +19,5 @@ class ThreadPool:
         return list(self._pool.map(work, things))
 
     def close(self) -> None:
-        """Stop without starting waiting work."""
+        """Shut the pool down, cancelling work that has not started."""
         self._pool.shutdown(wait=False, cancel_futures=True)

@@ -47,7 +47,7 @@ def revoke(repository: SqlSessions, department: str) -> int:
 
 
 def account_of_program(name: str) -> Account:
-    """Return the account of a program, which reports what others tell it, as the hotline does."""
+    """Return the account of an Open311 client, which reports on behalf of others like the hotline."""
     return Account(
         account_id=str(uuid5(NAMESPACE_URL, f"urn:qiaotou:program:{name}")),
         display_name=name,

@@ -27,8 +27,8 @@ _IMMUTABLE, _REVALIDATED = "public, max-age=31536000, immutable", "no-cache"
 _TYPES = {".webmanifest": "application/manifest+json", ".js": "text/javascript"}
 
 
-class Page(msgspec.Struct, frozen=True, kw_only=True):
-    """A built file, also in compressed form."""
+class StaticFile(msgspec.Struct, frozen=True, kw_only=True):
+    """A built file of the web client, with its compressed form."""
 
     body: bytes
     compressed: bytes | None
@@ -41,7 +41,7 @@ class WebClient:
     def __init__(self, api: Application, folder: Path = DIST, *, pictures_from: str = "") -> None:
         self._api = api
         policy = _CONTENT_POLICY.format(pictures=f" {pictures_from}" if pictures_from else "")
-        self._pages = _read(folder, policy) if (folder / "index.html").is_file() else {}
+        self._pages = _load_files(folder, policy) if (folder / "index.html").is_file() else {}
 
     def __call__(self, environ: dict[str, Any], start_response: Any) -> Iterable[bytes]:
         """Answer a request."""
@@ -55,7 +55,7 @@ class WebClient:
         start_response("200 OK", [*headers, ("Content-Length", str(len(body)))])
         return [] if environ["REQUEST_METHOD"] == "HEAD" else [body]
 
-    def _page_for(self, environ: dict[str, Any]) -> Page | None:
+    def _page_for(self, environ: dict[str, Any]) -> StaticFile | None:
         path: str = environ["PATH_INFO"]
         is_elsewhere = path.lstrip("/").partition("/")[0] in _ELSEWHERE
         if environ["REQUEST_METHOD"] not in ("GET", "HEAD") or is_elsewhere:
@@ -65,17 +65,19 @@ class WebClient:
         return self._pages.get(path) or (self._pages.get("/") if wants_html and "." not in path else None)
 
 
-def _read(folder: Path, policy: str) -> Mapping[str, Page]:
+def _load_files(folder: Path, policy: str) -> Mapping[str, StaticFile]:
     """Return all files by their paths. The index is also at `/`."""
     files = (each for each in folder.rglob("*") if each.is_file())
     pages = {f"/{file.relative_to(folder).as_posix()}": file for file in files}
-    return {path: _page(path, file, policy) for path, file in (*pages.items(), ("/", folder / "index.html"))}
+    return {
+        path: _load_file(path, file, policy) for path, file in (*pages.items(), ("/", folder / "index.html"))
+    }
 
 
-def _page(path: str, file: Path, policy: str) -> Page:
+def _load_file(path: str, file: Path, policy: str) -> StaticFile:
     body = file.read_bytes()
     kind = _TYPES.get(file.suffix) or mimetypes.guess_type(file.name)[0] or "application/octet-stream"
-    return Page(
+    return StaticFile(
         body=body,
         compressed=gzip.compress(body, 9, mtime=0) if kind.startswith(_COMPRESSED) else None,
         headers=(

@@ -6,7 +6,7 @@ from contracts.vocabulary import Role
 
 
 class Access(NamedTuple):
-    """Who may use a route: everybody, everybody who is signed in, or some roles."""
+    """The access rule of a route: public, any signed-in caller, or certain roles."""
 
     signed_in: bool
     roles: frozenset[str] | None = None
@@ -17,7 +17,7 @@ class Access(NamedTuple):
 
 
 def only(*roles: Role) -> Access:
-    """Return the access of callers with one of these roles."""
+    """Return an access rule that admits only callers with one of these roles."""
     return Access(signed_in=True, roles=frozenset(str(role) for role in roles))
 
 

@@ -1,4 +1,4 @@
-"""The sessions of one person, by device, for that person to see and to end."""
+"""Lets users list their own sessions by device, and end them."""
 
 from datetime import datetime
 from uuid import UUID, uuid5
@@ -12,7 +12,7 @@ _SESSIONS = UUID("0f5d1f0e-93f4-4d0b-8a4b-5b6b4f3c2a77")
 
 
 class DeviceSession(msgspec.Struct, frozen=True, kw_only=True):
-    """An open session. `device` is the name that its client gave; `used_at` is right to ten minutes."""
+    """An open session. `device` is the name that its client sent; `used_at` is accurate to ten minutes."""
 
     session_id: UUID
     device: str | None
@@ -23,16 +23,16 @@ class DeviceSession(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DeviceSessions(msgspec.Struct, frozen=True, kw_only=True):
-    """The open sessions of an account, the last used first."""
+    """The open sessions of an account, most recently used first."""
 
     items: tuple[DeviceSession, ...]
 
 
-def listed(sessions: Sessions, current: Session) -> DeviceSessions:
-    """Return the open sessions of the account of a session."""
+def list_sessions(sessions: Sessions, current: Session) -> DeviceSessions:
+    """Return the open sessions of the account that `current` belongs to."""
     items = (
         DeviceSession(
-            session_id=_id_of(each),
+            session_id=_public_id(each),
             device=each.device,
             created_at=each.created_at,
             used_at=each.last_used_at,
@@ -45,9 +45,9 @@ def listed(sessions: Sessions, current: Session) -> DeviceSessions:
 
 
 def end(sessions: Sessions, current: Session, session_id: UUID) -> None:
-    """End one session of the same account. Raises: NotFound."""
+    """End one session of the current account. Raises: NotFound."""
     found = next(
-        (each for each in sessions.of_account(current.account_id) if _id_of(each) == session_id), None
+        (each for each in sessions.of_account(current.account_id) if _public_id(each) == session_id), None
     )
     if found is None:
         raise NotFound
@@ -55,12 +55,12 @@ def end(sessions: Sessions, current: Session, session_id: UUID) -> None:
 
 
 def end_others(sessions: Sessions, current: Session) -> None:
-    """End all other sessions of the same account."""
+    """End all sessions of the current account except `current`."""
     for each in sessions.of_account(current.account_id):
         if each.token_hash != current.token_hash:
             sessions.revoke(each)
 
 
-def _id_of(session: Session) -> UUID:
-    """Return the public id of a session, which says nothing about its token."""
+def _public_id(session: Session) -> UUID:
+    """Return the public id of a session, which does not reveal its token."""
     return uuid5(_SESSIONS, session.token_hash.hex())

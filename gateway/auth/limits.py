@@ -1,7 +1,7 @@
-"""The rate limits for signing in and for programs that report, for each client address and worker process.
+"""Rate limits for sign-ins and Open311 reports, per client address and worker process.
 
-The one for signing in is high enough for an office behind one address. Registry also limits the failed
-attempts of each account.
+The sign-in limit is high enough for an office behind one address. Registry also limits the failed attempts of
+each account.
 """
 
 from collections.abc import Callable
@@ -21,14 +21,14 @@ _parsed = cache(limits.parse)
 
 
 class Limiter:
-    """Counts the requests for limited views by client address, each view by itself."""
+    """A rate limiter that counts requests per client address and view."""
 
     def __init__(self) -> None:
         self._storage = MemoryStorage()
         self._counts = FixedWindowRateLimiter(self._storage)
 
     def limit(self, rate: Callable[[], str]) -> Callable[[View], View]:
-        """Return a decorator for views. A request beyond the rate raises: TooManyRequests."""
+        """Return a view decorator that raises TooManyRequests when the rate is exceeded."""
 
         def decorate(view: View) -> View:
             @wraps(view)
@@ -43,7 +43,7 @@ class Limiter:
         return decorate
 
     def reset(self) -> None:
-        """Forget all counts."""
+        """Reset all counters."""
         self._storage.reset()
 
 
@@ -54,5 +54,5 @@ reporting = limiter.limit(lambda: "120 per minute")
 
 
 def register(app: Flask, *, login_rate: str) -> None:
-    """Set the limit for signing in of an application."""
+    """Configure an application's sign-in rate limit."""
     app.config[_RATE] = login_rate

@@ -1,4 +1,4 @@
-"""What registry says of the sessions of residents."""
+"""Checks residents' sessions against registry's register of residents."""
 
 from collections.abc import Callable
 
@@ -10,8 +10,8 @@ from gateway.caches.cached import Cached
 READ_AGAIN_S = 1.0
 
 
-class Register:
-    """The revision of residents' accounts, and the status of a session that has not seen it yet.
+class ResidentRegister:
+    """Provides the revision of residents' accounts, and the status of sessions from an older revision.
 
     `status_of` takes the caller and the last sign-out before their sign-in. Both functions return None if
     registry does not answer.
@@ -29,5 +29,5 @@ class Register:
         self.status_of = status_of
 
     def revision(self) -> int:
-        """Return the newest revision that is known."""
+        """Return the latest known revision."""
         return self._revision.get() or 0

@@ -1,4 +1,4 @@
-"""Sessions follow reorganisations: nobody signs in again, and nobody keeps the rights of a former post."""
+"""Applies reorganisations to open sessions: users stay signed in, but lose a former post's rights."""
 
 from collections.abc import Callable, Sequence
 
@@ -9,10 +9,10 @@ from contracts.vocabulary import Role
 
 
 class Reorganisations:
-    """What registry has last said of the reorganisations in force.
+    """A cache of the reorganisations in force, as last reported by registry.
 
-    `account_of` returns an account as it is now, None without an answer. Each of `on_change` is called when
-    another one has come into force.
+    `account_of` returns an account's current state, or None if registry does not answer. The `on_change`
+    callbacks run when another reorganisation comes into force.
     """
 
     def __init__(
@@ -27,17 +27,17 @@ class Reorganisations:
 
     @property
     def count(self) -> int:
-        """How many are in force."""
+        """The number of reorganisations in force."""
         return self._known.count
 
-    def learn(self, said: Reorganised | None) -> None:
-        """Take registry's answer, if there is one."""
-        if said is not None and said != self._known:
-            self._known = said
+    def learn(self, response: Reorganised | None) -> None:
+        """Update the cache from registry's response; None is ignored."""
+        if response is not None and response != self._known:
+            self._known = response
             for each in self._on_change:
                 each()
 
     def inherited(self, roles: Sequence[str], scope: dict[str, str]) -> dict[str, str]:
-        """Return what the scope of a community's staff has besides: the units whose archives they keep."""
+        """Return the extra scope of a community's staff: the dissolved units whose archives they hold."""
         codes = self._known.inherited.get(scope.get("community", ""))
         return {INHERITED: " ".join(codes)} if codes and {Role.CLERK, Role.COMMITTEE} & set(roles) else {}

@@ -1,4 +1,4 @@
-"""The SQL of sessions and saved filters. Times are real time, not that of the cell's clock."""
+"""PostgreSQL repositories for sessions and saved filters. They use real time, not the cell clock."""
 
 from collections.abc import Sequence
 from datetime import timedelta
@@ -89,20 +89,22 @@ class SqlSessions:
         """Return a session that is neither revoked nor expired."""
         with self._database.reading() as connection:
             row = connection.execute(_FIND_SESSION, {"token_hash": token_hash}).one_or_none()
-        return None if row is None else _session(row)
+        return None if row is None else _session_from_row(row)
 
     def of_account(self, account_id: str) -> Sequence[Session]:
-        """Return the open sessions of a person; a department's tokens are none."""
+        """Return a person's open sessions, excluding department tokens."""
         with self._database.reading() as connection:
-            return [_session(row) for row in connection.execute(_SESSIONS_OF, {"account_id": account_id})]
+            return [
+                _session_from_row(row) for row in connection.execute(_SESSIONS_OF, {"account_id": account_id})
+            ]
 
     def record_use(self, session: Session) -> None:
-        """Store when a session was last used, and until when it lasts now."""
+        """Store a session's last use and its new expiry."""
         with self._database.engine.begin() as connection:
             connection.execute(_RECORD_USE, msgspec.structs.asdict(session))
 
     def record_place(self, session: Session) -> None:
-        """Store where somebody is after a reorganisation or a change of the register."""
+        """Store a session's new place after a reorganisation or a change in the register."""
         with self._database.engine.begin() as connection:
             connection.execute(_RECORD_PLACE, _parameters(session))
 
@@ -112,12 +114,12 @@ class SqlSessions:
             connection.execute(_REVOKE, {"token_hash": token_hash, "reason": reason and reason.value})
 
     def close_account(self, account_id: str) -> None:
-        """End the sessions of an account that is closed for good."""
+        """End the sessions of a permanently closed account."""
         with self._database.engine.begin() as connection:
             connection.execute(_CLOSE, {"account_id": account_id})
 
     def ended(self, token_hash: bytes) -> EndedSession | None:
-        """Return a session that was ended for a reason."""
+        """Return a session that was revoked with a reason, or None."""
         with self._database.reading() as connection:
             row = connection.execute(_ENDED, {"token_hash": token_hash}).one_or_none()
         return None if row is None else EndedSession(row.account_id, SessionEnd(row.end_reason))
@@ -128,22 +130,22 @@ class SqlSessions:
             return connection.execute(_REVOKE_ALL, {"account_id": account_id, "kind": kind}).rowcount
 
     def revoke_staff(self, account_id: str) -> None:
-        """End the sessions of somebody."""
+        """End all sessions of a person's account."""
         self.revoke_all(account_id, kind=STAFF)
 
     def appoint(self, account_id: str, *, display_name: str, appointments: Sequence[Appointment]) -> None:
-        """Change the name and the appointments in the sessions of somebody."""
+        """Update the display name and the appointments in an account's sessions."""
         given = {"account_id": account_id, "display_name": display_name, "appointments": _json(appointments)}
         with self._database.engine.begin() as connection:
             connection.execute(_APPOINT, given)
 
     def revoke_at(self, department: str) -> int:
-        """End every session of a department, of its software and of its people; return their number."""
+        """End all sessions of a department's software and officers; return their number."""
         with self._database.engine.begin() as connection:
             return connection.execute(_REVOKE_AT, {"department": department}).rowcount
 
     def forget_ended(self, *, after: timedelta) -> int:
-        """Delete the sessions that ended so long ago; return their number."""
+        """Delete the sessions that ended more than `after` ago; return their number."""
         with self._database.engine.begin() as connection:
             return connection.execute(_FORGET_SESSIONS, {"kept": after}).rowcount
 
@@ -156,7 +158,7 @@ def _parameters(session: Session) -> dict[str, Any]:
     return msgspec.structs.asdict(session) | {name: _json(getattr(session, name)) for name in _JSON_COLUMNS}
 
 
-def _session(row: sa.Row[Any]) -> Session:
+def _session_from_row(row: sa.Row[Any]) -> Session:
     # msgspec takes plain strings as names only; SQLAlchemy's are of a class of their own.
     found = dict(zip(_COLUMNS, row, strict=True))
     return msgspec.convert(found | {"token_hash": bytes(found["token_hash"])}, Session)
@@ -176,14 +178,18 @@ class SqlFilters:
         """Return a filter."""
         return next(iter(self._read(_FIND_FILTER, {"account_id": account_id, "name": name})), None)
 
-    def keep(self, account_id: str, kept: SavedFilter) -> bool:
-        """Save a filter, or replace that of the same name. Return False if there are too many."""
-        row = {"account_id": account_id, **msgspec.structs.asdict(kept), "parameters": _json(kept.parameters)}
+    def keep(self, account_id: str, saved: SavedFilter) -> bool:
+        """Save a filter, replacing one with the same name. Return False if there are too many."""
+        row = {
+            "account_id": account_id,
+            **msgspec.structs.asdict(saved),
+            "parameters": _json(saved.parameters),
+        }
         with self._database.engine.begin() as connection:
             # The lock prevents two requests from both adding the last allowed filter.
             connection.execute(_LOCK_ACCOUNT, {"account_id": account_id})
             names = set(connection.execute(_FILTER_NAMES, {"account_id": account_id}).scalars())
-            if len(names | {kept.name}) > MOST:
+            if len(names | {saved.name}) > MOST:
                 return False
             connection.execute(_SAVE_FILTER, row)
         return True

@@ -1,7 +1,7 @@
-"""Sessions with opaque tokens. The database only has their hashes.
+"""Sessions with opaque tokens, of which the database stores only hashes.
 
-Each worker process caches sessions for two seconds, so it can accept a session for that time after another
-process has revoked it. Sessions of residents follow the register (ADR 0040).
+Each worker process caches sessions for two seconds, so it may accept a session for that long after another
+process has revoked it. Residents' sessions are checked against the register (ADR 0040).
 """
 
 import secrets
@@ -21,7 +21,7 @@ from contracts.registry.views.sessions import SessionEnd
 from contracts.retention import period_of
 from contracts.vocabulary import Role
 from gateway.answers import Account
-from gateway.auth.register import Register
+from gateway.auth.register import ResidentRegister
 from gateway.auth.reorganised import Reorganisations
 
 PREFIX = "qt_"
@@ -38,7 +38,7 @@ STAFF, DEPARTMENT, PROGRAM = "staff", "department", "program"
 
 
 class Session(msgspec.Struct, frozen=True, kw_only=True):
-    """A session with its account, roles and place. If there are appointments, these follow from them."""
+    """A session with its account, roles and place. Appointments, if any, determine roles and place."""
 
     token_hash: bytes
     kind: str
@@ -59,28 +59,28 @@ class Session(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def follows_register(self) -> bool:
-        """Return whether it is a resident's; accounts with appointments are changed by operators."""
+        """Return whether this is a resident's session, which is checked against the register."""
         return self.roles == (Role.RESIDENT,) and not self.appointments
 
     @property
     def last_used_at(self) -> datetime:
-        """Return when the session was last used, as far as that is stored."""
+        """Return the last recorded use of the session."""
         return self.used_at or self.created_at
 
     def used(self, now: datetime) -> "Session":
-        """Return the session after a use, which prolongs that of a device."""
+        """Return a copy marked as used at `now`; this extends the session of a named device."""
         expires_at = self.expires_at if self.device is None else now + ON_DEVICE
         return msgspec.structs.replace(self, used_at=now, expires_at=expires_at).limited()
 
     def limited(self) -> "Session":
-        """Return the session with the end that no use postpones, if it is a resident's."""
+        """Return a copy whose expiry is capped at the maximum lifetime of a resident's session."""
         latest = self.created_at + RESIDENT_LIFETIME
         if Role.RESIDENT in self.roles and self.expires_at > latest:
             return msgspec.structs.replace(self, expires_at=latest)
         return self
 
     def on(self, day: date) -> "Session":
-        """Return the session with its roles and its place on a day."""
+        """Return a copy with the roles and the place that its appointments give on `day`."""
         if not self.appointments:
             return self
         standing = standing_on(self.appointments, day)
@@ -104,7 +104,7 @@ class Session(msgspec.Struct, frozen=True, kw_only=True):
 class Caller(msgspec.Struct, frozen=True):
     """The session of a request, with the principal that is sent to the services.
 
-    It is not confirmed if the register has changed and registry does not say what that means for it.
+    It is unconfirmed if the register has changed and registry cannot be reached to check the session.
     """
 
     session: Session
@@ -113,7 +113,7 @@ class Caller(msgspec.Struct, frozen=True):
 
 
 class EndedSession(msgspec.Struct, frozen=True):
-    """A session whose client has to drop what it has stored."""
+    """A revoked session whose client must delete its stored data."""
 
     account_id: str
     reason: SessionEnd
@@ -132,32 +132,32 @@ class SessionRepository(Protocol):
         """End a session."""
 
     def close_account(self, account_id: str) -> None:
-        """End the sessions of an account that is closed for good."""
+        """End the sessions of a permanently closed account."""
 
     def ended(self, token_hash: bytes) -> EndedSession | None:
-        """Return a session that was ended for a reason."""
+        """Return a session that was revoked with a reason, or None."""
 
     def record_use(self, session: Session) -> None:
-        """Store when a session was last used, and until when it lasts now."""
+        """Store a session's last use and its new expiry."""
 
     def record_place(self, session: Session) -> None:
-        """Store where somebody is after a reorganisation or a change of the register."""
+        """Store a session's new place after a reorganisation or a change in the register."""
 
     def of_account(self, account_id: str) -> Sequence[Session]:
-        """Return the open sessions of a person; a department's tokens are none."""
+        """Return a person's open sessions, excluding department tokens."""
 
     def revoke_staff(self, account_id: str) -> None:
-        """End the sessions of somebody."""
+        """End all sessions of a person's account."""
 
     def forget_ended(self, *, after: timedelta) -> int:
-        """Delete the sessions that ended so long ago; return their number."""
+        """Delete the sessions that ended more than `after` ago; return their number."""
 
     def appoint(self, account_id: str, *, display_name: str, appointments: Sequence[Appointment]) -> None:
-        """Change the name and the appointments in the sessions of somebody."""
+        """Update the display name and the appointments in an account's sessions."""
 
 
-class _Place(Protocol):
-    """An account or a standing."""
+class _HasPlace(Protocol):
+    """Any value with a community, a grid and a department, such as an account."""
 
     @property
     def community(self) -> str | None: ...
@@ -184,9 +184,9 @@ class Sessions:
         monotonic: Callable[[], float] = time.monotonic,
         system_time: Callable[[], datetime | None] = lambda: None,
         reorganisations: Reorganisations | None = None,
-        register: Register | None = None,
+        register: ResidentRegister | None = None,
     ) -> None:
-        self._register = register or Register()
+        self._register = register or ResidentRegister()
         self._reorganisations = reorganisations or Reorganisations()
         self._repository = repository
         self._system_time = system_time
@@ -226,9 +226,9 @@ class Sessions:
         return token, session
 
     def find(self, token: str) -> Caller | None:
-        """Return the caller with a token.
+        """Return the caller that a token identifies.
 
-        None if there is no such session, if it has ended, or if none of its roles counts today.
+        None if there is no such session, if it has ended, or if none of its roles is valid today.
         """
         if not _is_token(token):
             return None
@@ -243,11 +243,11 @@ class Sessions:
         return caller if caller.session.expires_at > datetime.now(UTC) else None
 
     def ended(self, token: str) -> EndedSession | None:
-        """Return why the session of a token was ended; None if it has expired, or if there is no reason."""
+        """Return why a token's session was revoked; None if it expired or no reason was recorded."""
         return self._repository.ended(_hash(token)) if _is_token(token) else None
 
     def revoke(self, session: Session) -> None:
-        """End a session; in this process that takes effect at once."""
+        """End a session; in this process it is refused immediately."""
         self._repository.revoke(session.token_hash)
         self._cache.pop(session.token_hash, None)
 
@@ -259,19 +259,19 @@ class Sessions:
         return [each for each in found if each.last_sign_out == last_sign_out and each.expires_at > now]
 
     def close_account(self, account_id: str) -> None:
-        """End the sessions of an account that is closed for good."""
+        """End the sessions of a permanently closed account."""
         self._repository.close_account(account_id)
-        self._forget(account_id)
+        self._evict(account_id)
 
     def revoke_staff(self, account_id: str) -> None:
-        """End the sessions of somebody."""
+        """End all sessions of a person's account."""
         self._repository.revoke_staff(account_id)
-        self._forget(account_id)
+        self._evict(account_id)
 
     def appoint(self, account_id: str, *, display_name: str, appointments: Sequence[Appointment]) -> None:
-        """Let a change of an account apply to the sessions that are open."""
+        """Apply an account's new name and appointments to its open sessions."""
         self._repository.appoint(account_id, display_name=display_name, appointments=appointments)
-        self._forget(account_id)
+        self._evict(account_id)
 
     def sweep(self) -> int:
         """Delete the sessions that ended long ago; return their number."""
@@ -288,16 +288,16 @@ class Sessions:
         if session is None or session.limited().expires_at <= datetime.now(UTC):
             return None
         today = self._today()
-        session = self._reorganised(session.limited()).on(today)
+        session = self._apply_reorganisations(session.limited()).on(today)
         revision = self._revision_for(session)
         if session.revision < revision:
-            session = self._checked(session)
+            session = self._check_against_register(session)
         if session is None or not session.roles:
             return None
-        return self._add_to_cache(self._used(session), revision)
+        return self._add_to_cache(self._record_use(session), revision)
 
-    def _checked(self, session: Session) -> Session | None:
-        """Return a resident's session as the register has it now, None if that ends it."""
+    def _check_against_register(self, session: Session) -> Session | None:
+        """Return a resident's session updated from the register, or None if it is no longer valid."""
         status = self._register.status_of(Principal(subject=session.account_id), session.last_sign_out)
         if status is None:
             return session
@@ -307,15 +307,15 @@ class Sessions:
         account = status.account or session.account()
         checked = msgspec.structs.replace(
             session,
-            scope=_moved(session, account),
+            scope=_scope_after_move(session, account),
             display_name=account.display_name,
             revision=status.revision,
         )
         self._repository.record_place(checked)
         return checked
 
-    def _reorganised(self, session: Session) -> Session:
-        """Return a session with the place that the reorganisations have given to its account."""
+    def _apply_reorganisations(self, session: Session) -> Session:
+        """Return the session with its account's place after the reorganisations in force."""
         count = self._reorganisations.count
         if session.kind != STAFF or session.reorganisations >= count:
             return session
@@ -323,12 +323,15 @@ class Sessions:
         if account is None:
             return session
         moved = msgspec.structs.replace(
-            session, scope=_moved(session, account), appointments=account.appointments, reorganisations=count
+            session,
+            scope=_scope_after_move(session, account),
+            appointments=account.appointments,
+            reorganisations=count,
         )
         self._repository.record_place(moved)
         return moved
 
-    def _used(self, session: Session) -> Session:
+    def _record_use(self, session: Session) -> Session:
         now = datetime.now(UTC)
         if now - session.last_used_at < _USE_STORED_AFTER:
             return session
@@ -339,7 +342,7 @@ class Sessions:
     def _today(self) -> date:
         return local_day(self._system_time() or datetime.now(UTC))
 
-    def _forget(self, account_id: str) -> None:
+    def _evict(self, account_id: str) -> None:
         with self._lock:
             for token_hash, cached in list(self._cache.items()):
                 if cached.caller.session.account_id == account_id:
@@ -357,13 +360,13 @@ class Sessions:
         return cached
 
 
-def _scope(at: _Place) -> dict[str, str]:
+def _scope(at: _HasPlace) -> dict[str, str]:
     places = {"community": at.community, "grid": at.grid, "department": at.department}
     return {place: code for place, code in places.items() if code is not None}
 
 
-def _moved(session: Session, to: _Place) -> dict[str, str]:
-    """Return the scope of a session at another place."""
+def _scope_after_move(session: Session, to: _HasPlace) -> dict[str, str]:
+    """Return a session's scope with its place replaced by `to`."""
     return _scope(to) | (SHARED_PHONE if session.account().shared_phone else {})
 
 

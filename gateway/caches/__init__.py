@@ -1,1 +1,1 @@
-"""Answers of services that the gateway keeps for a while."""
+"""In-memory caches for the results of service queries."""

@@ -11,9 +11,9 @@ RETRY_S = 5.0
 
 
 class Cached(Generic[T]):
-    """A value that is read again after `refresh_s`, a minute by default.
+    """A cached value that is reloaded after `refresh_s`, a minute by default.
 
-    `read` returns None if the service does not answer; then the old value stays.
+    `read` returns None if the service does not answer; the old value is then retained.
     """
 
     def __init__(
@@ -40,5 +40,5 @@ class Cached(Generic[T]):
             return self._value
 
     def expire(self) -> None:
-        """Let the next caller read the value again."""
+        """Invalidate the value, so that the next `get` reloads it."""
         self._until = 0.0

@@ -1,26 +1,26 @@
-"""Pages that were made a moment ago."""
+"""A short-lived cache of rendered pages."""
 
 import threading
 from collections import OrderedDict
 from collections.abc import Callable
 
-from gateway.caches.shared import Shared
+from gateway.caches.shared import SharedResult
 
 AGE_S = 20.0
 _MOST = 500
 
 
-class FinishedPages:
-    """Each page is made once for all who ask for it within `AGE_S`."""
+class PageCache:
+    """Renders each page once and shares it among all requests within `AGE_S`."""
 
     def __init__(self) -> None:
-        self._pages: OrderedDict[tuple[str, str], Shared[str]] = OrderedDict()
+        self._pages: OrderedDict[tuple[str, str], SharedResult[str]] = OrderedDict()
         self._lock = threading.Lock()
 
     def get(self, key: tuple[str, str], make: Callable[[], str]) -> str:
-        """Return the page of an address and a language. Raises: whatever `make` raises."""
+        """Return the page for `key`, rendering it with `make` if needed. Raises: any error of `make`."""
         with self._lock:
-            page = self._pages.setdefault(key, Shared(age_s=AGE_S))
+            page = self._pages.setdefault(key, SharedResult(age_s=AGE_S))
             self._pages.move_to_end(key)
             while len(self._pages) > _MOST:
                 self._pages.popitem(last=False)

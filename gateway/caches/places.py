@@ -1,6 +1,6 @@
-"""Checks that a report is from the place of its reporter.
+"""Checks that staff report only within their own grid or community.
 
-This is an early check, which intake repeats. The gateway skips it if registry is not available.
+This is an early check, which intake repeats. The gateway skips it if registry is unavailable.
 """
 
 from collections.abc import Mapping

@@ -1,4 +1,4 @@
-"""One answer for everybody who asks at about the same time."""
+"""Request coalescing: concurrent requests share one computed result."""
 
 import threading
 import time
@@ -9,10 +9,10 @@ from typing import Generic, TypeVar
 T = TypeVar("T")
 
 
-class Shared(Generic[T]):
-    """A value, or the failure to get one, that serves all who ask until `age_s` after it was begun.
+class SharedResult(Generic[T]):
+    """A result or an exception that all callers share until `age_s` after its computation began.
 
-    Whoever asks later waits for the next one, which is made once for all who wait.
+    Later callers wait for the next result, which is computed once for all of them.
     """
 
     def __init__(self, *, age_s: float, monotonic: Callable[[], float] = time.monotonic) -> None:
@@ -23,17 +23,17 @@ class Shared(Generic[T]):
         self._lock = threading.Lock()
 
     def get(self, make: Callable[[], T]) -> T:
-        """Return the present value, or what `make` returns. Raises: whatever `make` has raised."""
+        """Return the current result, or compute it with `make`. Raises: any error of `make`."""
         asked_at = self._monotonic()
         with self._lock:
             if self._begun_at + self._age_s <= asked_at:
                 self._begun_at = self._monotonic()
-                self._made = _outcome(make)
+                self._made = _run_to_future(make)
             made = self._made
         return made.result()
 
 
-def _outcome(make: Callable[[], T]) -> "Future[T]":
+def _run_to_future(make: Callable[[], T]) -> "Future[T]":
     made: Future[T] = Future()
     try:
         made.set_result(make())

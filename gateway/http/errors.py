@@ -44,7 +44,7 @@ Refused = Refusal | RemoteRefusal | ServiceUnavailable | NoAnswer
 
 
 class ProblemDocument(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """The reason why a request was not carried out. `code` is stable; `title` and `detail` are for people."""
+    """The reason why a request failed. `code` is stable; `title` and `detail` are for display."""
 
     type: str
     title: str
@@ -57,7 +57,7 @@ class ProblemDocument(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=T
 def document(
     code: str, *, detail: str = "", fields: Mapping[str, Field] | None = None, chinese: bool = True
 ) -> ProblemDocument:
-    """Return the problem document of a public code, all of it in one language."""
+    """Build the problem document for a public error code, in one language."""
     cause, fields = CODES[code], dict(fields or {})
     return ProblemDocument(
         type=f"{TYPE_PREFIX}{code}",
@@ -77,12 +77,12 @@ def problem(
     headers: Mapping[str, str] | None = None,
 ) -> Response:
     """Return a problem document as a response, in the language of the caller."""
-    response = _response(document(code, detail=detail, fields=fields, chinese=wants_chinese()))
+    response = _to_response(document(code, detail=detail, fields=fields, chinese=wants_chinese()))
     response.headers.extend(headers or {})
     return response
 
 
-def _response(problem: ProblemDocument) -> Response:
+def _to_response(problem: ProblemDocument) -> Response:
     response = Response(msgspec.json.encode(problem), status=problem.status, content_type=CONTENT_TYPE)
     response.headers["Content-Language"] = "zh-CN" if wants_chinese() else "en"
     if problem.code in RETRY_AFTER_S:
@@ -93,15 +93,15 @@ def _response(problem: ProblemDocument) -> Response:
 
 
 def register(app: Flask) -> None:
-    """Answer every exception with a problem document, without HTML or a stack trace."""
+    """Register handlers that turn every exception into a problem document, without a stack trace."""
     for expected in get_args(Refused):
-        app.register_error_handler(expected, _refused)
-    app.register_error_handler(HTTPException, _http_error)
-    app.register_error_handler(SQLAlchemyError, _database_error)
-    app.register_error_handler(Exception, _fault)
+        app.register_error_handler(expected, _handle_refusal)
+    app.register_error_handler(HTTPException, _handle_http_error)
+    app.register_error_handler(SQLAlchemyError, _handle_database_error)
+    app.register_error_handler(Exception, _handle_unexpected_error)
 
 
-def refused(error: Refused) -> ProblemDocument:
+def problem_for_refusal(error: Refused) -> ProblemDocument:
     """Return the problem document of a refusal, in the language of the caller."""
     match error:
         case RemoteRefusal() if error.code not in CODES:
@@ -118,11 +118,11 @@ def refused(error: Refused) -> ProblemDocument:
             return document("unavailable" if is_query else "unknown_outcome", chinese=wants_chinese())
 
 
-def _refused(error: Refused) -> Response:
-    return _response(refused(error))
+def _handle_refusal(error: Refused) -> Response:
+    return _to_response(problem_for_refusal(error))
 
 
-def _http_error(error: HTTPException) -> Response:
+def _handle_http_error(error: HTTPException) -> Response:
     status = error.code or _SERVER_ERROR
     fallback = "internal" if status >= _SERVER_ERROR else "malformed_request"
     return problem(_BY_STATUS.get(status, fallback), headers=_headers_of(error))
@@ -137,17 +137,17 @@ def _headers_of(error: HTTPException) -> dict[str, str]:
     return {}
 
 
-def _database_error(error: SQLAlchemyError) -> Response:
-    report("database.failed", error)
+def _handle_database_error(error: SQLAlchemyError) -> Response:
+    log_exception("database.failed", error)
     return problem("unavailable")
 
 
-def _fault(error: Exception) -> Response:
-    report("request.failed", error)
+def _handle_unexpected_error(error: Exception) -> Response:
+    log_exception("request.failed", error)
     return problem("internal")
 
 
-def report(event: str, error: Exception) -> None:
+def log_exception(event: str, error: Exception) -> None:
     """Log an exception and where it was raised. Its message is left out, because it may quote the request."""
     frames = traceback.extract_tb(error.__traceback__)[-_FRAMES:]
     log.error(
@@ -159,7 +159,7 @@ def report(event: str, error: Exception) -> None:
 
 
 def wants_chinese() -> bool:
-    """Return whether the caller reads Chinese, which is the default."""
+    """Return whether the caller prefers Chinese, which is the default."""
     if not has_request_context():
         return True
     best = request.accept_languages.best_match(LANGUAGES, default="zh-CN")

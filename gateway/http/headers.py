@@ -35,9 +35,9 @@ def command_id(account_id: str) -> UUID:
     return uuid5(_COMMANDS, f"{account_id}:{key}")
 
 
-def made_by(command: UUID, thing: str) -> UUID:
-    """Return the id of a thing that a command makes. It is the same for each repeat of the command."""
-    return uuid5(command, thing)
+def derived_id(command: UUID, kind: str) -> UUID:
+    """Derive the id of an object from the command that creates it, so that a retry gets the same id."""
+    return uuid5(command, kind)
 
 
 def expected_version() -> int | None:
@@ -56,12 +56,12 @@ def etag(version: int) -> str:
     return f'"v{version}"'
 
 
-def is_known(version: int) -> bool:
-    """Return whether the client has this version already, by `If-None-Match`."""
+def client_has_version(version: int) -> bool:
+    """Return whether `If-None-Match` shows that the client already has this version."""
     return request.if_none_match.contains_weak(f"v{version}")
 
 
-def request_id(asked: Request) -> str:
+def request_id(http_request: Request) -> str:
     """Return the request id that the client has sent, or a new one."""
-    sent = asked.headers.get(REQUEST_ID, "")
+    sent = http_request.headers.get(REQUEST_ID, "")
     return sent if sent and _REQUEST_ID.fullmatch(sent) else str(uuid4())

@@ -16,7 +16,7 @@ Application = Callable[[dict[str, Any], Any], Iterable[bytes]]
 
 
 class MethodOverride:
-    """A WSGI application that takes a POST to an upload for the method in the header."""
+    """WSGI middleware that replaces the method of a POST to an upload with the one in the header."""
 
     def __init__(self, application: Application) -> None:
         self._application = application

@@ -100,28 +100,28 @@ class Parser(FlaskParser):
             and next(iter(messages)) in ("json", "query", "form")
         ):
             messages = next(iter(messages.values()))
-        reasons = list(_reasons(messages, ""))[:_MOST_FIELDS]
+        reasons = list(_flatten_errors(messages, ""))[:_MOST_FIELDS]
         raise invalid("", dict(reasons))
 
 
-def only_file(asked: Request) -> FileStorage:
-    """Return the part `file` of a form, which has no other file.
+def only_file(http_request: Request) -> FileStorage:
+    """Return the `file` part of a form, which must be its only file.
 
-    Raises: UnsupportedMediaType; Invalid, which names a file that is missing, repeated or not expected.
+    Raises: UnsupportedMediaType; Invalid, which names a file that is missing, repeated or unexpected.
     """
-    if asked.mimetype != FORM:
+    if http_request.mimetype != FORM:
         raise UnsupportedMediaType(f"send {FORM}")
-    _refuse_repeated(asked.files)
-    if _FILE not in asked.files:
+    _refuse_repeated(http_request.files)
+    if _FILE not in http_request.files:
         raise invalid("", {_FILE: "required"})
-    others = [name[:_LONGEST_NAME] for name in asked.files if name != _FILE]
+    others = [name[:_LONGEST_NAME] for name in http_request.files if name != _FILE]
     if others:
         raise invalid("", dict.fromkeys(others[:_MOST_FIELDS], "unknown"))
-    return asked.files[_FILE]
+    return http_request.files[_FILE]
 
 
 def _refuse_repeated(sent: MultiDict[str, Any]) -> None:
-    """Refuse what was sent twice, instead of using only the first one. Raises: Invalid."""
+    """Refuse a field that was sent twice, rather than use only its first value. Raises: Invalid."""
     repeated = [name[:_LONGEST_NAME] for name, values in sent.lists() if len(values) > 1]
     if repeated:
         raise invalid("", dict.fromkeys(repeated[:_MOST_FIELDS], _ONLY_ONE))
@@ -139,11 +139,13 @@ def is_code(text: str) -> bool:
     return _CODE.fullmatch(text) is not None
 
 
-def _reasons(messages: Any, path: str) -> Iterator[tuple[str, str]]:
+def _flatten_errors(messages: Any, path: str) -> Iterator[tuple[str, str]]:
     """Flatten the messages of marshmallow: `contact.at` -> `required`."""
     if isinstance(messages, Mapping):
         for name, inner in messages.items():
-            yield from _reasons(inner, path if name == "_schema" else f"{path}.{str(name)[:_LONGEST_NAME]}")
+            yield from _flatten_errors(
+                inner, path if name == "_schema" else f"{path}.{str(name)[:_LONGEST_NAME]}"
+            )
     else:
         words = messages if isinstance(messages, list) else [messages]
         yield path[1:] or "body", _REASONS.get(str(words[0]), str(words[0]))

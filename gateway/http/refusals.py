@@ -13,19 +13,19 @@ class Unauthenticated(Refusal):
 
 
 class ProviderUnavailable(Refusal):
-    """The identity provider does not answer, or not as it should."""
+    """The identity provider is unreachable or sent an invalid response."""
 
     code: ClassVar[str] = "provider_unavailable"
 
 
 class SignInExpired(Refusal):
-    """The browser has not begun this sign-in, or longer ago than it may take."""
+    """This browser did not start the sign-in, or the sign-in has timed out."""
 
     code: ClassVar[str] = "sign_in_expired"
 
 
 class IdentityNotVerified(Refusal):
-    """The answer of the identity provider is not the one to this sign-in, or not for us."""
+    """The identity provider's response does not match this sign-in or this client."""
 
     code: ClassVar[str] = "identity_not_verified"
 
@@ -85,7 +85,7 @@ class ChecksumDiffers(Refusal):
 
 
 class UnsupportedTusVersion(Refusal):
-    """The client uses another version of tus, or names none."""
+    """The client's tus version is missing or unsupported."""
 
     code: ClassVar[str] = "unsupported_tus_version"
 
@@ -109,19 +109,19 @@ class UnknownMedia(Refusal):
 
 
 class ExportNotReady(Refusal):
-    """The export has no file, as `state` explains."""
+    """The export has no file to download; `state` says why."""
 
     code: ClassVar[str] = "export_not_ready"
 
 
 class ForeignGrid(Refusal):
-    """The caller may do this at another place, but not in this grid."""
+    """The grid is outside the caller's area of responsibility."""
 
     code: ClassVar[str] = "foreign_grid"
 
 
 def invalid(detail: str, fields: Mapping[str, Field]) -> Invalid:
-    """Return a refusal for fields with any names, also those that are no Python identifiers."""
+    """Build an `Invalid` refusal whose field names need not be Python identifiers."""
     refusal = Invalid(detail)
     refusal.fields = dict(fields)
     return refusal

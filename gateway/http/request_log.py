@@ -14,8 +14,8 @@ from http import HTTPStatus
 import msgspec
 
 
-class Line(msgspec.Struct, frozen=True, kw_only=True):
-    """A log line. It has no query, body, address or account."""
+class RequestLogLine(msgspec.Struct, frozen=True, kw_only=True):
+    """One line of the request log. It contains no query string, body, address or account."""
 
     event: str = "http.request"
     service: str = "gateway"
@@ -45,7 +45,7 @@ class RequestLog:
         failed = status >= HTTPStatus.INTERNAL_SERVER_ERROR
         if self._least > (logging.WARNING if failed else logging.INFO):
             return
-        line = Line(
+        line = RequestLogLine(
             level="warning" if failed else "info",
             timestamp=datetime.now(UTC),
             method=method,

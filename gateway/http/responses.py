@@ -1,4 +1,4 @@
-"""JSON answers."""
+"""JSON responses, with compression and entity tags."""
 
 import gzip
 from collections.abc import Iterable
@@ -24,7 +24,7 @@ class _Versioned(Protocol):
     version: int
 
 
-class _Complete(Response):
+class _RawResponse(Response):
     """A response whose headers and body are sent as they are."""
 
     def __call__(self, environ: dict[str, Any], start_response: Any) -> Iterable[bytes]:
@@ -36,12 +36,12 @@ class _Complete(Response):
 
 
 def answer(value: msgspec.Struct, *, status: int = 200, location: str = "") -> Response:
-    """Return a JSON answer. `location` is the address of what was made, relative to the API.
+    """Return a JSON response. `location` is the path of a created resource, relative to the API.
 
-    Lists are compressed for clients that accept gzip. Answers with an entity tag are not: each encoding
+    Lists are compressed for clients that accept gzip. Responses with an entity tag are not: each encoding
     would need its own tag, but the tag is the version for `If-Match`.
     """
-    response = _Complete(msgspec.json.encode(value), status=status, content_type=JSON)
+    response = _RawResponse(msgspec.json.encode(value), status=status, content_type=JSON)
     if has_version(type(value)):
         response.headers["ETag"] = etag(cast("_Versioned", value).version)
     else:
@@ -51,20 +51,20 @@ def answer(value: msgspec.Struct, *, status: int = 200, location: str = "") -> R
     return response
 
 
-class Prepared(NamedTuple):
-    """A JSON answer for many, encoded and compressed once."""
+class PreparedResponse(NamedTuple):
+    """A JSON body that is encoded and compressed once, and served to many requests."""
 
     plain: bytes
     compressed: bytes
 
     @classmethod
     def of(cls, value: msgspec.Struct) -> Self:
-        """Prepare an answer without a version."""
+        """Encode and compress a value that has no version."""
         plain = msgspec.json.encode(value)
         return cls(plain, gzip.compress(plain, _COMPRESSION_LEVEL, mtime=0))
 
     def answer(self) -> Response:
-        """Return the answer to the present request."""
+        """Return the response for the current request."""
         is_compressed = bool(request.accept_encodings.quality("gzip"))
         response = Response(self.compressed if is_compressed else self.plain, content_type=JSON)
         response.vary.add("Accept-Encoding")
@@ -73,8 +73,8 @@ class Prepared(NamedTuple):
         return response
 
 
-def reusable(value: msgspec.Struct) -> Response:
-    """Return a JSON answer that clients and proxies may store and have to revalidate; 304 if it is the same.
+def cacheable_response(value: msgspec.Struct) -> Response:
+    """Return a JSON response that clients and proxies may cache but must revalidate; 304 if unchanged.
 
     The entity tag is weak, because it does not depend on the compression.
     """
@@ -96,6 +96,6 @@ def _compress(response: Response) -> None:
 
 
 @cache
-def has_version(answered: Any) -> bool:
-    """Return whether answers of a type have a version, which is their entity tag."""
-    return isinstance(answered, type) and get_type_hints(answered).get("version") is int
+def has_version(response_type: Any) -> bool:
+    """Return whether a response type has a version, which serves as its entity tag."""
+    return isinstance(response_type, type) and get_type_hints(response_type).get("version") is int

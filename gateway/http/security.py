@@ -1,4 +1,4 @@
-"""Security headers of all answers."""
+"""The security headers of all responses."""
 
 from collections.abc import Callable, Iterable
 from typing import Any
@@ -21,10 +21,10 @@ _OVER_TLS = ("Strict-Transport-Security", "max-age=31536000; includeSubDomains")
 Application = Callable[[dict[str, Any], Any], Iterable[bytes]]
 
 
-class Protected:
-    """A WSGI application that adds the security headers to all answers, errors included.
+class SecurityHeaders:
+    """WSGI middleware that adds the security headers to all responses, errors included.
 
-    Headers that the application has set itself are kept.
+    It does not overwrite headers that the application has set.
     """
 
     def __init__(self, application: Application, *, over_tls: bool) -> None:

@@ -54,8 +54,8 @@ def _add_versions(response: Response) -> Response:
     return response
 
 
-def number(header: str) -> int:
-    """Return the number in a header. Raises: MalformedRequest."""
+def integer_header(header: str) -> int:
+    """Return the integer value of a header. Raises: MalformedRequest."""
     sent = request.headers.get(header, "")
     if not _NUMBER.fullmatch(sent):
         raise MalformedRequest(f"{header} is a number of bytes", header=header)
@@ -72,7 +72,7 @@ def metadata() -> tuple[str, dict[str, str]]:
         key, _, value = pair.strip().partition(" ")
         if not key.isascii() or not key or key in values:
             raise MalformedRequest(f"{METADATA} has one value for each key", header=METADATA)
-        values[key] = _decoded(value, METADATA).decode(errors="replace")
+        values[key] = _decode_base64(value, METADATA).decode(errors="replace")
     return sent, values
 
 
@@ -84,10 +84,10 @@ def checksum() -> Checksum | None:
     algorithm, _, digest = sent.partition(" ")
     if algorithm not in ALGORITHMS:
         raise MalformedRequest(f"{CHECKSUM} is one of {', '.join(ALGORITHMS)}", header=CHECKSUM)
-    return Checksum(algorithm, _decoded(digest, CHECKSUM))
+    return Checksum(algorithm, _decode_base64(digest, CHECKSUM))
 
 
-def require_pieces() -> None:
+def require_content_type() -> None:
     """Check that the body has the content type of tus. Raises: UnsupportedMediaType."""
     if request.mimetype != PIECES:
         raise UnsupportedMediaType(f"send {PIECES}")
@@ -102,14 +102,14 @@ def pieces(temporary_folder: Callable[[], AbstractContextManager[Path]]) -> Iter
     """
     expected = checksum()
     if expected is None:
-        yield _arriving()
+        yield _read_pieces()
         return
     with temporary_folder() as folder, (folder / "whole").open("w+b") as whole:
         _verify(expected, whole)
         yield iter(lambda: whole.read(_PIECE_BYTES), b"")
 
 
-def _arriving() -> Iterator[bytes]:
+def _read_pieces() -> Iterator[bytes]:
     arrived = bytearray()
     broken: ClientDisconnected | None = None
     try:
@@ -137,7 +137,7 @@ def _verify(expected: Checksum, whole: IO[bytes]) -> None:
     whole.seek(0)
 
 
-def _decoded(value: str, header: str) -> bytes:
+def _decode_base64(value: str, header: str) -> bytes:
     try:
         return base64.b64decode(value, validate=True)
     except (binascii.Error, ValueError) as error:

@@ -1,6 +1,6 @@
-"""Whether the identity provider has checked two factors. Pure.
+"""Detects whether the identity provider has verified two factors. Pure.
 
-Sources: RFC 8176 for `amr`; for `acr` the one value that means it at every provider.
+Sources: RFC 8176 for `amr`; for `acr`, the only value that means multi-factor at every provider.
 """
 
 from collections.abc import Mapping
@@ -16,7 +16,7 @@ _KINDS = (
 _MULTIPLE_CLASS = "http://schemas.openid.net/pape/policies/2007/06/multi-factor"
 
 
-def has_two(claims: Mapping[str, Any]) -> bool:
+def has_two_factors(claims: Mapping[str, Any]) -> bool:
     """Return whether the claims of an ID token say that two factors of different kinds were checked."""
     methods = claims.get("amr")
     used = {each for each in methods if isinstance(each, str)} if isinstance(methods, list) else set()

@@ -1,6 +1,7 @@
-"""The OpenID provider, as a client of it: authorization code flow with PKCE, state and nonce.
+"""The OpenID Connect client: authorization code flow with PKCE, state and nonce.
 
-Its metadata and keys are kept for an hour; the keys are also read again if it signs with a new one.
+The provider's metadata and keys are cached for an hour; the keys are also reloaded if it signs with a new
+one.
 """
 
 import ssl
@@ -18,7 +19,7 @@ from requests import RequestException
 from requests.adapters import HTTPAdapter
 
 from gateway.http.refusals import IdentityNotVerified, ProviderUnavailable
-from gateway.identity.factors import has_two
+from gateway.identity.factors import has_two_factors
 from gateway.identity.settings import ProviderSettings
 from gateway.identity.ticket import Identity, Ticket
 
@@ -37,14 +38,14 @@ _USERINFO = "userinfo_endpoint"
 _BASIC, _IN_BODY = "client_secret_basic", "client_secret_post"
 
 
-class WrongMetadataError(ValueError):
-    """The provider describes itself in a way that we cannot use; the message says how."""
+class InvalidMetadataError(ValueError):
+    """The provider's discovery metadata is unusable; the message says why."""
 
 
 class IdentityProvider:
-    """Sends people to the provider, and verifies its answers.
+    """Redirects users to the provider, and verifies its responses.
 
-    At most `slots` threads wait for the provider, so that all others can sign in with a password.
+    At most `slots` threads wait for the provider, so that password sign-ins still work when it is slow.
     """
 
     def __init__(
@@ -60,11 +61,11 @@ class IdentityProvider:
         self._slots = BoundedSemaphore(slots)
 
     def begin(self, redirect_uri: str) -> tuple[str, Ticket]:
-        """Return the address where somebody signs in, and what its answer must fit.
+        """Return the provider's sign-in URL, and the ticket that its response must match.
 
         Raises: ProviderUnavailable.
         """
-        with self._asking():
+        with self._provider_slot():
             begun = self._client.create_authorization_url(redirect_uri)
         ticket = Ticket(
             state=begun["state"],
@@ -75,32 +76,32 @@ class IdentityProvider:
         return begun["url"], ticket
 
     def identify(self, ticket: Ticket, code: str) -> Identity:
-        """Return whom the provider has verified. Raises: ProviderUnavailable, IdentityNotVerified."""
-        with self._asking():
+        """Exchange a code for the verified identity. Raises: ProviderUnavailable, IdentityNotVerified."""
+        with self._provider_slot():
             token = self._client.fetch_access_token(
                 ticket.redirect_uri, code=code, code_verifier=ticket.verifier
             )
-            claims = self._client.verified(token, nonce=ticket.nonce)
+            claims = self._client.verify_claims(token, nonce=ticket.nonce)
             login = claims.get(self._login_claim)
         return Identity(
             issuer=claims["iss"],
             subject=claims["sub"],
             login=login if isinstance(login, str) else None,
-            second_factor=has_two(claims),
+            second_factor=has_two_factors(claims),
         )
 
     def problem(self) -> str:
-        """Return what keeps the provider from being used, nothing if it describes itself well."""
+        """Return why the provider cannot be used, or an empty string if its metadata is valid."""
         try:
             self._client.fetch_jwk_set()
-        except WrongMetadataError as error:
+        except InvalidMetadataError as error:
             return str(error)
         except (RequestException, ValueError) as error:
             return f"it answers {type(error).__name__}"
         return ""
 
     @contextmanager
-    def _asking(self) -> Iterator[None]:
+    def _provider_slot(self) -> Iterator[None]:
         if not self._slots.acquire(timeout=_SLOT_WAIT_S):
             raise ProviderUnavailable
         try:
@@ -110,7 +111,7 @@ class IdentityProvider:
             log.warning("identity_provider.not_verified", error=type(error).__name__, code=error.error)
             raise IdentityNotVerified from error
         except (RequestException, ValueError) as error:
-            reason = str(error) if isinstance(error, WrongMetadataError) else ""
+            reason = str(error) if isinstance(error, InvalidMetadataError) else ""
             log.warning("identity_provider.unavailable", error=type(error).__name__, reason=reason)
             raise ProviderUnavailable from error
         finally:
@@ -118,7 +119,7 @@ class IdentityProvider:
 
 
 class _Session(OAuth2Session):  # type: ignore[misc]
-    """Trusts the authorities of the system and of SSL_CERT_FILE, and follows no redirects."""
+    """An HTTP session that trusts the system's CAs and SSL_CERT_FILE, and follows no redirects."""
 
     def __init__(self, *arguments: Any, **options: Any) -> None:
         super().__init__(*arguments, default_timeout=_TIMEOUTS_S, **options)
@@ -154,7 +155,7 @@ class _Client(OAuth2Mixin, OpenIDMixin, BaseApp):  # type: ignore[misc]
             with self.client_cls(**self.client_kwargs) as session:
                 answer = session.request("GET", self._metadata_url, withhold_token=True)
             answer.raise_for_status()
-            self.server_metadata = self._checked(answer.json())
+            self.server_metadata = self._validate_metadata(answer.json())
             self._until = self._monotonic() + _KEPT_S
         return self.server_metadata
 
@@ -163,11 +164,11 @@ class _Client(OAuth2Mixin, OpenIDMixin, BaseApp):  # type: ignore[misc]
         found: Any = super().fetch_jwk_set(force)
         if not isinstance(found, dict) or not isinstance(found.get("keys"), list) or not found["keys"]:
             self.server_metadata.pop("jwks", None)
-            raise WrongMetadataError("it has no keys")
+            raise InvalidMetadataError("it has no keys")
         return found
 
-    def verified(self, token: dict[str, Any], *, nonce: str) -> dict[str, Any]:
-        """Return what the provider says of the person for whom it has made a token.
+    def verify_claims(self, token: dict[str, Any], *, nonce: str) -> dict[str, Any]:
+        """Verify a token and return the provider's claims about the user.
 
         Raises: OAuthError, JoseError, RequestException, ValueError.
         """
@@ -185,13 +186,15 @@ class _Client(OAuth2Mixin, OpenIDMixin, BaseApp):  # type: ignore[misc]
         more = self.userinfo(token=token)
         return {**more, **claims} if more.get("sub") == claims["sub"] else dict(claims)
 
-    def _checked(self, metadata: Any) -> dict[str, Any]:
-        if not isinstance(metadata, dict) or not _is_same(metadata.get("issuer"), self._settings.issuer):
-            raise WrongMetadataError("its metadata is that of another issuer")
+    def _validate_metadata(self, metadata: Any) -> dict[str, Any]:
+        if not isinstance(metadata, dict) or not _is_same_issuer(
+            metadata.get("issuer"), self._settings.issuer
+        ):
+            raise InvalidMetadataError("its metadata is that of another issuer")
         # Authlib takes everything else for settings of its own.
         endpoints = {name: metadata.get(name) for name in (*_ENDPOINTS, *({_USERINFO} & metadata.keys()))}
         if unsafe := [name for name, url in endpoints.items() if not self._settings.accepts(url)]:
-            raise WrongMetadataError(f"{', '.join(unsafe)}: missing, or not over TLS")
+            raise InvalidMetadataError(f"{', '.join(unsafe)}: missing, or not over TLS")
         offered = metadata.get("id_token_signing_alg_values_supported") or ["RS256"]
         methods = metadata.get("token_endpoint_auth_methods_supported") or [_BASIC]
         return endpoints | {
@@ -201,5 +204,5 @@ class _Client(OAuth2Mixin, OpenIDMixin, BaseApp):  # type: ignore[misc]
         }
 
 
-def _is_same(issuer: object, configured: str) -> bool:
+def _is_same_issuer(issuer: object, configured: str) -> bool:
     return isinstance(issuer, str) and issuer.rstrip("/") == configured.rstrip("/")

@@ -14,14 +14,15 @@ VARIABLES = tuple(
 )
 
 
-class WrongProviderSettingsError(ValueError):
+class InvalidProviderSettingsError(ValueError):
     """A variable is missing or invalid; the message names it, without its value."""
 
 
 class ProviderSettings(msgspec.Struct, frozen=True, kw_only=True):
-    """An OpenID provider and our registration there.
+    """An OpenID provider and the gateway's client registration with it.
 
-    `name` is on the button, and empty for the usual one. `login_claim` is the claim with the account's login.
+    `name` labels the sign-in button; empty means the default label. `login_claim` is the claim that holds the
+    account's login.
     """
 
     issuer: str
@@ -32,12 +33,12 @@ class ProviderSettings(msgspec.Struct, frozen=True, kw_only=True):
     allows_loopback: bool = False
 
     def accepts(self, url: object) -> bool:
-        """Return whether an address of the provider is safe: over TLS, or on this machine in a demo."""
+        """Return whether a provider URL is safe to use: HTTPS, or a loopback address in a demo."""
         return isinstance(url, str) and (_is_https(url) or (self.allows_loopback and _is_loopback(url)))
 
 
 def provider_settings(settings: GatewaySettings) -> ProviderSettings | None:
-    """Return the provider, None if there is none. Raises: WrongProviderSettingsError."""
+    """Return the provider's settings, or None if none is set up. Raises: InvalidProviderSettingsError."""
     given = {
         "ISSUER": settings.oidc_issuer,
         "CLIENT_ID": settings.oidc_client_id,
@@ -46,7 +47,7 @@ def provider_settings(settings: GatewaySettings) -> ProviderSettings | None:
     if not any(given.values()):
         return None
     if missing := [f"{_PREFIX}{name}" for name, value in given.items() if not value]:
-        raise WrongProviderSettingsError(
+        raise InvalidProviderSettingsError(
             f"{', '.join(missing)} missing: an identity provider needs all three"
         )
     provider = ProviderSettings(
@@ -58,7 +59,7 @@ def provider_settings(settings: GatewaySettings) -> ProviderSettings | None:
         allows_loopback=settings.mode != "production",
     )
     if not provider.accepts(provider.issuer):
-        raise WrongProviderSettingsError(f"{_PREFIX}ISSUER must begin with https://")
+        raise InvalidProviderSettingsError(f"{_PREFIX}ISSUER must begin with https://")
     return provider
 
 
@@ -77,7 +78,7 @@ def _is_loopback(url: str) -> bool:
 
 
 def _scheme_and_host(url: str) -> tuple[str, str]:
-    """Return both, or two empty strings if the URL is malformed."""
+    """Return the scheme and the host of a URL, or two empty strings if it is malformed."""
     try:
         parts = urlsplit(url)
     except ValueError:

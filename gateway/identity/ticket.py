@@ -1,4 +1,4 @@
-"""What a browser keeps between leaving for the identity provider and coming back: a signed cookie."""
+"""The signed cookie that holds the state of a sign-in while the browser is at the identity provider."""
 
 from datetime import timedelta
 from hashlib import sha256
@@ -11,7 +11,7 @@ _PURPOSE = "qiaotou.identity.v1"
 
 
 class Identity(msgspec.Struct, frozen=True, kw_only=True):
-    """Whom the provider has verified; `second_factor` if it has checked two factors."""
+    """A user verified by the provider; `second_factor` is true if it checked two factors."""
 
     issuer: str
     subject: str
@@ -20,9 +20,9 @@ class Identity(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Ticket(msgspec.Struct, frozen=True, kw_only=True):
-    """A sign-in that has begun: what the provider's answer must fit.
+    """The state of a sign-in in progress, which the provider's response must match.
 
-    `identity` is there once the provider has answered, while a code of our second factor is still needed.
+    `identity` is set once the provider has responded, while the user still has to enter a second-factor code.
     """
 
     state: str
@@ -39,7 +39,7 @@ class Tickets:
         self._signer = URLSafeTimedSerializer(key, salt=_PURPOSE, signer_kwargs={"digest_method": sha256})
 
     def sign(self, ticket: Ticket) -> str:
-        """Return the value of the cookie."""
+        """Sign a ticket and return it as a cookie value."""
         return str(self._signer.dumps(msgspec.to_builtins(ticket)))
 
     def read(self, cookie: str) -> Ticket | None:

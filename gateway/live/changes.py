@@ -32,21 +32,21 @@ class Change(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Decision(msgspec.Struct, frozen=True, kw_only=True):
-    """A step of what a community decides: of a topic, a hearing, an assembly or a vote."""
+    """A change of a topic, a hearing, an assembly or a vote of a community."""
 
     decision_id: UUID
     community: str
     at: str
 
 
-class Told(msgspec.Struct, frozen=True, kw_only=True):
-    """These accounts have a new message."""
+class NewMessage(msgspec.Struct, frozen=True, kw_only=True):
+    """A notification that these accounts have a new message."""
 
     recipients: frozenset[str]
 
 
 class AccountChange(msgspec.Struct, frozen=True, kw_only=True):
-    """The roles and the place of an account from now on. One that was signed out has none."""
+    """An account's new roles and place. An account that was signed out has none."""
 
     account_id: UUID
     roles: frozenset[str] = frozenset()
@@ -56,7 +56,7 @@ class AccountChange(msgspec.Struct, frozen=True, kw_only=True):
     further_grids: tuple[str, ...] = ()
 
     def outdates(self, principal: Principal) -> bool:
-        """Return whether a stream of a principal has to end, so that its session is checked again."""
+        """Return whether this change ends a principal's stream, so that its session is checked again."""
         if principal.subject != str(self.account_id):
             return False
         scope, grids = principal.scope, {self.grid, *self.further_grids} - {None}
@@ -64,7 +64,7 @@ class AccountChange(msgspec.Struct, frozen=True, kw_only=True):
         return held != (self.roles, self.community, self.department, grids)
 
 
-News = Change | Decision | Told
+News = Change | Decision | NewMessage
 AnyChange = News | AccountChange
 D = TypeVar("D")
 
@@ -76,17 +76,17 @@ class _Event(msgspec.Struct, Generic[D]):
 
 
 _DECODERS: tuple[
-    msgspec.json.Decoder[_Event[Change] | _Event[Decision] | _Event[Told] | _Event[AccountChange]], ...
+    msgspec.json.Decoder[_Event[Change] | _Event[Decision] | _Event[NewMessage] | _Event[AccountChange]], ...
 ] = (
     msgspec.json.Decoder(_Event[Change]),
     msgspec.json.Decoder(_Event[Decision]),
-    msgspec.json.Decoder(_Event[Told]),
+    msgspec.json.Decoder(_Event[NewMessage]),
     msgspec.json.Decoder(_Event[AccountChange]),
 )
 
 
 def read(body: bytes) -> list[AnyChange]:
-    """Return the changes of a message's events; those about something else have none."""
+    """Decode the changes in a broker message, ignoring unrelated events."""
     changes = []
     for event in split(body):
         for decoder in _DECODERS:
@@ -99,9 +99,10 @@ def read(body: bytes) -> list[AnyChange]:
 def concerns(principal: Principal, change: News) -> bool:
     """Return whether to send a change to a principal.
 
-    Those of a case are for reporter, staff, departments and district roles; decisions for their community.
+    A case's changes go to its reporter, staff, departments and district roles; a decision's go to its
+    community.
     """
-    if isinstance(change, Told):
+    if isinstance(change, NewMessage):
         return principal.subject in change.recipients
     scope = principal.scope
     if isinstance(change, Decision):
@@ -120,8 +121,8 @@ def _departments(change: Change) -> tuple[str | None, ...]:
 
 
 def message(change: News) -> bytes:
-    """Return a change as a server-sent event. Programs for cases ignore those that have a name."""
-    if isinstance(change, Told):
+    """Encode a change as a server-sent event. Clients that only follow cases ignore named events."""
+    if isinstance(change, NewMessage):
         return b"event: told\ndata: {}\n\n"
     if isinstance(change, Decision):
         content = {"decision_id": change.decision_id, "at": change.at}

@@ -1,4 +1,4 @@
-"""The overview for open cockpits: asked for once after a change, and sent to all who watch."""
+"""The live overview for open cockpits: fetched once after a change and sent to all subscribers."""
 
 import threading
 import time
@@ -22,20 +22,20 @@ _UNCHANGED_S = 60.0
 _AFTER_A_FAILURE_S = 2.0
 
 
-class Watchers(Protocol):
-    """The open cockpits."""
+class OverviewSubscribers(Protocol):
+    """The open cockpits that subscribe to the overview."""
 
     def watcher(self) -> Principal | None:
-        """Return one of those who watch."""
+        """Return the principal of any one subscriber, or None if there is none."""
 
     def show(self, overview: bytes) -> None:
-        """Send an event to all of them."""
+        """Send the overview event to all subscribers."""
 
 
 class Overviews(threading.Thread):
-    """Asks intake how the district stands, whenever somebody watches and `changed` is set."""
+    """Fetches the district overview from intake whenever `changed` is set and there are subscribers."""
 
-    def __init__(self, rpc: RpcClient, watchers: Watchers, changed: threading.Event) -> None:
+    def __init__(self, rpc: RpcClient, watchers: OverviewSubscribers, changed: threading.Event) -> None:
         super().__init__(name="overviews", daemon=True)
         self._rpc = rpc
         self._watchers = watchers
@@ -43,24 +43,24 @@ class Overviews(threading.Thread):
         self._stopping = threading.Event()
 
     def stop(self) -> None:
-        """End the thread, at the latest when the present question is answered."""
+        """Stop the thread, at the latest when the current query returns."""
         self._stopping.set()
         self._changed.set()
 
     def run(self) -> None:
-        """Ask until stopped."""
+        """Fetch and send overviews until stopped."""
         again = False
         while not self._stopping.is_set():
             heard = self._changed.wait(0 if again else _UNCHANGED_S)
             self._changed.clear()
             began = time.monotonic()
-            pause = _EVERY_S if self._ask() else _AFTER_A_FAILURE_S
+            pause = _EVERY_S if self._refresh() else _AFTER_A_FAILURE_S
             # Figures leave out what was committed while an older transaction was still open.
             again = heard
             self._stopping.wait(began + pause - time.monotonic())
 
-    def _ask(self) -> bool:
-        """Show the present overview; return False if there was no answer."""
+    def _refresh(self) -> bool:
+        """Fetch the overview and send it; return False if intake did not answer."""
         # In the name of somebody who watches: intake decides what they may see, and all have the same rights.
         principal = self._watchers.watcher()
         if principal is None:

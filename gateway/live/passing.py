@@ -1,4 +1,4 @@
-"""Passes a connection from the gateway to the process for live changes."""
+"""Hands a client connection over from the gateway to the live-changes process."""
 
 import errno
 import socket
@@ -9,7 +9,7 @@ import msgspec
 
 from chassis.principal import Principal
 from chassis.refusal import Unavailable
-from gateway.live.streams import Greeting
+from gateway.live.streams import StreamHandoff
 
 _HEAD = b"""HTTP/1.1 200 OK\r
 Content-Type: text/event-stream\r
@@ -23,12 +23,12 @@ retry: 3000
 """
 
 
-def passed_on(
+def handoff_body(
     environ: dict[str, Any], principal: Principal, *, address: str, overview: bool = False
 ) -> Iterator[bytes]:
-    """Return the body of a response, whose iteration passes the connection on instead of sending data.
+    """Return a response body that, when iterated, hands the connection over instead of sending data.
 
-    Raises: Unavailable if there is no process for live changes.
+    Raises: Unavailable if the live-changes process is not running.
     """
     connection = environ.get("gunicorn.socket")
     sender = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
@@ -40,13 +40,13 @@ def passed_on(
     if connection is None:
         sender.close()
         raise Unavailable("this server cannot pass connections on")
-    return _passing(connection, sender, msgspec.json.encode(Greeting(principal, overview)))
+    return _hand_over(connection, sender, msgspec.json.encode(StreamHandoff(principal, overview)))
 
 
-def _passing(connection: Any, sender: socket.socket, greeting: bytes) -> Iterator[bytes]:
+def _hand_over(connection: Any, sender: socket.socket, handoff: bytes) -> Iterator[bytes]:
     with sender:
         connection.sendall(_HEAD)
-        socket.send_fds(sender, [greeting], [connection.fileno()])
+        socket.send_fds(sender, [handoff], [connection.fileno()])
     connection.is_passed_on = True
     # gunicorn treats this as a closed connection: it sends nothing more and logs nothing.
     raise OSError(errno.EPIPE, "passed on")

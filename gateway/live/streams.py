@@ -25,12 +25,12 @@ _HEARTBEAT_S = 20.0
 # A page with more unread data is disconnected; it connects again.
 _MOST_UNREAD_BYTES = 64 * 1024
 _MOST_STREAMS = 10_000
-_LARGEST_GREETING = 8 * 1024
+_MAX_HANDOFF_BYTES = 8 * 1024
 _HEARTBEAT = b":\n\n"
 
 
-class Greeting(msgspec.Struct, frozen=True):
-    """What the gateway says about a connection that it passes on."""
+class StreamHandoff(msgspec.Struct, frozen=True):
+    """The data that the gateway sends along with a connection that it hands over."""
 
     principal: Principal
     # Whether the page wants the overview as well, which the gateway has allowed.
@@ -40,10 +40,10 @@ class Greeting(msgspec.Struct, frozen=True):
 class Stream:
     """The connection of an open page."""
 
-    def __init__(self, connection: socket.socket, greeting: Greeting, *, now: float) -> None:
+    def __init__(self, connection: socket.socket, handoff: StreamHandoff, *, now: float) -> None:
         self.connection = connection
-        self.principal = greeting.principal
-        self.overview = greeting.overview
+        self.principal = handoff.principal
+        self.overview = handoff.overview
         self.until = now + LIFETIME_S
         self.unread = bytearray()
 
@@ -79,16 +79,16 @@ class Streams:
         return len(self._open)
 
     def tell(self, changes: list[AnyChange]) -> None:
-        """Send changes to their recipients. This can be called from any thread."""
+        """Send changes to their recipients. Thread-safe."""
         self._changes.extend(changes)
         os.write(self._waker, b"!")
 
     def watcher(self) -> Principal | None:
-        """Return somebody who watches the overview. This can be called from any thread."""
+        """Return the principal of any one overview subscriber. Thread-safe."""
         return next((each.principal for each in list(self._open.values()) if each.overview), None)
 
     def show(self, overview: bytes) -> None:
-        """Send an event to everybody who watches the overview. This can be called from any thread."""
+        """Send the overview event to all of its subscribers. Thread-safe."""
         self._overviews.append(overview)
         os.write(self._waker, b"!")
 
@@ -113,7 +113,7 @@ class Streams:
         os.close(self._waker)
 
     def turn(self, timeout_s: float) -> None:
-        """Handle the present events, after waiting for them at most `timeout_s`."""
+        """Run one iteration of the event loop, waiting at most `timeout_s` for socket events."""
         for key, events in self._selector.select(timeout_s):
             if key.fileobj is self._arrivals:
                 self._accept()
@@ -124,26 +124,26 @@ class Streams:
             else:
                 self._write(key.data)
         while self._changes:
-            self._tell(self._changes.popleft())
+            self._send_change(self._changes.popleft())
         while self._overviews:
             self._send_overview(self._overviews.popleft())
-        self._keep_up()
+        self._expire_and_heartbeat()
 
     def _accept(self) -> None:
-        greeting, passed, _, _ = socket.recv_fds(self._arrivals, _LARGEST_GREETING, 1)
+        handoff, passed, _, _ = socket.recv_fds(self._arrivals, _MAX_HANDOFF_BYTES, 1)
         for descriptor in passed:
             connection = socket.socket(fileno=descriptor)
             if len(self._open) >= _MOST_STREAMS:
                 connection.close()
                 continue
             connection.settimeout(0)
-            stream = Stream(connection, _read_greeting(greeting), now=self._monotonic())
+            stream = Stream(connection, _decode_handoff(handoff), now=self._monotonic())
             self._open[descriptor] = stream
             self._selector.register(connection, selectors.EVENT_READ, stream)
             if stream.overview:
                 self._overview_wanted()
 
-    def _tell(self, change: AnyChange) -> None:
+    def _send_change(self, change: AnyChange) -> None:
         if isinstance(change, AccountChange):
             for stream in [each for each in self._open.values() if change.outdates(each.principal)]:
                 self._drop(stream)
@@ -189,7 +189,7 @@ class Streams:
         if ended:
             self._drop(stream)
 
-    def _keep_up(self) -> None:
+    def _expire_and_heartbeat(self) -> None:
         """End old streams, and send heartbeats to the others, which detect broken connections."""
         now = self._monotonic()
         if now - self._beaten < _HEARTBEAT_S:
@@ -207,9 +207,9 @@ class Streams:
             stream.connection.close()
 
 
-def _read_greeting(greeting: bytes) -> Greeting:
+def _decode_handoff(handoff: bytes) -> StreamHandoff:
     try:
-        return msgspec.json.decode(greeting, type=Greeting)
+        return msgspec.json.decode(handoff, type=StreamHandoff)
     except msgspec.ValidationError:
         # A gateway of 0.1.0, which is replaced after this process, sends the principal alone.
-        return Greeting(msgspec.json.decode(greeting, type=Principal))
+        return StreamHandoff(msgspec.json.decode(handoff, type=Principal))

@@ -24,7 +24,7 @@ _TIME_TAG = "creation_time"
 
 
 class Capture(msgspec.Struct, frozen=True, kw_only=True):
-    """Where (WGS-84 degrees) and when a photo or a video was taken. Either both degrees are None or none."""
+    """Where (WGS-84 degrees) and when a photo or a video was taken. Both coordinates are set, or neither."""
 
     longitude_deg: float | None = None
     latitude_deg: float | None = None
@@ -32,19 +32,23 @@ class Capture(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def of_photo(picture: Image.Image) -> Capture:
-    """Return the data of a photo's EXIF, without invalid values."""
-    return _made(_read(lambda: _photo_place(picture)), _read(lambda: _photo_time(picture)))
+    """Read position and time from a photo's EXIF data, ignoring invalid values."""
+    return _build_capture(
+        _read_or_none(lambda: _photo_place(picture)), _read_or_none(lambda: _photo_time(picture))
+    )
 
 
 def of_video(tags: Mapping[str, str]) -> Capture:
-    """Return the data of a video's tags, without invalid values."""
+    """Read position and time from a video's tags, ignoring invalid values."""
     text = next((tags[name] for name in _PLACE_TAGS if name in tags), "")
     found = _ISO_6709.match(text)
-    place = None if found is None else _place(float(found[2]), float(found[1]))
-    return _made(place, _read(lambda: _sensible(datetime.fromisoformat(tags.get(_TIME_TAG, "")))))
+    place = None if found is None else _valid_position(float(found[2]), float(found[1]))
+    return _build_capture(
+        place, _read_or_none(lambda: _plausible_time(datetime.fromisoformat(tags.get(_TIME_TAG, ""))))
+    )
 
 
-def _read(read: Callable[[], T]) -> T | None:
+def _read_or_none(read: Callable[[], T]) -> T | None:
     """Return the result of `read`, None if it fails: metadata can be malicious."""
     try:
         return read()
@@ -52,7 +56,7 @@ def _read(read: Callable[[], T]) -> T | None:
         return None
 
 
-def _made(place: tuple[float, float] | None, at: datetime | None) -> Capture:
+def _build_capture(place: tuple[float, float] | None, at: datetime | None) -> Capture:
     longitude_deg, latitude_deg = place or (None, None)
     return Capture(longitude_deg=longitude_deg, latitude_deg=latitude_deg, taken_at=at)
 
@@ -62,7 +66,7 @@ def _photo_place(picture: Image.Image) -> tuple[float, float] | None:
     if GPS.GPSLatitude not in gps or GPS.GPSLongitude not in gps:
         return None
     latitude = _degrees(gps[GPS.GPSLatitude], gps.get(GPS.GPSLatitudeRef), "S")
-    return _place(_degrees(gps[GPS.GPSLongitude], gps.get(GPS.GPSLongitudeRef), "W"), latitude)
+    return _valid_position(_degrees(gps[GPS.GPSLongitude], gps.get(GPS.GPSLongitudeRef), "W"), latitude)
 
 
 def _degrees(parts: Sequence[Any], side: object, negative: str) -> float:
@@ -71,7 +75,7 @@ def _degrees(parts: Sequence[Any], side: object, negative: str) -> float:
     return (-1 if side == negative else 1) * (degrees + minutes / 60 + seconds / 3600)
 
 
-def _place(longitude: float, latitude: float) -> tuple[float, float] | None:
+def _valid_position(longitude: float, latitude: float) -> tuple[float, float] | None:
     """Return a position if it is valid. Receivers without a fix often write zeros."""
     possible = math.isfinite(longitude) and abs(longitude) <= 180 and abs(latitude) <= 90  # noqa: PLR2004
     return (longitude, latitude) if possible and (longitude, latitude) != (0, 0) else None
@@ -82,16 +86,16 @@ def _photo_time(picture: Image.Image) -> datetime | None:
     exif, gps = (picture.getexif().get_ifd(directory) for directory in (IFD.Exif, IFD.GPSInfo))
     text = exif.get(Base.DateTimeOriginal)
     if text is not None and (zone := exif.get(Base.OffsetTimeOriginal)) is not None:
-        return _sensible(datetime.strptime(f"{text}{zone}", f"{_EXIF_TIME}%z"))
+        return _plausible_time(datetime.strptime(f"{text}{zone}", f"{_EXIF_TIME}%z"))
     if GPS.GPSDateStamp in gps and GPS.GPSTimeStamp in gps:
         hours, minutes, seconds = (float(part) for part in gps[GPS.GPSTimeStamp])
         day = datetime.strptime(gps[GPS.GPSDateStamp], "%Y:%m:%d").replace(tzinfo=UTC)
-        return _sensible(day + timedelta(hours=hours, minutes=minutes, seconds=seconds))
+        return _plausible_time(day + timedelta(hours=hours, minutes=minutes, seconds=seconds))
     if text is None:
         return None
-    return _sensible(datetime.strptime(text, _EXIF_TIME).replace(tzinfo=_CHINA))
+    return _plausible_time(datetime.strptime(text, _EXIF_TIME).replace(tzinfo=_CHINA))
 
 
-def _sensible(at: datetime) -> datetime | None:
-    """Return a time in UTC, None for years of cameras whose clock was never set."""
+def _plausible_time(at: datetime) -> datetime | None:
+    """Return a time in UTC, or None if its year suggests that the camera's clock was never set."""
     return at.astimezone(UTC) if at.tzinfo is not None and at.year in _YEARS else None

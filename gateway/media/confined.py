@@ -18,8 +18,8 @@ class ProgramFailedError(Exception):
     """The program has failed, exceeded a limit or taken too long."""
 
 
-class TookTooLongError(ProgramFailedError):
-    """The program was stopped after its time; it may succeed when the machine has less to do."""
+class ProgramTimeoutError(ProgramFailedError):
+    """The program timed out; it may succeed when the machine is less busy."""
 
 
 def run(command: Sequence[str], *, folder: Path, within_s: float, most_written_bytes: int) -> bytes:
@@ -41,7 +41,7 @@ def run(command: Sequence[str], *, folder: Path, within_s: float, most_written_b
                 timeout=within_s,
             )
         except subprocess.TimeoutExpired as error:
-            raise TookTooLongError from error
+            raise ProgramTimeoutError from error
         except (subprocess.SubprocessError, OSError) as error:
             raise ProgramFailedError from error
         printed.seek(0)

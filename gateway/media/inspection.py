@@ -92,7 +92,7 @@ class Inspector:
         self._detect_mime = detect_mime
 
     def inspect(self, file: Path, *, size_bytes: int) -> FileType:
-        """Return the type of a file, of which `HEAD_BYTES` are enough, and check its final size.
+        """Detect a file's type from its first `HEAD_BYTES`, and check its final size.
 
         Raises: MediaTypeRefused, PayloadTooLarge.
         """

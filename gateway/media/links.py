@@ -27,7 +27,7 @@ _VARIANTS = (Variant.SHOWN, Variant.POSTER)
 
 
 class Links:
-    """Makes and reads links with the key of the cell."""
+    """Signs and verifies file links with the cell's key."""
 
     def __init__(self, key: str) -> None:
         if len(key) < LEAST_KEY_CHARACTERS:
@@ -35,7 +35,7 @@ class Links:
         self._key = key.encode()
 
     def token(self, media_id: UUID, variant: Variant, *, expires_at: datetime) -> str:
-        """Return the token of a link that expires at a time, which is rounded down to seconds."""
+        """Return the token of a link that expires at `expires_at`, rounded down to seconds."""
         claims = _CLAIMS.pack(media_id.bytes, _VARIANTS.index(variant), int(expires_at.timestamp()))
         return base64.urlsafe_b64encode(claims + self._signature(claims)).decode()
 

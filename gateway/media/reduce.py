@@ -22,7 +22,7 @@ def served_size(width: int, height: int) -> tuple[int, int]:
 
 
 def with_eight_bits(picture: Image.Image) -> Image.Image:
-    """Return a picture with 256 greys. Of more, as in scans, Pillow would make all but the darkest white."""
+    """Convert deep greyscale (as in scans) to 8 bits; Pillow alone would clip nearly all of it to white."""
     if not picture.mode.startswith("I"):
         return picture
     return picture.convert("I").point(lambda grey: grey / 256).convert("L")

@@ -93,19 +93,22 @@ class MediaRenderer:
         if file_type.kind is MediaKind.DOCUMENT:
             return Rendition(file=original, mime=file_type.mime)
         if file_type.kind is MediaKind.VIDEO:
-            return _screened(self._videos.make(original, file_type, folder=folder))
+            return _video_rendition(self._videos.make(original, file_type, folder=folder))
         try:
             if _is_heavy(original, file_type):
-                original, file_type = _in_turn(_reducing, lambda: _reduced(original, file_type, folder)), PNG
-            return _in_turn(_painting, lambda: _painted(original, file_type, folder / "shown.jpg"))
-        except confined.TookTooLongError as error:
+                original, file_type = (
+                    _run_in_pool(_reducing, lambda: _reduce_in_subprocess(original, file_type, folder)),
+                    PNG,
+                )
+            return _run_in_pool(_painting, lambda: _render_photo(original, file_type, folder / "shown.jpg"))
+        except confined.ProgramTimeoutError as error:
             raise Unavailable("the picture took too long to process; try again") from error
         except _UNREADABLE as error:
             raise MediaTypeRefused("the picture is damaged; take it again or choose another") from error
 
 
-def _in_turn(pool: ThreadPoolExecutor, work: Callable[[], T]) -> T:
-    """Return the result of `work`. Raises: Unavailable if it cannot begin in time, and what `work` raises."""
+def _run_in_pool(pool: ThreadPoolExecutor, work: Callable[[], T]) -> T:
+    """Run `work` in a pool. Raises: Unavailable if it cannot start in time; any error of `work`."""
     future = pool.submit(work)
     _, waiting = wait([future], timeout=_WAIT_S)
     if waiting and future.cancel():
@@ -113,7 +116,7 @@ def _in_turn(pool: ThreadPoolExecutor, work: Callable[[], T]) -> T:
     return future.result()
 
 
-def _screened(video: RenderedVideo) -> Rendition:
+def _video_rendition(video: RenderedVideo) -> Rendition:
     return Rendition(
         file=video.video,
         mime=video.mime,
@@ -127,24 +130,24 @@ def _screened(video: RenderedVideo) -> Rendition:
 
 
 def _is_heavy(original: Path, file_type: FileType) -> bool:
-    """Return whether a photo takes more than a hundred megabytes to decode, or a large C++ library.
+    """Return whether decoding a photo needs over 100 MB or a large C++ library.
 
-    A baseline JPEG is decoded at a fraction of its size; a progressive one is kept whole in memory.
+    A baseline JPEG is decoded at a fraction of its size; a progressive one is held whole in memory.
     """
     if file_type == HEIC:
         return True
-    with _opened(original, file_type) as picture:
+    with _open_image(original, file_type) as picture:
         is_drafted = file_type == JPEG and not picture.info.get("progressive")
         return _pixels(picture) > _MOST_PIXELS_HERE and not is_drafted
 
 
-def _reduced(original: Path, file_type: FileType, folder: Path) -> Path:
+def _reduce_in_subprocess(original: Path, file_type: FileType, folder: Path) -> Path:
     """Return a photo as a PNG that is not larger than what is served.
 
     Raises: PayloadTooLarge, ProgramFailedError.
     """
     png = folder / "reduced.png"
-    limit = _most_pixels(file_type)
+    limit = _pixel_limit(file_type)
     too_many = confined.run(
         (sys.executable, "-I", str(_REDUCE), str(original), str(png), str(limit)),
         folder=folder,
@@ -156,7 +159,7 @@ def _reduced(original: Path, file_type: FileType, folder: Path) -> Path:
     return png
 
 
-def _opened(original: Path, file_type: FileType) -> Image.Image:
+def _open_image(original: Path, file_type: FileType) -> Image.Image:
     return Image.open(original, formats=[_FORMATS[file_type.mime]])
 
 
@@ -164,7 +167,7 @@ def _pixels(picture: Image.Image) -> int:
     return picture.width * picture.height
 
 
-def _most_pixels(file_type: FileType) -> int:
+def _pixel_limit(file_type: FileType) -> int:
     return MAX_PIXELS if file_type in (JPEG, HEIC) else MAX_PIXELS_UNDRAFTED
 
 
@@ -172,9 +175,9 @@ def _too_many_pixels(limit: int) -> PayloadTooLarge:
     return PayloadTooLarge(f"at most {limit // 1_000_000} million pixels", limit_pixels=limit)
 
 
-def _painted(original: Path, file_type: FileType, into: Path) -> Rendition:
-    with _opened(original, file_type) as picture:
-        limit = _most_pixels(file_type)
+def _render_photo(original: Path, file_type: FileType, into: Path) -> Rendition:
+    with _open_image(original, file_type) as picture:
+        limit = _pixel_limit(file_type)
         if _pixels(picture) > limit:
             raise _too_many_pixels(limit)
         # With this gap, a JPEG is decoded at the smallest fraction of its size that is not smaller.

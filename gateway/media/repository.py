@@ -1,4 +1,4 @@
-"""The SQL of uploads and transfers. Times are real time, not that of the cell's clock."""
+"""PostgreSQL repositories for uploads and transfers. They use real time, not the cell clock."""
 
 from collections.abc import Callable, Mapping, Sequence
 from datetime import timedelta
@@ -56,13 +56,13 @@ _DROP_EXPIRED = sa.text("DELETE FROM transfers WHERE expires_at <= clock_timesta
 
 
 class SqlUploads:
-    """Uploads in PostgreSQL. A row only gets a missing preview, and becomes used."""
+    """Uploads in PostgreSQL. A row changes only when it gets a missing preview or is marked as used."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
 
     def add(self, upload: Upload, capture: Capture, preview: bytes) -> Upload:
-        """Store an upload. Return the upload with this id, which can be an earlier one."""
+        """Store an upload and return it, or the existing upload with the same id."""
         row = msgspec.structs.asdict(upload) | msgspec.structs.asdict(capture) | {"preview": preview}
         with self._database.engine.begin() as connection:
             connection.execute(_ADD_UPLOAD, row)
@@ -80,14 +80,14 @@ class SqlUploads:
             rows = connection.execute(_PREVIEWS, {"media_ids": list(media_ids)}).all()
         return {row.media_id: row.preview for row in rows}
 
-    def keep_previews(self, made: Mapping[UUID, bytes]) -> None:
-        """Store previews that were made later."""
-        rows = [{"id": media_id, "made": preview} for media_id, preview in made.items()]
+    def keep_previews(self, previews: Mapping[UUID, bytes]) -> None:
+        """Store previews that were generated after the upload."""
+        rows = [{"id": media_id, "made": preview} for media_id, preview in previews.items()]
         with self._database.engine.begin() as connection:
             connection.execute(_KEEP_PREVIEW, rows)
 
     def use(self, media_ids: Sequence[UUID]) -> frozenset[UUID]:
-        """Note that uploads are used; return those that exist."""
+        """Mark uploads as used; return the ids of those that exist."""
         with self._database.engine.begin() as connection:
             return frozenset(connection.execute(_USE, {"media_ids": list(media_ids)}).scalars())
 
@@ -111,7 +111,7 @@ class SqlTransfers:
         self._database = database
 
     def add(self, transfer: Transfer) -> Transfer:
-        """Store a transfer. Return the transfer with this id, which can be an earlier one."""
+        """Store a transfer and return it, or the existing transfer with the same id."""
         with self._database.engine.begin() as connection:
             # An expired transfer with this id is replaced; its file is removed later.
             connection.execute(_DROP_ONE_EXPIRED, {"transfer_id": transfer.transfer_id})

@@ -1,4 +1,4 @@
-"""Responses with files."""
+"""HTTP responses that serve uploaded files."""
 
 from enum import StrEnum
 from typing import cast
@@ -23,7 +23,7 @@ CACHED_S = 3600
 
 
 class Variant(StrEnum):
-    """A file of an upload that can be served. The original cannot."""
+    """A version of an upload that can be served. The original file is never served."""
 
     SHOWN = "shown"
     POSTER = "poster"

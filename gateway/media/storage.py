@@ -28,7 +28,7 @@ class ReceivedFile(NamedTuple):
 
 
 class Storage:
-    """A folder of files. Paths as text are relative to it."""
+    """A folder of stored files. Paths given as strings are relative to it."""
 
     def __init__(self, root: Path) -> None:
         self._root = root.resolve()
@@ -39,7 +39,7 @@ class Storage:
 
     @contextmanager
     def receiving(self, stream: IO[bytes]) -> Iterator[ReceivedFile]:
-        """Provide the content of a stream as a temporary file."""
+        """Write a stream to a temporary file, and yield that file."""
         path = self._new_path(INCOMING)
         try:
             with os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, FILE_MODE), "wb") as file:
@@ -82,9 +82,9 @@ class Storage:
             yield Path(folder)
 
     def keep(self, file: Path, *, folder: str) -> str:
-        """Link a temporary file of this storage under a new random name, durably. Return its path.
+        """Store a temporary file durably by hard-linking it under a random name; return its path.
 
-        The temporary file stays.
+        The temporary file is not removed.
         """
         kept = self._new_path(folder)
         os.link(file, kept)
@@ -117,13 +117,13 @@ def files_below(folder: Path, *, without: Collection[str] = ()) -> Iterator[Path
 
     Files that are removed meanwhile are left out. Raises: OSError if a folder cannot be read.
     """
-    for root, folders, names in os.walk(folder, onerror=_unless_gone):
+    for root, folders, names in os.walk(folder, onerror=_raise_unless_missing):
         left_out = without if Path(root) == folder else ()
         folders[:] = sorted(name for name in folders if name not in left_out)
         yield from (path for name in sorted(names) if (path := Path(root, name)).is_file())
 
 
-def _unless_gone(error: OSError) -> None:
+def _raise_unless_missing(error: OSError) -> None:
     if not isinstance(error, FileNotFoundError):
         raise error
 

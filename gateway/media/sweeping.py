@@ -1,4 +1,4 @@
-"""Removes what is old and unused, in a thread of each worker process."""
+"""Periodically deletes expired and unused data, in a thread of each worker process."""
 
 import threading
 from typing import Protocol
@@ -10,17 +10,17 @@ log = structlog.get_logger()
 EVERY_S = 600.0
 
 
-class Swept(Protocol):
-    """Something that has old parts which nobody needs any more."""
+class Sweepable(Protocol):
+    """A store whose expired entries can be deleted."""
 
     def sweep(self) -> int:
-        """Remove them; return their number."""
+        """Delete the expired entries; return their number."""
 
 
 class Sweeper:
-    """Sweeps at once and then every ten minutes. Several can run at the same time."""
+    """Runs the cleanup at startup and then every ten minutes. Several sweepers can run at once."""
 
-    def __init__(self, *swept: Swept, every_s: float = EVERY_S) -> None:
+    def __init__(self, *swept: Sweepable, every_s: float = EVERY_S) -> None:
         self._swept = swept
         self._every_s = every_s
         self._ended = threading.Event()
@@ -31,7 +31,7 @@ class Sweeper:
         self._thread.start()
 
     def stop(self) -> None:
-        """Stop the thread after its present run."""
+        """Stop the thread after its current run."""
         self._ended.set()
         self._thread.join()
 

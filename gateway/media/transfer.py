@@ -39,7 +39,7 @@ _PERMANENT_REFUSALS: dict[str, type[Refusal]] = {
 
 
 class Transfer(msgspec.Struct, frozen=True, kw_only=True):
-    """An upload of `length_bytes`, of which `offset_bytes` are stored. `refused` is a public code."""
+    """A resumable upload of `length_bytes`, stored up to `offset_bytes`. `refused` is an error code."""
 
     transfer_id: UUID
     owner: str
@@ -58,10 +58,10 @@ class Transfer(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TransferRepository(Protocol):
-    """The repository of transfers. Expired ones do not exist."""
+    """The repository of transfers. It treats expired transfers as missing."""
 
     def add(self, transfer: Transfer) -> Transfer:
-        """Store a transfer. Return the transfer with this id, which can be an earlier one."""
+        """Store a transfer and return it, or the existing transfer with the same id."""
 
     def find(self, transfer_id: UUID) -> Transfer | None:
         """Return a transfer."""
@@ -96,7 +96,7 @@ class Transfers:
     def open(
         self, transfer_id: UUID, *, media_id: UUID, owner: str, length_bytes: int, metadata: str, kind: str
     ) -> Transfer:
-        """Begin a transfer; a repeat returns the first one. With the hint `kind` the size is checked early.
+        """Start a transfer; a retry returns the first one. The hint `kind` allows an early size check.
 
         Raises: PayloadTooLarge, TooManyUploads, KeyReused.
         """
@@ -119,11 +119,11 @@ class Transfers:
             )
         if (found.length_bytes, found.metadata) != (length_bytes, metadata):
             raise KeyReused
-        return _not_refused(found)
+        return _raise_if_refused(found)
 
     def find(self, transfer_id: UUID, *, owner: str) -> Transfer:
         """Return a transfer of an owner. Raises: NotFound, and the recorded refusal."""
-        return _not_refused(self._own(transfer_id, owner))
+        return _raise_if_refused(self._find_owned(transfer_id, owner))
 
     def append(self, transfer: Transfer, pieces: Iterable[bytes], *, at: int) -> Transfer:
         """Append data. Each piece is durable before the next one is read.
@@ -157,7 +157,7 @@ class Transfers:
 
     def drop(self, transfer_id: UUID, *, owner: str) -> None:
         """Delete a transfer, but not its upload. Raises: NotFound."""
-        found = self._own(transfer_id, owner)
+        found = self._find_owned(transfer_id, owner)
         self._repository.drop(transfer_id)
         self._storage.remove(found.path)
 
@@ -168,17 +168,17 @@ class Transfers:
             self._storage.remove(path)
         return len(paths) + self._storage.sweep(older_than=_STALE)
 
-    def _own(self, transfer_id: UUID, owner: str) -> Transfer:
+    def _find_owned(self, transfer_id: UUID, owner: str) -> Transfer:
         found = self._repository.find(transfer_id)
         if found is None or found.owner != owner:
             raise NotFound
         return found
 
-    def _begin(self, wanted: Transfer) -> Transfer:
-        if self._repository.count_open(wanted.owner) >= MOST_OPEN:
+    def _begin(self, transfer: Transfer) -> Transfer:
+        if self._repository.count_open(transfer.owner) >= MOST_OPEN:
             raise TooManyUploads("finish or delete some uploads first", limit=MOST_OPEN)
         path = self._storage.begin()
-        found = self._repository.add(msgspec.structs.replace(wanted, path=path))
+        found = self._repository.add(msgspec.structs.replace(transfer, path=path))
         if found.path != path:
             self._storage.remove(path)
         return found
@@ -223,7 +223,7 @@ class Transfers:
             raise
 
 
-def _not_refused(transfer: Transfer) -> Transfer:
+def _raise_if_refused(transfer: Transfer) -> Transfer:
     if transfer.refused is not None:
         raise _PERMANENT_REFUSALS[transfer.refused]
     return transfer

@@ -19,7 +19,7 @@ _OFFICE = b"[Content_Types].xml"
 
 
 def kind_of(head: bytes) -> str | None:
-    """Return what a file is by its first bytes, as `contracts.details.VALUES` names it; None if not known."""
+    """Identify a file by its first bytes; return its name in `contracts.details.VALUES`, or None."""
     if not head:
         return "empty"
     if head[4:8] == b"ftyp":

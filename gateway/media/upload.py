@@ -54,7 +54,7 @@ class Upload(msgspec.Struct, frozen=True, kw_only=True):
         return frozenset(path for path in named if path is not None)
 
     def evidence(self) -> Evidence:
-        """Return the reference for commands."""
+        """Return the evidence reference by which commands refer to this upload."""
         return Evidence(media_id=self.media_id, sha256=self.sha256, kind=MediaKind(self.kind))
 
 
@@ -62,29 +62,29 @@ class UploadRepository(Protocol):
     """The repository of uploads."""
 
     def add(self, upload: Upload, capture: Capture, preview: bytes) -> Upload:
-        """Store an upload. Return the upload with this id, which can be an earlier one."""
+        """Store an upload and return it, or the existing upload with the same id."""
 
     def capture(self, media_id: UUID) -> Capture:
         """Return where and when an upload was taken, from its metadata."""
 
     def find(self, media_ids: Sequence[UUID]) -> dict[UUID, Upload]:
-        """Return those of the uploads that there are."""
+        """Return the uploads that exist, by id."""
 
     def previews(self, media_ids: Sequence[UUID]) -> dict[UUID, bytes | None]:
         """Return the previews of the uploads that exist, None for those without one yet."""
 
-    def keep_previews(self, made: Mapping[UUID, bytes]) -> None:
-        """Store previews that were made later."""
+    def keep_previews(self, previews: Mapping[UUID, bytes]) -> None:
+        """Store previews that were generated after the upload."""
 
     def use(self, media_ids: Sequence[UUID]) -> frozenset[UUID]:
-        """Note that uploads are used; return those that exist."""
+        """Mark uploads as used; return the ids of those that exist."""
 
     def drop_unused(self, *, older_than: timedelta) -> list[str]:
         """Delete old uploads that nobody has used; return the paths of their files."""
 
 
 class Uploads:
-    """Stores and finds uploads. They are cached, since they only become used, once."""
+    """Stores and finds uploads. They can be cached, because their only change is being marked as used."""
 
     def __init__(
         self, repository: UploadRepository, storage: Storage, inspector: Inspector, renderer: MediaRenderer
@@ -105,17 +105,17 @@ class Uploads:
         """
         earlier = self.find([media_id]).get(media_id)
         if earlier is None:
-            earlier = self._keep(received, media_id=media_id, owner=owner, declared=declared)
+            earlier = self._store_new(received, media_id=media_id, owner=owner, declared=declared)
         if earlier.original_sha256 != received.sha256 or declared not in (None, earlier.kind):
             raise KeyReused
         return earlier
 
     def check_beginning(self, beginning: Path, *, size_bytes: int) -> None:
-        """Check type and size of a file by its beginning. Raises: MediaTypeRefused, PayloadTooLarge."""
+        """Check a file's type and size from its first bytes. Raises: MediaTypeRefused, PayloadTooLarge."""
         self._inspector.inspect(beginning, size_bytes=size_bytes)
 
     def find(self, media_ids: Sequence[UUID]) -> dict[UUID, Upload]:
-        """Return those of the uploads that there are."""
+        """Return the uploads that exist, by id."""
         with self._lock:
             found = {each: self._cache[each] for each in media_ids if each in self._cache}
         missing = [each for each in media_ids if each not in found]
@@ -133,7 +133,7 @@ class Uploads:
         for media_id in media_ids:
             if media_id not in found or found[media_id].owner != owner:
                 raise UnknownMedia(media_id=str(media_id))
-        self._use([each for each in found.values() if not each.is_used])
+        self._mark_used([each for each in found.values() if not each.is_used])
         return tuple(found[media_id].evidence() for media_id in media_ids)
 
     def sweep(self) -> int:
@@ -163,7 +163,9 @@ class Uploads:
             return b""
         return preview_of_file(self._storage.locate(upload.poster_path or upload.shown_path))
 
-    def _keep(self, received: ReceivedFile, *, media_id: UUID, owner: str, declared: str | None) -> Upload:
+    def _store_new(
+        self, received: ReceivedFile, *, media_id: UUID, owner: str, declared: str | None
+    ) -> Upload:
         file_type = self._inspector.inspect(received.path, size_bytes=received.size_bytes)
         if declared not in (None, file_type.kind):
             raise MediaTypeRefused(kind=file_type.kind)
@@ -200,8 +202,8 @@ class Uploads:
             created_at=datetime.now(UTC),
         )
 
-    def _use(self, first_used: Sequence[Upload]) -> None:
-        """Keep uploads for good before anything refers to them. Raises: UnknownMedia if one is deleted."""
+    def _mark_used(self, first_used: Sequence[Upload]) -> None:
+        """Mark uploads as used, so that they are never swept. Raises: UnknownMedia if one is gone."""
         if not first_used:
             return
         kept = self._repository.use([each.media_id for each in first_used])

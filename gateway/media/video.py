@@ -44,8 +44,8 @@ _ASKED = (
 )
 
 
-class _Form(NamedTuple):
-    """A container for served videos, and the codecs that it supports."""
+class _OutputFormat(NamedTuple):
+    """A container format for served videos, and the codecs that it supports."""
 
     muxer: str
     mime: str
@@ -54,10 +54,10 @@ class _Form(NamedTuple):
 
 _FORMS = {
     "mov": (
-        _Form("mp4", "video/mp4", frozenset({"h264", "hevc", "aac"})),
-        _Form("3gp", "video/3gpp", frozenset({"h264", "h263", "mpeg4", "aac", "amr_nb", "amr_wb"})),
+        _OutputFormat("mp4", "video/mp4", frozenset({"h264", "hevc", "aac"})),
+        _OutputFormat("3gp", "video/3gpp", frozenset({"h264", "h263", "mpeg4", "aac", "amr_nb", "amr_wb"})),
     ),
-    "matroska": (_Form("webm", "video/webm", frozenset({"vp8", "vp9", "av1", "opus", "vorbis"})),),
+    "matroska": (_OutputFormat("webm", "video/webm", frozenset({"vp8", "vp9", "av1", "opus", "vorbis"})),),
 }
 
 
@@ -79,7 +79,7 @@ class _Stream(msgspec.Struct, frozen=True):
         """Return whether it is a video stream and not a cover picture."""
         return self.codec_type == "video" and not self.disposition.get("attached_pic")
 
-    def is_turned(self) -> bool:
+    def is_rotated(self) -> bool:
         return any(abs(int(each.rotation)) in _QUARTER_TURNS for each in self.side_data_list)
 
 
@@ -120,7 +120,7 @@ class RenderedVideo(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Videos:
-    """Makes served videos, one at a time in each process. Other requests wait for a limited time."""
+    """Renders videos for serving, one at a time per process. Other requests wait for a limited time."""
 
     def __init__(self) -> None:
         self._making = BoundedSemaphore(1)
@@ -145,22 +145,22 @@ class Videos:
 
 def _make(original: Path, reader: str, folder: Path) -> RenderedVideo:
     probe = _probe(original, reader, folder)
-    picture = _checked(probe)
-    form = _form_for(probe.media, reader)
+    picture = _validate_video_stream(probe)
+    form = _choose_output_format(probe.media, reader)
     video, poster = folder / f"shown.{form.muxer}", folder / "poster.jpg"
-    _copy(original, reader, video, form)
+    _copy_streams(original, reader, video, form)
     # The duration of the copy is measured; that of the original is only declared.
     length = _probe(video, reader, folder).duration or timedelta()
     _check_length(length, probe.duration)
     # The first frame is often dark, but it can be the only one if the picture is shorter than the sound.
     for at in (min(length / 2, timedelta(seconds=1)), timedelta()):
-        _still(video, reader, poster, at=at)
+        _write_poster(video, reader, poster, at=at)
         if poster.is_file() and poster.stat().st_size:
             break
     else:
         raise MediaTypeRefused("the video has no picture; record it again")
     width, height = picture.width, picture.height
-    if picture.is_turned():
+    if picture.is_rotated():
         width, height = height, width
     return RenderedVideo(
         video=video,
@@ -173,7 +173,7 @@ def _make(original: Path, reader: str, folder: Path) -> RenderedVideo:
     )
 
 
-def _checked(probe: _Probe) -> _Stream:
+def _validate_video_stream(probe: _Probe) -> _Stream:
     """Return the video stream. Raises: MediaTypeRefused, VideoTooLong, ResolutionTooHigh."""
     picture = next((each for each in probe.media if each.is_picture()), None)
     if picture is None:
@@ -187,7 +187,7 @@ def _checked(probe: _Probe) -> _Stream:
     return picture
 
 
-def _form_for(media: Sequence[_Stream], reader: str) -> _Form:
+def _choose_output_format(media: Sequence[_Stream], reader: str) -> _OutputFormat:
     codecs = {each.codec_name for each in media}
     form = next((each for each in _FORMS[reader] if codecs <= each.codecs), None)
     if form is None:
@@ -203,8 +203,8 @@ def _check_length(length: timedelta, declared: timedelta | None) -> None:
         raise MediaTypeRefused("the video is incomplete; send it again")
 
 
-def _reading(file: Path, reader: str, *, codecs: frozenset[str]) -> list[str]:
-    """Return the arguments for reading a file: a single demuxer, some decoders and no network."""
+def _input_arguments(file: Path, reader: str, *, codecs: frozenset[str]) -> list[str]:
+    """Return ffmpeg's input arguments, restricted to one demuxer, certain decoders and no network."""
     return [
         *("-protocol_whitelist", "file,pipe", "-codec_whitelist", ",".join(sorted(codecs))),
         *("-f", reader, "-i", f"file:{file}"),
@@ -212,7 +212,7 @@ def _reading(file: Path, reader: str, *, codecs: frozenset[str]) -> list[str]:
 
 
 def _probe(file: Path, reader: str, folder: Path) -> _Probe:
-    reading = _reading(file, reader, codecs=_EVERY_CODEC)
+    reading = _input_arguments(file, reader, codecs=_EVERY_CODEC)
     output = run(
         ["ffprobe", "-v", "error", "-of", "json", "-show_entries", _ASKED, *reading],
         folder=folder,
@@ -222,12 +222,12 @@ def _probe(file: Path, reader: str, folder: Path) -> _Probe:
     return _PROBES.decode(output)
 
 
-def _copy(original: Path, reader: str, video: Path, form: _Form) -> None:
+def _copy_streams(original: Path, reader: str, video: Path, form: _OutputFormat) -> None:
     """Copy the video and the audio stream to a new file without metadata."""
     run(
         [
             *("ffmpeg", "-nostdin", "-v", "error", "-xerror"),
-            *_reading(original, reader, codecs=_EVERY_CODEC),
+            *_input_arguments(original, reader, codecs=_EVERY_CODEC),
             *("-map", "0:V:0", "-map", "0:a:0?", "-c", "copy"),
             *("-map_metadata", "-1", "-map_chapters", "-1", "-fflags", "+bitexact"),
             *("-movflags", "+faststart", "-f", form.muxer, str(video)),
@@ -238,7 +238,7 @@ def _copy(original: Path, reader: str, video: Path, form: _Form) -> None:
     )
 
 
-def _still(video: Path, reader: str, poster: Path, *, at: timedelta) -> None:
+def _write_poster(video: Path, reader: str, poster: Path, *, at: timedelta) -> None:
     """Write a frame as a JPEG, after rotation."""
     side = POSTER_SIDE_PX
     fitted = f"scale='min({side},iw)':'min({side},ih)':force_original_aspect_ratio=decrease"
@@ -247,7 +247,7 @@ def _still(video: Path, reader: str, poster: Path, *, at: timedelta) -> None:
             *("ffmpeg", "-nostdin", "-y", "-v", "error", "-threads", "1", "-filter_threads", "1"),
             # The resolution of a stream can change.
             *("-max_pixels", str(2 * LONGEST_SIDE_PX**2), "-ss", f"{at.total_seconds():.3f}"),
-            *_reading(video, reader, codecs=_VIDEO_CODECS),
+            *_input_arguments(video, reader, codecs=_VIDEO_CODECS),
             *("-map", "0:V:0", "-frames:v", "1", "-vf", fitted),
             *("-map_metadata", "-1", "-fflags", "+bitexact", "-flags:v", "+bitexact"),
             *("-f", "mjpeg", str(poster)),

@@ -1,1 +1,1 @@
-"""The gateway's schema, step by step."""
+"""The Alembic migrations of the gateway's database."""

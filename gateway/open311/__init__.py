@@ -1,4 +1,4 @@
-"""Open311 GeoReport v2, for programs that exist already: http://wiki.open311.org/GeoReport_v2/."""
+"""The Open311 GeoReport v2 API, for existing third-party clients: http://wiki.open311.org/GeoReport_v2/."""
 
 from gateway.open311.routes import ROUTES, blueprint
 

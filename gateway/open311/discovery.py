@@ -1,8 +1,8 @@
-"""The standard's discovery document: http://wiki.open311.org/Service_Discovery/."""
+"""The Open311 discovery document: http://wiki.open311.org/Service_Discovery/."""
 
 from chassis.local_time import local_day
 from contracts.text import Text
-from gateway.app_services import app_services, site, system_time
+from gateway.app_services import app_services, public_url, system_time
 from gateway.http.errors import wants_chinese
 from gateway.open311.rendering import TYPES, Value
 
@@ -11,8 +11,8 @@ _CONTACT = Text("The district's guidance centre", "区社会服务管理指导�
 _KEY_SERVICE = Text("Ask the operators of the district for an api_key", "请向本区运维人员申请 api_key")
 
 
-def discovery() -> Value:
-    """Return where the API is. The changeset is the day, since the services can change every day."""
+def discovery_document() -> Value:
+    """Return the discovery document. Its changeset is today's date, since services can change daily."""
     changeset = f"{local_day(system_time())} 00:00"
     is_production = app_services().settings.mode == "production"
     chinese = wants_chinese()
@@ -23,7 +23,7 @@ def discovery() -> Value:
         "endpoints": [
             {
                 "specification": _SPECIFICATION,
-                "url": f"{site().rstrip('/')}/open311/v2",
+                "url": f"{public_url().rstrip('/')}/open311/v2",
                 "changeset": changeset,
                 "type": "production" if is_production else "test",
                 "formats": list(TYPES.values()),

@@ -1,4 +1,4 @@
-"""The two formats of the standard. JSON has the same content as XML, without the names of list items."""
+"""Encodes Open311 documents as XML or JSON. JSON has the same content, without names for list items."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -24,7 +24,7 @@ _NOT_IN_XML = re.compile("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]
 
 
 def encode(name: str, value: Value, form: str) -> bytes:
-    """Return a document; `name` is that of the root element, which JSON leaves out."""
+    """Encode a document; `name` is the XML root element, which JSON omits."""
     if form == "json":
         return msgspec.json.encode(value)
     return bytes(ET.tostring(_element(name, value), encoding="utf-8", xml_declaration=True))

@@ -1,4 +1,4 @@
-"""A program's report becomes a case, as if the hotline had taken it down."""
+"""Turns an Open311 report into a case, as if the hotline had recorded it."""
 
 import re
 from collections.abc import Mapping
@@ -18,9 +18,9 @@ from contracts.registry.events import Tier
 from contracts.registry.queries.reference import FindGrid, ListPlaces
 from contracts.registry.views.reference import CategoryView
 from contracts.vocabulary import Point
-from gateway.app_services import app_services, ask, carry_out, principal, system_time
+from gateway.app_services import app_services, principal, send_command, send_query, system_time
 from gateway.auth.sessions import PROGRAM, Caller
-from gateway.http.headers import made_by
+from gateway.http.headers import derived_id
 from gateway.http.parsing import is_code
 
 # A repeat of the same report within this time makes no second case.
@@ -45,7 +45,7 @@ Form = Mapping[str, str]
 
 
 def program_of(api_key: str) -> Caller:
-    """Return the program with a key. Raises: Forbidden."""
+    """Return the client program that an API key identifies. Raises: Forbidden."""
     found = app_services().sessions.find(api_key)
     if found is None or found.session.kind != PROGRAM:
         raise Forbidden("send the api_key that the district has issued to your program")
@@ -59,14 +59,20 @@ def report(sent: Form, category: CategoryView) -> str:
     """
     form = {name: sent.get(name, "").strip() for name in _FIELDS}
     hour = system_time().replace(minute=0, second=0, microsecond=0)
-    earlier = ask(ListPublishedCases(case_ids=(made_by(_command(form, hour - _SAME_WITHIN), "case"),))).items
+    earlier = send_query(
+        ListPublishedCases(case_ids=(derived_id(_derive_command_id(form, hour - _SAME_WITHIN), "case"),))
+    ).items
     if earlier:
         return earlier[0].number
-    command_id, text, point = _command(form, hour), _text(form, category), _point(form)
+    command_id, text, point = (
+        _derive_command_id(form, hour),
+        _report_text(form, category),
+        _parse_position(form),
+    )
     command = ReportCase(
         command_id=command_id,
-        case_id=made_by(command_id, "case"),
-        found_grid=_grid(form, point),
+        case_id=derived_id(command_id, "case"),
+        found_grid=_find_grid(form, point),
         text=text,
         # The same for a repeat: a command with other content would be refused.
         occurred_at=hour,
@@ -76,29 +82,29 @@ def report(sent: Form, category: CategoryView) -> str:
         address=form["address_string"],
     )
     if not form["phone"]:
-        return carry_out(msgspec.structs.replace(command, anonymous=True)).number
-    return carry_out(msgspec.structs.replace(command, caller=_noted(form, command_id))).number
+        return send_command(msgspec.structs.replace(command, anonymous=True)).number
+    return send_command(msgspec.structs.replace(command, caller=_register_caller(form, command_id))).number
 
 
-def _command(form: Form, hour: datetime) -> UUID:
+def _derive_command_id(form: Form, hour: datetime) -> UUID:
     content = sha256(msgspec.json.encode([form[name] for name in _FIELDS])).hexdigest()
     return uuid5(_COMMANDS, f"{principal().subject}:{hour.isoformat()}:{content}")
 
 
-def _noted(form: Form, command_id: UUID) -> UUID:
-    """Note whom to call about the result, as the hotline does for somebody who is not on record."""
+def _register_caller(form: Form, command_id: UUID) -> UUID:
+    """Record the reporter's contact details, as the hotline does for an unregistered caller."""
     names = [form["first_name"], form["last_name"]]
     if any(_CHINESE.search(name) for name in names):
         name = "".join(reversed(names))
     else:
         name = " ".join(names).strip()
-    caller_id = made_by(command_id, "caller")
+    caller_id = derived_id(command_id, "caller")
     noted = NoteCaller(command_id=caller_id, caller_id=caller_id, phone=form["phone"], name=name or None)
-    return carry_out(noted).caller
+    return send_command(noted).caller
 
 
-def _text(form: Form, category: CategoryView) -> str:
-    """Return the words of the report, with the address of a picture, which nobody has opened."""
+def _report_text(form: Form, category: CategoryView) -> str:
+    """Return the report's text, with the URL of its picture, which is never fetched."""
     text = form["description"] or f"Open311: {category.name_zh} {category.name_en}"
     if form["media_url"]:
         text += f"\n图片地址（未经核对） Address of a picture, not checked: {form['media_url']}"
@@ -107,7 +113,7 @@ def _text(form: Form, category: CategoryView) -> str:
     return text
 
 
-def _point(form: Form) -> Point | None:
+def _parse_position(form: Form) -> Point | None:
     if not form["lat"] and not form["long"]:
         return None
     try:
@@ -119,33 +125,33 @@ def _point(form: Form) -> Point | None:
     return Point(longitude_deg=longitude, latitude_deg=latitude)
 
 
-def _grid(form: Form, point: Point | None) -> str:
+def _find_grid(form: Form, point: Point | None) -> str:
     """Return the grid of `address_id`, else of the position, else of a building that the address names."""
     if point is None and not form["address_id"] and not form["address_string"]:
         raise Invalid("say where it is: lat and long, address_string or address_id")
-    grid = ask(FindGrid(building=form["address_id"])).grid if is_code(form["address_id"]) else None
+    grid = send_query(FindGrid(building=form["address_id"])).grid if is_code(form["address_id"]) else None
     if grid is None and point is not None:
-        grid = ask(FindGrid(points=(point,))).grid
+        grid = send_query(FindGrid(points=(point,))).grid
     if grid is None and form["address_string"]:
-        grid = _grid_named(form["address_string"])
+        grid = _grid_from_address(form["address_string"])
     if grid is None:
         raise Invalid("this place is not found in the district; send its lat and long")
     return grid
 
 
-def _grid_named(address: str) -> str | None:
-    """Return the grid of the building or grid with the longest name in an address."""
-    places = (*ask(ListPlaces(tier=Tier.BUILDING)), *ask(ListPlaces(tier=Tier.GRID)))
-    written = _plain(address)
+def _grid_from_address(address: str) -> str | None:
+    """Return the grid of the longest building or grid name that occurs in an address."""
+    places = (*send_query(ListPlaces(tier=Tier.BUILDING)), *send_query(ListPlaces(tier=Tier.GRID)))
+    written = _normalise(address)
     found = [
-        (len(_plain(name)), each.code if each.tier == Tier.GRID else each.parent)
+        (len(_normalise(name)), each.code if each.tier == Tier.GRID else each.parent)
         for each in places
         for name in (each.name_zh, each.name_en)
         # Building 1 is not building 12.
-        if name and re.search(rf"{_plain(name)}(?!\d)", written)
+        if name and re.search(rf"{_normalise(name)}(?!\d)", written)
     ]
     return max(found, key=lambda each: each[0])[1] if found else None
 
 
-def _plain(text: str) -> str:
+def _normalise(text: str) -> str:
     return "".join(character for character in text.casefold() if character.isalnum())

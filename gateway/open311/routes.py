@@ -1,4 +1,4 @@
-"""The addresses of the standard, below /open311."""
+"""The Open311 routes, under /open311."""
 
 from collections.abc import Callable
 
@@ -12,9 +12,9 @@ from gateway.http import errors
 from gateway.http.errors import ProblemDocument
 from gateway.http.parsing import code_in_path
 from gateway.open311 import published, reporting
-from gateway.open311.discovery import discovery as discovered
+from gateway.open311.discovery import discovery_document
 from gateway.open311.rendering import TYPES, answer, encode
-from gateway.open311.services import services as offered
+from gateway.open311.services import current_services
 
 PREFIX = "/open311"
 _VERSION = f"{PREFIX}/v2"
@@ -43,20 +43,20 @@ def _route(method: str, *paths: str) -> Callable[[View], View]:
 
 @_route("GET", f"{PREFIX}/discovery{_FORM}", f"{_VERSION}/discovery{_FORM}")
 def discovery(form: str) -> Response:
-    """Return where the API is, and how to get a key."""
-    return answer("discovery", discovered(), form)
+    """Return the discovery document: the API's URL and how to get a key."""
+    return answer("discovery", discovery_document(), form)
 
 
 @_route("GET", f"{_VERSION}/services{_FORM}")
 def services(form: str) -> Response:
-    """Return everything that can be reported."""
-    return answer("services", offered().all(), form)
+    """Return the categories that can be reported."""
+    return answer("services", current_services().all(), form)
 
 
 @_route("GET", f"{_VERSION}/services/<code>{_FORM}")
 def service(code: str, form: str) -> Response:
-    """Return the further questions about a service; there are none."""
-    found = offered().find(code)
+    """Return a service's definition, which has no additional attributes."""
+    found = current_services().find(code)
     return answer("service_definition", {"service_code": found.code, "attributes": []}, form)
 
 
@@ -68,7 +68,7 @@ def requests(form: str) -> Response:
 
 @_route("GET", f"{_VERSION}/requests/<number>{_FORM}")
 def one_request(number: str, form: str) -> Response:
-    """Return one case, in a list as the standard has it."""
+    """Return one case, wrapped in a list as Open311 requires."""
     found = published.requests(ListPublishedCases(numbers=(code_in_path(number),)))
     if not found:
         raise NotFound("there is no request with this service_request_id")
@@ -77,7 +77,7 @@ def one_request(number: str, form: str) -> Response:
 
 @_route("GET", f"{_VERSION}/tokens/<token>{_FORM}")
 def token(token: str, form: str) -> Response:
-    """Return the number of a report. Reports get theirs at once, so it serves as the token too."""
+    """Resolve a token to a case number. Cases are numbered at once, so the token is the number."""
     if not published.exists(token):
         raise NotFound("there is no request with this token")
     return answer(_REQUESTS, [{"service_request_id": token, "token": token}], form)
@@ -93,7 +93,7 @@ def report(form: str) -> Response:
         raise Invalid("send the service_code of one of the services")
     if request.files:
         raise Invalid("files cannot be sent here; name their address in media_url")
-    found = offered()
+    found = current_services()
     category = found.find(code)
     number = reporting.report(request.form, category)
     made = {"service_request_id": number, "service_notice": found.notice(category), "account_id": None}
@@ -102,13 +102,13 @@ def report(form: str) -> Response:
 
 @_route("GET", f"{PREFIX}/<path:other>")
 def unknown(other: str) -> Response:  # noqa: ARG001 - the rest of the address
-    """Refuse other addresses in the form of the standard."""
+    """Return an Open311 error for any other path."""
     raise NotFound("addresses end with the format, xml or json")
 
 
 @blueprint.after_request
 def in_standard_form(response: Response) -> Response:
-    """Turn a problem document into the standard's errors."""
+    """Convert a problem document to the Open311 error format."""
     if response.content_type != errors.CONTENT_TYPE:
         return response
     problem = msgspec.json.decode(response.data, type=ProblemDocument)

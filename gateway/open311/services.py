@@ -1,4 +1,4 @@
-"""The district's categories as the standard's services."""
+"""Presents the district's categories as Open311 services."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -8,7 +8,7 @@ from chassis.refusal import NotFound
 from contracts.registry.queries.reference import ListCategories
 from contracts.registry.views.reference import CategoryView
 from contracts.vocabulary import Name
-from gateway.app_services import app_services, ask, system_time
+from gateway.app_services import app_services, send_query, system_time
 from gateway.http.errors import wants_chinese
 from gateway.open311.rendering import Value
 
@@ -43,7 +43,7 @@ class Services:
         return self._by_code[code]
 
     def notice(self, category: CategoryView) -> str:
-        """Return who handles a category, and by when."""
+        """Return the service notice of a category: the responsible department and the time limit."""
         department = name_of(self._names, category.department) or category.department or ""
         limit = _LIMIT.fullmatch(category.limit or "")
         if limit is None:
@@ -67,9 +67,9 @@ class Services:
         }
 
 
-def services() -> Services:
-    """Return the services of now."""
-    categories = ask(ListCategories())
+def current_services() -> Services:
+    """Return the services that can currently be reported."""
+    categories = send_query(ListCategories())
     return Services(categories, names())
 
 
@@ -78,9 +78,9 @@ def names() -> Mapping[str, Name]:
     return app_services().names.get() or {}
 
 
-def name_of(known: Mapping[str, Name], code: str | None) -> str | None:
-    """Return the name of a code in the language of the caller, None for one that has none."""
-    name = known.get(code or "")
+def name_of(names_by_code: Mapping[str, Name], code: str | None) -> str | None:
+    """Return the name of a code in the caller's language, or None if it has no name."""
+    name = names_by_code.get(code or "")
     if name is None:
         return None
     return name.zh if wants_chinese() else name.en

@@ -1,1 +1,1 @@
-"""What operators see: each part of the cell, and everything that is wrong with it."""
+"""Monitoring for operators: the status of each part of the cell, alerts, and alert e-mails."""

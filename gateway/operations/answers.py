@@ -1,4 +1,4 @@
-"""What `GET /operations` answers."""
+"""The response bodies of `GET /operations`."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -11,7 +11,7 @@ from contracts.vocabulary import Name
 
 
 class Urgency(StrEnum):
-    """How soon somebody has to act: at once, today, or only if it lasts."""
+    """How soon an operator must act: at once, today, or only if the problem persists."""
 
     URGENT = "urgent"
     OPEN = "open"
@@ -19,9 +19,9 @@ class Urgency(StrEnum):
 
 
 class Affected(msgspec.Struct, frozen=True, kw_only=True):
-    """What a problem is about: the code of a process or a department, or nothing in particular.
+    """The subject of a problem: a process or a department by code, or the cell as a whole.
 
-    `figure` says how bad it is, or nothing. `since` cannot be earlier than `watched_since`.
+    `figure` describes its severity, if it has one. `since` cannot be earlier than `watched_since`.
     """
 
     code: str
@@ -30,7 +30,7 @@ class Affected(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Problem(msgspec.Struct, frozen=True, kw_only=True):
-    """Something that is wrong: what it is, what to do, and the page of the runbook about it."""
+    """A current problem: its description, the advice, and its page in the runbook."""
 
     alert: str
     urgency: Urgency
@@ -41,7 +41,7 @@ class Problem(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Watched(msgspec.Struct, frozen=True, kw_only=True):
-    """An alert, whether or not it fires now."""
+    """An alert rule that is monitored, whether or not it is firing."""
 
     alert: str
     title: Name
@@ -50,9 +50,9 @@ class Watched(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ProcessView(msgspec.Struct, frozen=True, kw_only=True):
-    """A process. `failing` names what it does not reach: `database` or `broker`.
+    """The status of a process. `failing` names the dependencies it cannot reach: `database` or `broker`.
 
-    The message bus takes no `messages`, or its `queues` have stopped.
+    For the message bus, `messages` means that it accepts none, and `queues` that its queues have stopped.
     """
 
     code: str
@@ -63,7 +63,7 @@ class ProcessView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DepartmentQueue(msgspec.Struct, frozen=True, kw_only=True):
-    """The orders that wait for a department's software, and since when none has been connected."""
+    """The orders waiting for a department's software, and since when it has been disconnected."""
 
     code: str
     messages: int
@@ -72,10 +72,10 @@ class DepartmentQueue(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ServiceQueues(msgspec.Struct, frozen=True, kw_only=True):
-    """The messages of a service.
+    """The message counts of a service.
 
     `messages` wait in its queues, `unsent` in its outbox, `waiting` for an earlier one; `parked` ones could
-    not be handled. A number is null while nobody tells it.
+    not be handled. A count is null while no process reports it.
     """
 
     code: str
@@ -102,16 +102,16 @@ class ParkedViews(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Disk(msgspec.Struct, frozen=True, kw_only=True):
-    """The free space of a disk, by whose data is on it."""
+    """The free space of a disk, identified by the component whose data it holds."""
 
     code: str
     free_bytes: int
 
 
 class Operations(msgspec.Struct, frozen=True, kw_only=True):
-    """The state of the cell `at` a moment: what is wrong, then its parts. `names` has every code.
+    """The state of the cell at the time `at`: its problems and its parts. `names` translates every code.
 
-    `certificate_until` is that of the address that people open. The last two times are null if unknown.
+    `certificate_until` is the expiry of the public URL's certificate. The last two times are null if unknown.
     """
 
     at: datetime

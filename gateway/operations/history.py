@@ -1,4 +1,4 @@
-"""Since when something holds, and by how much counters have grown."""
+"""Short-term history for alerts: when conditions began, and how much counters have increased."""
 
 from collections import deque
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -11,8 +11,8 @@ NOTHING: Mapping[str, datetime] = MappingProxyType({})
 _LONGEST, _APART = timedelta(minutes=5), timedelta(seconds=15)
 
 
-class Since:
-    """Remembers when something began to hold."""
+class ConditionStarts:
+    """Tracks when each condition became true."""
 
     def __init__(self) -> None:
         self._first: dict[tuple[str, str], datetime] = {}
@@ -20,17 +20,17 @@ class Since:
     def note(
         self, what: str, codes: Collection[str], now: datetime, *, known: Mapping[str, datetime] = NOTHING
     ) -> dict[str, datetime]:
-        """Note that something holds now for these codes and no others; return since when it does.
+        """Record the codes for which a condition is now true; return when it began for each.
 
-        `known` are times at which it has begun unnoticed.
+        `known` gives start times that lie before the first observation.
         """
         for key in [key for key in self._first if key[0] == what and key[1] not in codes]:
             del self._first[key]
         return {code: self._first.setdefault((what, code), known.get(code, now)) for code in codes}
 
 
-class Growth:
-    """The counters of the last five minutes."""
+class CounterHistory:
+    """The counter values of the last five minutes."""
 
     def __init__(self, metrics: Collection[str]) -> None:
         self._metrics = metrics
@@ -38,7 +38,7 @@ class Growth:
         self._now: list[Sample] = []
 
     def note(self, samples: Iterable[Sample], now: datetime) -> None:
-        """Note the present counters."""
+        """Record the current counter values."""
         self._now = [each for each in samples if each.name in self._metrics]
         if self._now and (not self._seen or now - self._seen[-1][0] >= _APART):
             self._seen.append((now, self._now))
@@ -46,7 +46,7 @@ class Growth:
             self._seen.popleft()
 
     def increase(self, selector: Selector, within: timedelta) -> float:
-        """Return by how much counters have grown within a time; one that has begun again counts from zero."""
+        """Return the increase of counters within a period; a counter that was reset counts from zero."""
         if not self._seen or not self._now:
             return 0
         earliest = self._seen[-1][0] - within

@@ -1,4 +1,4 @@
-"""The e-mail that tells people of alerts, in both languages."""
+"""The subject and text of alert e-mails, in Chinese and English."""
 
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
@@ -37,7 +37,7 @@ def subject(notice: Notice) -> str:
 
 
 def text(notice: Notice, state: Operations, names: Mapping[str, Name], *, site: str) -> str:
-    """Return what has begun and what is over, in Chinese and then in English."""
+    """Return the e-mail body: new and resolved alerts, in Chinese and then in English."""
     known = {**names, **state.names}
     parts = ["\n".join(_Report(state, known, language).lines(notice)) for language in _TEXTS]
     if site:
@@ -46,7 +46,7 @@ def text(notice: Notice, state: Operations, names: Mapping[str, Name], *, site: 
 
 
 class _Report:
-    """The text in one language."""
+    """Formats the e-mail body in one language."""
 
     def __init__(self, state: Operations, names: Mapping[str, Name], language: str) -> None:
         self._affected = {
@@ -63,20 +63,23 @@ class _Report:
             if keys:
                 yield f"{title}{texts.colon.rstrip()}"
             for alert in dict.fromkeys(alert for alert, _ in keys):
-                yield f"- {self._said(ALERTS[alert].title)}"
-                yield from (f"  {self._about(key)}" for key in keys if key[0] == alert and key[1])
+                yield f"- {self._translate(ALERTS[alert].title)}"
+                yield from (f"  {self._describe(key)}" for key in keys if key[0] == alert and key[1])
                 if keys is notice.begun:
-                    yield f"  {texts.what_to_do}{texts.colon}{self._said(ALERTS[alert].advice)}"
+                    yield f"  {texts.what_to_do}{texts.colon}{self._translate(ALERTS[alert].advice)}"
 
-    def _about(self, key: Key) -> str:
-        """Return which part an alert is about, since when, and how bad it is."""
+    def _describe(self, key: Key) -> str:
+        """Describe an alert: the affected part, its start and its severity."""
         _, code = key
-        facts = [self._said(self._names[code]) if code in self._names else code]
+        facts = [self._translate(self._names[code]) if code in self._names else code]
         if (found := self._affected.get(key)) is not None:
             texts = self._texts
             how = texts.before if found.since == self._watched_since else texts.since
-            facts += [how.format(f"{found.since.astimezone(SHANGHAI):%m-%d %H:%M}"), self._said(found.figure)]
+            facts += [
+                how.format(f"{found.since.astimezone(SHANGHAI):%m-%d %H:%M}"),
+                self._translate(found.figure),
+            ]
         return self._texts.comma.join(filter(None, facts))
 
-    def _said(self, name: Name) -> str:
+    def _translate(self, name: Name) -> str:
         return name.zh if self._language == "zh" else name.en

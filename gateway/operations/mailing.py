@@ -1,4 +1,4 @@
-"""Tells people of alerts by e-mail, so that they learn of them without Alertmanager."""
+"""Sends alerts by e-mail, so that operators get them without Alertmanager."""
 
 import json
 import os
@@ -46,14 +46,14 @@ Seen = tuple[Operations, Collection[Key]]
 
 
 class AlertMailSettings(msgspec.Struct, frozen=True):
-    """The mail server, and who is told."""
+    """The mail server and the recipients of alerts."""
 
     server: MailSettings
     recipients: tuple[str, ...]
 
 
 def alert_mail_settings(environ: Mapping[str, str]) -> AlertMailSettings | None:
-    """Read the variables; return None if nobody is to be told. Raises: WrongMailSettingsError."""
+    """Read the settings; return None if there are no recipients. Raises: InvalidMailSettingsError."""
     recipients = tuple(filter(None, (each.strip() for each in environ.get(ALERTS_TO, "").split(","))))
     if not recipients:
         return None
@@ -68,9 +68,9 @@ def alert_mail_settings(environ: Mapping[str, str]) -> AlertMailSettings | None:
 
 
 class AlertMailer:
-    """Sends the e-mails in a thread of its own, since a mail server may take long to answer.
+    """Sends alert e-mails in its own thread, since a mail server may be slow.
 
-    `record` is the file with what people were told, so that a new process does not tell them again.
+    `record` is the file of alerts that were already sent, so that a new process does not repeat them.
     """
 
     def __init__(
@@ -87,29 +87,29 @@ class AlertMailer:
         self._names = names
         self._site = site
         self._monotonic = monotonic
-        self._notices = Notices(_read(record))
+        self._notices = Notices(_load_sent_alerts(record))
         self._pause_s, self._next_at = _FIRST_PAUSE_S, float("-inf")
         self.is_failing = False
         # An e-mail keeps its id if it is sent again after a lost answer, so that mail programs show it once.
         self._tried: Notice | None = None
         self._message_id = uuid4()
 
-    def start(self, seen: Callable[[], Seen | None]) -> None:
-        """Start to tell of what `seen` returns, if anybody is to be told."""
+    def start(self, get_state: Callable[[], Seen | None]) -> None:
+        """Start e-mailing the alerts that `get_state` returns, if there are recipients."""
         if self._settings is not None:
-            threading.Thread(target=self._run, args=(seen,), name="alert mail", daemon=True).start()
+            threading.Thread(target=self._run, args=(get_state,), name="alert mail", daemon=True).start()
 
     def samples(self) -> list[Sample]:
-        """Return the measure for `checks.yml`."""
+        """Return the mailer's own metric, for the alert in `checks.yml`."""
         return [] if self._settings is None else [Sample(FAILING, {}, self.is_failing)]
 
     def tell(self, state: Operations, holding: Collection[Key]) -> None:
-        """Send an e-mail if something has begun or is over. After a failure, the next try waits longer."""
+        """Send an e-mail if an alert has begun or is resolved. Failures are retried with back-off."""
         notice = self._notices.due(state, holding)
         notice = notice._replace(begun=tuple(key for key in notice.begun if key[0] != _NOT_MAILED))
         if self._monotonic() < self._next_at or not (notice or self.is_failing):
             return
-        if reason := self._failure(notice, state):
+        if reason := self._try_send(notice, state):
             log.warning("alerts.not_mailed", reason=reason)
             self.is_failing = True
             self._next_at = self._monotonic() + self._pause_s
@@ -122,21 +122,21 @@ class AlertMailer:
             self._tried = None
             self._save()
 
-    def _run(self, seen: Callable[[], Seen | None]) -> None:
+    def _run(self, get_state: Callable[[], Seen | None]) -> None:
         while True:
             time.sleep(_EVERY_S)
             try:
-                if (found := seen()) is not None:
+                if (found := get_state()) is not None:
                     self.tell(*found)
             except Exception as error:  # noqa: BLE001 - the next alert must not be lost with this one
                 log.warning("alerts.not_mailed", reason=type(error).__name__)
                 self.is_failing = True
 
-    def _failure(self, notice: Notice, state: Operations) -> str:
-        """Send an e-mail, or only sign in if there is nothing to tell. Return why that fails, or nothing."""
+    def _try_send(self, notice: Notice, state: Operations) -> str:
+        """Send an e-mail, or only log in if there is no news. Return the error, or an empty string."""
         assert self._settings is not None
         server, recipients = self._settings.server, self._settings.recipients
-        letter = self._composed(self._settings, notice, state) if notice else None
+        letter = self._compose(self._settings, notice, state) if notice else None
         refused: Collection[str] = ()
         try:
             client = connect_smtp(server)
@@ -151,7 +151,7 @@ class AlertMailer:
             log.warning("alerts.not_mailed", reason=_REFUSED, recipients=len(refused))
         return ""
 
-    def _composed(self, settings: AlertMailSettings, notice: Notice, state: Operations) -> bytes:
+    def _compose(self, settings: AlertMailSettings, notice: Notice, state: Operations) -> bytes:
         if notice != self._tried:
             self._tried, self._message_id = notice, uuid4()
         return compose_email(
@@ -185,7 +185,7 @@ def mailer_of(settings: GatewaySettings) -> AlertMailer:
 
 
 def department_names(address: str) -> Mapping[str, Name]:
-    """Return the names of the departments as the gateway at this address tells them; none if it does not."""
+    """Fetch the departments' names from the gateway at `address`; empty if that fails."""
     url = f"http://{address}/api/v1/reference/departments"
     try:
         with urllib.request.urlopen(url, timeout=_TIMEOUT_S) as answer:
@@ -195,7 +195,7 @@ def department_names(address: str) -> Mapping[str, Name]:
     return {each.code: Name(zh=each.name_zh, en=each.name_en) for each in found}
 
 
-def _read(record: Path | None) -> list[Key]:
+def _load_sent_alerts(record: Path | None) -> list[Key]:
     try:
         told = [] if record is None else json.loads(record.read_bytes())
         # An earlier release may have had others.

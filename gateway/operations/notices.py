@@ -1,4 +1,4 @@
-"""Decides which alerts people are told of: each once when it begins, and once when it is over. Pure."""
+"""Decides which alerts to send: each once when it begins, and once when it is resolved. Pure."""
 
 from collections.abc import Collection, Iterable
 from datetime import datetime, timedelta
@@ -17,7 +17,7 @@ _TOGETHER = timedelta(minutes=1)
 
 
 class Notice(NamedTuple):
-    """What to tell people now."""
+    """The new and the resolved alerts for the next e-mail."""
 
     begun: tuple[Key, ...]
     over: tuple[Key, ...]
@@ -27,7 +27,7 @@ class Notice(NamedTuple):
 
 
 class Notices:
-    """Remembers what people were told; `told` is what an earlier process had told them."""
+    """Tracks which alerts have been sent; `told` are those that an earlier process sent."""
 
     def __init__(self, told: Iterable[Key] = ()) -> None:
         self.told = set(told)
@@ -35,10 +35,10 @@ class Notices:
         self._gone: dict[Key, datetime] = {}
 
     def due(self, state: Operations, holding: Collection[Key]) -> Notice:
-        """Return what has to be told now.
+        """Return the alerts that must be sent now.
 
-        `holding` has every alert whose condition holds, also if that has not lasted long enough to tell:
-        after a restart, nobody knows since when it holds.
+        `holding` has every alert whose condition is true, even if it has not lasted long enough to fire:
+        after a restart, its start time is unknown.
         """
         fires = [
             (problem.alert, each.code)
@@ -58,6 +58,6 @@ class Notices:
         )
 
     def sent(self, notice: Notice) -> None:
-        """Note that people were told."""
+        """Record that a notice was sent."""
         self.told.update(notice.begun)
         self.told.difference_update(notice.over)

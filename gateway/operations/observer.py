@@ -1,4 +1,4 @@
-"""Makes the page of operators from what the processes tell."""
+"""Builds the operations page from the metrics and health checks of the processes."""
 
 import re
 import shutil
@@ -11,7 +11,7 @@ from urllib.parse import unquote, urlsplit
 from chassis.bus.nodes import node_urls
 from gateway.operations import parts
 from gateway.operations.answers import Affected, Operations, Problem, Urgency, Watched
-from gateway.operations.history import NOTHING, Growth, Since
+from gateway.operations.history import NOTHING, ConditionStarts, CounterHistory
 from gateway.operations.rules import Rule, Share, Values, metrics_of, read_rules
 from gateway.operations.samples import Sample
 from gateway.operations.scraping import Scrape, scrape_all, targets_of
@@ -39,7 +39,7 @@ _QUEUE = re.compile(
 
 
 class Observer:
-    """Remembers what Prometheus would remember, and says what is wrong now."""
+    """Evaluates the alert rules against recent metrics, as Prometheus would."""
 
     def __init__(
         self,
@@ -60,11 +60,11 @@ class Observer:
         # Every alert whose condition holds, with what it is about, however short that has lasted.
         self.holding: set[tuple[str, str]] = set()
         self._begun_at: datetime | None = None
-        self._since = Since()
-        self._growth = Growth(_counters_of(rules))
+        self._since = ConditionStarts()
+        self._growth = CounterHistory(_counters_of(rules))
 
     def look(self, now: Callable[[], datetime]) -> Operations:
-        """Ask every process and return the state of the cell."""
+        """Scrape every process and return the state of the cell."""
         scrapes = self._scrape()
         at = now()
         self._begun_at = self._begun_at or at
@@ -86,7 +86,9 @@ class Observer:
         # Nobody reads a queue from the moment on at which its reader has gone, not from the first order.
         known = {_UNREAD: unread}
         self.holding = set()
-        found = (self._problem(rule, samples, at, known.get(rule.name, NOTHING)) for rule in self._rules)
+        found = (
+            self._evaluate_rule(rule, samples, at, known.get(rule.name, NOTHING)) for rule in self._rules
+        )
         problems = [each for each in found if each is not None]
         fires = {each.alert for each in problems if each.urgency is not Urgency.EARLY}
         return Operations(
@@ -108,10 +110,10 @@ class Observer:
             names=part_names(each.process for each in scrapes),
         )
 
-    def _problem(
+    def _evaluate_rule(
         self, rule: Rule, samples: Sequence[Sample], at: datetime, known: Mapping[str, datetime]
     ) -> Problem | None:
-        """Return what is wrong by a rule: what has lasted long enough, or else what soon may have."""
+        """Return a rule's problem: the subjects for which it fires or, failing that, is pending."""
         values = _by_code(rule.beyond(samples, self._growth.increase))
         self.holding.update((rule.name, code) for code in values)
         since = self._since.note(rule.name, values, at, known=known)
@@ -135,7 +137,7 @@ class Observer:
 
 
 def observer_of(settings: GatewaySettings, further: Callable[[], Sequence[Sample]] = tuple) -> Observer:
-    """Return the observer of the processes that the settings name; `further` are measures of its own."""
+    """Create the observer of the configured processes; `further` supplies additional samples."""
     rules = (*read_rules(), *read_rules(OWN_RULES))
     targets = targets_of(settings.observed)
     wanted = metrics_of(rules) | _SHOWN

@@ -1,4 +1,4 @@
-"""The parts of a cell, by what its processes tell."""
+"""Derives the status of processes, queues and disks from scraped metrics."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -28,9 +28,9 @@ class Queues:
                 self._values[each.labels["queue"]][each.name] = each.value
 
     def total(self, names: Iterable[str], what: str) -> int | None:
-        """Return the sum over some queues, None if the broker tells of none of them."""
-        told = [self._values[name][what] for name in names if what in self._values.get(name, {})]
-        return int(sum(told)) if told else None
+        """Return the sum of a metric over some queues, or None if the broker reports none of them."""
+        read_gauge = [self._values[name][what] for name in names if what in self._values.get(name, {})]
+        return int(sum(read_gauge)) if read_gauge else None
 
     def departments(self) -> list[DepartmentQueue]:
         """Return the queue of each department."""
@@ -50,7 +50,7 @@ class Queues:
 
 
 def processes_of(scrapes: Sequence[Scrape]) -> tuple[ProcessView, ...]:
-    """Return each process, and the database as the others see it."""
+    """Return the status of each process, and of the database as the processes report it."""
     seen = [each.health[DATABASE] for each in scrapes if DATABASE in each.health]
     ours = [
         ProcessView(
@@ -66,9 +66,9 @@ def processes_of(scrapes: Sequence[Scrape]) -> tuple[ProcessView, ...]:
 
 
 def services_of(samples: Sequence[Sample], queues: Queues) -> tuple[ServiceQueues, ...]:
-    """Return the messages of each service."""
+    """Return the message counts of each service."""
 
-    def told(metric: str, label: str, service: str) -> int | None:
+    def read_gauge(metric: str, label: str, service: str) -> int | None:
         found = [each.value for each in samples if each.name == metric and each.labels.get(label) == service]
         return int(max(found)) if found else None
 
@@ -79,17 +79,17 @@ def services_of(samples: Sequence[Sample], queues: Queues) -> tuple[ServiceQueue
             code=service,
             messages=queues.total(names, MESSAGES),
             consumers=queues.total(names, CONSUMERS),
-            unsent=told("qiaotou_outbox_unsent_messages", "database", service),
-            unsent_for_s=told("qiaotou_outbox_oldest_seconds", "database", service),
-            waiting=told("qiaotou_inbox_waiting_events", "service", service),
-            parked=told("qiaotou_inbox_parked_messages", "service", service),
+            unsent=read_gauge("qiaotou_outbox_unsent_messages", "database", service),
+            unsent_for_s=read_gauge("qiaotou_outbox_oldest_seconds", "database", service),
+            waiting=read_gauge("qiaotou_inbox_waiting_events", "service", service),
+            parked=read_gauge("qiaotou_inbox_parked_messages", "service", service),
         )
 
     return tuple(map(of, RPC_SERVICES))
 
 
 def disks_of(samples: Iterable[Sample]) -> tuple[Disk, ...]:
-    """Return each disk."""
+    """Return the free space of each disk."""
     return tuple(
         Disk(code=each.labels["process"], free_bytes=int(each.value)) for each in samples if each.name == FREE
     )
@@ -98,7 +98,7 @@ def disks_of(samples: Iterable[Sample]) -> tuple[Disk, ...]:
 def own_samples(
     scrapes: Iterable[Scrape], samples: Iterable[Sample], free_bytes: Callable[[], int]
 ) -> list[Sample]:
-    """Return what Prometheus adds by itself, and measures for `checks.yml`."""
+    """Return the samples that Prometheus would add itself, and those for `checks.yml`."""
     found = [Sample(FREE, {"process": MEDIA}, free_bytes())]
     found += [Sample(FREE, each.labels, each.value) for each in samples if each.name == BROKER_DISK]
     for each in scrapes:
@@ -111,7 +111,7 @@ def own_samples(
 
 
 def unread_samples(departments: Iterable[DepartmentQueue]) -> list[Sample]:
-    """Return how much waits for each department whose software is not connected."""
+    """Return the queue length of each department whose software is not connected."""
     return [
         Sample(UNREAD, {"queue": department_queue(each.code)}, each.messages)
         for each in departments
@@ -122,7 +122,7 @@ def unread_samples(departments: Iterable[DepartmentQueue]) -> list[Sample]:
 def unread_since(
     departments: Iterable[DepartmentQueue], since: Mapping[str, datetime]
 ) -> tuple[DepartmentQueue, ...]:
-    """Return the queues with the time from which on nobody has read them."""
+    """Return the department queues, each with the time since which it has had no consumer."""
     return tuple(
         DepartmentQueue(
             code=each.code,

@@ -1,4 +1,4 @@
-"""The page of operators, and the runbook that it leads to."""
+"""The routes of the operations page and of the runbook."""
 
 from contextlib import closing, suppress
 from functools import partial
@@ -14,7 +14,7 @@ from chassis.refusal import NotFound
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
 from contracts.parked import ListParked, ReplayParked, ReplayReceipt, to
 from contracts.streams import STREAMS
-from gateway.app_services import Rpc, app_services, carry_out, context, principal
+from gateway.app_services import Rpc, app_services, context, principal, send_command
 from gateway.auth.access import OPERATOR, PUBLIC
 from gateway.http.headers import command_id
 from gateway.http.responses import answer
@@ -38,11 +38,12 @@ _EVERYWHERE = "0.0.0.0"  # noqa: S104 - an address that is compared
 
 @routes.view("GET", "/operations", OPERATOR, answer=Operations, problems=("unavailable",))
 def operations() -> Response:
-    """Return what is wrong with the system, what to do about it, and the state of each of its parts.
+    """Return the system's current problems with advice, and the state of each of its parts.
 
-    It is a few seconds old. While the database is away, sessions cannot be checked, so nobody gets it.
+    The data is a few seconds old. It is unavailable while the database is down, because sessions cannot be
+    checked.
     """
-    found = _state(app_services().settings)
+    found = _cell_state(app_services().settings)
     names = {**(app_services().names.get() or {}), **found.names}
     codes = {each.code for each in found.departments} | found.names.keys()
     return answer(
@@ -53,7 +54,7 @@ def operations() -> Response:
 @routes.view("GET", "/operations/parked", OPERATOR, answer=ParkedViews)
 def parked_messages() -> Response:
     """Return the messages that services could not handle, each with the reason."""
-    ask = partial(_parked_by, app_services().rpc, context(_TIMEOUT_S))
+    ask = partial(_list_parked, app_services().rpc, context(_TIMEOUT_S))
     found = dict(zip(STREAMS, app_services().thread_pool.map(ask, list(STREAMS)), strict=True))
     items = [each for parked in found.values() for each in parked or ()]
     return answer(
@@ -74,21 +75,21 @@ def parked_messages() -> Response:
     example={"because": "已修复工单程序"},
 )
 def replay_parked(body: dict[str, Any], service: str, key: str) -> Response:
-    """Have a parked message handled again, once its cause is repaired. Who asked and why stays on record.
+    """Replay a parked message once its cause is fixed. The caller and the reason are recorded.
 
     It takes some seconds; if it fails again, the message is parked again.
     """
     if service not in STREAMS:
         raise NotFound
-    asked = to(service, ReplayParked)(command_id=command_id(principal().subject), key=key, **body)
-    return answer(carry_out(asked))
+    command = to(service, ReplayParked)(command_id=command_id(principal().subject), key=key, **body)
+    return answer(send_command(command))
 
 
 @routes.view(
     "GET", "/operations/cases/<number>/messages", OPERATOR, answer=CaseMessages, problems=("not_found",)
 )
 def case_messages(number: str) -> Response:
-    """Return the way of a case through services and queues: each message, when, and how often it was tried.
+    """Trace a case through services and queues: each message, its time, and the number of attempts.
 
     The contents of the messages are left out. They are deleted a day after every service has handled them.
     """
@@ -98,17 +99,17 @@ def case_messages(number: str) -> Response:
 
 @routes.view("GET", "/operations/runbook/<page>", PUBLIC, binary=(_MARKDOWN,), problems=("not_found",))
 def runbook(page: str) -> Response:
-    """Return a page of the runbook, also while nobody can sign in."""
+    """Return a page of the runbook. It needs no session, so it works while sign-in is down."""
     pages = {each.stem: each for each in RUNBOOK.glob("*.md")}
     if page not in pages:
         raise NotFound
     return Response(pages[page].read_bytes(), content_type=f"{_MARKDOWN}; charset=utf-8")
 
 
-def _parked_by(rpc: Rpc, asked: Context, service: str) -> list[ParkedView] | None:
-    """Return what a service has parked, None if it does not answer."""
+def _list_parked(rpc: Rpc, request_context: Context, service: str) -> list[ParkedView] | None:
+    """Return a service's parked messages, or None if it does not answer."""
     try:
-        found = rpc.query(to(service, ListParked)(), context=asked, timeout_s=_TIMEOUT_S)
+        found = rpc.query(to(service, ListParked)(), context=request_context, timeout_s=_TIMEOUT_S)
     except (RemoteRefusal, ServiceUnavailable, NoAnswer):
         return None
     return [
@@ -117,22 +118,22 @@ def _parked_by(rpc: Rpc, asked: Context, service: str) -> list[ParkedView] | Non
     ]
 
 
-def _state(settings: GatewaySettings) -> Operations:
-    """Return what the first gateway's master sees, or else this one's.
+def _cell_state(settings: GatewaySettings) -> Operations:
+    """Fetch the cell's state from the first gateway's master, falling back to this gateway's.
 
-    The first has e-mailed the alerts, and pages should not change with the gateway that a request gets to.
-    Raises: ServiceUnavailable just after its start.
+    The first gateway sends the alert e-mails, and the page should not depend on which gateway serves it.
+    Raises: ServiceUnavailable just after startup.
     """
     host = "127.0.0.1" if settings.metrics_host == _EVERYWHERE else settings.metrics_host
     known = {each.process: (each.host, each.port) for each in targets_of(settings.observed)}
     own = (host, settings.metrics_port)
     if settings.process and known.get(_FIRST, own) != own:
         with suppress(ServiceUnavailable):
-            return _ask(*known[_FIRST])
-    return _ask(*own)
+            return _fetch_state(*known[_FIRST])
+    return _fetch_state(*own)
 
 
-def _ask(host: str, port: int) -> Operations:
+def _fetch_state(host: str, port: int) -> Operations:
     try:
         with closing(HTTPConnection(host, port, timeout=_TIMEOUT_S)) as connection:
             connection.request("GET", STATE)

@@ -1,4 +1,4 @@
-"""The alerts of `deploy/prometheus/rules.yml`, so that their limits are written once."""
+"""Parses the alerts in `deploy/prometheus/rules.yml`, so that their thresholds are defined only once."""
 
 import operator
 import re
@@ -47,7 +47,7 @@ Increase = Callable[[Selector, timedelta], float]
 
 
 class Limit(msgspec.Struct, frozen=True, kw_only=True):
-    """A limit for a measure, or for what its samples come to `by` a label."""
+    """A threshold on a metric, optionally aggregated `by` a label."""
 
     selector: Selector
     merge: str | None
@@ -56,7 +56,7 @@ class Limit(msgspec.Struct, frozen=True, kw_only=True):
     limit: float
 
     def beyond(self, samples: Sequence[Sample], _increase: Increase) -> Values:
-        """Return the values beyond the limit."""
+        """Return the values that cross the threshold."""
         groups = defaultdict(list)
         for each in self.selector.of(samples):
             names = (each.labels.get(name) for name in (self.by, *_ABOUT) if name)
@@ -70,7 +70,7 @@ class Limit(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Share(msgspec.Struct, frozen=True, kw_only=True):
-    """A limit for the share that a part has in the growth of a whole."""
+    """A threshold on the ratio between the increases of two counters, `part` and `whole`."""
 
     part: Selector
     whole: Selector
@@ -78,13 +78,13 @@ class Share(msgspec.Struct, frozen=True, kw_only=True):
     limit: float
 
     def beyond(self, _samples: Sequence[Sample], increase: Increase) -> Values:
-        """Return the share if it is beyond the limit."""
+        """Return the ratio if it crosses the threshold."""
         part, whole = increase(self.part, self.within), increase(self.whole, self.within)
         return {"": part / whole} if part > self.limit * whole else {}
 
 
 class Rule(msgspec.Struct, frozen=True, kw_only=True):
-    """An alert, which fires after one of its conditions has held for a time; `page` is of the runbook."""
+    """An alert rule, which fires once a condition has been true long enough; `page` is its runbook page."""
 
     name: str
     conditions: tuple[Limit | Share, ...]
@@ -93,19 +93,19 @@ class Rule(msgspec.Struct, frozen=True, kw_only=True):
     page: str
 
     def beyond(self, samples: Sequence[Sample], increase: Increase) -> Values:
-        """Return what it is about now, with the value of the first condition that holds."""
+        """Return the subjects that match now, each with the value of its first true condition."""
         found = [each.beyond(samples, increase) for each in self.conditions]
         return {about: value for values in reversed(found) for about, value in values.items()}
 
 
 def read_rules(path: Path = RULES) -> tuple[Rule, ...]:
-    """Return every alert. Raises: ValueError if one has a condition of a form that is not known here."""
+    """Read all alert rules. Raises: ValueError for a condition of an unsupported form."""
     [group] = yaml.safe_load(path.read_text(encoding="utf-8"))["groups"]
     return tuple(
         Rule(
             name=rule["alert"],
-            conditions=tuple(map(_condition, " ".join(rule["expr"].split()).split(" or "))),
-            after=_duration(rule.get("for", "0s")),
+            conditions=tuple(map(_parse_condition, " ".join(rule["expr"].split()).split(" or "))),
+            after=_parse_duration(rule.get("for", "0s")),
             urgent=rule["labels"]["severity"] == "page",
             page=Path(rule["annotations"]["runbook_url"]).stem,
         )
@@ -114,7 +114,7 @@ def read_rules(path: Path = RULES) -> tuple[Rule, ...]:
 
 
 def metrics_of(rules: Sequence[Rule]) -> frozenset[str]:
-    """Return the names of all metrics that alerts look at."""
+    """Return the names of all metrics that the rules use."""
     conditions = [condition for rule in rules for condition in rule.conditions]
     limits = {each.selector.metric for each in conditions if isinstance(each, Limit)}
     shares = {
@@ -123,26 +123,26 @@ def metrics_of(rules: Sequence[Rule]) -> frozenset[str]:
     return frozenset(limits | shares)
 
 
-def _condition(text: str) -> Limit | Share:
+def _parse_condition(text: str) -> Limit | Share:
     if found := _LIMIT.fullmatch(text):
         return Limit(
-            selector=_selector(found["what"]),
+            selector=_parse_selector(found["what"]),
             merge=found["merge"],
             by=found["by"],
             sign=found["sign"],
-            limit=_number(found["limit"]),
+            limit=_parse_number(found["limit"]),
         )
     if found := _SHARE.fullmatch(text):
         return Share(
-            part=_selector(found["part"]),
-            whole=_selector(found["whole"]),
+            part=_parse_selector(found["part"]),
+            whole=_parse_selector(found["whole"]),
             within=timedelta(minutes=int(found["minutes"])),
             limit=float(found["limit"]),
         )
     raise ValueError(f"an alert has a condition of a form that gateway/operations does not know: {text}")
 
 
-def _selector(text: str) -> Selector:
+def _parse_selector(text: str) -> Selector:
     metric, _, labels = text.rstrip("}").partition("{")
     return Selector(
         metric,
@@ -153,11 +153,11 @@ def _selector(text: str) -> Selector:
     )
 
 
-def _number(text: str) -> float:
-    """Return e.g. `32 * 2^20`."""
+def _parse_number(text: str) -> float:
+    """Evaluate a threshold such as `32 * 2^20`."""
     factors = (part.partition("^") for part in text.split("*"))
     return prod(float(base) ** int(power or 1) for base, _, power in factors)
 
 
-def _duration(text: str) -> timedelta:
+def _parse_duration(text: str) -> timedelta:
     return timedelta(**{_UNITS[text[-1]]: int(text[:-1])})

@@ -1,4 +1,4 @@
-"""The measures that processes serve for Prometheus."""
+"""Parses and selects the Prometheus samples that processes export."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -16,7 +16,7 @@ class Sample(msgspec.Struct, frozen=True):
 
 
 class Pattern(msgspec.Struct, frozen=True):
-    """What the whole of a label matches, or must not match."""
+    """A label matcher: a pattern that the whole label value must, or must not, match."""
 
     label: str
     text: str
@@ -24,16 +24,16 @@ class Pattern(msgspec.Struct, frozen=True):
 
 
 class Selector(msgspec.Struct, frozen=True):
-    """A metric, as far as its labels match."""
+    """A Prometheus selector: a metric name and label matchers."""
 
     metric: str
     patterns: tuple[Pattern, ...] = ()
 
     def of(self, samples: Iterable[Sample]) -> list[Sample]:
-        """Return the samples that are meant."""
-        return [each for each in samples if each.name == self.metric and self._fits(each.labels)]
+        """Return the samples that match."""
+        return [each for each in samples if each.name == self.metric and self._matches(each.labels)]
 
-    def _fits(self, labels: Mapping[str, str]) -> bool:
+    def _matches(self, labels: Mapping[str, str]) -> bool:
         return all(
             (re.fullmatch(each.text, labels.get(each.label, "")) is not None) is each.wanted
             for each in self.patterns
@@ -41,7 +41,7 @@ class Selector(msgspec.Struct, frozen=True):
 
 
 def parse(text: str, *, wanted: frozenset[str]) -> list[Sample]:
-    """Return the samples of these metrics. Most of what a process serves is never looked at."""
+    """Parse the samples of the `wanted` metrics, skipping all others."""
     lines = [line for line in text.splitlines() if re.split(r"[{ ]", line, maxsplit=1)[0] in wanted]
     families = text_string_to_metric_families("\n".join([*lines, ""]))
     return [Sample(each.name, each.labels, each.value) for family in families for each in family.samples]

@@ -1,4 +1,4 @@
-"""Asks every process what it tells Prometheus, and whether it is healthy."""
+"""Scrapes the metrics and the health checks of every process."""
 
 import json
 from collections.abc import Iterable, Mapping, Sequence
@@ -34,7 +34,7 @@ _TIMEOUT_S = 5.0
 
 
 class Target(msgspec.Struct, frozen=True):
-    """Where a process serves its metrics."""
+    """The address at which a process serves its metrics."""
 
     process: str
     host: str
@@ -42,7 +42,7 @@ class Target(msgspec.Struct, frozen=True):
 
 
 class Scrape(msgspec.Struct, frozen=True, kw_only=True):
-    """What a process has told; nothing if it does not answer."""
+    """The metrics and health of one process; empty if it does not answer."""
 
     process: str
     up: bool
@@ -53,14 +53,14 @@ class Scrape(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def targets_of(text: str) -> tuple[Target, ...]:
-    """Read `intake=127.0.0.1:9101,rabbitmq=127.0.0.1:15692`."""
+    """Parse `intake=127.0.0.1:9101,rabbitmq=127.0.0.1:15692` into scrape targets."""
     found = (each.partition("=") for each in text.split(",") if each)
     addresses = ((process, *address.rpartition(":")[::2]) for process, _, address in found)
     return tuple(Target(process, host, int(port)) for process, host, port in addresses)
 
 
 def scrape_all(targets: Sequence[Target], *, wanted: frozenset[str]) -> list[Scrape]:
-    """Ask every process at the same time, so that one which hangs delays the others once."""
+    """Scrape all processes concurrently, so that hanging ones cost only one timeout."""
     with ThreadPoolExecutor(max(1, len(targets)), thread_name_prefix="scrape") as pool:
         return list(pool.map(partial(_scrape, wanted=wanted | _OF_BROKER), targets))
 
@@ -71,7 +71,7 @@ def _scrape(target: Target, *, wanted: frozenset[str]) -> Scrape:
         text = _get(target, "/metrics")
         told = _get(target, _QUEUES) if is_broker else _get(target, "/health")
         found = parse(f"{text}\n{told}" if is_broker else text, wanted=wanted)
-        about = _broker_facts(found) if is_broker else _facts(json.loads(told))
+        about = _broker_fields(found) if is_broker else _health_fields(json.loads(told))
     except (OSError, HTTPException, ValueError):
         return Scrape(process=target.process, up=False)
     samples = tuple(
@@ -86,7 +86,7 @@ def _get(target: Target, path: str) -> str:
         return connection.getresponse().read().decode()
 
 
-def _facts(health: Mapping[str, Any]) -> dict[str, Any]:
+def _health_fields(health: Mapping[str, Any]) -> dict[str, Any]:
     # A process from before an upgrade does not tell its version.
     started = health.get("started_at")
     return {
@@ -96,7 +96,7 @@ def _facts(health: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def _broker_facts(samples: Iterable[Sample]) -> dict[str, Any]:
+def _broker_fields(samples: Iterable[Sample]) -> dict[str, Any]:
     by_name = {each.name: each for each in samples}
     version, uptime = by_name.get(_BROKER_VERSION), by_name.get(_BROKER_UPTIME)
     terms = by_name.get(_BROKER_TERMS)

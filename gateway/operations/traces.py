@@ -1,4 +1,4 @@
-"""The way of one case through services and queues, from what each service has sent and received."""
+"""Traces the messages of one case through the outboxes and inboxes of the services."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
@@ -30,7 +30,7 @@ _MOST_ALIKE = 20
 
 
 class Progress(StrEnum):
-    """How far a message has come: see `Reception`; `underway` before it has arrived."""
+    """The delivery state of a message: as in `Reception`, or `underway` before it has arrived."""
 
     UNDERWAY = "underway"
     APPLIED = Reception.APPLIED
@@ -40,7 +40,7 @@ class Progress(StrEnum):
 
 
 class Handling(msgspec.Struct, frozen=True, kw_only=True):
-    """What a service has done with a message, since when, and how often it has tried."""
+    """The state of a message in one receiving service, with its time and the number of attempts."""
 
     service: str
     state: Progress
@@ -50,10 +50,10 @@ class Handling(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TracedMessage(msgspec.Struct, frozen=True, kw_only=True):
-    """A message about a case: who has sent it when, and who has received it.
+    """A message about a case, with its sender, its time and its receivers.
 
-    `sent_at` is null until the message bus has taken it. `department` is the code of the department that it
-    is for, if it is for one.
+    `sent_at` is null until the message bus has accepted it. `department` is the code of the receiving
+    department, if there is one.
     """
 
     id: UUID
@@ -87,15 +87,17 @@ class Tracer:
         self._silent: set[str] = set()
 
     def trace(self, number: str) -> CaseMessages:
-        """Return the way of the case with this number. Raises: NotFound, and whatever intake refuses."""
+        """Return the messages of the case with this number. Raises: NotFound, or any refusal from intake."""
         page = self._rpc.query(ListCases(q=number, limit=_MOST_ALIKE), context=self._context)
         case = next((each for each in page.items if each.number == number), None)
         if case is None:
             raise NotFound
-        sent = self._sent(case.case_id)
-        received = self._received(sent)
+        sent = self._fetch_sent(case.case_id)
+        received = self._fetch_received(sent)
         found = [
-            _traced(service, message, received) for service, messages in sent.items() for message in messages
+            _to_traced_message(service, message, received)
+            for service, messages in sent.items()
+            for message in messages
         ]
         return CaseMessages(
             case_id=case.case_id,
@@ -104,35 +106,35 @@ class Tracer:
             silent=tuple(sorted(self._silent)),
         )
 
-    def _sent(self, case_id: UUID) -> dict[str, tuple[SentMessage, ...]]:
+    def _fetch_sent(self, case_id: UUID) -> dict[str, tuple[SentMessage, ...]]:
         answers = self._pool.map(
-            lambda service: self._ask(to(service, ListSent)(case_id=case_id)), list(STREAMS)
+            lambda service: self._query(to(service, ListSent)(case_id=case_id)), list(STREAMS)
         )
         return {service: answer.items for service, answer in zip(STREAMS, answers, strict=True) if answer}
 
-    def _received(
+    def _fetch_received(
         self, sent: Mapping[str, tuple[SentMessage, ...]]
     ) -> dict[tuple[str, UUID], ReceivedMessage]:
-        """Return what each service has done with each message."""
+        """Return the state of each message in each receiving service."""
         subjects: dict[tuple[str, str], set[str]] = defaultdict(set)
         for source, messages in sent.items():
             for message in messages:
                 for service in _receivers(message):
                     subjects[service, source].add(message.subject)
-        asked = [
+        queries = [
             to(service, ListReceived)(source=source, subjects=tuple(sorted(about)))
             for (service, source), about in subjects.items()
         ]
-        answers = self._pool.map(self._ask, asked)
+        answers = self._pool.map(self._query, queries)
         return {
             (query.service, each.id): each
-            for query, answer in zip(asked, answers, strict=True)
+            for query, answer in zip(queries, answers, strict=True)
             if answer
             for each in answer.items
         }
 
-    def _ask(self, query: Query[A]) -> A | None:
-        """Return an answer, or None from a service that gives none."""
+    def _query(self, query: Query[A]) -> A | None:
+        """Send a query; return None if the service does not answer."""
         try:
             return self._rpc.query(query, context=self._context, timeout_s=_TIMEOUT_S)
         except (RemoteRefusal, ServiceUnavailable, NoAnswer):
@@ -145,7 +147,7 @@ def _receivers(message: SentMessage) -> Iterator[str]:
         yield from (service for service in STREAMS if follows(service, message.type))
 
 
-def _traced(
+def _to_traced_message(
     service: str, message: SentMessage, received: Mapping[tuple[str, UUID], ReceivedMessage]
 ) -> TracedMessage:
     is_for_department = message.destination.startswith(_DEPARTMENT)
@@ -156,11 +158,11 @@ def _traced(
         created_at=message.created_at,
         sent_at=message.sent_at,
         department=message.destination.removeprefix(_DEPARTMENT) if is_for_department else None,
-        received=tuple(_handling(each, received.get((each, message.id))) for each in _receivers(message)),
+        received=tuple(_to_handling(each, received.get((each, message.id))) for each in _receivers(message)),
     )
 
 
-def _handling(service: str, found: ReceivedMessage | None) -> Handling:
+def _to_handling(service: str, found: ReceivedMessage | None) -> Handling:
     if found is None:
         return Handling(service=service, state=Progress.UNDERWAY, at=None, tries=0, reason=None)
     return Handling(

@@ -1,4 +1,4 @@
-"""Until when the certificate is valid that people's browsers see, and when the last backup was made."""
+"""Monitors the expiry of the public TLS certificate and the age of the last backup."""
 
 import socket
 import ssl
@@ -18,10 +18,10 @@ _TIMEOUT_S, _ASKED_EVERY_S = 5.0, 3600.0
 
 
 class Upkeep:
-    """What has to be renewed. An address without TLS has no certificate.
+    """Checks the TLS certificate, if the public URL has one, and the last backup.
 
-    `record` is the file with the time of the last `./qiaotou backup`; without one, others make backups.
-    If `expected`, a cell without any backup has an endlessly old one.
+    `record` is the file with the time of the last `./qiaotou backup`; without it, backups are made
+    externally. If a backup is `expected` and there is none, its age is infinite.
     """
 
     def __init__(
@@ -36,12 +36,14 @@ class Upkeep:
         self.backed_up_at: datetime | None = None
 
     def look(self, now: datetime) -> list[Sample]:
-        """Read both, the certificate once an hour, and return how far away they are."""
+        """Return samples for the certificate's remaining time (read hourly) and the backup's age."""
         if self._address.scheme == "https" and self._monotonic() - self._asked_at > _ASKED_EVERY_S:
             self._asked_at = self._monotonic()
             # Where the address cannot be reached from here, nobody knows.
             with suppress(OSError, ValueError):
-                self.certificate_until = last_day(self._address.hostname or "", self._address.port or 443)
+                self.certificate_until = certificate_expiry(
+                    self._address.hostname or "", self._address.port or 443
+                )
         found = []
         if self.certificate_until is not None:
             found.append(Sample(CERTIFICATE, {}, (self.certificate_until - now).total_seconds()))
@@ -56,8 +58,8 @@ class Upkeep:
         return found
 
 
-def last_day(host: str, port: int) -> datetime:
-    """Return until when a server's certificate is valid, whoever signed it. Raises: OSError, ValueError."""
+def certificate_expiry(host: str, port: int) -> datetime:
+    """Return the expiry of a server's certificate, without verifying it. Raises: OSError, ValueError."""
     context = ssl.create_default_context()
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE

@@ -1,4 +1,4 @@
-"""Watches the cell in a thread of the gateway's master, which outlives its workers."""
+"""Monitors the cell from a thread in gunicorn's master, which outlives its workers."""
 
 import threading
 import time
@@ -19,8 +19,8 @@ STATE = "/operations"
 _EVERY_S, _WATCHED_EVERY_S, _WATCHED_FOR_S = 15.0, 2.0, 30.0
 
 
-class Watch:
-    """The state of the cell as of a few seconds ago."""
+class CellMonitor:
+    """Polls the state of the cell in the background and caches the latest result."""
 
     def __init__(self, settings: GatewaySettings) -> None:
         self._mailer = mailer_of(settings)
@@ -31,12 +31,12 @@ class Watch:
         self._asked = threading.Event()
 
     def start(self) -> None:
-        """Start to watch."""
+        """Start the polling thread."""
         threading.Thread(target=self._watch, name="operations", daemon=True).start()
         self._mailer.start(lambda: self._seen)
 
     def answer(self) -> bytes:
-        """Return the last state, encoded; empty before there is one."""
+        """Return the latest state as JSON; empty before the first poll."""
         if time.monotonic() - self._asked_at > _WATCHED_FOR_S:
             self._asked.set()
         self._asked_at = time.monotonic()

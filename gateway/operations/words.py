@@ -1,4 +1,4 @@
-"""The names of a cell's parts, and what each alert says."""
+"""The display names of a cell's parts and the texts of its alerts, in both languages."""
 
 from collections.abc import Callable, Iterable, Mapping
 from math import isinf
@@ -13,8 +13,8 @@ from contracts.vocabulary import Name
 Figure = Callable[[float], Name]
 
 
-class Words(msgspec.Struct, frozen=True, kw_only=True):
-    """What is wrong, what to do, and the name of the function that reads the value."""
+class AlertText(msgspec.Struct, frozen=True, kw_only=True):
+    """An alert's description, its advice, and the name of the function that formats its value."""
 
     title: Name
     advice: Name
@@ -25,7 +25,7 @@ def _name(zh: str, en: str) -> Name:
     return Name(zh=zh, en=en)
 
 
-def _lasting(seconds: float) -> Name:
+def _format_waiting_time(seconds: float) -> Name:
     minutes = int(seconds // 60)
     return (
         _name(f"已等{minutes}分钟", f"waiting for {minutes} min")
@@ -34,7 +34,7 @@ def _lasting(seconds: float) -> Name:
     )
 
 
-def _days(seconds: float) -> Name:
+def _format_days(seconds: float) -> Name:
     if isinf(seconds):
         return _name("从来没有过", "never yet")
     days = int(seconds // 86_400)
@@ -45,8 +45,8 @@ FIGURES: Mapping[str, Figure] = {
     "none": lambda _: _name("", ""),
     "messages": lambda value: _name(f"{value:.0f}条消息", f"messages: {value:.0f}"),
     "orders": lambda value: _name(f"{value:.0f}条工单消息在等", f"order messages waiting: {value:.0f}"),
-    "lasting": _lasting,
-    "days": _days,
+    "lasting": _format_waiting_time,
+    "days": _format_days,
     "share": lambda value: _name(f"失败{value:.0%}", f"{value:.0%} fail"),
     "free": lambda value: _name(f"剩余{value / 2**30:.1f} GB", f"{value / 2**30:.1f} GB left"),
 }
@@ -94,10 +94,10 @@ REASONS: Mapping[str, Name] = {
 
 
 def reason_of(reason: str) -> Name:
-    """Return in words why a message was parked."""
+    """Return a readable explanation of why a message was parked."""
     return next(name for begins, name in REASONS.items() if reason.startswith(begins))
 
 
-ALERTS: Mapping[str, Words] = msgspec.convert(
-    yaml.safe_load(Path(__file__).with_name("words.yml").read_text(encoding="utf-8")), dict[str, Words]
+ALERTS: Mapping[str, AlertText] = msgspec.convert(
+    yaml.safe_load(Path(__file__).with_name("words.yml").read_text(encoding="utf-8")), dict[str, AlertText]
 )

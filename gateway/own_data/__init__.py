@@ -1,1 +1,1 @@
-"""What the system knows of one person, gathered from the services, also as one file."""
+"""Personal data export: collects one person's data from the services, as JSON or as a file."""

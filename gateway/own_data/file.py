@@ -1,4 +1,4 @@
-"""A person's data as one file: a page to read and to print, which has the same data as JSON inside."""
+"""A person's data as one printable HTML file, which also embeds the data as JSON."""
 
 from pathlib import Path
 from typing import Any
@@ -22,7 +22,7 @@ _TEXTS = msgspec.convert(yaml.safe_load((_HERE / "texts.yml").read_text(encoding
 
 
 def as_file(data: OwnData) -> Response:
-    """Return the file, to be kept and not shown by the browser."""
+    """Return the file as a download."""
     words = Words(chinese=wants_chinese(), texts=_TEXTS)
     names = app_services().names.get() or {}
 
@@ -42,7 +42,7 @@ def as_file(data: OwnData) -> Response:
         known=lambda code: words.of(_TEXTS[code]) if code in _TEXTS else code,
         day=lambda at: day(words, at),
         moment=lambda at: moment(words, at),
-        json=_inside_a_page(data),
+        json=_embeddable_json(data),
     )
     response = Response(html, content_type=f"{HTML}; charset=utf-8")
     response.headers["Cache-Control"] = "private, no-store"
@@ -50,6 +50,6 @@ def as_file(data: OwnData) -> Response:
     return response
 
 
-def _inside_a_page(data: Any) -> str:
-    """Return the data as JSON that cannot end the element that it stands in."""
+def _embeddable_json(data: Any) -> str:
+    """Return the data as JSON, escaped so that it cannot close its HTML element."""
     return msgspec.json.format(msgspec.json.encode(data), indent=1).decode().replace("<", "\\u003c")

@@ -1,4 +1,4 @@
-"""Asks each service what it knows of one person."""
+"""Collects one person's data from every service."""
 
 from collections.abc import Callable, Iterator
 from datetime import datetime
@@ -18,7 +18,7 @@ from contracts.registry.queries.privacy import GetOwnRecord, HandOutRecord
 from contracts.registry.views.privacy import PersonRecord
 from contracts.rpc import Query
 from contracts.vocabulary import Role
-from gateway.app_services import TIMEOUT_S, app_services, ask, context, system_time
+from gateway.app_services import TIMEOUT_S, app_services, context, send_query, system_time
 
 T = TypeVar("T")
 _LARGEST_PAGE = 100
@@ -27,9 +27,9 @@ Ask = Callable[[Query[Any]], Any]
 
 
 class OwnData(msgspec.Struct, frozen=True, kw_only=True):
-    """What the system knows of a person at the moment `at`, from all services.
+    """All data that the services hold on a person at the time `at`.
 
-    `joined` are the reports of others that they have joined, `statements` what they wrote on decisions.
+    `joined` are the reports of others that they have joined, `statements` their comments on decisions.
     """
 
     at: datetime
@@ -42,21 +42,21 @@ class OwnData(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def own_data() -> OwnData:
-    """Return what the system knows of the caller. Raises: RemoteRefusal."""
-    return _gathered(ask(GetOwnRecord()), ask)
+    """Collect the caller's personal data. Raises: RemoteRefusal."""
+    return _collect(send_query(GetOwnRecord()), send_query)
 
 
-def handed_out(person_id: UUID, reason: str) -> OwnData:
-    """Return what the system knows of a person to a clerk, once registry has put that on record.
+def data_for_handout(person_id: UUID, reason: str) -> OwnData:
+    """Collect a person's data for a clerk, after registry has logged the access.
 
-    The other services are asked in the person's name. Raises: RemoteRefusal.
+    The other services are queried on the person's behalf. Raises: RemoteRefusal.
     """
-    record = ask(HandOutRecord(person_id=person_id, reason=reason))
-    return _without_confidential(_gathered(record, _asking_for(person_id)))
+    record = send_query(HandOutRecord(person_id=person_id, reason=reason))
+    return _without_confidential(_collect(record, _query_on_behalf_of(person_id)))
 
 
 def _without_confidential(data: OwnData) -> OwnData:
-    """Leave out confidential reports and the messages about them: whoever prints the file can read it."""
+    """Omit confidential reports and their messages, because the clerk who prints the file can read it."""
     hidden = {each.case_id for each in data.reports if each.confidential}
     hidden |= {each.case_id for each in data.joined if each.confidential}
     return msgspec.structs.replace(
@@ -68,14 +68,14 @@ def _without_confidential(data: OwnData) -> OwnData:
 
 
 def open_cases_of(person_id: UUID) -> int:
-    """Return how many reports of a person are not settled yet. Raises: RemoteRefusal."""
-    ask_for = _asking_for(person_id)
+    """Return the number of a person's reports that are still open. Raises: RemoteRefusal."""
+    ask_for = _query_on_behalf_of(person_id)
     pages = _pages(lambda cursor: ask_for(ListOwnReports(cursor=cursor)))
     return sum(each.state not in _SETTLED for page in pages for each in page.items)
 
 
-def _asking_for(person_id: UUID) -> Ask:
-    """Return a function that asks services in the name of a person."""
+def _query_on_behalf_of(person_id: UUID) -> Ask:
+    """Return a function that queries services on a person's behalf."""
     person = Principal(subject=str(person_id), roles=frozenset({str(Role.RESIDENT)}))
 
     def ask_for_them(query: Query[T]) -> T:
@@ -85,7 +85,7 @@ def _asking_for(person_id: UUID) -> Ask:
     return ask_for_them
 
 
-def _gathered(record: PersonRecord, ask_for: Ask) -> OwnData:
+def _collect(record: PersonRecord, ask_for: Ask) -> OwnData:
     pages = list(_pages(lambda cursor: ask_for(ListOwnReports(cursor=cursor))))
     messages = _pages(
         lambda cursor: ask_for(ListMessages(cursor=cursor, limit=_LARGEST_PAGE, everything=True))

@@ -1,4 +1,4 @@
-"""Work lists of each role, oldest first. Each is a list of a service with fixed filters."""
+"""Desks: the work lists of each role, oldest first. Each is a service's list with fixed filters."""
 
 from typing import Any, NamedTuple
 
@@ -16,7 +16,7 @@ from contracts.intake.views.cases import CasePage, PageOrder
 from contracts.rpc import Query
 from contracts.vocabulary import Role
 from gateway.answers import Approvals
-from gateway.app_services import ask, principal
+from gateway.app_services import principal, send_query
 from gateway.auth.access import ARCHIVIST, CLERK, DISPATCHER, GRID_WORKER, SIGNED_IN
 from gateway.http.responses import answer
 from gateway.routes import lists
@@ -31,27 +31,29 @@ _FIXED = ("confidential", "to_redact", "state", "category", "lead", "mine", "arc
 _COUNTS_TIMEOUT_S = 1.0
 
 
-class _Count(NamedTuple):
-    """The question to a service, and the roles that have desks there."""
+class _DeskQuery(NamedTuple):
+    """The query that counts a service's desks, and the roles that have desks there."""
 
     message: type[Query[DeskCounts]]
     roles: tuple[Role, ...]
 
 
 _COUNTS = (
-    _Count(
+    _DeskQuery(
         intake.CountDesks,
         tuple(role for role in Role if role not in (Role.RESIDENT, Role.DEPARTMENT, Role.HOTLINE)),
     ),
-    _Count(dispatch.CountDesks, (Role.DISPATCHER, Role.DEPARTMENT)),
+    _DeskQuery(dispatch.CountDesks, (Role.DISPATCHER, Role.DEPARTMENT)),
 )
 _OWN_PLACE = query_of(ListCases, without=(*_FIXED, "community", "grid"))
 
 
 @routes.view("GET", "/desks", SIGNED_IN, answer=DeskCounts)
 def desks() -> Response:
-    """Return how much waits at each of your desks, since when, and how much of it is overdue."""
-    found = [each for query in _COUNTS if principal().has(*query.roles) for each in _counted(query.message)]
+    """Return the number of waiting and overdue entries at each of your desks, and the oldest one's time."""
+    found = [
+        each for query in _COUNTS if principal().has(*query.roles) for each in _fetch_counts(query.message)
+    ]
     return answer(DeskCounts(items=tuple(sorted(found, key=lambda each: list(Desk).index(each.desk)))))
 
 
@@ -61,9 +63,9 @@ routes.query("/desks/triage", ListTriage, DISPATCHER, name="triage", finish=list
 @routes.view("GET", "/desks/checks", GRID_WORKER, query=_OWN_PLACE, answer=CasePage, problems=_PROBLEMS)
 def checks(query: dict[str, Any]) -> Response:
     """Return the answered cases of your own grids that wait for your check, oldest first by default."""
-    own = _own("grid")
+    own = _own_place("grid")
     # Without a grid, the list has those of every grid that the caller looks after.
-    return answer(_cases("answered", grid=own if len(principal().grids) == 1 else None, **query))
+    return answer(_list_cases("answered", grid=own if len(principal().grids) == 1 else None, **query))
 
 
 @routes.view("GET", "/desks/visits", CLERK, query=_OWN_PLACE, answer=CasePage, problems=_PROBLEMS)
@@ -72,7 +74,7 @@ def visits(query: dict[str, Any]) -> Response:
 
     They are listed oldest first by default. Confidential cases are left to the dispatcher.
     """
-    return answer(_cases("checked", community=_own("community"), confidential=False, **query))
+    return answer(_list_cases("checked", community=_own_place("community"), confidential=False, **query))
 
 
 @routes.view(
@@ -85,7 +87,7 @@ def visits(query: dict[str, Any]) -> Response:
 )
 def archive(query: dict[str, Any]) -> Response:
     """Return the closed cases that can be archived now, oldest first."""
-    return answer(_cases("closed", archivable=True, **query))
+    return answer(_list_cases("closed", archivable=True, **query))
 
 
 @routes.view("GET", "/desks/approvals", DISPATCHER, answer=Approvals)
@@ -96,28 +98,28 @@ def approvals() -> Response:
     recalled without a new order. Further pages: `GET /orders?waiting=approval&order=oldest`, or
     `waiting=redirect`, with the cursor.
     """
-    return answer(Approvals(asked=_orders(Waiting.APPROVAL), redirect=_orders(Waiting.REDIRECT)))
+    return answer(Approvals(asked=_list_orders(Waiting.APPROVAL), redirect=_list_orders(Waiting.REDIRECT)))
 
 
-def _counted(message: type[Query[DeskCounts]]) -> tuple[DeskCount, ...]:
-    """Return the counts of one service, none while it does not answer: the other desks go on."""
+def _fetch_counts(message: type[Query[DeskCounts]]) -> tuple[DeskCount, ...]:
+    """Return one service's desk counts; empty if it does not answer, so that other desks still show."""
     try:
-        return ask(message(), timeout_s=_COUNTS_TIMEOUT_S).items
+        return send_query(message(), timeout_s=_COUNTS_TIMEOUT_S).items
     except (ServiceUnavailable, NoAnswer):
         return ()
 
 
-def _cases(state: str, **filters: Any) -> CasePage:
+def _list_cases(state: str, **filters: Any) -> CasePage:
     # A cursor knows the order of its list.
     usual = {} if filters.get("cursor") else {"order": PageOrder.OLDEST}
-    return lists.cases(ask(ListCases(state=state, **{**usual, **filters})))
+    return lists.cases(send_query(ListCases(state=state, **{**usual, **filters})))
 
 
-def _orders(waiting: Waiting) -> OrderPage:
-    return lists.orders(ask(ListOrders(waiting=waiting, order=PageOrder.OLDEST)))
+def _list_orders(waiting: Waiting) -> OrderPage:
+    return lists.orders(send_query(ListOrders(waiting=waiting, order=PageOrder.OLDEST)))
 
 
-def _own(place: str) -> str:
+def _own_place(place: str) -> str:
     """Return the caller's own place. Raises: Forbidden if the account has none."""
     code = principal().scope.get(place)
     if code is None:

@@ -12,7 +12,7 @@ from contracts.dispatch.queries import GetOrder
 from contracts.intake.views.cases import HeldEvidence
 from contracts.vocabulary import Point
 from gateway.answers import EvidenceFile, EvidenceFiles, MediaPosition
-from gateway.app_services import app_services, ask
+from gateway.app_services import app_services, send_query
 from gateway.auth.access import DEPARTMENT, PUBLIC
 from gateway.http.responses import PREFIX, answer
 from gateway.media.links import LIFETIME
@@ -29,24 +29,24 @@ routes = Routes("files", "The files of a case.")
 @routes.view("GET", f"{CASE}/evidence", READERS, answer=EvidenceFiles, problems=("not_found",))
 def case_evidence(case_id: UUID) -> Response:
     """Return the evidence of a case, with links that are valid for ten minutes."""
-    listing = evidence.listed(case_id)
-    return answer(EvidenceFiles(items=_linked(listing.items), exactly=listing.exactly))
+    listing = evidence.list_for_case(case_id)
+    return answer(EvidenceFiles(items=_with_links(listing.items), exactly=listing.exactly))
 
 
 @routes.view("GET", f"{ORDER}/evidence", DEPARTMENT, answer=EvidenceFiles, problems=("unknown_order",))
 def order_evidence(order_id: UUID) -> Response:
-    """Return the evidence of the case behind one of your orders and of its result, with links.
+    """Return the evidence of one of your orders, from its case and its result, with links.
 
-    Once the case is with another department, it is that of the result alone.
+    Once the case has gone to another department, only the result's evidence is returned.
     """
-    order = ask(GetOrder(order_id=order_id))
+    order = send_query(GetOrder(order_id=order_id))
     listing = evidence.for_department(order)
-    return answer(EvidenceFiles(items=_linked(listing.items), exactly=listing.exactly))
+    return answer(EvidenceFiles(items=_with_links(listing.items), exactly=listing.exactly))
 
 
 @routes.view("GET", "/files/<token>", PUBLIC, binary=SHOWN_TYPES, problems=("not_found", "link_expired"))
 def file(token: str) -> Response:
-    """Return the file that a link opens, to whoever has the link."""
+    """Return the file behind a signed link. No session is needed."""
     now = datetime.now(UTC)
     media_id, variant, expires_at = app_services().links.read(token, now=now)
     found = app_services().uploads.find([media_id]).get(media_id)
@@ -65,11 +65,11 @@ def media_position(case_id: UUID, media_id: UUID) -> Response:
     Only the dispatcher, the grid worker of the grid, the clerk of the community and the reporter may know
     this.
     """
-    listing = evidence.listed(case_id)
+    listing = evidence.list_for_case(case_id)
     if not listing.exactly:
         raise Forbidden("the place is for those who work there")
-    held = next((each for each in listing.items if each.media_id == media_id), None)
-    found = None if held is None else evidence.kept(held)
+    reference = next((each for each in listing.items if each.media_id == media_id), None)
+    found = None if reference is None else evidence.find_upload(reference)
     if found is None:
         raise NotFound
     capture = app_services().uploads.capture(found)
@@ -79,17 +79,21 @@ def media_position(case_id: UUID, media_id: UUID) -> Response:
     return answer(MediaPosition(media_id=media_id, point=point, taken_at=capture.taken_at))
 
 
-def _linked(items: Iterable[HeldEvidence]) -> tuple[EvidenceFile, ...]:
+def _with_links(items: Iterable[HeldEvidence]) -> tuple[EvidenceFile, ...]:
     expires_at = (datetime.now(UTC) + LIFETIME).replace(microsecond=0)
-    return tuple(_file(each, expires_at) for each in items)
+    return tuple(_to_evidence_file(each, expires_at) for each in items)
 
 
-def _file(held: HeldEvidence, expires_at: datetime) -> EvidenceFile:
+def _to_evidence_file(reference: HeldEvidence, expires_at: datetime) -> EvidenceFile:
     """Return a piece of evidence with its links, or without them if its file is lost."""
     listed = EvidenceFile(
-        media_id=held.media_id, kind=held.kind, stage=held.stage, cycle=held.cycle, sha256=held.sha256
+        media_id=reference.media_id,
+        kind=reference.kind,
+        stage=reference.stage,
+        cycle=reference.cycle,
+        sha256=reference.sha256,
     )
-    found = evidence.kept(held)
+    found = evidence.find_upload(reference)
     if found is None:
         return listed
 

@@ -8,7 +8,7 @@ from chassis.refusal import Invalid, NotFound
 from gateway.answers import SavedFilters
 from gateway.app_services import app_services, principal
 from gateway.auth.access import SIGNED_IN
-from gateway.filters import SavedFilter, TooManyFilters, is_name
+from gateway.filters import SavedFilter, TooManyFilters, is_valid_name
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
 from gateway.schemas.saved import Saved
@@ -27,7 +27,7 @@ def saved_filters() -> Response:
 @routes.view("GET", _FILTER, SIGNED_IN, answer=SavedFilter, problems=("not_found",))
 def saved_filter(name: str) -> Response:
     """Return one of your saved filters."""
-    found = app_services().filters.find(principal().subject, name) if is_name(name) else None
+    found = app_services().filters.find(principal().subject, name) if is_valid_name(name) else None
     if found is None:
         raise NotFound
     return answer(found)
@@ -44,7 +44,7 @@ def saved_filter(name: str) -> Response:
 )
 def save_filter(body: dict[str, Any], name: str) -> Response:
     """Save a filter under a name, or replace it. You can have 50 filters."""
-    if not is_name(name):
+    if not is_valid_name(name):
         raise Invalid("up to 40 letters, digits, hyphens and inner spaces", name="malformed")
     kept = SavedFilter(name=name, list=body["list"], parameters=body["parameters"])
     if not app_services().filters.keep(principal().subject, kept):
@@ -55,6 +55,6 @@ def save_filter(body: dict[str, Any], name: str) -> Response:
 @routes.view("DELETE", _FILTER, SIGNED_IN, status=204)
 def forget_filter(name: str) -> Response:
     """Delete one of your saved filters if it exists."""
-    if is_name(name):
+    if is_valid_name(name):
         app_services().filters.drop(principal().subject, name)
     return Response(status=204)

@@ -1,4 +1,4 @@
-"""Additions to lists: previews, names of codes and, for orders, the excerpts of their cases."""
+"""Enriches lists with previews, the names of codes and, for orders, the excerpts of their cases."""
 
 from collections.abc import Iterable
 from typing import TypeVar
@@ -20,7 +20,7 @@ from contracts.intake.views.cases import (
 )
 from contracts.intake.views.danger import OpenDangers
 from contracts.vocabulary import Name
-from gateway.app_services import app_services, ask, principal
+from gateway.app_services import app_services, principal, send_query
 from gateway.media.preview import data_url
 
 # A list of orders is useful without excerpts.
@@ -55,7 +55,7 @@ def dangers(found: OpenDangers) -> OpenDangers:
 
 
 def nearby(found: NearbyCases) -> NearbyCases:
-    """Return cases near by with their previews."""
+    """Return nearby cases with their previews."""
     previews = _previews(each.picture for each in found.items)
     items = (
         msgspec.structs.replace(each, preview=previews.get(each.picture)) if each.picture else each
@@ -80,7 +80,7 @@ def agenda(found: Agenda) -> Agenda:
     items = (*found.waiting, *(item for meeting in found.meetings for item in meeting.items))
     excerpts = _excerpts({each.case_id for each in items[:EXCERPTS_MAX]})
 
-    def told(listed: Iterable[AgendaItem]) -> tuple[AgendaItem, ...]:
+    def with_excerpts(listed: Iterable[AgendaItem]) -> tuple[AgendaItem, ...]:
         return tuple(
             msgspec.structs.replace(each, excerpt=excerpts[each.case_id].excerpt)
             if each.case_id in excerpts
@@ -88,8 +88,10 @@ def agenda(found: Agenda) -> Agenda:
             for each in listed
         )
 
-    meetings = tuple(msgspec.structs.replace(each, items=told(each.items)) for each in found.meetings)
-    return Agenda(waiting=told(found.waiting), meetings=meetings)
+    meetings = tuple(
+        msgspec.structs.replace(each, items=with_excerpts(each.items)) for each in found.meetings
+    )
+    return Agenda(waiting=with_excerpts(found.waiting), meetings=meetings)
 
 
 def _with_reports(views: Iterable[OrderView]) -> tuple[OrderView, ...]:
@@ -111,7 +113,7 @@ def _excerpts(case_ids: set[UUID]) -> dict[UUID, CaseExcerpt]:
     if not case_ids:
         return {}
     try:
-        found = ask(ListExcerpts(case_ids=tuple(case_ids)), timeout_s=_EXCERPTS_TIMEOUT_S)
+        found = send_query(ListExcerpts(case_ids=tuple(case_ids)), timeout_s=_EXCERPTS_TIMEOUT_S)
     except (RemoteRefusal, ServiceUnavailable, NoAnswer):
         return {}
     return {each.case_id: each for each in found.items}
@@ -130,7 +132,7 @@ def _names(codes: Iterable[str | None]) -> dict[str, Name]:
 
 
 def _with_colleagues(items: tuple[TriageItem, ...]) -> tuple[TriageItem, ...]:
-    """Return reports with the name of whoever else is at work on them."""
+    """Add to each report the name of the colleague who is working on it."""
     found = app_services().holds.of([each.case_id for each in items])
     held = {case_id: each.name for case_id, each in found.items() if each.account_id != principal().subject}
     return tuple(msgspec.structs.replace(each, held_by=held.get(each.case_id)) for each in items)

@@ -1,17 +1,18 @@
-"""The grid of a report that does not name one."""
+"""Determines the grid of a report that does not name one."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any
 
 from contracts.registry.queries.reference import FindGrid
 from contracts.vocabulary import Evidence, Point, Role
-from gateway.app_services import app_services, ask, principal
+from gateway.app_services import app_services, principal, send_query
 
 
 def grid_of_report(report: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the grid that a report leads to as a field of its command, no field without one.
+    """Return a report's grid as a field for its command, or no field if it cannot be determined.
 
-    Grid workers report in their own grid; registry finds which of several it is, and that of others.
+    A grid worker reports in their own grid. Registry finds the grid for workers with several, and for other
+    callers.
     """
     if report.get("grid"):
         return {}
@@ -22,14 +23,14 @@ def grid_of_report(report: Mapping[str, Any]) -> dict[str, Any]:
     query = FindGrid(
         points=(*points, *_positions(report["evidence"])), building=report.get("building") or None
     )
-    grid = ask(query).grid
+    grid = send_query(query).grid
     if own and grid not in own:
         grid = own[0]
     return {} if grid is None else {"found_grid": grid}
 
 
 def _positions(evidence: Iterable[Evidence]) -> Iterable[Point]:
-    """Yield where photos and videos were taken, as far as their metadata tells."""
+    """Yield the positions in the metadata of photos and videos."""
     uploads = app_services().uploads
     found = uploads.find([each.media_id for each in evidence])
     for upload in found.values():

@@ -11,7 +11,7 @@ from gateway import metrics
 from gateway.answers import MediaStored
 from gateway.app_services import app_services, principal
 from gateway.auth.access import only
-from gateway.http.headers import command_id, made_by
+from gateway.http.headers import command_id, derived_id
 from gateway.http.parsing import only_file
 from gateway.http.responses import answer
 from gateway.media.serving import SHOWN_TYPES, send
@@ -58,11 +58,11 @@ def upload(form: dict[str, Any]) -> Response:
     """
     file = only_file(request)
     owner = principal().subject
-    media_id = made_by(command_id(owner), "media")
+    media_id = derived_id(command_id(owner), "media")
     with app_services().storage.receiving(file.stream) as received:
         kept = app_services().uploads.store(received, media_id=media_id, owner=owner, declared=form["kind"])
     metrics.UPLOADS.labels(kept.kind).inc()
-    return answer(stored(kept), status=201, location=f"/media/{kept.media_id}")
+    return answer(upload_response(kept), status=201, location=f"/media/{kept.media_id}")
 
 
 @routes.view("GET", "/media/<uuid:media_id>", UPLOADERS, binary=SHOWN_TYPES, problems=("not_found",))
@@ -74,15 +74,15 @@ def own_media(media_id: UUID) -> Response:
     return send(kept, app_services().storage)
 
 
-def stored(kept: Upload) -> MediaStored:
-    """Return the answer for an upload."""
+def upload_response(stored: Upload) -> MediaStored:
+    """Return the response body for a stored upload."""
     return MediaStored(
-        media_id=kept.media_id,
-        sha256=kept.sha256,
-        kind=kept.kind,
-        mime=kept.mime,
-        size_bytes=kept.size_bytes,
-        width=kept.width,
-        height=kept.height,
-        duration_ms=kept.duration_ms,
+        media_id=stored.media_id,
+        sha256=stored.sha256,
+        kind=stored.kind,
+        mime=stored.mime,
+        size_bytes=stored.size_bytes,
+        width=stored.width,
+        height=stored.height,
+        duration_ms=stored.duration_ms,
     )

@@ -7,9 +7,9 @@ from flask import Response
 
 from contracts.notify.commands import ChangeNotifications, MarkRead
 from contracts.notify.queries import GetNotifications, ListMessages, PreviewTexts
-from gateway.app_services import carry_out, principal
+from gateway.app_services import principal, send_command
 from gateway.auth.access import OPERATOR, SIGNED_IN
-from gateway.http.headers import made_by
+from gateway.http.headers import derived_id
 from gateway.routing.routes import Routes
 from gateway.schemas.fields import Nothing
 
@@ -39,6 +39,6 @@ routes.command(
 def read_message(_body: dict[str, Any], message_id: UUID) -> Response:
     """Mark one of your messages as read. A repeat changes nothing."""
     # The id of the command comes from the reader and the message, so that no key is needed.
-    command = made_by(message_id, f"read by {principal().subject}")
-    carry_out(MarkRead(command_id=command, message_ids=(message_id,)))
+    command = derived_id(message_id, f"read by {principal().subject}")
+    send_command(MarkRead(command_id=command, message_ids=(message_id,)))
     return Response(status=204)

@@ -13,7 +13,7 @@ from flask import Response
 from chassis import spreadsheet
 from contracts.intake.commands.exports import PlainCodes
 from contracts.rpc import Query
-from gateway.app_services import ask
+from gateway.app_services import send_query
 from gateway.auth.access import PUBLIC
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import query_of
@@ -58,11 +58,11 @@ def csv_route(
         items: list[msgspec.Struct] = []
         cursor: str | None = ""
         while cursor is not None and len(items) < _MOST_ROWS:
-            page = ask(message(cursor=cursor or None, limit=_PAGE, **query))
+            page = send_query(message(cursor=cursor or None, limit=_PAGE, **query))
             items.extend(page.items)
             cursor = page.next_cursor
-        return _file(
-            name, columns, [row(_read(each)) for each in items[:_MOST_ROWS]], plain_codes=plain_codes
+        return _csv_response(
+            name, columns, [row(_to_row(each)) for each in items[:_MOST_ROWS]], plain_codes=plain_codes
         )
 
     view.__name__ = f"{message.method}_file"
@@ -70,12 +70,12 @@ def csv_route(
     routes.view("GET", path, PUBLIC, query=csv_query(message), binary=(_CSV,))(view)
 
 
-def _read(item: msgspec.Struct) -> Row:
+def _to_row(item: msgspec.Struct) -> Row:
     found: Row = msgspec.to_builtins(item, builtin_types=(datetime,))
     return found
 
 
-def _file(name: str, columns: Sequence[str], rows: Sequence[Row], *, plain_codes: bool) -> Response:
+def _csv_response(name: str, columns: Sequence[str], rows: Sequence[Row], *, plain_codes: bool) -> Response:
     stream = io.StringIO()
     writer = csv.writer(stream, lineterminator="\r\n")
     writer.writerow(columns)

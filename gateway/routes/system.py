@@ -29,4 +29,4 @@ def healthz() -> Response:
 @routes.view("GET", "/openapi.json", PUBLIC, answer=dict[str, msgspec.Raw])
 def openapi_json() -> Response:
     """Return this document."""
-    return Response(document.rendered(current_app), content_type=JSON)
+    return Response(document.render_json(current_app), content_type=JSON)

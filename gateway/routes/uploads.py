@@ -9,13 +9,13 @@ from gateway.answers import UploadState
 from gateway.app_services import app_services, principal
 from gateway.auth.access import PUBLIC
 from gateway.http import tus
-from gateway.http.headers import command_id, made_by
+from gateway.http.headers import command_id, derived_id
 from gateway.http.refusals import PayloadTooLarge
 from gateway.http.responses import answer
 from gateway.media.inspection import LARGEST_BYTES
 from gateway.media.transfer import Transfer
 from gateway.media.upload import Upload
-from gateway.routes.media import FILE_PROBLEMS, UPLOADERS, stored
+from gateway.routes.media import FILE_PROBLEMS, UPLOADERS, upload_response
 from gateway.routing.routes import Routes
 
 routes = Routes("uploads", "Resumable uploads by tus 1.0.0.")
@@ -67,17 +67,19 @@ def begin_upload() -> Response:
     command = command_id(owner)
     sent, values = tus.metadata()
     transfer = app_services().transfers.open(
-        made_by(command, "upload"),
-        media_id=made_by(command, "media"),
+        derived_id(command, "upload"),
+        media_id=derived_id(command, "media"),
         owner=owner,
-        length_bytes=tus.number(tus.LENGTH),
+        length_bytes=tus.integer_header(tus.LENGTH),
         metadata=sent,
         kind=values.get("kind", ""),
     )
     transfer = _with_body(transfer)
-    kept = app_services().transfers.finish(transfer)
+    upload = app_services().transfers.finish(transfer)
     location = f"/uploads/{transfer.transfer_id}"
-    return _with_state(answer(_state(transfer, kept), status=201, location=location), transfer, kept)
+    return _with_state(
+        answer(_upload_state(transfer, upload), status=201, location=location), transfer, upload
+    )
 
 
 @routes.view(
@@ -96,8 +98,8 @@ def upload_state(upload_id: UUID) -> Response:
     if request.method == "HEAD":
         tus.check_version()
     transfer = app_services().transfers.find(upload_id, owner=principal().subject)
-    kept = app_services().transfers.finish(transfer)
-    response = _with_state(answer(_state(transfer, kept)), transfer, kept)
+    upload = app_services().transfers.finish(transfer)
+    response = _with_state(answer(_upload_state(transfer, upload)), transfer, upload)
     response.headers[tus.LENGTH] = str(transfer.length_bytes)
     if transfer.metadata:
         response.headers[tus.METADATA] = transfer.metadata
@@ -120,9 +122,9 @@ def add_piece(upload_id: UUID) -> Response:
     Where a proxy refuses `PATCH` or `DELETE`, send `POST` with `X-HTTP-Method-Override`.
     """
     tus.check_version()
-    tus.require_pieces()
+    tus.require_content_type()
     transfer = app_services().transfers.find(upload_id, owner=principal().subject)
-    transfer = _appended(transfer, at=tus.number(tus.OFFSET))
+    transfer = _append_body(transfer, at=tus.integer_header(tus.OFFSET))
     return _with_state(Response(status=204), transfer, app_services().transfers.finish(transfer))
 
 
@@ -145,12 +147,12 @@ def _with_body(transfer: Transfer) -> Transfer:
     """Append the body of a creation, if it has one. Raises: UnsupportedMediaType."""
     if not request.content_length and "Transfer-Encoding" not in request.headers:
         return transfer
-    tus.require_pieces()
+    tus.require_content_type()
     # In a repeat, the data up to the offset is already stored, and the client continues from there.
-    return transfer if transfer.offset_bytes else _appended(transfer, at=0)
+    return transfer if transfer.offset_bytes else _append_body(transfer, at=0)
 
 
-def _appended(transfer: Transfer, *, at: int) -> Transfer:
+def _append_body(transfer: Transfer, *, at: int) -> Transfer:
     length = request.content_length
     if length is not None and at == transfer.offset_bytes and at + length > transfer.length_bytes:
         raise PayloadTooLarge("longer than the declared length", limit_bytes=transfer.length_bytes)
@@ -158,21 +160,21 @@ def _appended(transfer: Transfer, *, at: int) -> Transfer:
         return app_services().transfers.append(transfer, pieces, at=at)
 
 
-def _state(transfer: Transfer, kept: Upload | None) -> UploadState:
+def _upload_state(transfer: Transfer, upload: Upload | None) -> UploadState:
     return UploadState(
         upload_id=transfer.transfer_id,
         offset_bytes=transfer.offset_bytes,
         length_bytes=transfer.length_bytes,
         expires_at=transfer.expires_at,
-        media=None if kept is None else stored(kept),
+        media=None if upload is None else upload_response(upload),
     )
 
 
-def _with_state(response: Response, transfer: Transfer, kept: Upload | None) -> Response:
+def _with_state(response: Response, transfer: Transfer, upload: Upload | None) -> Response:
     """Add the state of an upload to the headers."""
     response.headers[tus.RESUMABLE] = tus.VERSION
     response.headers[tus.OFFSET] = str(transfer.offset_bytes)
     response.headers[tus.EXPIRES] = http_date(transfer.expires_at)
-    if kept is not None:
-        response.headers[MEDIA_ID] = str(kept.media_id)
+    if upload is not None:
+        response.headers[MEDIA_ID] = str(upload.media_id)
     return response

@@ -19,17 +19,17 @@ _REPORTING = frozenset({"cases.report_case", "media.upload"})
 _UPLOADS = "uploads"
 
 
-def authorize(access: Access, asked: Request) -> None:
+def authorize(access: Access, http_request: Request) -> None:
     """Check that the caller may use the route. Raises: Unauthenticated, Forbidden, Unavailable."""
     if not access.signed_in:
         return
-    token = _token(asked)
+    token = _read_token(http_request)
     found = app_services().sessions.find(token)
     if found is None:
-        raise _ended(token, asked)
+        raise _unauthenticated(token, http_request)
     # Tabs of one browser share a cookie. Without this check, what one person has made offline could be sent
     # with the session of the next one.
-    if not _speaks_for(asked, found.principal.subject):
+    if not _matches_account_header(http_request, found.principal.subject):
         raise Unauthenticated
     # The key of a program only reports by Open311.
     if found.session.kind == PROGRAM:
@@ -37,41 +37,45 @@ def authorize(access: Access, asked: Request) -> None:
     g.caller = found
     if not access.allows(found.principal.roles):
         raise Forbidden
-    if not found.is_confirmed and asked.endpoint not in _REPORTING and asked.blueprint != _UPLOADS:
+    if (
+        not found.is_confirmed
+        and http_request.endpoint not in _REPORTING
+        and http_request.blueprint != _UPLOADS
+    ):
         raise Unavailable
 
 
-def _speaks_for(asked: Request, account_id: str) -> bool:
-    return asked.headers.get(ACCOUNT, account_id) == account_id
+def _matches_account_header(http_request: Request, account_id: str) -> bool:
+    return http_request.headers.get(ACCOUNT, account_id) == account_id
 
 
-def _ended(token: str, asked: Request) -> Unauthenticated:
-    """Return the refusal of a token without a session, with the reason if its client has to drop data."""
+def _unauthenticated(token: str, http_request: Request) -> Unauthenticated:
+    """Return the refusal for a token without a session, with a reason if the client must delete data."""
     ended = app_services().sessions.ended(token)
-    if ended is None or not _speaks_for(asked, ended.account_id):
+    if ended is None or not _matches_account_header(http_request, ended.account_id):
         return Unauthenticated()
     # A browser takes long to do this, so it is asked once: by the request with which the client signs out.
-    if asked.method == "DELETE":
+    if http_request.method == "DELETE":
         after_this_request(_clear_cache)
     return Unauthenticated(ended=ended.reason.value)
 
 
 def _clear_cache(response: Response) -> Response:
-    """Have the browser drop the photos that it has cached, which no script can."""
+    """Tell the browser to clear its cached photos, which a script cannot do."""
     response.headers["Clear-Site-Data"] = '"cache"'
     return response
 
 
-def _token(asked: Request) -> str:
+def _read_token(http_request: Request) -> str:
     """Return the token of a request, empty if it has none. Raises: Forbidden."""
-    header = asked.headers.get("Authorization")
+    header = http_request.headers.get("Authorization")
     if header is not None:
         # If there is a header, it alone counts, so that no forgotten cookie is used.
         return header[len(_SCHEME) :].strip() if _is_bearer(header) else ""
-    token = asked.cookies.get(COOKIE)
+    token = http_request.cookies.get(COOKIE)
     if token is None:
         return ""
-    if asked.method not in _SAFE and not _from_our_page(asked):
+    if http_request.method not in _SAFE and not _is_same_origin(http_request):
         raise Forbidden("a browser's session is used from its own pages alone")
     return token
 
@@ -80,10 +84,10 @@ def _is_bearer(header: str) -> bool:
     return header[: len(_SCHEME)].lower() == _SCHEME
 
 
-def _from_our_page(asked: Request) -> bool:
-    """Refuse other hosts of the same site, which the cookie's SameSite=Strict allows."""
-    site = asked.headers.get("Sec-Fetch-Site")
+def _is_same_origin(http_request: Request) -> bool:
+    """Return whether a request is same-origin; SameSite=Strict also admits other hosts of the site."""
+    site = http_request.headers.get("Sec-Fetch-Site")
     if site is not None:
         return site in ("same-origin", "none")
-    origin = asked.headers.get("Origin")
-    return origin is None or urlsplit(origin).netloc == asked.host
+    origin = http_request.headers.get("Origin")
+    return origin is None or urlsplit(origin).netloc == http_request.host

@@ -93,7 +93,7 @@ def security_schemes() -> Document:
     }
 
 
-def shared(codes: Iterable[str]) -> Document:
+def shared_components(codes: Iterable[str]) -> Document:
     """Return the components that operations refer to, except schemas."""
     return {
         "securitySchemes": security_schemes(),
@@ -107,14 +107,14 @@ def answer_schemas(answers: Iterable[Any]) -> Document:
     structs = {each for each in answers if _is_struct(each)} | {ProblemDocument}
     ordered = sorted(structs, key=lambda struct: struct.__name__)
     _, schemas = msgspec.json.schema_components(ordered, ref_template=_REF)
-    for struct in _reachable(ordered):
+    for struct in _nested_structs(ordered):
         _mark_times(struct, schemas[struct.__name__])
     for schema in schemas.values():
         schema["description"] = cleandoc(schema.get("description", ""))
     return schemas
 
 
-def finish(entry: Document, operation: Operation, *, schemas: Document) -> None:
+def complete_operation(entry: Document, operation: Operation, *, schemas: Document) -> None:
     """Complete the description of an operation that flask-smorest has generated."""
     entry["operationId"] = operation.name
     entry["security"] = [{"bearer": []}, {"cookie": []}] if operation.access.signed_in else []
@@ -127,7 +127,7 @@ def finish(entry: Document, operation: Operation, *, schemas: Document) -> None:
         _add_file(entry, schemas)
     if operation.pieces:
         entry["requestBody"] = {**_PIECE, "required": operation.pieces == "required"}
-    entry["responses"] = {**_success(operation), **_refusals(_codes(entry, operation))}
+    entry["responses"] = {**_success_responses(operation), **_error_responses(_error_codes(entry, operation))}
 
 
 def _request_headers(operation: Operation) -> Iterable[Document]:
@@ -178,7 +178,7 @@ def _add_file(entry: Document, schemas: Document) -> None:
     entry["requestBody"] = {"required": True, "content": {FORM: {"schema": whole}}}
 
 
-def _success(operation: Operation) -> Document:
+def _success_responses(operation: Operation) -> Document:
     response: Document = {"description": HTTPStatus(operation.status).phrase}
     if operation.binary:
         schema = {"type": "string", "format": "binary"}
@@ -201,7 +201,7 @@ def _schema_of(answer_type: Any) -> Document:
     return {"type": "object"}
 
 
-def _codes(entry: Document, operation: Operation) -> list[str]:
+def _error_codes(entry: Document, operation: Operation) -> list[str]:
     """Return every error code of a route: those that it declares, and those of all similar routes."""
     codes = [*_ALWAYS, *operation.problems]
     codes += _SIGNED_IN if operation.access.signed_in else ()
@@ -219,14 +219,14 @@ def _codes(entry: Document, operation: Operation) -> list[str]:
     return list(dict.fromkeys(codes))
 
 
-def _refusals(codes: Iterable[str]) -> Document:
+def _error_responses(codes: Iterable[str]) -> Document:
     by_status: dict[int, list[str]] = defaultdict(list)
     for code in codes:
         by_status[CODES[code].status].append(code)
-    return {str(status): _refusal(status, named) for status, named in sorted(by_status.items())}
+    return {str(status): _error_response(status, named) for status, named in sorted(by_status.items())}
 
 
-def _refusal(status: int, codes: list[str]) -> Document:
+def _error_response(status: int, codes: list[str]) -> Document:
     words = "; ".join(f"`{code}`: {CODES[code].title}" for code in codes)
     response: Document = {
         "description": f"{_phrase(status)}. {words}.",
@@ -256,7 +256,7 @@ def _is_struct(answer_type: Any) -> bool:
     return isinstance(answer_type, type) and issubclass(answer_type, msgspec.Struct)
 
 
-def _reachable(structs: Iterable[Any]) -> set[Any]:
+def _nested_structs(structs: Iterable[Any]) -> set[Any]:
     """Return the structs and all structs in their fields."""
     found: set[Any] = set()
     waiting = list(structs)

@@ -8,7 +8,7 @@ from flask import Flask
 from flask_smorest import Api
 
 from contracts.errors import CODES
-from gateway.routing.description import answer_schemas, finish, shared
+from gateway.routing.description import answer_schemas, complete_operation, shared_components
 from gateway.routing.routes import Operation, Routes
 
 Document = dict[str, Any]
@@ -32,7 +32,7 @@ class _Api(Api):  # type: ignore[misc]
 
 
 class _Source(msgspec.Struct):
-    """The source of a document, and the document once it was rendered."""
+    """The source of the OpenAPI document, and its cached rendering."""
 
     api: Any
     operations: dict[tuple[str, str], Operation]
@@ -50,8 +50,8 @@ def register(app: Flask, every: Iterable[Routes]) -> None:
     app.extensions[_EXTENSION] = _Source(api, operations)
 
 
-def rendered(app: Flask) -> bytes:
-    """Return the document as JSON. It is rendered once and is the same for the same code."""
+def render_json(app: Flask) -> bytes:
+    """Return the OpenAPI document as JSON. It is rendered once, and is deterministic."""
     source = cast("_Source", app.extensions[_EXTENSION])
     if not source.rendered:
         made = msgspec.json.encode(build(app), order="deterministic")
@@ -71,12 +71,12 @@ def build(app: Flask) -> Document:
     schemas.update(answers)
     for (method, route), operation in source.operations.items():
         path = source.api.flask_plugin.flaskpath2openapi(route)
-        finish(spec["paths"][path][method.lower()], operation, schemas=schemas)
+        complete_operation(spec["paths"][path][method.lower()], operation, schemas=schemas)
     return {
         **spec,
         "info": _info(),
         "servers": [{"url": "/", "description": "The cell that serves this document."}],
-        "components": {"schemas": schemas, **shared(CODES)},
+        "components": {"schemas": schemas, **shared_components(CODES)},
     }
 
 

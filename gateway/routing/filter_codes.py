@@ -1,4 +1,4 @@
-"""Refuses filters of a list that name what does not exist, instead of answering with an empty list."""
+"""Refuses list filters with unknown codes, instead of returning an empty list."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any, Protocol
@@ -7,7 +7,7 @@ from chassis.rpc_client import NoAnswer, ServiceUnavailable
 from contracts.registry.events import Tier
 from contracts.registry.queries.reference import ListCategories, ListDepartments, ListPlaces
 from contracts.rpc import Query
-from gateway.app_services import ask
+from gateway.app_services import send_query
 from gateway.http.refusals import invalid
 
 
@@ -26,9 +26,9 @@ _TIMEOUT_S = 1.0
 
 
 def check_codes(query: Mapping[str, Any]) -> None:
-    """Check the codes of a query that has found nothing. Raises: Invalid, which names each filter.
+    """Validate the codes of a query that returned nothing. Raises: Invalid, naming each bad filter.
 
-    A place that has ended still finds what happened there, so a code is only wrong if it finds nothing.
+    A dissolved place still matches its old cases, so a code is only checked when the result is empty.
     """
     named = {name: query[name] for name in _LISTINGS if query.get(name) is not None}
     wrong = [name for name, code in named.items() if not _exists(code, _LISTINGS[name])]
@@ -37,8 +37,8 @@ def check_codes(query: Mapping[str, Any]) -> None:
 
 
 def _exists(code: str, listing: Query[Iterable[_Coded]]) -> bool:
-    """Return whether registry lists a code; yes while registry is not available."""
+    """Return whether registry lists a code; True while registry is unavailable."""
     try:
-        return any(each.code == code for each in ask(listing, timeout_s=_TIMEOUT_S))
+        return any(each.code == code for each in send_query(listing, timeout_s=_TIMEOUT_S))
     except (ServiceUnavailable, NoAnswer):
         return True

@@ -7,8 +7,8 @@ import msgspec
 from flask import Response
 
 from contracts.rpc import Command, Query
-from gateway.app_services import app_services, ask, carry_out, principal
-from gateway.http.headers import command_id, expected_version, made_by
+from gateway.app_services import app_services, principal, send_command, send_query
+from gateway.http.headers import command_id, derived_id, expected_version
 from gateway.http.parsing import code_in_path
 from gateway.http.responses import answer
 from gateway.routing.filter_codes import check_codes
@@ -20,7 +20,7 @@ WorkOut = Callable[[Mapping[str, Any]], Mapping[str, Any]]
 Finish = Callable[[Any], msgspec.Struct]
 
 
-def filled_in(message: type[Command[Any]], makes: str) -> frozenset[str]:
+def generated_fields(message: type[Command[Any]], makes: str) -> frozenset[str]:
     """Return the fields of a command that the gateway fills in."""
     by_name = {"command_id", "expected_version", f"{makes}_id"} & {*message.__struct_fields__}
     return frozenset({*by_name, *message.worked_out})
@@ -37,29 +37,28 @@ def command_view(
 ) -> View:
     """Return the view for a command.
 
-    `makes` names the thing that the command creates. Its id is derived from the id of the command, so that a
-    repeat creates nothing new. `location` is the address of the new thing, with fields of the receipt in
-    braces. `check` validates the body before anything else happens, and `work_out` returns the fields of the
-    command that are worked out from the others.
+    `makes` names the object that the command creates. Its id is derived from the command id, so that a retry
+    creates nothing new. `location` is the new object's path, with fields of the receipt in braces. `check`
+    validates the body first, and `work_out` computes further fields of the command from the others.
     """
-    given_here = filled_in(message, makes)
+    given_here = generated_fields(message, makes)
     files = [field.name for field in fields_of(message) if is_evidence(field)]
 
     def view(body: dict[str, Any], **path: Any) -> Response:
         if check is not None:
             check(body)
-        given = {**body, **_codes(path)}
+        given = {**body, **_validate_path(path)}
         if "command_id" in given_here:
             given["command_id"] = command_id(principal().subject)
         if "expected_version" in given_here:
             given["expected_version"] = expected_version()
         if makes:
-            given[f"{makes}_id"] = made_by(given["command_id"], makes)
+            given[f"{makes}_id"] = derived_id(given["command_id"], makes)
         for name in files:
             given[name] = app_services().uploads.evidence(body[name], owner=principal().subject)
         if work_out is not None:
             given |= work_out(given)
-        receipt = cast("msgspec.Struct", carry_out(message(**given)))
+        receipt = cast("msgspec.Struct", send_command(message(**given)))
         return answer(receipt, status=status, location=location.format_map(msgspec.structs.asdict(receipt)))
 
     return view
@@ -70,7 +69,7 @@ def query_view(message: type[Query[Any]], finish: Finish | None = None) -> View:
 
     def view(query: dict[str, Any] | None = None, **path: Any) -> Response:
         query = query or {}
-        found = cast("msgspec.Struct", ask(message(**query, **_codes(path))))
+        found = cast("msgspec.Struct", send_query(message(**query, **_validate_path(path))))
         if getattr(found, "items", None) == () and query.get("cursor") is None:
             check_codes(query)
         return answer(found if finish is None else finish(found))
@@ -78,6 +77,6 @@ def query_view(message: type[Query[Any]], finish: Finish | None = None) -> View:
     return view
 
 
-def _codes(path: dict[str, Any]) -> dict[str, Any]:
+def _validate_path(path: dict[str, Any]) -> dict[str, Any]:
     """Return the variables of a path after checking its codes. Raises: NotFound."""
     return {name: code_in_path(part) if isinstance(part, str) else part for name, part in path.items()}

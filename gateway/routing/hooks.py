@@ -58,23 +58,23 @@ def register(app: Flask, policy: Mapping[str, Access], *, threads: int) -> None:
             if not upload_slots.acquire(timeout=_SLOT_WAIT_S):
                 raise Unavailable("many files are arriving; try again")
             g.upload_slot = upload_slots
-        _measure(_LIMITS.get(endpoint, JSON_MAX_BYTES))
+        _check_body_size(_LIMITS.get(endpoint, JSON_MAX_BYTES))
         if endpoint not in _LIMITS and _is_arriving():
             _read_body(body_slots)
 
     app.before_request(before)
-    app.after_request(_after)
-    app.teardown_request(_leave)
+    app.after_request(_after_request)
+    app.teardown_request(_release_slot)
 
 
-def _leave(_error: BaseException | None) -> None:
+def _release_slot(_error: BaseException | None) -> None:
     """Release the slot of an upload."""
     slot: BoundedSemaphore | None = g.pop("upload_slot", None)
     if slot is not None:
         slot.release()
 
 
-def _measure(limit_bytes: int) -> None:
+def _check_body_size(limit_bytes: int) -> None:
     """Refuse a body that is too large before it is read. Raises: PayloadTooLarge, MalformedRequest."""
     request.max_content_length = limit_bytes
     length = request.content_length
@@ -85,7 +85,7 @@ def _measure(limit_bytes: int) -> None:
 
 
 def _is_arriving() -> bool:
-    """Return whether a part of the body may not have arrived yet. Short bodies always have."""
+    """Return whether part of the body may still be in transit; never true for short bodies."""
     if "Transfer-Encoding" in request.headers:
         return True
     length = request.content_length or 0
@@ -93,18 +93,18 @@ def _is_arriving() -> bool:
 
 
 def _read_body(body_slots: BoundedSemaphore) -> None:
-    """Read a long body, a limited number at the same time. Raises: Unavailable."""
+    """Read a long body, limiting how many are read concurrently. Raises: Unavailable."""
     if not body_slots.acquire(timeout=_SLOT_WAIT_S):
         raise Unavailable("many long requests are arriving; try again")
     try:
-        _wait_at_most(BODY_S)
+        _set_socket_budget(BODY_S)
         request.get_data()
     finally:
         body_slots.release()
-        _wait_at_most(SILENCE_S)
+        _set_socket_budget(SILENCE_S)
 
 
-def _wait_at_most(seconds: float) -> None:
+def _set_socket_budget(seconds: float) -> None:
     """Set the time budget of the client's socket, which gunicorn provides."""
     sock = request.environ.get("gunicorn.socket")
     if sock is not None:
@@ -118,7 +118,7 @@ def _close_after_answer() -> None:
         sock.close_after_answer()
 
 
-def _after(response: Response) -> Response:
+def _after_request(response: Response) -> Response:
     services = app_services()
     status = response.status_code
     if status >= HTTPStatus.BAD_REQUEST and _is_arriving():
@@ -126,7 +126,7 @@ def _after(response: Response) -> Response:
     seconds = time.perf_counter() - g.started
     rule = request.url_rule
     route = metrics.UNMATCHED if rule is None else rule.rule
-    method = metrics.known(request.method)
+    method = metrics.method_label(request.method)
     response.headers[REQUEST_ID] = g.request_id
     if (now := services.clock.now()) is not None:
         response.headers[SYSTEM_TIME] = now.isoformat(timespec="milliseconds").replace("+00:00", "Z")

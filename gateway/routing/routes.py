@@ -18,7 +18,7 @@ from contracts.rpc import Command, Query
 from gateway.auth.access import Access
 from gateway.http.parsing import Parser
 from gateway.http.responses import PREFIX, has_version
-from gateway.routing.forwarding import Check, Finish, WorkOut, command_view, filled_in, query_view
+from gateway.routing.forwarding import Check, Finish, WorkOut, command_view, generated_fields, query_view
 from gateway.schemas.derived import body_of, query_of
 
 View = TypeVar("View", bound=Callable[..., Response])
@@ -76,7 +76,7 @@ class Routes:
         """
         schema = query_of(message, without={*_PARAMETER.findall(path), *without})
         view = self.view("GET", path, access, answer=message.answer_type(), query=schema, problems=problems)
-        view(_named(query_view(message, finish), name or message.method, message))
+        view(_name_view(query_view(message, finish), name or message.method, message))
 
     def command(
         self,
@@ -97,7 +97,7 @@ class Routes:
 
         `makes`, `check`, `work_out` and `location` are those of `command_view`.
         """
-        given = {*_PARAMETER.findall(path), *filled_in(message, makes)}
+        given = {*_PARAMETER.findall(path), *generated_fields(message, makes)}
         view = self.view(
             "POST",
             path,
@@ -114,7 +114,7 @@ class Routes:
         passed_on = command_view(
             message, makes=makes, status=status, location=location, check=check, work_out=work_out
         )
-        view(_named(passed_on, name or message.method, message))
+        view(_name_view(passed_on, name or message.method, message))
 
     def view(
         self,
@@ -173,7 +173,7 @@ class Routes:
 
 
 def _with_arguments(view: View, arguments: Sequence[tuple[str, ma.Schema]], *, described: View) -> View:
-    """Return a view that reads its arguments itself. `described` does the same in more steps."""
+    """Return a view that parses its own arguments, in fewer steps than the documented `described`."""
 
     @wraps(described)
     def run(**path: Any) -> Response:
@@ -182,7 +182,7 @@ def _with_arguments(view: View, arguments: Sequence[tuple[str, ma.Schema]], *, d
     return cast("View", run)
 
 
-def _named(view: View, name: str, message: type[msgspec.Struct]) -> View:
-    """Set the name of a view, and use the description of the message for it."""
+def _name_view(view: View, name: str, message: type[msgspec.Struct]) -> View:
+    """Name a view, and use the message's docstring as its description."""
     view.__name__, view.__doc__ = name, cleandoc(message.__doc__ or "")
     return view

@@ -10,7 +10,7 @@ from contracts.registry.commands.accounts import InviteAccount
 from contracts.registry.views.outlines import Coordinates
 from contracts.registry.views.people import ImportKind, Revealable
 from contracts.vocabulary import MediaKind
-from gateway.schemas.derived import body_of, part
+from gateway.schemas.derived import body_of, nested_struct
 from gateway.schemas.fields import Day, Flag, OneOf, QueryFlag, Strict, Text
 
 
@@ -44,7 +44,7 @@ class Credentials(_OnDevice, OwnCredentials):
 
 
 class ProviderAnswer(_OnDevice):
-    """What the identity provider has added to the address, and a code if our second factor is needed."""
+    """The parameters from the identity provider's redirect, and a second-factor code if one is needed."""
 
     authorization_code = Text(required=True, load_only=True, validate=_length(1, 4096))
     state = Text(required=True, load_only=True, validate=_length(1, 256))
@@ -83,13 +83,13 @@ def _is_address(text: str) -> None:
 
 
 class NewAccount(body_of(InviteAccount, without=("command_id", "account_id"))):  # type: ignore[misc]
-    """An account for somebody who will set its password."""
+    """A new account, whose owner will be invited to set a password."""
 
     email = _email()
 
 
 class InvitationAddress(Strict):
-    """Where an invitation is sent, and whether a lost second factor goes too."""
+    """The address for an invitation, and whether to reset a lost second factor too."""
 
     email = _email()
     remove_second_factor = Flag()
@@ -103,7 +103,7 @@ class NewPassword(Strict):
 
 
 class PasswordChange(Strict):
-    """The present password, and a new one of 12 to 128 characters."""
+    """The current password, and a new one of 12 to 128 characters."""
 
     current = Text(required=True, load_only=True, validate=_length(1, 1024), metadata={"format": "password"})
     new = _password()
@@ -122,7 +122,7 @@ class PhoneNumber(CodeRequest):
 
 
 class PersonSearch(Strict):
-    """What is known of a person: a name, a phone or an identity number."""
+    """The search term for a person: a name, a phone or an identity number."""
 
     name = Text(load_only=True, validate=_length(2, 64))
     phone = Text(load_only=True, validate=_length(1, 32))
@@ -136,7 +136,7 @@ class HomeSearch(Strict):
 
 
 class OneTimeCode(Strict):
-    """A one-time code, and the request for it."""
+    """A one-time code, and the request that it was sent for."""
 
     request_id = fields.UUID(required=True)
     code = Text(
@@ -148,7 +148,7 @@ class OneTimeCode(Strict):
 
 
 class CodeSignIn(OneTimeCode, _OnDevice):
-    """A one-time code; where several people share the phone, also who signs in and a proof of it."""
+    """A one-time code; for a shared phone, also the person who signs in and a proof of identity."""
 
     person_id = fields.UUID(
         load_default=None, allow_none=True, metadata={"description": "Who of several people signs in."}
@@ -177,14 +177,14 @@ class ImportForm(Strict):
 
 
 class LongImportForm(ImportForm):
-    """The same, whether rows are imported although others have errors, and the language of the result."""
+    """The options of an import, whether to skip rows with errors, and the language of the result."""
 
     skip_faulty = QueryFlag(load_default=False)
     language = OneOf(Language, load_default=Language.ZH)
 
 
 class ReferenceForm(Strict):
-    """The day from which a file of reference data holds, and whether it is only checked."""
+    """The day on which a file of reference data takes effect, and whether it is only checked."""
 
     on = Day(load_default=None)
     dry_run = QueryFlag(load_default=False)
@@ -202,7 +202,7 @@ class YearForm(Strict):
 
 
 class HandOut(Strict):
-    """Why somebody gets the whole data of a person."""
+    """The reason for handing out all of a person's data."""
 
     reason = Text(
         required=True,
@@ -212,7 +212,7 @@ class HandOut(Strict):
 
 
 class Reveal(HandOut):
-    """The data of a person that is requested without a mask, with the reason."""
+    """The personal data to reveal unmasked, and the reason."""
 
     fields_ = fields.List(
         OneOf(Revealable),
@@ -224,15 +224,15 @@ class Reveal(HandOut):
 
 
 class Supposition(Strict):
-    """Supposed counts under the letters of the rules. Letters that the rule does not use are refused."""
+    """Hypothetical counts, keyed by the rule's variables. Variables that it does not use are refused."""
 
-    counts = part(Counts, body_of(Counts, name="SupposedCounts", nullable=False), required=True)
+    counts = nested_struct(Counts, body_of(Counts, name="SupposedCounts", nullable=False), required=True)
 
 
 class _Agenda(Strict):
     """An agenda without ids, which the gateway makes, and the counts before the assembly."""
 
-    counts = part(
+    counts = nested_struct(
         Counts,
         body_of(
             Counts,

@@ -41,7 +41,7 @@ COMMANDS: Mapping[BulkStep, type[CaseCommand]] = {
 _ITEMS = {step: body_of(command, without=("command_id",)) for step, command in COMMANDS.items()}
 
 
-def _documented() -> type[ma.Schema]:
+def _item_schema_for_docs() -> type[ma.Schema]:
     """Return the documented schema of an item, with the fields of all steps."""
     described: dict[str, Any] = {}
     for step, schema in _ITEMS.items():
@@ -56,8 +56,8 @@ def _documented() -> type[ma.Schema]:
     return Strict.from_dict(described, name="BulkItem")
 
 
-class _AsSent(fields.List[Any]):
-    """Items that are validated by the schema of the step in the same body."""
+class _RawItems(fields.List[Any]):
+    """A list of unparsed items; they are validated later by the schema of the request's step."""
 
     def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> list[Any]:  # noqa: ARG002
         if not isinstance(value, list):
@@ -69,8 +69,8 @@ class Bulk(Strict):
     """A step and up to a hundred cases."""
 
     step = OneOf(BulkStep, required=True)
-    items = _AsSent(
-        fields.Nested(_documented()),
+    items = _RawItems(
+        fields.Nested(_item_schema_for_docs()),
         required=True,
         validate=validate.Length(min=1, max=MOST_ITEMS, error="length"),
     )

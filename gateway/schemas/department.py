@@ -1,4 +1,4 @@
-"""Schemas for the steps of a department's officer, which have a reason or a result, or the id of one."""
+"""Schemas for a department officer's steps, which carry a statement or a result, inline or by id."""
 
 from typing import Any, ClassVar
 
@@ -7,7 +7,7 @@ from marshmallow import fields, validate
 
 from contracts.dispatch.commands import AskExtension, AskSuspension, CompleteOrder, ContactRecord, ReturnOrder
 from contracts.limits import LONGEST_TEXT, length
-from gateway.schemas.derived import body_of, part
+from gateway.schemas.derived import body_of, nested_struct
 from gateway.schemas.fields import Strict, Text, evidence
 
 _OR_NAME = "Or name what was handed in before, by its id and SHA-256."
@@ -16,7 +16,7 @@ _RESULT = ("result_id", "result_sha256")
 
 
 class _HandedIn(Strict):
-    """A body with a statement or a result, or its id and hash. If not `needed`, it can have neither."""
+    """A body with a statement or a result, inline or by id and hash. Both are optional unless `needed`."""
 
     NAMES: ClassVar[tuple[str, ...]]
     CONTENT: ClassVar[tuple[str, ...]]
@@ -34,7 +34,7 @@ class _HandedIn(Strict):
             raise ma.ValidationError({name: ["required"] for name in missing})
 
 
-def _words() -> Text:
+def _text_field() -> Text:
     description = f"1 to {LONGEST_TEXT:,} characters. {_OR_NAME}"
     return Text(metadata={"description": description, **length(1, LONGEST_TEXT)})
 
@@ -47,7 +47,7 @@ class _Statement(_HandedIn):
     NAMES = ("statement_id", "statement_sha256")
     CONTENT = ("text",)
 
-    text = _words()
+    text = _text_field()
     statement_id = fields.UUID()
     statement_sha256 = _sha256()
 
@@ -64,8 +64,8 @@ class _Result(_HandedIn):
     NAMES = _RESULT
     CONTENT = ("text", "contact")
 
-    text = _words()
-    contact = part(ContactRecord)
+    text = _text_field()
+    contact = nested_struct(ContactRecord)
     evidence = evidence()
     result_id = fields.UUID()
     result_sha256 = _sha256()

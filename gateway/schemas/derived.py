@@ -60,7 +60,7 @@ def body_of(
     `base` is a schema with further fields. `name` is the name of the schema in the document, by default that
     of the message. If not `nullable`, a field that can be None can only be left out, not sent as null.
     """
-    described = _described(message, without, in_query=False, nullable=nullable)
+    described = _schema_fields(message, without, in_query=False, nullable=nullable)
     if not described and base is Strict:
         return Nothing
     return base.from_dict(described, name=name or message.__name__)
@@ -70,7 +70,7 @@ def query_of(
     message: type[msgspec.Struct], *, without: Collection[str] = (), nullable: bool = False
 ) -> type[ma.Schema] | None:
     """Return the schema of a query string with the fields of a message except `without`, None if empty."""
-    described = _described(message, without, in_query=True, nullable=nullable)
+    described = _schema_fields(message, without, in_query=True, nullable=nullable)
     return Strict.from_dict(described, name=message.__name__) if described else None
 
 
@@ -90,7 +90,7 @@ def _is_evidence(type_: inspect.VarTupleType) -> bool:
     return isinstance(type_.item_type, inspect.StructType) and type_.item_type.cls is Evidence
 
 
-def _described(
+def _schema_fields(
     message: type[msgspec.Struct], without: Collection[str], **options: Any
 ) -> dict[str, fields.Field[Any]]:
     return {each.name: _field(each, **options) for each in fields_of(message) if each.name not in without}
@@ -106,10 +106,10 @@ def _field(field: inspect.Field, *, in_query: bool, nullable: bool) -> fields.Fi
         options["load_default"] = tuple
     elif field.default is not NODEFAULT and (nullable or field.default is not None):
         options["load_default"] = field.default
-    return _typed(field.type, in_query=in_query, nullable=nullable, **options)
+    return _field_for_type(field.type, in_query=in_query, nullable=nullable, **options)
 
 
-def _typed(
+def _field_for_type(
     type_: inspect.Type,
     *,
     in_query: bool = False,
@@ -124,17 +124,19 @@ def _typed(
         case inspect.Metadata(type=inspect.DateType(), extra={"any_century": True}):
             return fields.Date(**options)
         case inspect.Metadata(type=inner, extra_json_schema=more):
-            return _typed(
+            return _field_for_type(
                 inner, in_query=in_query, nullable=nullable, keywords={**keywords, **(more or {})}, **options
             )
         case inspect.UnionType(types=(inner, inspect.NoneType())):
-            return _typed(inner, in_query=in_query, keywords=keywords, allow_none=nullable, **options)
-    kind, more = _form(type_, keywords, in_query=in_query)
+            return _field_for_type(
+                inner, in_query=in_query, keywords=keywords, allow_none=nullable, **options
+            )
+    kind, more = _field_class(type_, keywords, in_query=in_query)
     metadata = {name: value for name, value in keywords.items() if name == "description" or name[:2] == "x-"}
     return kind(metadata=metadata, **more, **options)
 
 
-def _form(
+def _field_class(
     type_: inspect.Type, keywords: Mapping[str, Any], *, in_query: bool
 ) -> tuple[Callable[..., fields.Field[Any]], dict[str, Any]]:
     """Return the class of the field for a type, and its options."""
@@ -155,13 +157,19 @@ def _form(
         case inspect.VarTupleType(item_type=item):
             least = keywords.get("minItems")
             number = _length(least, keywords.get("maxItems"), error="too_many" if least is None else "length")
-            return fields.List, {"cls_or_instance": _typed(item), "validate": number, "post_load": tuple}
+            return fields.List, {
+                "cls_or_instance": _field_for_type(item),
+                "validate": number,
+                "post_load": tuple,
+            }
         case inspect.StructType(cls=cls):
-            return part, {"cls": cls}
+            return nested_struct, {"cls": cls}
     return QueryFlag if in_query and isinstance(type_, inspect.BoolType) else _PLAIN[type(type_)], {}
 
 
-def part(cls: type[msgspec.Struct], schema: type[ma.Schema] | None = None, **options: Any) -> fields.Nested:
+def nested_struct(
+    cls: type[msgspec.Struct], schema: type[ma.Schema] | None = None, **options: Any
+) -> fields.Nested:
     """Return a field for an object that is converted to a struct of the contracts."""
     return fields.Nested(schema or _schema_of(cls), post_load=lambda sent: cls(**sent), **options)
 

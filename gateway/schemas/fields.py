@@ -18,8 +18,8 @@ _NO_CHOICE = "not_one_of_these"
 _USUAL: tuple[dict[str, Any], ...] = ({}, {"unknown": ma.RAISE}, {"unknown": None, "partial": None})
 
 
-class _Expected(NamedTuple):
-    """A field that can be sent, with its value if it is not."""
+class _FieldSpec(NamedTuple):
+    """An accepted field, with its default value."""
 
     name: str
     field: fields.Field[Any]
@@ -27,10 +27,10 @@ class _Expected(NamedTuple):
 
 
 class Strict(ma.Schema):
-    """An object without unknown fields.
+    """A schema that refuses unknown fields.
 
-    What is valid is read by the fields alone. Only a refusal needs the rest of marshmallow, which takes most
-    of the time.
+    Valid input takes a fast path that only runs the fields. marshmallow's slower full load runs only to
+    report errors.
     """
 
     class Meta:
@@ -40,8 +40,8 @@ class Strict(ma.Schema):
 
     def __init__(self, **options: Any) -> None:
         super().__init__(**options)
-        # By their names in what is sent. Other hooks than `_checked` need marshmallow's machinery.
-        self._expected: dict[str, _Expected] | None = None
+        # By their names in what is sent. Other hooks than `_validate_schema` need marshmallow's machinery.
+        self._expected: dict[str, _FieldSpec] | None = None
         self._hooked = [hook for hooks in self._hooks.values() for hook, *_ in hooks]
 
     def check(self, read: dict[str, Any]) -> None:
@@ -52,20 +52,20 @@ class Strict(ma.Schema):
         is_usual = self._hooked == ["_checked"] and options in _USUAL
         if is_usual and isinstance(data, Mapping):
             try:
-                return self._read(data)
+                return self._fast_load(data)
             except ma.ValidationError:
                 # What follows finds all errors.
                 pass
         return super().load(data, **options)
 
     @ma.validates_schema
-    def _checked(self, data: dict[str, Any], **_options: Any) -> None:
+    def _validate_schema(self, data: dict[str, Any], **_options: Any) -> None:
         self.check(data)
 
-    def _read(self, data: Mapping[str, Any]) -> dict[str, Any]:
+    def _fast_load(self, data: Mapping[str, Any]) -> dict[str, Any]:
         if self._expected is None:
             self._expected = {
-                field.data_key or name: _Expected(name, field, field.load_default)
+                field.data_key or name: _FieldSpec(name, field, field.load_default)
                 for name, field in self.load_fields.items()
             }
         read = {}
@@ -108,7 +108,7 @@ class QueryFlag(fields.Boolean):
 
 
 class Moment(fields.AwareDateTime):
-    """A point in time with a zone, in this century, because calendars do not cover others."""
+    """A timestamp with a time zone, within this century, since the calendars cover no other."""
 
     def _deserialize(self, value: Any, attr: str | None, data: Any, **kwargs: Any) -> datetime:
         moment = super()._deserialize(value, attr, data, **kwargs)
@@ -146,7 +146,7 @@ class Position(Strict):
 
 
 class Nothing(Strict):
-    """A body without fields: an empty object, or nothing."""
+    """An empty body: `{}`, or no body at all."""
 
 
 def evidence(**options: Any) -> fields.List[Any]:

@@ -32,7 +32,7 @@ _SCHEMAS: Mapping[Listed, Any] = {
 
 
 class Saved(Strict):
-    """A list and the parameters of its query, with the values of the query string."""
+    """A saved filter: the name of a list and its query parameters."""
 
     list = OneOf(Listed, required=True)
     parameters = fields.Dict(

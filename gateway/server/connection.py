@@ -7,7 +7,7 @@ from typing import Any
 
 from gunicorn.http import get_parser, wsgi
 
-from gateway.http.errors import report
+from gateway.http.errors import log_exception
 from gateway.server.paced_socket import SILENCE_S, PacedSocket
 
 _RECEIVE_BYTES = 64 * 1024
@@ -76,7 +76,7 @@ class Connection:
         except Exception as error:
             if not response.headers_sent:
                 raise
-            report("http.interrupted", error)
+            log_exception("http.interrupted", error)
             return False
         return not response.should_close() and self._finish_request()
 

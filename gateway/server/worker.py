@@ -27,7 +27,7 @@ from gunicorn.http.errors import (
 from gunicorn.workers.base import Worker as BaseWorker
 
 from contracts.errors import CODES
-from gateway.http.errors import CONTENT_TYPE, document, report
+from gateway.http.errors import CONTENT_TYPE, document, log_exception
 from gateway.media.inspection import LARGEST_BYTES
 from gateway.server.connection import Connection
 from gateway.server.paced_socket import has_arrived
@@ -163,7 +163,7 @@ class Worker(BaseWorker):  # type: ignore[misc]
                 try:
                     connection.on_ready(connection)
                 except Exception as error:  # noqa: BLE001 - the thread has to serve others
-                    report("http.failed", error)
+                    log_exception("http.failed", error)
                     self._close(connection)
 
     def _receive(self, connection: Connection) -> None:
@@ -214,7 +214,7 @@ class Worker(BaseWorker):  # type: ignore[misc]
                 self._postpone(connection)
                 return False
             if error.errno not in _DISCONNECT_ERRNOS:
-                report("http.failed", error)
+                log_exception("http.failed", error)
         except Exception as error:  # noqa: BLE001 - what the parser refuses; the application answers its own
             self.handle_error(None, sock, connection.client, error)
         self._close_after_answer(connection)

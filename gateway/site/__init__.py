@@ -1,1 +1,1 @@
-"""The public site: what the district publishes, as pages for everybody, also without JavaScript."""
+"""The public site: server-rendered pages of the district's published data, which need no JavaScript."""

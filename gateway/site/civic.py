@@ -1,4 +1,4 @@
-"""Topics, hearings, assemblies and votes: their lists, and each with what became of it."""
+"""The public pages of topics, hearings, assemblies and votes: their lists, details and outcomes."""
 
 from collections.abc import Callable, Mapping
 from typing import Any
@@ -16,7 +16,7 @@ from contracts.governance.queries import (
     ListVotes,
 )
 from contracts.rpc import Query
-from gateway.app_services import ask
+from gateway.app_services import send_query
 from gateway.site.pages import page
 from gateway.site.words import Words
 
@@ -31,50 +31,50 @@ _LISTS: Mapping[str, Callable[..., Query[Any]]] = {
 
 @page("/decisions", "decisions.html")
 def decisions(_words: Words) -> dict[str, Any]:
-    """Show the newest of each kind."""
-    return {"lists": {kind: ask(query(limit=_NEWEST)) for kind, query in _LISTS.items()}}
+    """Show the newest topics, hearings, assemblies and votes."""
+    return {"lists": {kind: send_query(query(limit=_NEWEST)) for kind, query in _LISTS.items()}}
 
 
 @page("/<any(topics, hearings, assemblies, votes):kind>", "list.html", asks=("community", "cursor"))
 def listed(
     _words: Words, kind: str, community: str | None = None, cursor: str | None = None
 ) -> dict[str, Any]:
-    """Show a page of one kind, newest first."""
-    found = ask(_LISTS[kind](community=community, cursor=cursor))
+    """Show one page of topics, hearings, assemblies or votes, newest first."""
+    found = send_query(_LISTS[kind](community=community, cursor=cursor))
     return {"kind": kind, "found": found, "community": community}
 
 
 @page("/topics/<uuid:topic_id>", "topic.html")
 def topic(_words: Words, topic_id: UUID) -> dict[str, Any]:
     """Show a topic."""
-    return {"found": ask(GetTopic(topic_id=topic_id))}
+    return {"found": send_query(GetTopic(topic_id=topic_id))}
 
 
 @page("/hearings/<uuid:hearing_id>", "hearing.html")
 def hearing(_words: Words, hearing_id: UUID) -> dict[str, Any]:
     """Show a hearing with the answers to its opinions."""
-    return {"found": ask(GetHearing(hearing_id=hearing_id))}
+    return {"found": send_query(GetHearing(hearing_id=hearing_id))}
 
 
 @page("/assemblies/<uuid:assembly_id>", "assembly.html")
 def assembly(words: Words, assembly_id: UUID) -> dict[str, Any]:
     """Show an assembly with its counts."""
-    found = ask(GetAssembly(assembly_id=assembly_id))
-    doubts = {each.point_id: _doubt(words, each.doubted_subjects) for each in found.agenda}
+    found = send_query(GetAssembly(assembly_id=assembly_id))
+    doubts = {each.point_id: _subject_warning(words, each.doubted_subjects) for each in found.agenda}
     return {"found": found, "doubts": doubts}
 
 
 @page("/votes/<uuid:vote_id>", "vote.html")
 def vote(words: Words, vote_id: UUID) -> dict[str, Any]:
     """Show a vote with its result and the work that followed."""
-    found = ask(GetVote(vote_id=vote_id))
-    return {"found": found, "doubt": _doubt(words, found.doubted_subjects)}
+    found = send_query(GetVote(vote_id=vote_id))
+    return {"found": found, "doubt": _subject_warning(words, found.doubted_subjects)}
 
 
-def _doubt(words: Words, codes: tuple[str, ...]) -> str | None:
-    """Return the warning that a question may be about listed subjects, if it may."""
+def _subject_warning(words: Words, codes: tuple[str, ...]) -> str | None:
+    """Return a warning if a vote's question may concern listed subjects, else None."""
     if not codes:
         return None
-    subjects = (each for each in ask(ListSubjects()).items if each.code in codes)
+    subjects = (each for each in send_query(ListSubjects()).items if each.code in codes)
     names = (each.name_zh if words.is_chinese else each.name_en for each in subjects)
     return words("doubted", subjects=" / ".join(names))

@@ -1,4 +1,4 @@
-"""The first page: how the district does, what was decided, and what is to come."""
+"""The home page: the district's main figures, decided work and upcoming events."""
 
 import math
 from datetime import datetime, timedelta
@@ -10,9 +10,9 @@ from contracts.governance.queries import ListAssemblies, ListDecidedWork, ListHe
 from contracts.governance.views.assemblies import AssemblyState, AssemblySummary
 from contracts.governance.views.hearings import HearingState, HearingSummary
 from contracts.intake.queries import GetFigures
-from gateway.app_services import app_services, ask
+from gateway.app_services import app_services, send_query
 from gateway.site.pages import page
-from gateway.site.rates import FIGURES, written
+from gateway.site.rates import FIGURES, format_figure
 from gateway.site.words import Words
 
 _RATES = ("acceptance", "on_time", "satisfaction")
@@ -34,7 +34,7 @@ _HEARING = (
 _CALLED = (AssemblyState.CONVENED, AssemblyState.ADJOURNED)
 
 
-class Coming(msgspec.Struct, frozen=True, kw_only=True):
+class UpcomingEvent(msgspec.Struct, frozen=True, kw_only=True):
     """A vote, a hearing or an assembly that people can still take part in."""
 
     at: datetime
@@ -48,7 +48,7 @@ class Coming(msgspec.Struct, frozen=True, kw_only=True):
 @page("/", "front.html", asks=("community",))
 def front(_words: Words, community: str | None = None) -> dict[str, Any]:
     """Show the main figures, the work that was decided, and the next votes and hearings."""
-    found = ask(GetFigures())
+    found = send_query(GetFigures())
     figures = {each.figure: each for group in found.groups for each in group.figures}
     names = app_services().names.get() or {}
     here = community if community in names else None
@@ -56,21 +56,21 @@ def front(_words: Words, community: str | None = None) -> dict[str, Any]:
         "since": found.since,
         "last": found.until - timedelta(days=1),
         "main": figures.get("completion"),
-        "dots": _dots(figures["completion"].denominator, figures["completion"].numerator)
+        "dots": _dot_chart(figures["completion"].denominator, figures["completion"].numerator)
         if "completion" in figures
         else None,
         "rates": [
-            (FIGURES[name], figures[name], written(figures[name])) for name in _RATES if name in figures
+            (FIGURES[name], figures[name], format_figure(figures[name])) for name in _RATES if name in figures
         ],
-        "work": ask(ListDecidedWork(community=here, limit=_WORK)).items,
-        "coming": _coming(here),
+        "work": send_query(ListDecidedWork(community=here, limit=_WORK)).items,
+        "coming": _upcoming_events(here),
         "communities": sorted(set((app_services().places.get() or {}).values())),
         "community": here,
     }
 
 
-def _dots(everything: int, closed: int) -> dict[str, Any]:
-    """Return the dots column by column: one for each matter, or for several."""
+def _dot_chart(everything: int, closed: int) -> dict[str, Any]:
+    """Return the dot chart, column by column; each dot stands for one case or several."""
     each = max(1, -(-everything // _MOST_DOTS))
     number, done = -(-everything // each), closed // each
     rows = max(1, round(math.sqrt(number / _WIDE)))
@@ -82,12 +82,14 @@ def _dots(everything: int, closed: int) -> dict[str, Any]:
     }
 
 
-def _coming(community: str | None) -> list[Coming]:
-    votes = ask(ListVotes(community=community, limit=_LOOKED_AT)).items
-    hearings = ask(ListHearings(community=community, limit=_LOOKED_AT)).items
-    assemblies = ask(ListAssemblies(community=community, limit=_LOOKED_AT)).items
+def _upcoming_events(community: str | None) -> list[UpcomingEvent]:
+    votes = send_query(ListVotes(community=community, limit=_LOOKED_AT)).items
+    hearings = send_query(ListHearings(community=community, limit=_LOOKED_AT)).items
+    assemblies = send_query(ListAssemblies(community=community, limit=_LOOKED_AT)).items
     found = [
-        Coming(at=at, kind=kind, title=each.title, community=each.community, path=f"/votes/{each.vote_id}")
+        UpcomingEvent(
+            at=at, kind=kind, title=each.title, community=each.community, path=f"/votes/{each.vote_id}"
+        )
         for each in votes
         if (kind := _VOTING.get(each.state))
         and (at := each.opens_at if kind == "vote_begins" else each.closes_at)
@@ -105,7 +107,9 @@ def _coming(community: str | None) -> list[Coming]:
         ),
     ]
     found += [
-        Coming(at=at, kind=kind, title=each.title, community=each.community, path=path, venue=each.venue)
+        UpcomingEvent(
+            at=at, kind=kind, title=each.title, community=each.community, path=path, venue=each.venue
+        )
         for kind, path, each in meetings
         if (at := each.held_at) is not None
     ]

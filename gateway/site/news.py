@@ -1,4 +1,4 @@
-"""Open data, and an Atom feed (RFC 4287) of what is new."""
+"""The open data page, and an Atom feed (RFC 4287) of recent decisions."""
 
 from datetime import UTC, datetime
 from typing import Any
@@ -8,7 +8,7 @@ import msgspec
 from flask import Response
 
 from contracts.governance.queries import ListAssemblies, ListHearings, ListTopics, ListVotes
-from gateway.app_services import ask, site
+from gateway.app_services import public_url, send_query
 from gateway.http.responses import PREFIX
 from gateway.site import pages
 from gateway.site.words import Words
@@ -29,7 +29,7 @@ _DATA = (
 
 
 class Entry(msgspec.Struct, frozen=True, kw_only=True):
-    """Something new: its last change, and where it is shown."""
+    """A feed entry, with the time of its last change and the path of its page."""
 
     at: datetime
     kind: str
@@ -39,32 +39,32 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True):
 
 @pages.page("/data", "data.html")
 def data(_words: Words) -> dict[str, Any]:
-    """List what programs can read."""
+    """Show the list of open data sets."""
     return {"sources": [(what, f"{PREFIX}{path}", form) for what, path, form in _DATA]}
 
 
 def feed() -> Response:
     """Return the newest topics, hearings, assemblies and votes."""
-    base = f"{site().rstrip('/')}{pages.ADDRESS}"
+    base = f"{public_url().rstrip('/')}{pages.ADDRESS}"
     entries = _entries()
     root = Element("feed", xmlns=_ATOM)
-    _tell(
+    _add_text_elements(
         root,
         id=f"{base}/feed",
         title="桥头",
-        updated=_written(entries[0].at if entries else datetime.now(UTC)),
+        updated=_format_time(entries[0].at if entries else datetime.now(UTC)),
     )
     SubElement(root, "link", rel="self", href=f"{base}/feed")
     author = SubElement(root, "author")
-    _tell(author, name="桥头")
+    _add_text_elements(author, name="桥头")
     words = Words(chinese=True)
     for each in entries:
         entry = SubElement(root, "entry")
-        _tell(
+        _add_text_elements(
             entry,
             id=f"{base}{each.path}",
             title=f"{words(each.kind)}：{each.title}",
-            updated=_written(each.at),
+            updated=_format_time(each.at),
         )
         SubElement(entry, "link", href=f"{base}{each.path}")
     body = tostring(root, encoding="utf-8", xml_declaration=True)
@@ -77,31 +77,31 @@ def _entries() -> list[Entry]:
     found = [
         *(
             (each.raised_at, "topic", each.title, f"/topics/{each.topic_id}")
-            for each in ask(ListTopics()).items
+            for each in send_query(ListTopics()).items
         ),
         *(
             (each.noticed_at, "hearing", each.title, f"/hearings/{each.hearing_id}")
-            for each in ask(ListHearings()).items
+            for each in send_query(ListHearings()).items
         ),
         *(
             (each.published_at or each.convened_at, "assembly", each.title, f"/assemblies/{each.assembly_id}")
-            for each in ask(ListAssemblies()).items
+            for each in send_query(ListAssemblies()).items
         ),
         *(
             (each.published_at or each.drafted_at, "vote", each.title, f"/votes/{each.vote_id}")
-            for each in ask(ListVotes()).items
+            for each in send_query(ListVotes()).items
         ),
     ]
     entries = [Entry(at=at, kind=kind, title=title, path=path) for at, kind, title, path in found if at]
     return sorted(entries, key=lambda each: each.at, reverse=True)[:_NEWEST]
 
 
-def _tell(parent: Element, **texts: str) -> None:
+def _add_text_elements(parent: Element, **texts: str) -> None:
     for name, text in texts.items():
         SubElement(parent, name).text = text
 
 
-def _written(at: datetime) -> str:
+def _format_time(at: datetime) -> str:
     return at.astimezone(UTC).isoformat(timespec="seconds")
 
 

@@ -1,4 +1,4 @@
-"""What is on public notice now, and for how long."""
+"""The page of current public notices and their remaining days."""
 
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -8,7 +8,7 @@ import msgspec
 from contracts.governance.queries import GetVote, ListAssemblies, ListHearings, ListVotes
 from contracts.governance.views.assemblies import AssemblyState
 from contracts.governance.views.hearings import HearingState
-from gateway.app_services import app_services, ask
+from gateway.app_services import app_services, send_query
 from gateway.site.pages import page
 from gateway.site.words import Words
 
@@ -29,9 +29,9 @@ class Notice(msgspec.Struct, frozen=True, kw_only=True):
 
 @page("/notices", "notices.html")
 def notices(_words: Words) -> dict[str, Any]:
-    """Show every notice, the one that ends first before the others."""
+    """Show every notice, ordered by its end date."""
     now = app_services().clock.now() or datetime.now(UTC)
-    found = [*_votes(), *_hearings(), *_assemblies()]
+    found = [*_vote_notices(), *_hearing_notices(), *_assembly_notices()]
     current = [
         Notice(
             kind=kind, title=title, community=place, path=path, until=until, days_left=(until - now) // _A_DAY
@@ -45,17 +45,17 @@ def notices(_words: Words) -> dict[str, Any]:
 _Found = tuple[str, str, str, str, datetime | None]
 
 
-def _votes() -> list[_Found]:
+def _vote_notices() -> list[_Found]:
     found: list[_Found] = []
     for state, kind in (
         ("roll_published", "roll_notice"),
         ("noticed", "vote_notice"),
         ("published", "result_notice"),
     ):
-        for each in ask(ListVotes(state=state, limit=_LOOKED_AT)).items:
+        for each in send_query(ListVotes(state=state, limit=_LOOKED_AT)).items:
             path, until = f"/votes/{each.vote_id}", each.opens_at
             if state != "noticed":
-                vote = ask(GetVote(vote_id=each.vote_id))
+                vote = send_query(GetVote(vote_id=each.vote_id))
                 rule, published = vote.rule_data, vote.published_at
                 until = vote.roll_objections_until
                 if state == "published" and rule and published:
@@ -64,7 +64,7 @@ def _votes() -> list[_Found]:
     return found
 
 
-def _hearings() -> list[_Found]:
+def _hearing_notices() -> list[_Found]:
     return [
         (
             "hearing_notice",
@@ -73,12 +73,12 @@ def _hearings() -> list[_Found]:
             f"/hearings/{each.hearing_id}",
             each.registration_until,
         )
-        for each in ask(ListHearings(limit=_LOOKED_AT)).items
+        for each in send_query(ListHearings(limit=_LOOKED_AT)).items
         if each.state in (HearingState.NOTICED, HearingState.REGISTRATION)
     ]
 
 
-def _assemblies() -> list[_Found]:
+def _assembly_notices() -> list[_Found]:
     return [
         (
             "result_notice",
@@ -87,6 +87,6 @@ def _assemblies() -> list[_Found]:
             f"/assemblies/{each.assembly_id}",
             each.certifiable_from,
         )
-        for each in ask(ListAssemblies(limit=_LOOKED_AT)).items
+        for each in send_query(ListAssemblies(limit=_LOOKED_AT)).items
         if each.state is AssemblyState.PUBLISHED
     ]

@@ -11,7 +11,7 @@ from contracts.registry.queries.organisation import (
     ListAgreements,
     ListReorganisations,
 )
-from gateway.app_services import ask
+from gateway.app_services import send_query
 from gateway.http.parsing import code_in_path
 from gateway.site.pages import page
 from gateway.site.words import Words
@@ -20,13 +20,13 @@ from gateway.site.words import Words
 @page("/organisation", "organisation.html")
 def organisation(_words: Words) -> dict[str, Any]:
     """Show every community with its bodies, and the reorganisations."""
-    return {"chart": ask(GetChart()), "reorganisations": ask(ListReorganisations()).items}
+    return {"chart": send_query(GetChart()), "reorganisations": send_query(ListReorganisations()).items}
 
 
 @page("/reorganisations/<uuid:reorganisation_id>", "reorganisation.html")
 def reorganisation(words: Words, reorganisation_id: UUID) -> dict[str, Any]:
     """Show a reorganisation with its units before and after."""
-    found = ask(GetReorganisation(reorganisation_id=reorganisation_id))
+    found = send_query(GetReorganisation(reorganisation_id=reorganisation_id))
     names = {each.code: words.of(each.name) for each in found.effects.units} if found.effects else {}
     return {"found": found, "planned": names}
 
@@ -34,7 +34,7 @@ def reorganisation(words: Words, reorganisation_id: UUID) -> dict[str, Any]:
 @page("/money", "money.html")
 def money(_words: Words) -> dict[str, Any]:
     """Show the budget and the balance of each community."""
-    return {"found": ask(ListBalances())}
+    return {"found": send_query(ListBalances())}
 
 
 @page("/communities/<string:code>", "community.html", asks=("year", "cursor"))
@@ -43,5 +43,5 @@ def community(_words: Words, code: str, year: str = "", cursor: str | None = Non
     if year and not (year.isascii() and year.isdigit()):
         raise NotFound
     known = code_in_path(code)
-    accounts = ask(GetAccounts(code=known, year=int(year) if year else None, cursor=cursor))
-    return {"found": accounts, "agreements": ask(ListAgreements(code=known))}
+    accounts = send_query(GetAccounts(code=known, year=int(year) if year else None, cursor=cursor))
+    return {"found": accounts, "agreements": send_query(ListAgreements(code=known))}

@@ -1,4 +1,4 @@
-"""How a page of the public site is made: its address, its language, and one answer for all who ask."""
+"""Declares and renders the pages of the public site: routing, language selection and caching."""
 
 from collections.abc import Callable, Mapping
 from datetime import date, datetime
@@ -40,16 +40,16 @@ View = Callable[..., Given]
 
 
 def page(path: str, template: str, *, asks: tuple[str, ...] = ()) -> Callable[[View], View]:
-    """Declare a page. Its view gets the parameters that it `asks` for; the template shows what it returns."""
+    """Declare a page. The view receives the query parameters in `asks` and returns the template's data."""
 
     def declare(view: View) -> View:
         def answer(**parts: Any) -> Response:
-            given = {name: asked for name in asks if (asked := request.args.get(name))}
-            if any(len(asked) > _LONGEST for asked in given.values()):
+            given = {name: argument for name in asks if (argument := request.args.get(name))}
+            if any(len(argument) > _LONGEST for argument in given.values()):
                 raise NotFound
-            words = _words()
+            words = _request_words()
             make = partial(_render, template, view, words, parts, given)
-            key = (f"{request.path}?{urlencode(given)}", _language(words))
+            key = (f"{request.path}?{urlencode(given)}", _language_cache_key(words))
             return as_page(app_services().pages.get(key, make), words)
 
         add(path, view.__name__, answer)
@@ -59,13 +59,13 @@ def page(path: str, template: str, *, asks: tuple[str, ...] = ()) -> Callable[[V
 
 
 def add(path: str, name: str, answer: Callable[..., Response]) -> None:
-    """Declare the answer to an address that is not a page."""
+    """Register a route that is not an HTML page, such as the feed."""
     ROUTES.add(("GET", f"{ADDRESS}{path}"))
     site.add_url_rule(path, name, answer, methods=["GET"], provide_automatic_options=False)
 
 
 def as_page(html: str, words: Words, *, status: int = HTTPStatus.OK) -> Response:
-    """Return a page as an answer that proxies may keep for a moment."""
+    """Return HTML as a response that proxies may cache briefly."""
     response = Response(html, status=status, content_type="text/html; charset=utf-8")
     response.headers["Content-Security-Policy"] = _POLICY
     response.headers["Content-Language"] = "zh-CN" if words.is_chinese else "en"
@@ -75,15 +75,15 @@ def as_page(html: str, words: Words, *, status: int = HTTPStatus.OK) -> Response
 
 
 def _render(template: str, view: View, words: Words, parts: Given, given: Given) -> str:
-    return render_template(template, **_common(words), **view(words, **parts, **given))
+    return render_template(template, **_template_globals(words), **view(words, **parts, **given))
 
 
-def _common(words: Words) -> dict[str, Any]:
+def _template_globals(words: Words) -> dict[str, Any]:
     return {
         "t": words,
-        "to": partial(_to, words),
-        "name": partial(_name, words),
-        "state": partial(_state, words),
+        "to": partial(_url, words),
+        "name": partial(_code_name, words),
+        "state": partial(_state_name, words),
         "day": partial(day, words),
         "moment": partial(moment, words),
         "yuan": lambda fen: f"{Decimal(fen).scaleb(-2):,}",
@@ -94,42 +94,42 @@ def _common(words: Words) -> dict[str, Any]:
     }
 
 
-def _words() -> Words:
-    asked = request.args.get("lang")
-    return Words(chinese=asked == "zh" if asked in _LANGUAGES else wants_chinese())
+def _request_words() -> Words:
+    language = request.args.get("lang")
+    return Words(chinese=language == "zh" if language in _LANGUAGES else wants_chinese())
 
 
-def _language(words: Words) -> str:
+def _language_cache_key(words: Words) -> str:
     chosen = request.args.get("lang", "")
     return f"{words.is_chinese}{chosen if chosen in _LANGUAGES else ''}"
 
 
-def _to(_words: Words, path: str = "", **given: object) -> str:
-    """Return an address of this site, in the language that was chosen on the page."""
+def _url(_words: Words, path: str = "", **given: object) -> str:
+    """Return a URL of this site that preserves the chosen language."""
     chosen = request.args.get("lang")
-    asked = {"lang": chosen} if chosen in _LANGUAGES else {}
-    query = urlencode({name: value for name, value in {**given, **asked}.items() if value})
+    language = {"lang": chosen} if chosen in _LANGUAGES else {}
+    query = urlencode({name: value for name, value in {**given, **language}.items() if value})
     return f"{ADDRESS}{path}{'?' if query else ''}{query}"
 
 
-def _name(words: Words, code: str | None) -> str:
+def _code_name(words: Words, code: str | None) -> str:
     found = (app_services().names.get() or {}).get(code or "")
     return code or "" if found is None else words.of(found)
 
 
-def _state(words: Words, kind: str, state: str) -> str:
+def _state_name(words: Words, kind: str, state: str) -> str:
     found = TERMS.life_cycles[kind].states.get(str(state))
     return str(state) if found is None else words.of(found)
 
 
 def day(words: Words, at: date | datetime) -> str:
-    """Return a day, or that of a moment, as people write it."""
+    """Format a date, or the date of a timestamp, for display."""
     local = at.astimezone(SHANGHAI).date() if isinstance(at, datetime) else at
     return f"{local.year}年{local.month}月{local.day}日" if words.is_chinese else f"{local.day} {local:%B %Y}"
 
 
 def moment(words: Words, at: datetime) -> str:
-    """Return a day with its time."""
+    """Format a date and time for display."""
     return f"{day(words, at)}{'' if words.is_chinese else ', '}{at.astimezone(SHANGHAI):%H:%M}"
 
 
@@ -143,16 +143,16 @@ def _nowhere(rest: str) -> Response:  # noqa: ARG001 - any other address
     raise NotFound
 
 
-def _refused(error: Exception) -> Response:
-    """Answer in words; what is not public is not there."""
-    words = _words()
+def _error_page(error: Exception) -> Response:
+    """Render a refusal as a page; data that is not public is reported as not found."""
+    words = _request_words()
     is_away = isinstance(error, (ServiceUnavailable, NoAnswer))
     status = HTTPStatus.SERVICE_UNAVAILABLE if is_away else HTTPStatus.NOT_FOUND
-    html = render_template("nothing.html", **_common(words), is_away=is_away)
+    html = render_template("nothing.html", **_template_globals(words), is_away=is_away)
     return as_page(html, words, status=status)
 
 
 add("/site.css", "style", _style)
 add("/<path:rest>", "nowhere", _nowhere)
 for refusal in (NotFound, RemoteRefusal, ServiceUnavailable, NoAnswer):
-    site.register_error_handler(refusal, _refused)
+    site.register_error_handler(refusal, _error_page)

@@ -1,4 +1,4 @@
-"""The names and formulas of the public figures, and how they are written."""
+"""The names, formulas and formatting of the public figures."""
 
 from collections.abc import Mapping
 
@@ -8,19 +8,19 @@ from contracts.intake.views.figures import FigureView
 from contracts.vocabulary import Name
 
 
-class Explained(msgspec.Struct, frozen=True, kw_only=True):
-    """What a figure is called and how it is computed."""
+class FigureDescription(msgspec.Struct, frozen=True, kw_only=True):
+    """The name and the formula of a figure."""
 
     name: Name
     formula: Name
 
 
-def _figure(name: tuple[str, str], formula: tuple[str, str]) -> Explained:
-    return Explained(name=Name(zh=name[0], en=name[1]), formula=Name(zh=formula[0], en=formula[1]))
+def _figure(name: tuple[str, str], formula: tuple[str, str]) -> FigureDescription:
+    return FigureDescription(name=Name(zh=name[0], en=name[1]), formula=Name(zh=formula[0], en=formula[1]))
 
 
 # As docs/reference/publication.md defines them.
-FIGURES: Mapping[str, Explained] = {
+FIGURES: Mapping[str, FigureDescription] = {
     "completion": _figure(
         ("办结率", "Closed"),
         (
@@ -87,8 +87,8 @@ FIGURES: Mapping[str, Explained] = {
 _NO_SHARE = frozenset({"intensity"})
 
 
-def written(found: FigureView) -> str | None:
-    """Return the value as people read it, None if there is nothing to divide by.
+def format_figure(found: FigureView) -> str | None:
+    """Format a figure for display; None if its denominator is zero.
 
     Percentages are rounded down: 99.96% is not 100%.
     """

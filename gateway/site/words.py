@@ -1,4 +1,4 @@
-"""The words of the public site, in both languages."""
+"""The translations of the public site, in Chinese and English."""
 
 from collections.abc import Mapping
 from pathlib import Path
@@ -14,7 +14,7 @@ TEXTS: Mapping[str, Name] = msgspec.convert(
 
 
 class Words:
-    """The words of a page in one language."""
+    """The translated texts of a page, in one language."""
 
     def __init__(self, *, chinese: bool, texts: Mapping[str, Name] = TEXTS) -> None:
         self.is_chinese = chinese

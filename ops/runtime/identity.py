@@ -4,8 +4,8 @@ from collections.abc import Mapping
 
 from gateway.identity.settings import (
     VARIABLES,
+    InvalidProviderSettingsError,
     ProviderSettings,
-    WrongProviderSettingsError,
     provider_settings,
 )
 from gateway.settings import GatewaySettings
@@ -23,5 +23,5 @@ def provider_of(environ: Mapping[str, str]) -> ProviderSettings | None:
     """Return the provider that a gateway with this environment uses, if any. Raises: OperatorError."""
     try:
         return provider_settings(GatewaySettings.from_env(environ))
-    except WrongProviderSettingsError as error:
+    except InvalidProviderSettingsError as error:
         raise OperatorError(f"{error}. See docs/operator/accounts.md.") from error

@@ -16,7 +16,7 @@ from contracts.intake.queries import FindHandledCases, GetCaseForDepartment
 from contracts.intake.views.cases import CaseView
 from contracts.limits import Search
 from gateway.answers import DepartmentOrder
-from gateway.app_services import ask
+from gateway.app_services import send_query
 from gateway.auth.access import DEPARTMENT
 from gateway.http.responses import answer
 from gateway.media.serving import SHOWN_TYPES
@@ -67,7 +67,7 @@ def list_orders(query: dict[str, Any]) -> Response:
     order, only open cases are searched.
     """
     if (words := query.pop("q", None)) is not None:
-        found = ask(FindHandledCases(q=words, unfinished=query.get("state") in _OPEN))
+        found = send_query(FindHandledCases(q=words, unfinished=query.get("state") in _OPEN))
         query["case_ids"] = found.case_ids
     return _list(query)
 
@@ -75,8 +75,8 @@ def list_orders(query: dict[str, Any]) -> Response:
 @routes.view("GET", ORDER, DEPARTMENT, answer=DepartmentOrder, problems=("unknown_order",))
 def get_order(order_id: UUID) -> Response:
     """Return one of your orders with its case; a sandbox order has an example case."""
-    order = lists.order(_order(order_id))
-    case = example_case(order) if order.sandbox else _case(order.case_id)
+    order = lists.order(_get_order(order_id))
+    case = example_case(order) if order.sandbox else _get_case(order.case_id)
     return answer(DepartmentOrder(**msgspec.structs.asdict(order), case=case))
 
 
@@ -89,7 +89,7 @@ def get_order(order_id: UUID) -> Response:
 )
 def order_media(order_id: UUID, media_id: UUID) -> Response:
     """Return a file of one of your orders: of its case, or of its result."""
-    order = _order(order_id)
+    order = _get_order(order_id)
     held = next((each for each in order.evidence if each.media_id == media_id), None)
     held = held or evidence.of_case(order.case_id, media_id)
     if held is None:
@@ -99,21 +99,21 @@ def order_media(order_id: UUID, media_id: UUID) -> Response:
 
 @routes.view("GET", "/department/answers/<uuid:message_id>", DEPARTMENT, answer=AnswerView)
 def get_answer(message_id: UUID) -> Response:
-    """Return what came of a message that your software has sent over the queue.
+    """Return the outcome of a message that your software has sent over the queue.
 
     The same answer is in your queue, but perhaps behind many orders.
     """
-    return answer(ask(GetAnswer(message_id=message_id)))
+    return answer(send_query(GetAnswer(message_id=message_id)))
 
 
-def _order(order_id: UUID) -> orders.OrderView:
-    return ask(GetOrder(order_id=order_id))
+def _get_order(order_id: UUID) -> orders.OrderView:
+    return send_query(GetOrder(order_id=order_id))
 
 
-def _case(case_id: UUID) -> CaseView | None:
+def _get_case(case_id: UUID) -> CaseView | None:
     """Return the case of an order, None once another department has it."""
     try:
-        return ask(GetCaseForDepartment(case_id=case_id))
+        return send_query(GetCaseForDepartment(case_id=case_id))
     except RemoteRefusal as refusal:
         if refusal.code != NotFound.code:
             raise

@@ -1,7 +1,7 @@
-"""The steps of a department's officer 经办人. The software of a department uses the bus instead.
+"""The steps of a department's officer 经办人. A department's software uses the bus instead.
 
-The body of a step can have its reason or its result. That is handed in first, with ids from the same key, so
-that a repeat does nothing twice.
+The body of a step may contain its statement or result. That is submitted first, with ids derived from the
+same idempotency key, so that a retry repeats nothing.
 """
 
 from collections.abc import Callable
@@ -14,9 +14,9 @@ from marshmallow import Schema
 from contracts.dispatch import commands as dispatch
 from contracts.dispatch.commands import StatementKind
 from contracts.dispatch.views import OrderReceipt
-from gateway.app_services import carry_out, principal
+from gateway.app_services import principal, send_command
 from gateway.auth.access import DEPARTMENT
-from gateway.http.headers import command_id, expected_version, made_by
+from gateway.http.headers import command_id, derived_id, expected_version
 from gateway.http.responses import answer
 from gateway.routes import evidence
 from gateway.routes.common import WORDS
@@ -36,14 +36,14 @@ _RESULT = (*WORDS, "unknown_result", "result_differs", "unknown_media", "evidenc
 HandIn = Callable[[dict[str, Any], UUID, UUID], dict[str, Any]]
 
 
-def _statement(kind: StatementKind) -> HandIn:
+def _statement_submitter(kind: StatementKind) -> HandIn:
     def hand_in(body: dict[str, Any], order_id: UUID, command: UUID) -> dict[str, Any]:
         if "text" not in body:
             return {}
-        receipt = carry_out(
+        receipt = send_command(
             dispatch.HandInStatement(
                 command_id=command,
-                statement_id=made_by(command, "statement"),
+                statement_id=derived_id(command, "statement"),
                 order_id=order_id,
                 kind=kind,
                 text=body["text"],
@@ -55,23 +55,23 @@ def _statement(kind: StatementKind) -> HandIn:
     return hand_in
 
 
-def _result(body: dict[str, Any], order_id: UUID, command: UUID) -> dict[str, Any]:
+def _submit_result(body: dict[str, Any], order_id: UUID, command: UUID) -> dict[str, Any]:
     if "result_id" in body:
         return {}
-    receipt = carry_out(
+    receipt = send_command(
         dispatch.HandInResult(
             command_id=command,
-            result_id=made_by(command, "result"),
+            result_id=derived_id(command, "result"),
             order_id=order_id,
             text=body["text"],
             contact=body["contact"],
-            evidence=evidence.own(body["evidence"]),
+            evidence=evidence.from_own_uploads(body["evidence"]),
         )
     )
     return {"result_id": receipt.result_id, "result_sha256": receipt.sha256}
 
 
-def _declare(
+def _declare_step(
     step: str,
     message: type[dispatch.OrderCommand],
     body: type[Schema],
@@ -82,10 +82,10 @@ def _declare(
 ) -> None:
     def view(body: dict[str, Any], order_id: UUID) -> Response:
         command, version = command_id(principal().subject), expected_version()
-        named = hand_in(body, order_id, made_by(command, "hand in"))
+        named = hand_in(body, order_id, derived_id(command, "hand in"))
         given = {name: value for name, value in body.items() if name in message.__struct_fields__}
         given |= {**named, "command_id": command, "order_id": order_id, "expected_version": version}
-        return answer(carry_out(message(**given)))
+        return answer(send_command(message(**given)))
 
     view.__name__, view.__doc__ = message.method, message.__doc__
     routes.view(
@@ -107,11 +107,11 @@ routes.command(
     problems=_LEADS,
     example={"done_at": "2026-03-03T10:15:00+08:00"},
 )
-_declare(
+_declare_step(
     "return",
     dispatch.ReturnOrder,
     schemas.OrderReturn,
-    _statement(StatementKind.RETURN),
+    _statement_submitter(StatementKind.RETURN),
     problems=(*_LEADS, *_STATEMENT, "designated", "returned_before", "unknown_department"),
     example={
         "text": "该路段路灯由供电公司维护, 不属我局职责。",
@@ -119,35 +119,35 @@ _declare(
         "suggested": "GDS",
     },
 )
-_declare(
+_declare_step(
     "extension",
     dispatch.AskExtension,
     schemas.Extension,
-    _statement(StatementKind.EXTENSION),
+    _statement_submitter(StatementKind.EXTENSION),
     problems=(*_LEADS, *_STATEMENT, "never_extended", "past_due", "asked_before", "too_many_days"),
     example={"days": 2, "text": "配件须从外地调运, 申请延期两个工作日。"},
 )
-_declare(
+_declare_step(
     "suspension",
     dispatch.AskSuspension,
     schemas.Suspension,
-    _statement(StatementKind.SUSPENSION),
+    _statement_submitter(StatementKind.SUSPENSION),
     problems=(*_LEADS, *_STATEMENT, "asked_before", "review_too_far"),
     example={"reason": "season", "review_on": "2026-03-20", "text": "沥青须在气温回升后铺设, 申请挂起。"},
 )
-_declare(
+_declare_step(
     "parts",
     dispatch.CompletePart,
     schemas.Completion,
-    _result,
+    _submit_result,
     problems=(*_STEP, *_RESULT, "not_a_co_handler", "part_not_open"),
     example=RESULT,
 )
-_declare(
+_declare_step(
     "completion",
     dispatch.CompleteOrder,
     schemas.Completion,
-    _result,
+    _submit_result,
     problems=(*_LEADS, *_RESULT, "parts_open"),
     example=RESULT,
 )

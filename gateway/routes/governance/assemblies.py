@@ -7,9 +7,9 @@ from flask import Response
 from contracts.governance.commands import assemblies
 from contracts.governance.queries import GetAssembly, ListAssemblies
 from contracts.governance.views.assemblies import AssemblyReceipt
-from gateway.app_services import carry_out, principal
+from gateway.app_services import principal, send_command
 from gateway.auth.access import COMMITTEE, PUBLIC, RESIDENT
-from gateway.http.headers import command_id, made_by
+from gateway.http.headers import command_id, derived_id
 from gateway.http.responses import answer
 from gateway.routes.common import WORDS
 from gateway.routes.governance.hearings import ORGANISERS
@@ -76,12 +76,12 @@ def convene_assembly(body: dict[str, Any]) -> Response:
     """
     command = command_id(principal().subject)
     points = [
-        assemblies.Point(point_id=made_by(command, f"point {number}"), **each)
+        assemblies.Point(point_id=derived_id(command, f"point {number}"), **each)
         for number, each in enumerate(body.pop("agenda"), start=1)
     ]
-    receipt = carry_out(
+    receipt = send_command(
         assemblies.ConveneAssembly(
-            command_id=command, assembly_id=made_by(command, "assembly"), agenda=tuple(points), **body
+            command_id=command, assembly_id=derived_id(command, "assembly"), agenda=tuple(points), **body
         )
     )
     return answer(receipt, status=201, location=f"/assemblies/{receipt.assembly_id}")

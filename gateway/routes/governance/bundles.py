@@ -8,7 +8,7 @@ from flask import Response, stream_with_context
 from contracts.governance.queries import GetBundle, GetBundlePart
 from contracts.governance.views.votes import Audience, BundleView
 from contracts.vocabulary import Role
-from gateway.app_services import ask
+from gateway.app_services import send_query
 from gateway.auth.access import PUBLIC, only
 from gateway.http.responses import JSON, answer
 from gateway.routing.routes import Routes
@@ -20,17 +20,17 @@ _BUNDLE = "/votes/<uuid:vote_id>/bundle"
 
 @routes.view("GET", _BUNDLE, PUBLIC, binary=(JSON,), problems=("not_found",))
 def bundle(vote_id: UUID) -> Response:
-    """Return the bundle of a published vote. That of an open vote has no ballots, but the same signature.
+    """Return the bundle of a published vote. For an open vote it omits the ballots, with the same signature.
 
     `docs/reference/bundle.md` describes its content, and `qiaotou-verify vote` recounts it.
     """
-    return _file(vote_id, Audience.PUBLIC)
+    return _bundle_response(vote_id, Audience.PUBLIC)
 
 
 @routes.view("GET", f"{_BUNDLE}/notice", PUBLIC, answer=BundleView, problems=("not_found",))
 def bundle_notice(vote_id: UUID) -> Response:
     """Return the hashes of a bundle that the notice board shows 公示, and its key."""
-    return answer(_view(vote_id, Audience.PUBLIC))
+    return answer(_get_bundle(vote_id, Audience.PUBLIC))
 
 
 @routes.view(
@@ -42,12 +42,12 @@ def bundle_notice(vote_id: UUID) -> Response:
 )
 def bundle_of_electors(vote_id: UUID) -> Response:
     """Return the bundle of an open vote with all named ballots, for electors and responsible staff."""
-    return _file(vote_id, Audience.ELECTORS)
+    return _bundle_response(vote_id, Audience.ELECTORS)
 
 
-def _file(vote_id: UUID, audience: Audience) -> Response:
-    view = _view(vote_id, audience)
-    response = Response(stream_with_context(_parts(view)), content_type=JSON)
+def _bundle_response(vote_id: UUID, audience: Audience) -> Response:
+    view = _get_bundle(vote_id, audience)
+    response = Response(stream_with_context(_fetch_parts(view)), content_type=JSON)
     # With its length a client recognises an incomplete file.
     response.content_length = view.size_bytes
     response.set_etag(view.sha256)
@@ -57,11 +57,11 @@ def _file(vote_id: UUID, audience: Audience) -> Response:
     return response
 
 
-def _view(vote_id: UUID, audience: Audience) -> BundleView:
-    return ask(GetBundle(vote_id=vote_id, audience=audience))
+def _get_bundle(vote_id: UUID, audience: Audience) -> BundleView:
+    return send_query(GetBundle(vote_id=vote_id, audience=audience))
 
 
-def _parts(view: BundleView) -> Iterator[bytes]:
+def _fetch_parts(view: BundleView) -> Iterator[bytes]:
     for number in range(view.parts):
-        part = ask(GetBundlePart(vote_id=view.vote_id, audience=view.audience, number=number))
+        part = send_query(GetBundlePart(vote_id=view.vote_id, audience=view.audience, number=number))
         yield part.content

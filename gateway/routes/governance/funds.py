@@ -1,6 +1,6 @@
-"""The money of communities 费随事转."""
+"""The funds of communities 费随事转."""
 
-from contracts.governance.commands import funds as asks
+from contracts.governance.commands import funds as commands
 from contracts.governance.queries import GetAccounts, GetBooks, ListBalances
 from contracts.vocabulary import Role
 from gateway.auth.access import COMMITTEE, DISPATCHER, PUBLIC, only
@@ -22,7 +22,7 @@ routes.query(
 )
 routes.command(
     "/funds/budgets",
-    asks.GrantBudget,
+    commands.GrantBudget,
     DISPATCHER,
     makes="entry",
     status=201,
@@ -31,7 +31,7 @@ routes.command(
 )
 routes.command(
     "/funds/payments",
-    asks.RecordSpending,
+    commands.RecordSpending,
     COMMITTEE,
     makes="entry",
     status=201,
@@ -47,7 +47,7 @@ routes.command(
 )
 routes.command(
     "/funds/reversals",
-    asks.ReverseEntry,
+    commands.ReverseEntry,
     only(Role.COMMITTEE, Role.DISPATCHER),
     makes="entry",
     status=201,
@@ -56,7 +56,7 @@ routes.command(
 )
 routes.command(
     f"{_TASK}/arrivals",
-    asks.RecordArrival,
+    commands.RecordArrival,
     COMMITTEE,
     makes="entry",
     status=201,
@@ -65,11 +65,11 @@ routes.command(
 )
 routes.command(
     f"{_TASK}/returns",
-    asks.ReturnMoney,
+    commands.ReturnMoney,
     COMMITTEE,
     makes="entry",
     status=201,
     problems=_PAYING,
     example={"amount_fen": 2_000, "document": "银行回单"},
 )
-routes.command(f"{_TASK}/pause", asks.PauseTask, COMMITTEE, problems=("not_found", "money_not_late"))
+routes.command(f"{_TASK}/pause", commands.PauseTask, COMMITTEE, problems=("not_found", "money_not_late"))

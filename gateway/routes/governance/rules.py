@@ -6,7 +6,7 @@ from flask import Response
 
 from contracts.governance.queries import JudgeCounts, ListDecisionRules
 from contracts.governance.views.rules import Verdict
-from gateway.app_services import ask
+from gateway.app_services import send_query
 from gateway.auth.access import PUBLIC
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
@@ -28,5 +28,5 @@ routes.query("/decision-rules", ListDecisionRules, PUBLIC)
     example={"counts": {"n": 560, "p": 374, "y": 188}},
 )
 def rule_outcome(body: dict[str, Any], code: str) -> Response:
-    """Return the outcome of a rule for supposed counts. Nothing is stored."""
-    return answer(ask(JudgeCounts(code=code, counts=body["counts"])))
+    """Return the outcome of a rule for hypothetical counts. Nothing is stored."""
+    return answer(send_query(JudgeCounts(code=code, counts=body["counts"])))

@@ -34,8 +34,8 @@ _OPTIONS = ("yes", "no", "abstain")
 _DECIDED = ("valid", "passed", "decided_by")
 
 
-def _row(vote: Row) -> Row:
-    """Return a vote as a row of the table. Data that is not published yet is empty."""
+def _csv_row(vote: Row) -> Row:
+    """Return a vote as a CSV row, with unpublished data left empty."""
     totals: dict[str, Any] = vote["totals"] or {}
     options, outcome = totals.get("options", {}), vote["outcome"] or {}
     return (
@@ -48,7 +48,9 @@ def _row(vote: Row) -> Row:
 
 routes.query("/votes", ListVotes, PUBLIC, problems=("malformed_cursor",))
 routes.query("/me/votes", ListVotesForCaller, RESIDENT, problems=("malformed_cursor",))
-csv_route(routes, "/votes/csv", ListVotes, (*_SAME, *_COUNTED, *_OPTIONS, *_DECIDED), name="votes", row=_row)
+csv_route(
+    routes, "/votes/csv", ListVotes, (*_SAME, *_COUNTED, *_OPTIONS, *_DECIDED), name="votes", row=_csv_row
+)
 routes.query(VOTE, GetVote, PUBLIC, problems=("not_found",))
 routes.query(f"{VOTE}/actions", ListVoteActions, _LEADERS, problems=("not_found",))
 _CONTENT = (*WORDS, "rule_unfit", "unknown_place", "unknown_subject", "not_repeatable", "no_run_off")

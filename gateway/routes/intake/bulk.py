@@ -14,8 +14,8 @@ from contracts.vocabulary import Role
 from gateway.answers import BulkDone, BulkOutcome
 from gateway.app_services import TIMEOUT_S, Rpc, app_services, context, principal
 from gateway.auth.access import only
-from gateway.http.errors import refused
-from gateway.http.headers import command_id, made_by
+from gateway.http.errors import problem_for_refusal
+from gateway.http.headers import command_id, derived_id
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
 from gateway.schemas.bulk import COMMANDS, Bulk
@@ -53,23 +53,24 @@ def bulk(body: dict[str, Any]) -> Response:
     """
     key, message = command_id(principal().subject), COMMANDS[body["step"]]
     commands = [
-        message(command_id=made_by(key, f"item {index}"), **item) for index, item in enumerate(body["items"])
+        message(command_id=derived_id(key, f"item {index}"), **item)
+        for index, item in enumerate(body["items"])
     ]
-    carry_out = partial(_carry_out, app_services().rpc, context())
+    carry_out = partial(_try_command, app_services().rpc, context())
     outcomes = app_services().thread_pool.map(carry_out, commands)
-    items = [_item(command.case_id, each) for command, each in zip(commands, outcomes, strict=True)]
+    items = [_to_outcome(command.case_id, each) for command, each in zip(commands, outcomes, strict=True)]
     return answer(BulkDone(items=tuple(items)))
 
 
-def _carry_out(rpc: Rpc, asked: Context, command: CaseCommand) -> _Outcome:
+def _try_command(rpc: Rpc, request_context: Context, command: CaseCommand) -> _Outcome:
     try:
-        return rpc.call(command, context=asked, timeout_s=TIMEOUT_S)
+        return rpc.call(command, context=request_context, timeout_s=TIMEOUT_S)
     except (RemoteRefusal, ServiceUnavailable, NoAnswer) as error:
         return error
 
 
-def _item(case_id: UUID, outcome: _Outcome) -> BulkOutcome:
+def _to_outcome(case_id: UUID, outcome: _Outcome) -> BulkOutcome:
     if isinstance(outcome, CaseReceipt):
         return BulkOutcome(case_id=case_id, status=_OK, receipt=outcome)
-    problem = refused(outcome)
+    problem = problem_for_refusal(outcome)
     return BulkOutcome(case_id=case_id, status=problem.status, problem=problem)

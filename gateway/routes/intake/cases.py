@@ -19,10 +19,10 @@ from contracts.intake.queries import (
 )
 from contracts.intake.views.cases import CaseView
 from contracts.vocabulary import Evidence, Role
-from gateway.app_services import app_services, ask, principal
+from gateway.app_services import app_services, principal, send_query
 from gateway.auth.access import GRID_WORKER, SIGNED_IN, only
 from gateway.caches.places import check_report
-from gateway.http.headers import etag, is_known
+from gateway.http.headers import client_has_version, etag
 from gateway.http.responses import answer
 from gateway.media.serving import SHOWN_TYPES
 from gateway.routes import evidence, lists
@@ -118,10 +118,10 @@ def get_case(query: dict[str, Any], case_id: UUID) -> Response:
     """Return a case; `min_version` waits up to two seconds for the effect of your last command."""
     wanted = query.get("min_version")
     with waiting_thread(wanted=wanted is not None) as may_wait:
-        view = ask(GetCase(case_id=case_id, min_version=wanted if may_wait else None))
+        view = send_query(GetCase(case_id=case_id, min_version=wanted if may_wait else None))
     if wanted is not None and view.version < wanted and not may_wait and can_postpone():
         return postponed()
-    if is_known(view.version):
+    if client_has_version(view.version):
         return Response(status=304, headers={"ETag": etag(view.version)})
     return answer(view)
 
@@ -130,15 +130,15 @@ def get_case(query: dict[str, Any], case_id: UUID) -> Response:
 def orders(case_id: UUID) -> Response:
     """Return the work orders of a case with the departments' results, newest first."""
     # Intake checks whether the caller may see the case.
-    ask(GetCase(case_id=case_id))
-    return answer(lists.orders(ask(ListOrdersOfCase(case_id=case_id))))
+    send_query(GetCase(case_id=case_id))
+    return answer(lists.orders(send_query(ListOrdersOfCase(case_id=case_id))))
 
 
 @routes.view("GET", f"{CASE}/deadlines", READERS, answer=Ledger, problems=("not_found",))
 def deadlines(case_id: UUID) -> Response:
     """Return every deadline that a case has had, oldest first. Entries of this ledger never change."""
-    ask(GetCase(case_id=case_id))
-    return answer(ask(GetLedger(case_id=case_id)))
+    send_query(GetCase(case_id=case_id))
+    return answer(send_query(GetLedger(case_id=case_id)))
 
 
 @routes.view("GET", f"{CASE}/media/<uuid:media_id>", READERS, binary=SHOWN_TYPES, problems=("not_found",))
@@ -151,7 +151,7 @@ def _evidence_of(case_id: UUID, media_id: UUID) -> Evidence:
     """Return the reference of a file of the case or of a result of its orders. Raises: NotFound."""
     held = evidence.of_case(case_id, media_id)
     if held is None:
-        found = ask(ListOrdersOfCase(case_id=case_id))
+        found = send_query(ListOrdersOfCase(case_id=case_id))
         results = [each for order in found.items for each in order.evidence]
         held = next((each for each in results if each.media_id == media_id), None)
     if held is None:

@@ -1,4 +1,4 @@
-"""Dangers to life: the dispatcher's answer to one, and the rules by which one is recognised."""
+"""Dangers to life: the dispatcher's decision on one, and the rules that detect them."""
 
 from typing import Any
 
@@ -8,7 +8,7 @@ from contracts.intake.commands.danger import ConfirmDanger, DismissDanger, SaveD
 from contracts.intake.queries import GetDangerRules, ListDangers, TryDangerRules
 from contracts.intake.views.danger import DangerTrial
 from contracts.vocabulary import Role
-from gateway.app_services import ask
+from gateway.app_services import send_query
 from gateway.auth.access import DISPATCHER, only
 from gateway.http.responses import answer
 from gateway.routes import lists
@@ -63,5 +63,5 @@ routes.command(
     example={"text": "楼道里有很浓的煤气味"},
 )
 def try_danger_rules(body: dict[str, Any]) -> Response:
-    """Return whether a text counts as a danger, by the rules in force or by others that are not saved yet."""
-    return answer(ask(TryDangerRules(**body)))
+    """Return whether a text counts as a danger, by the rules in force or by unsaved draft rules."""
+    return answer(send_query(TryDangerRules(**body)))

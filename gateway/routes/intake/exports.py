@@ -10,9 +10,9 @@ from contracts.intake.commands.exports import ExportFilters, MakeExport
 from contracts.intake.queries import GetExport, GetExportChunk
 from contracts.intake.views.exports import ExportReceipt, ExportState, ExportView
 from contracts.vocabulary import Role
-from gateway.app_services import ask, carry_out, principal
+from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import only
-from gateway.http.headers import command_id, made_by
+from gateway.http.headers import command_id, derived_id
 from gateway.http.refusals import ExportNotReady
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
@@ -46,10 +46,10 @@ def make_export(body: dict[str, Any]) -> Response:
     """
     command = command_id(principal().subject)
     filters = {name: body.pop(name) for name in ExportFilters.__struct_fields__ if name in body}
-    receipt = carry_out(
+    receipt = send_command(
         MakeExport(
             command_id=command,
-            export_id=made_by(command, "export"),
+            export_id=derived_id(command, "export"),
             filters=ExportFilters(**filters),
             **body,
         )
@@ -63,11 +63,11 @@ routes.query(_EXPORT, GetExport, _EXPORTERS, problems=("not_found",))
 @routes.view("GET", f"{_EXPORT}/file", _EXPORTERS, binary=(_CSV,), problems=("not_found", "export_not_ready"))
 def export_file(export_id: UUID) -> Response:
     """Return the file of one of your exports."""
-    export = ask(GetExport(export_id=export_id))
+    export = send_query(GetExport(export_id=export_id))
     if export.state is not ExportState.READY:
         raise ExportNotReady(state=export.state)
     response = Response(
-        stream_with_context(_parts(export)),
+        stream_with_context(_fetch_chunks(export)),
         content_type=f"{_CSV}; charset={export.encoding}; header=present",
     )
     # With its length a client recognises an incomplete file.
@@ -78,6 +78,6 @@ def export_file(export_id: UUID) -> Response:
     return response
 
 
-def _parts(export: ExportView) -> Iterator[bytes]:
+def _fetch_chunks(export: ExportView) -> Iterator[bytes]:
     for number in range(export.chunks):
-        yield ask(GetExportChunk(export_id=export.export_id, number=number)).content
+        yield send_query(GetExportChunk(export_id=export.export_id, number=number)).content

@@ -16,9 +16,9 @@ from contracts.intake.queries import (
 )
 from contracts.intake.views.figures import Figures, Overview
 from contracts.vocabulary import Role
-from gateway.app_services import app_services, ask
+from gateway.app_services import app_services, send_query
 from gateway.auth.access import DISTRICT, PUBLIC, only
-from gateway.http.responses import Prepared, answer
+from gateway.http.responses import PreparedResponse, answer
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import query_of
 
@@ -43,13 +43,13 @@ routes.query("/archive/log/leaves", ListLogLeaves, PUBLIC)
 )
 def grid_figures(query: dict[str, Any]) -> Response:
     """Return every figure of each grid."""
-    return answer(ask(GetFigures(scope="grid", **query)))
+    return answer(send_query(GetFigures(scope="grid", **query)))
 
 
 @routes.view("GET", "/figures/overview", DISTRICT, answer=Overview)
 def overview() -> Response:
-    """Return how the district stands now: what waits at each step, what is late, and how fast it is done.
+    """Return the district overview: waiting cases at each step, overdue cases and handling times.
 
-    Everybody who asks within a quarter of a second gets the same answer.
+    Requests within a quarter of a second share one result.
     """
-    return app_services().overview.get(lambda: Prepared.of(ask(GetOverview()))).answer()
+    return app_services().overview.get(lambda: PreparedResponse.of(send_query(GetOverview()))).answer()

@@ -9,7 +9,7 @@ from contracts.intake.queries import GetReporterToCall
 from contracts.registry.queries.people import RevealPerson
 from contracts.registry.views.people import PersonRevealed, Revealable
 from contracts.vocabulary import Role
-from gateway.app_services import ask
+from gateway.app_services import send_query
 from gateway.auth.access import ARCHIVIST, GRID_WORKER, only
 from gateway.http.responses import answer
 from gateway.routes.common import CASE, PHOTO, STEP, WORDS
@@ -85,13 +85,13 @@ routes.command(f"{CASE}/archive", intake.ArchiveCase, ARCHIVIST, problems=STEP)
     problems=("not_found", "foreign_grid", "illegal_transition", "reporter_unknown"),
 )
 def contact_of_reporter(case_id: UUID) -> Response:
-    """Return name and phone of a reporter for the return visit; this is recorded.
+    """Return a reporter's name and phone for the return visit. The access is logged.
 
-    For the clerk of the community; of a confidential case, for a dispatcher alone.
+    For the community's clerk; if the case is confidential, only for a dispatcher.
     """
-    reporter = ask(GetReporterToCall(case_id=case_id))
+    reporter = send_query(GetReporterToCall(case_id=case_id))
     return answer(
-        ask(
+        send_query(
             RevealPerson(
                 person_id=reporter.account_id,
                 fields=(Revealable.NAME, Revealable.PHONE),

@@ -1,4 +1,4 @@
-"""Who is at work on a case now."""
+"""Holds, which show who is working on a case."""
 
 from uuid import UUID
 
@@ -7,7 +7,7 @@ from flask import Response
 from contracts.intake.queries import GetCase
 from contracts.vocabulary import Role
 from gateway.answers import HoldView
-from gateway.app_services import app_services, ask, caller, principal
+from gateway.app_services import app_services, caller, principal, send_query
 from gateway.auth.access import only
 from gateway.http.responses import answer
 from gateway.routes.common import CASE
@@ -21,12 +21,13 @@ _HOLD = f"{CASE}/hold"
 
 @routes.view("PUT", _HOLD, _STAFF, answer=HoldView, problems=("not_found",))
 def hold(case_id: UUID) -> Response:
-    """Say that you are at work on a case, and learn whether a colleague is.
+    """Mark a case as being worked on by you, and find out whether a colleague already is.
 
-    It lasts for a minute: repeat it while the case is open on your screen. It stops nobody; `If-Match` does.
+    A hold lasts a minute: renew it while the case is open on your screen. It blocks nobody; use `If-Match`
+    for that.
     """
     # Intake checks whether the caller may see the case.
-    ask(GetCase(case_id=case_id))
+    send_query(GetCase(case_id=case_id))
     own = principal().subject
     held = app_services().holds.take(case_id, own, caller().session.display_name)
     if held is None or held.account_id == own:
@@ -36,6 +37,6 @@ def hold(case_id: UUID) -> Response:
 
 @routes.view("DELETE", _HOLD, _STAFF, status=204)
 def let_go(case_id: UUID) -> Response:
-    """Say that you have left a case. Nothing happens if you were not at work on it."""
+    """Release your hold on a case. Nothing happens if you have none."""
     app_services().holds.drop(case_id, principal().subject)
     return Response(status=204)

@@ -1,4 +1,4 @@
-"""What the staff of a case write for each other, and what they write again and again."""
+"""Internal notes on cases, handovers to colleagues, and ready-made replies."""
 
 from typing import Any
 from uuid import UUID
@@ -12,7 +12,7 @@ from contracts.intake.queries import GetCase, ListEarlierCases, ListNotes, ListR
 from contracts.intake.views.notes import Colleagues, NoteReceipt, Notes
 from contracts.registry.queries.accounts import ListColleagues, NameColleagues
 from contracts.vocabulary import Role
-from gateway.app_services import ask, carry_out, principal
+from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import only
 from gateway.http.headers import command_id
 from gateway.http.responses import answer
@@ -34,7 +34,7 @@ _NAMED_AT_ONCE = 100
 @routes.view("GET", f"{CASE}/notes", _AT_THE_CASE, answer=Notes, problems=("not_found",))
 def notes_on_case(case_id: UUID) -> Response:
     """Return the internal notes on a case with the names of their writers, latest first."""
-    found = ask(ListNotes(case_id=case_id))
+    found = send_query(ListNotes(case_id=case_id))
     names = _names_of({account for each in found.items for account in (each.by, each.to) if account})
     items = tuple(
         msgspec.structs.replace(
@@ -61,10 +61,10 @@ def add_note(body: dict[str, Any], case_id: UUID) -> Response:
     The case itself does not change. With `to`, it is handed over 交接 to a colleague, who gets a message.
     """
     to = body.get("to")
-    if to is not None and all(each.account_id != to for each in _colleagues(case_id).items):
+    if to is not None and all(each.account_id != to for each in _list_colleagues(case_id).items):
         raise Invalid("choose somebody of GET /cases/{case_id}/colleagues", field="to")
     return answer(
-        carry_out(notes.AddNote(command_id=command_id(principal().subject), case_id=case_id, **body)),
+        send_command(notes.AddNote(command_id=command_id(principal().subject), case_id=case_id, **body)),
         status=201,
     )
 
@@ -72,7 +72,7 @@ def add_note(body: dict[str, Any], case_id: UUID) -> Response:
 @routes.view("GET", f"{CASE}/colleagues", _AT_THE_CASE, answer=Colleagues, problems=("not_found",))
 def colleagues(case_id: UUID) -> Response:
     """Return the colleagues who can open a case, to whom it can be handed over."""
-    return answer(_colleagues(case_id))
+    return answer(_list_colleagues(case_id))
 
 
 routes.query(f"{CASE}/earlier", ListEarlierCases, _AT_THE_CASE, problems=("not_found",))
@@ -91,14 +91,14 @@ routes.command(
 )
 
 
-def _colleagues(case_id: UUID) -> Colleagues:
-    case = ask(GetCase(case_id=case_id))
-    return ask(ListColleagues(community=case.community, grid=case.grid))
+def _list_colleagues(case_id: UUID) -> Colleagues:
+    case = send_query(GetCase(case_id=case_id))
+    return send_query(ListColleagues(community=case.community, grid=case.grid))
 
 
 def _names_of(accounts: set[UUID]) -> dict[UUID, str]:
-    """Return the names of as many accounts as registry names at once."""
+    """Return the display names of accounts, up to registry's limit for one query."""
     if not accounts:
         return {}
-    found = ask(NameColleagues(account_ids=tuple(sorted(accounts)[:_NAMED_AT_ONCE])))
+    found = send_query(NameColleagues(account_ids=tuple(sorted(accounts)[:_NAMED_AT_ONCE])))
     return {each.account_id: each.name for each in found.items}

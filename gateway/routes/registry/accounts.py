@@ -29,10 +29,10 @@ from contracts.registry.views.accounts import (
 )
 from contracts.vocabulary import Role
 from gateway.answers import AccountInvited
-from gateway.app_services import app_services, ask, caller, carry_out, principal, site
+from gateway.app_services import app_services, caller, principal, public_url, send_command, send_query
 from gateway.auth import devices, limits
 from gateway.auth.access import OPERATOR, PUBLIC, SIGNED_IN, only
-from gateway.http.headers import command_id, made_by
+from gateway.http.headers import command_id, derived_id
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import (
@@ -80,8 +80,10 @@ def invite_account(body: dict[str, Any]) -> Response:
     A repeat with the same key returns the same account with a new invitation; the earlier one ends.
     """
     command, email = command_id(principal().subject), body.pop("email", None)
-    account = carry_out(InviteAccount(command_id=command, account_id=made_by(command, "account"), **body))
-    invitation = ask(IssueInvitation(account_id=account.account_id, site=site(), email=email))
+    account = send_command(
+        InviteAccount(command_id=command, account_id=derived_id(command, "account"), **body)
+    )
+    invitation = send_query(IssueInvitation(account_id=account.account_id, site=public_url(), email=email))
     invited = AccountInvited(account=account, invitation=invitation)
     return answer(invited, status=201, location=f"/accounts/{account.account_id}")
 
@@ -98,9 +100,9 @@ def invite_account(body: dict[str, Any]) -> Response:
     example={"email": "zhang.san@district.example"},
 )
 def issue_invitation(body: dict[str, Any], account_id: UUID) -> Response:
-    """Let somebody set a new password, e.g. because it was lost. Password and sessions end at once."""
+    """Invite a user to set a new password, e.g. after losing it. The old one and all sessions end at once."""
     with _ending_sessions(account_id):
-        invitation = ask(IssueInvitation(account_id=account_id, site=site(), **body))
+        invitation = send_query(IssueInvitation(account_id=account_id, site=public_url(), **body))
     return answer(invitation, status=201)
 
 
@@ -120,8 +122,8 @@ def change_account(body: dict[str, Any], account_id: UUID) -> Response:
     """
     command = ChangeAccount(command_id=command_id(principal().subject), account_id=account_id, **body)
     with _ending_sessions(account_id, only_if_unknown=True):
-        changed = carry_out(command)
-    _appoint(changed)
+        changed = send_command(command)
+    _update_sessions(changed)
     return answer(changed)
 
 
@@ -150,10 +152,10 @@ def close_account(body: dict[str, Any], account_id: UUID) -> Response:
     """
     command = CloseAccount(command_id=command_id(principal().subject), account_id=account_id, **body)
     with _ending_sessions(account_id, only_if_unknown=True):
-        closed = carry_out(command)
+        closed = send_command(command)
     app_services().sessions.close_account(str(account_id))
     if command.successor is not None:
-        _appoint(ask(GetStaffAccount(account_id=command.successor)))
+        _update_sessions(send_query(GetStaffAccount(account_id=command.successor)))
     return answer(closed)
 
 
@@ -170,7 +172,7 @@ def close_account(body: dict[str, Any], account_id: UUID) -> Response:
 @limits.guarded
 def accept_invitation(body: dict[str, Any]) -> Response:
     """Set a password by the token of an invitation. Then sign in with the login that is returned."""
-    return answer(ask(AcceptInvitation(**body)))
+    return answer(send_query(AcceptInvitation(**body)))
 
 
 @routes.view(
@@ -186,7 +188,7 @@ def accept_invitation(body: dict[str, Any]) -> Response:
 @limits.guarded
 def change_password(body: dict[str, Any]) -> Response:
     """Change your own password. Your other sessions end."""
-    ask(ChangePassword(**body))
+    send_query(ChangePassword(**body))
     devices.end_others(app_services().sessions, caller().session)
     return Response(status=204)
 
@@ -203,8 +205,8 @@ def change_password(body: dict[str, Any]) -> Response:
 )
 @limits.guarded
 def offer_second_factor(body: dict[str, Any]) -> Response:
-    """Return the secret for an authenticator app. It counts once a code of it has been accepted."""
-    return answer(ask(OfferSecondFactor(**body)))
+    """Return the secret for an authenticator app. It takes effect once one of its codes is accepted."""
+    return answer(send_query(OfferSecondFactor(**body)))
 
 
 @routes.view(
@@ -219,12 +221,12 @@ def offer_second_factor(body: dict[str, Any]) -> Response:
 )
 @limits.guarded
 def accept_second_factor(body: dict[str, Any]) -> Response:
-    """Let the new authenticator app count from now on, and return codes for the case that it is lost."""
-    return answer(ask(AcceptSecondFactor(**body)))
+    """Activate the new authenticator app, and return recovery codes in case it is lost."""
+    return answer(send_query(AcceptSecondFactor(**body)))
 
 
-def _appoint(account: StaffAccount) -> None:
-    """Let the appointments of an account apply to its open sessions."""
+def _update_sessions(account: StaffAccount) -> None:
+    """Apply an account's appointments to its open sessions."""
     app_services().sessions.appoint(
         str(account.account_id), display_name=account.display_name, appointments=account.appointments
     )
@@ -232,7 +234,7 @@ def _appoint(account: StaffAccount) -> None:
 
 @contextmanager
 def _ending_sessions(account_id: UUID, *, only_if_unknown: bool = False) -> Iterator[None]:
-    """End the sessions of an account after a change, and also if nobody knows whether it was made."""
+    """End an account's sessions after a change, even if the outcome of the change is unknown."""
     try:
         yield
     except NoAnswer:

@@ -1,4 +1,4 @@
-"""Announcements 通知 to everybody who lives in some places."""
+"""Announcements 通知 to all residents of selected places."""
 
 from typing import Any
 
@@ -7,7 +7,7 @@ from flask import Response
 from contracts.registry.commands.announcements import Announce, EndAnnouncement
 from contracts.registry.queries.announcements import ListAnnouncements, PreviewAnnouncement
 from contracts.registry.views.announcements import AnnouncementPreview
-from gateway.app_services import ask
+from gateway.app_services import send_query
 from gateway.auth.access import DISPATCHER, SIGNED_IN
 from gateway.http.responses import answer
 from gateway.routes.common import WORDS
@@ -48,5 +48,5 @@ routes.command(
     example=_EXAMPLE,
 )
 def preview_announcement(body: dict[str, Any]) -> Response:
-    """Whom an announcement would reach, how and when. Nothing is sent."""
-    return answer(ask(PreviewAnnouncement(**body)))
+    """Preview the recipients, channels and timing of an announcement. Nothing is sent."""
+    return answer(send_query(PreviewAnnouncement(**body)))

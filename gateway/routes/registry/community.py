@@ -1,4 +1,4 @@
-"""Community life: neighbour watches, volunteers, what is near, and the one window."""
+"""Community life: neighbour watches, volunteers, nearby facilities and the one-window service."""
 
 from contracts.registry.commands import community, volunteers, watches
 from contracts.registry.queries.rounds import (

@@ -1,4 +1,4 @@
-"""How the caller is reached outside of the system, and linking a WeChat account."""
+"""The caller's delivery channels, and linking a WeChat account."""
 
 from typing import Any
 
@@ -14,7 +14,7 @@ from contracts.registry.queries.accounts import (
 )
 from contracts.registry.views.accounts import LinkBegun, OwnContacts
 from contracts.vocabulary import DeliveryChannel
-from gateway.app_services import ask, site
+from gateway.app_services import public_url, send_query
 from gateway.auth.access import OPERATOR, SIGNED_IN
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
@@ -32,7 +32,7 @@ routes.query("/operations/undelivered", ListUndelivered, OPERATOR)
 @routes.view("POST", f"{_LINK}/link", SIGNED_IN, answer=LinkBegun, keyed=False, problems=_PROBLEMS)
 def begin_link(channel: str) -> Response:
     """Begin to link your WeChat (`wechat`) or WeCom (`wecom`) account: open `url` in its own browser."""
-    return answer(ask(BeginLink(channel=_channel(channel), site=site())))
+    return answer(send_query(BeginLink(channel=_linkable_channel(channel), site=public_url())))
 
 
 @routes.view(
@@ -46,18 +46,18 @@ def begin_link(channel: str) -> Response:
     example={"authorization_code": "what WeChat calls code", "state": "what WeChat calls state"},
 )
 def accept_link(body: dict[str, Any], channel: str) -> Response:
-    """Finish linking within ten minutes, with what `url` has led back with."""
-    return answer(ask(AcceptLink(channel=_channel(channel), **body)))
+    """Finish linking within ten minutes, with the parameters that the redirect from `url` returned."""
+    return answer(send_query(AcceptLink(channel=_linkable_channel(channel), **body)))
 
 
 @routes.view("DELETE", _LINK, SIGNED_IN, answer=OwnContacts, problems=("not_found",))
 def remove_link(channel: str) -> Response:
-    """Remove what you have linked. Messages then go by your other channels."""
-    return answer(ask(RemoveLink(channel=_channel(channel))))
+    """Unlink a channel. Messages are then sent through your other channels."""
+    return answer(send_query(RemoveLink(channel=_linkable_channel(channel))))
 
 
-def _channel(name: str) -> DeliveryChannel:
-    """Return a channel that people link by themselves. Raises: NotFound."""
+def _linkable_channel(name: str) -> DeliveryChannel:
+    """Return a channel that users can link themselves. Raises: NotFound."""
     if name not in (DeliveryChannel.WECHAT, DeliveryChannel.WECOM):
         raise NotFound
     return DeliveryChannel(name)

@@ -10,7 +10,7 @@ from flask import Response, after_this_request, request
 from chassis.refusal import NotFound
 from contracts.registry.queries.accounts import SignInByProvider
 from gateway.answers import IdentityProviderView, SessionOpened, SignInBegun
-from gateway.app_services import app_services, ask, site
+from gateway.app_services import app_services, public_url, send_query
 from gateway.auth import limits
 from gateway.auth.access import PUBLIC
 from gateway.http.errors import wants_chinese
@@ -18,7 +18,7 @@ from gateway.http.refusals import SignInExpired
 from gateway.http.responses import PREFIX, answer
 from gateway.identity.provider import IdentityProvider
 from gateway.identity.ticket import LIFETIME, Ticket
-from gateway.routes.registry.sessions import opened
+from gateway.routes.registry.sessions import start_session
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import ProviderAnswer
 
@@ -51,9 +51,9 @@ def identity_provider() -> Response:
 )
 @limits.guarded
 def begin_at_provider() -> Response:
-    """Begin to sign in: open `url` in the browser that has got the cookie of this answer."""
-    url, ticket = _provider().begin(f"{site().rstrip('/')}{_RETURN}")
-    return _keep(answer(SignInBegun(url=url)), ticket)
+    """Start a sign-in: open `url` in the browser that received this response's cookie."""
+    url, ticket = _provider().begin(f"{public_url().rstrip('/')}{_RETURN}")
+    return _set_ticket_cookie(answer(SignInBegun(url=url)), ticket)
 
 
 @routes.view(
@@ -83,21 +83,25 @@ def begin_at_provider() -> Response:
 )
 @limits.guarded
 def accept_from_provider(body: dict[str, Any]) -> Response:
-    """Sign in with the provider's answer. After `code_needed`, repeat the request with a `code`.
+    """Sign in with the provider's response. After `code_needed`, repeat the request with a `code`.
 
-    An operator has invited the person before; the first time, the provider's login names the account.
+    An operator must have invited the user. At the first sign-in, the provider's login selects the account.
     """
-    provider, ticket = _provider(), _ticket(body["state"])
+    provider, ticket = _provider(), _read_ticket(body["state"])
     identity = ticket.identity or provider.identify(ticket, body["authorization_code"])
     ticket = msgspec.structs.replace(ticket, identity=identity)
 
     @after_this_request
     def keep(response: Response) -> Response:
         # The provider's answer counts once there, so a repeat with a code needs what we know from it.
-        return _forget(response) if response.status_code == HTTPStatus.CREATED else _keep(response, ticket)
+        return (
+            _delete_ticket_cookie(response)
+            if response.status_code == HTTPStatus.CREATED
+            else _set_ticket_cookie(response, ticket)
+        )
 
-    found = ask(SignInByProvider(**msgspec.structs.asdict(identity), code=body["code"]))
-    return opened(found, body["device"])
+    found = send_query(SignInByProvider(**msgspec.structs.asdict(identity), code=body["code"]))
+    return start_session(found, body["device"])
 
 
 def _provider() -> IdentityProvider:
@@ -108,15 +112,15 @@ def _provider() -> IdentityProvider:
     return provider
 
 
-def _ticket(state: str) -> Ticket:
-    """Return what this browser keeps of the sign-in with this state. Raises: SignInExpired."""
+def _read_ticket(state: str) -> Ticket:
+    """Return the ticket in the browser's cookie if it matches `state`. Raises: SignInExpired."""
     ticket = app_services().tickets.read(request.cookies.get(_COOKIE, ""))
     if ticket is None or not hmac.compare_digest(ticket.state.encode(), state.encode()):
         raise SignInExpired
     return ticket
 
 
-def _keep(response: Response, ticket: Ticket) -> Response:
+def _set_ticket_cookie(response: Response, ticket: Ticket) -> Response:
     response.set_cookie(
         _COOKIE,
         app_services().tickets.sign(ticket),
@@ -129,6 +133,6 @@ def _keep(response: Response, ticket: Ticket) -> Response:
     return response
 
 
-def _forget(response: Response) -> Response:
+def _delete_ticket_cookie(response: Response) -> Response:
     response.delete_cookie(_COOKIE, path=f"{PREFIX}{_PATH}", httponly=True, samesite="Strict")
     return response

@@ -1,4 +1,4 @@
-"""Long files of persons and units, which are imported in the background."""
+"""Background imports of large files of persons and units."""
 
 from typing import Any
 from uuid import UUID
@@ -13,13 +13,13 @@ from contracts.registry.queries.imports import GetImport, GetImportFile, GetImpo
 from contracts.registry.views.imports import ImportReceipt, ImportView
 from contracts.registry.views.people import ImportKind
 from contracts.vocabulary import Role
-from gateway.app_services import ask, carry_out, principal
+from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import only
-from gateway.http.headers import command_id, made_by
+from gateway.http.headers import command_id, derived_id
 from gateway.http.parsing import only_file
 from gateway.http.refusals import PayloadTooLarge
 from gateway.http.responses import answer
-from gateway.routes.registry.people import in_words
+from gateway.routes.registry.people import explain_faults
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import LongImportForm
 from gateway.settings import MIB
@@ -42,7 +42,7 @@ def import_sample(kind: str) -> Response:
     """Return an empty table (.xlsx) for `persons` or `units`; its second sheet explains the columns."""
     if kind not in list(ImportKind):
         raise NotFound
-    found = ask(GetImportSample(kind=ImportKind(kind)))
+    found = send_query(GetImportSample(kind=ImportKind(kind)))
     response = Response(found.content, content_type=_XLSX)
     response.headers["Content-Disposition"] = f'attachment; filename="{kind}.xlsx"'
     return response
@@ -66,20 +66,22 @@ def start_import(form: dict[str, Any]) -> Response:
     With `dry_run` nothing is imported. `correct` is that of `/people/imports`.
     """
     command = command_id(principal().subject)
-    key = ask(GetImportKey())
+    key = send_query(GetImportKey())
     content = seal_for(key.public, only_file(request).stream.read())
     if len(content) > _LARGEST_PACKED_BYTES:
         raise PayloadTooLarge(limit_bytes=_LARGEST_PACKED_BYTES)
-    message = StartImport(command_id=command, import_id=made_by(command, "import"), content=content, **form)
-    receipt = carry_out(message, timeout_s=_TIMEOUT_S)
+    message = StartImport(
+        command_id=command, import_id=derived_id(command, "import"), content=content, **form
+    )
+    receipt = send_command(message, timeout_s=_TIMEOUT_S)
     return answer(receipt, status=202, location=f"/people/import-jobs/{receipt.import_id}")
 
 
 @routes.view("GET", _IMPORT, _EDITORS, answer=ImportView, problems=("not_found",))
 def get_import(import_id: UUID) -> Response:
-    """Return how far one of your imports is, and what was wrong with its rows."""
-    found = ask(GetImport(import_id=import_id))
-    return answer(msgspec.structs.replace(found, faults=in_words(found.faults)))
+    """Return the progress of one of your imports, and the errors in its rows."""
+    found = send_query(GetImport(import_id=import_id))
+    return answer(msgspec.structs.replace(found, faults=explain_faults(found.faults)))
 
 
 @routes.view(
@@ -88,10 +90,10 @@ def get_import(import_id: UUID) -> Response:
 def import_file(import_id: UUID) -> Response:
     """Return the result of one of your imports: how each column was read, and the rows with errors.
 
-    They stand there as in your file, with their number and what is wrong. Put them right and import it.
+    The rows appear as in your file, with their number and error. Correct them and import this file.
     """
     reader = Recipient()
-    found = ask(GetImportFile(import_id=import_id, reader=reader.public), timeout_s=_TIMEOUT_S)
+    found = send_query(GetImportFile(import_id=import_id, reader=reader.public), timeout_s=_TIMEOUT_S)
     content = reader.open(found.content, largest=_LARGEST_RESULT_BYTES)
     response = Response(content, content_type=f"{_CSV}; charset=utf-8; header=present")
     response.headers["Cache-Control"] = "private, no-store"

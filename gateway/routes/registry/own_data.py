@@ -1,4 +1,4 @@
-"""What the system knows of a person: for themselves, and for a clerk who hands it to them."""
+"""Access to personal data: by the person, or through a clerk who hands it out."""
 
 from typing import Any
 from uuid import UUID
@@ -9,12 +9,12 @@ from contracts.registry.commands.privacy import AnswerDataRequest, AskAboutOwnDa
 from contracts.registry.queries.privacy import ListDataRequests
 from contracts.registry.views.privacy import DataRequestReceipt, DataRequestState, DataWish
 from contracts.vocabulary import Role
-from gateway.app_services import app_services, carry_out, principal
+from gateway.app_services import app_services, principal, send_command
 from gateway.auth.access import RESIDENT, only
 from gateway.http.headers import command_id
 from gateway.http.responses import answer
 from gateway.own_data.file import HTML, TEMPLATES, as_file
-from gateway.own_data.gathering import OwnData, handed_out, open_cases_of, own_data
+from gateway.own_data.gathering import OwnData, data_for_handout, open_cases_of, own_data
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import HandOut
 from gateway.schemas.derived import body_of
@@ -47,7 +47,7 @@ routes.query("/data-requests", ListDataRequests, _KEEPERS)
 
 @routes.view("GET", "/me/data", RESIDENT, answer=OwnData, problems=("proof_needed",))
 def get_own_data() -> Response:
-    """Return everything that the system knows of you, and who has seen it without masks, when and why."""
+    """Return all data that the system holds on you, and who has seen it unmasked, when and why."""
     response = answer(own_data())
     response.headers["Cache-Control"] = "private, no-store"
     return response
@@ -55,7 +55,7 @@ def get_own_data() -> Response:
 
 @routes.view("GET", "/me/data/file", RESIDENT, binary=(HTML,), problems=("proof_needed",))
 def get_own_data_file() -> Response:
-    """Return the same as a file that every browser shows and prints.
+    """Return your personal data as a printable HTML file.
 
     Programs find the answer of `/me/data` in it, as JSON in the element with the id `data`.
     """
@@ -78,7 +78,7 @@ def hand_out_data(body: dict[str, Any], person_id: UUID) -> Response:
     The request and its reason are recorded. Notes of visits and care are in it only for a clerk who reads
     them in the diary too, and only while the person lives.
     """
-    return as_file(handed_out(person_id, body["reason"]))
+    return as_file(data_for_handout(person_id, body["reason"]))
 
 
 @routes.view(
@@ -97,7 +97,7 @@ def answer_data_request(body: dict[str, Any], person_id: UUID, request_id: UUID)
     member of staff agrees, and cannot be undone. It is refused while the person owns property, is on the roll
     of a vote that can still be contested, or has a report that is not settled.
     """
-    receipt = carry_out(
+    receipt = send_command(
         AnswerDataRequest(
             command_id=command_id(principal().subject),
             person_id=person_id,

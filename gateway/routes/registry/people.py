@@ -36,7 +36,7 @@ from contracts.registry.views.people import (
 )
 from contracts.row_faults import row_fault
 from contracts.vocabulary import Role
-from gateway.app_services import ask, carry_out, principal
+from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import only
 from gateway.http.errors import wants_chinese
 from gateway.http.headers import command_id
@@ -117,7 +117,9 @@ routes.query(
 )
 def reveal_person(body: dict[str, Any], person_id: UUID) -> Response:
     """Return unmasked data of a person of your community. The request and its reason are recorded."""
-    return answer(ask(RevealPerson(person_id=person_id, fields=body["fields_"], reason=body["reason"])))
+    return answer(
+        send_query(RevealPerson(person_id=person_id, fields=body["fields_"], reason=body["reason"]))
+    )
 
 
 @routes.view(
@@ -130,11 +132,11 @@ def reveal_person(body: dict[str, Any], person_id: UUID) -> Response:
     example={"name": "王小花"},
 )
 def find_persons(body: dict[str, Any]) -> Response:
-    """Return up to fifty persons of your community with a name, a phone or an identity number, behind masks.
+    """Find up to fifty persons of your community by name, phone or identity number. Results are masked.
 
-    Send one of the three; a part of the name is enough. Those who have left or died are among them.
+    Send one of the three; a part of the name is enough. Persons who have left or died are included.
     """
-    return answer(ask(FindPersons(**body)))
+    return answer(send_query(FindPersons(**body)))
 
 
 @routes.view(
@@ -147,11 +149,11 @@ def find_persons(body: dict[str, Any]) -> Response:
     example={"address": "1号楼101"},
 )
 def find_homes(body: dict[str, Any]) -> Response:
-    """Return up to fifty homes of your community with an address like this.
+    """Find up to fifty homes of your community by address.
 
-    Its words and whole numbers are enough, in their order: `四矿1-2-101`.
+    The address's words and whole numbers, in order, are enough: `四矿1-2-101`.
     """
-    return answer(ask(FindHomes(**body)))
+    return answer(send_query(FindHomes(**body)))
 
 
 @routes.view(
@@ -165,8 +167,8 @@ def find_homes(body: dict[str, Any]) -> Response:
     example={"phone": "12000000000"},
 )
 def find_caller(body: dict[str, Any]) -> Response:
-    """Return the resident with a phone number, so that a report for them becomes their own."""
-    return answer(ask(FindCaller(**body)))
+    """Find the resident with a phone number, so that a report can be filed in their name."""
+    return answer(send_query(FindCaller(**body)))
 
 
 routes.command(
@@ -199,22 +201,22 @@ def import_rows(form: dict[str, Any]) -> Response:
     command = command_id(principal().subject)
     content = only_file(request).stream.read()
     if form["dry_run"]:
-        return _told(
-            ask(
+        return _import_response(
+            send_query(
                 CheckRows(kind=form["kind"], content=content, correct=form["correct"]),
                 timeout_s=_IMPORT_TIMEOUT_S,
             )
         )
     rows = ImportRows(command_id=command, kind=form["kind"], content=content, correct=form["correct"])
-    return answer(carry_out(rows, timeout_s=_IMPORT_TIMEOUT_S))
+    return answer(send_command(rows, timeout_s=_IMPORT_TIMEOUT_S))
 
 
-def _told(report: ImportReport) -> Response:
-    return answer(msgspec.structs.replace(report, faults=in_words(report.faults)))
+def _import_response(report: ImportReport) -> Response:
+    return answer(msgspec.structs.replace(report, faults=explain_faults(report.faults)))
 
 
-def in_words(faults: Iterable[RowFault]) -> tuple[RowFault, ...]:
-    """Return the faults of a file, also told in words."""
+def explain_faults(faults: Iterable[RowFault]) -> tuple[RowFault, ...]:
+    """Return the errors of a file, each with a readable message."""
     chinese = wants_chinese()
     return tuple(
         msgspec.structs.replace(each, text=row_fault(each.column, each.code, chinese=chinese))

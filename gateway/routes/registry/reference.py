@@ -16,10 +16,10 @@ from contracts.registry.views.outlines import Outlines
 from contracts.registry.views.people import CommunityView
 from contracts.terms import TERMS, Terms
 from gateway.answers import Categories, Departments, Places
-from gateway.app_services import app_services, ask
+from gateway.app_services import app_services, send_query
 from gateway.auth.access import PUBLIC, SIGNED_IN
 from gateway.http.parsing import code_in_path
-from gateway.http.responses import reusable
+from gateway.http.responses import cacheable_response
 from gateway.map_tiles import MapView, map_of
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import query_of
@@ -40,40 +40,40 @@ _TAGGED = ("ETag",)
 )
 def community(code: str) -> Response:
     """Return a community's bodies and resident groups."""
-    return reusable(ask(GetCommunity(code=code_in_path(code))))
+    return cacheable_response(send_query(GetCommunity(code=code_in_path(code))))
 
 
 @routes.view("GET", "/reference/places", PUBLIC, query=query_of(ListPlaces), answer=Places, headers=_TAGGED)
 def places(query: dict[str, Any]) -> Response:
     """Return the units that exist on a day, today by default: communities, grids, buildings."""
-    return reusable(Places(items=ask(ListPlaces(**query))))
+    return cacheable_response(Places(items=send_query(ListPlaces(**query))))
 
 
 @routes.view("GET", "/reference/outlines", PUBLIC, answer=Outlines, headers=_TAGGED)
 def outlines() -> Response:
     """Return the outlines of communities and grids as GeoJSON; none where the district has no map."""
-    return reusable(ask(ListOutlines()))
+    return cacheable_response(send_query(ListOutlines()))
 
 
 @routes.view("GET", "/reference/map", PUBLIC, answer=MapView, headers=_TAGGED)
 def map_tiles() -> Response:
     """Return the tiles that maps show under the outlines, if the district has a map service."""
-    return reusable(map_of(app_services().settings))
+    return cacheable_response(map_of(app_services().settings))
 
 
 @routes.view("GET", "/reference/categories", PUBLIC, answer=Categories, headers=_TAGGED)
 def categories() -> Response:
     """Return the categories of both levels."""
-    return reusable(Categories(items=ask(ListCategories())))
+    return cacheable_response(Categories(items=send_query(ListCategories())))
 
 
 @routes.view("GET", "/reference/departments", PUBLIC, answer=Departments, headers=_TAGGED)
 def departments() -> Response:
     """Return the departments."""
-    return reusable(Departments(items=ask(ListDepartments())))
+    return cacheable_response(Departments(items=send_query(ListDepartments())))
 
 
 @routes.view("GET", "/reference/terms", PUBLIC, answer=Terms, headers=_TAGGED)
 def terms() -> Response:
     """Return the names of roles, and of the states and steps of every life cycle, in both languages."""
-    return reusable(TERMS)
+    return cacheable_response(TERMS)

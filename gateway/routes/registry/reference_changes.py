@@ -15,7 +15,7 @@ from contracts.registry.queries.reference import (
 )
 from contracts.registry.views.reference import CalendarView, ReferenceChanges, ReferenceKind
 from contracts.vocabulary import Role
-from gateway.app_services import ask, carry_out, principal
+from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import only
 from gateway.http.headers import command_id
 from gateway.http.parsing import only_file
@@ -99,17 +99,17 @@ def load_reference(form: dict[str, Any]) -> Response:
     command, content = command_id(principal().subject), only_file(request).stream.read()
     how = {"on": form["on"], "coordinates": form["coordinates"]}
     if form["dry_run"]:
-        return answer(ask(CheckReference(content=content, **how), timeout_s=_TIMEOUT_S))
+        return answer(send_query(CheckReference(content=content, **how), timeout_s=_TIMEOUT_S))
     message = reference.LoadReference(command_id=command, content=content, **how)
-    return answer(carry_out(message, timeout_s=_TIMEOUT_S))
+    return answer(send_command(message, timeout_s=_TIMEOUT_S))
 
 
 @routes.view("GET", "/reference/tables/<table>", _OPERATOR, binary=(_CSV,), problems=("not_found",))
 def reference_table(table: str) -> Response:
-    """Return the present `categories`, `departments` or `places` as a file, to change and send back."""
+    """Return the current `categories`, `departments` or `places` as a file, to edit and upload again."""
     if table not in _TABLES:
         raise NotFound
-    found = ask(ExportReference(kind=_TABLES[table]))
+    found = send_query(ExportReference(kind=_TABLES[table]))
     # Excel recognises UTF-8 by its byte order mark.
     response = Response(
         found.content.encode("utf-8-sig"), content_type=f"{_CSV}; charset=utf-8; header=present"
@@ -135,5 +135,5 @@ def load_year(form: dict[str, Any]) -> Response:
     """
     command, content = command_id(principal().subject), only_file(request).stream.read()
     if form["dry_run"]:
-        return answer(ask(CheckYear(content=content)))
-    return answer(carry_out(reference.LoadYear(command_id=command, content=content)))
+        return answer(send_query(CheckYear(content=content)))
+    return answer(send_command(reference.LoadYear(command_id=command, content=content)))

@@ -9,10 +9,10 @@ from contracts.dispatch.queries import CountOpenOrders
 from contracts.governance.queries import GetCivicEffects
 from contracts.governance.views.funds import FundsChange, UnderWay
 from contracts.intake.queries import CountOpenCases
-from contracts.registry.commands import organisation as asks
+from contracts.registry.commands import organisation as commands
 from contracts.registry.queries import organisation as queries
 from contracts.vocabulary import Role
-from gateway.app_services import ask
+from gateway.app_services import send_query
 from gateway.auth.access import DISPATCHER, PUBLIC, only
 from gateway.http.responses import answer
 from gateway.routes.common import WORDS
@@ -33,7 +33,7 @@ _DRAFT = {
 
 
 class ReorganisationPreview(msgspec.Struct, frozen=True, kw_only=True):
-    """The open cases and orders of the grids that change, the money, and the decisions under way."""
+    """The effects of a reorganisation: open cases and orders, funds, and pending decisions."""
 
     open_cases: int
     open_orders: int
@@ -60,9 +60,13 @@ routes.query(f"{_ONE}/file", queries.GetReorganisationFile, _STAFF, problems=("n
     problems=("not_found", "unfit_plan"),
 )
 def reorganisation_preview(reorganisation_id: UUID) -> Response:
-    """Return what a reorganisation would touch today. Of one in force, the money is that of its day."""
-    event = ask(queries.GetPlannedEvent(reorganisation_id=reorganisation_id)).event
-    civic, cases, orders = ask(GetCivicEffects(event=event)), ask(CountOpenCases()), ask(CountOpenOrders())
+    """Preview a reorganisation's effects as of today. If it is in force, funds are as of its date."""
+    event = send_query(queries.GetPlannedEvent(reorganisation_id=reorganisation_id)).event
+    civic, cases, orders = (
+        send_query(GetCivicEffects(event=event)),
+        send_query(CountOpenCases()),
+        send_query(CountOpenOrders()),
+    )
     return answer(
         ReorganisationPreview(
             open_cases=sum(cases.grids.get(each.grid, 0) for each in event.grids),
@@ -75,7 +79,7 @@ def reorganisation_preview(reorganisation_id: UUID) -> Response:
 
 routes.command(
     "/reorganisations",
-    asks.DraftReorganisation,
+    commands.DraftReorganisation,
     DISPATCHER,
     makes="reorganisation",
     status=201,
@@ -83,25 +87,25 @@ routes.command(
     example=_DRAFT,
 )
 routes.command(
-    f"{_ONE}/plan", asks.EditReorganisation, DISPATCHER, problems=(*_PLANNED, *WORDS), example=_DRAFT
+    f"{_ONE}/plan", commands.EditReorganisation, DISPATCHER, problems=(*_PLANNED, *WORDS), example=_DRAFT
 )
 routes.command(
     f"{_ONE}/consultation",
-    asks.ConsultOnReorganisation,
+    commands.ConsultOnReorganisation,
     DISPATCHER,
     problems=_PLANNED,
     example={"until": "2027-05-01"},
 )
 routes.command(
     f"{_ONE}/approval",
-    asks.ApproveReorganisation,
+    commands.ApproveReorganisation,
     DISPATCHER,
     problems=(*_PLANNED, "too_early", "another_reorganisation", *WORDS),
     example={"document": "关于调整社区区划的批复", "opinions": "居民希望保留原服务点，已采纳。"},
 )
 routes.command(
     f"{_ONE}/elections",
-    asks.RecordElection,
+    commands.RecordElection,
     DISPATCHER,
     problems=(*_STEP, "unfit_plan", "conflict", *WORDS),
     example={
@@ -113,7 +117,7 @@ routes.command(
 )
 routes.command(
     f"{_ONE}/handover",
-    asks.SignHandover,
+    commands.SignHandover,
     _HEIRS,
     problems=(*_STEP, *WORDS),
     example={
@@ -124,10 +128,12 @@ routes.command(
         "day": "2027-06-04",
     },
 )
-routes.command(f"{_ONE}/settlement", asks.SettleReorganisation, _HEIRS, problems=(*_STEP, "handover_open"))
+routes.command(
+    f"{_ONE}/settlement", commands.SettleReorganisation, _HEIRS, problems=(*_STEP, "handover_open")
+)
 routes.command(
     f"{_ONE}/withdrawal",
-    asks.WithdrawReorganisation,
+    commands.WithdrawReorganisation,
     DISPATCHER,
     problems=(*_STEP, *WORDS),
     example={"reason": "多数居民不赞成"},

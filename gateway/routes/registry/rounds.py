@@ -21,7 +21,7 @@ from contracts.registry.queries.rounds import (
 )
 from contracts.registry.views.rounds import Met
 from contracts.vocabulary import Role
-from gateway.app_services import ask
+from gateway.app_services import send_query
 from gateway.auth.access import PUBLIC, only
 from gateway.routes.common import WORDS
 from gateway.routes.open_data import csv_query
@@ -138,13 +138,13 @@ routes.command(
     binary=("text/csv",),
 )
 def diary_file(query: dict[str, Any]) -> Response:
-    """The diary for a spreadsheet, without confidential entries. For over 10,000, name a later `since`."""
+    """Export the diary as CSV, without confidential entries. Above 10,000 entries, set a later `since`."""
     cell = partial(spreadsheet.cell, plain_codes=query.pop("plain_codes"))
     file, cursor = io.StringIO(), None
     table = csv.writer(file)
     table.writerow(_HEADING)
     for _ in range(_MOST_PAGES):
-        page = ask(ListEntries(**query, cursor=cursor, limit=_PAGE))
+        page = send_query(ListEntries(**query, cursor=cursor, limit=_PAGE))
         for each in (entry for entry in page.items if not entry.confidential):
             place = (each.household, each.address and each.address.zh)
             said = (_MET[each.met], each.heard, each.promise, each.promise_by, each.case_id)

@@ -10,7 +10,7 @@ from contracts.registry.queries.sessions import ListPhoneHolders, RequestCode, S
 from contracts.registry.views.accounts import AccountView
 from contracts.registry.views.people import CodeRequested, PhoneHolders
 from gateway.answers import Account, Me, SessionOpened
-from gateway.app_services import app_services, ask, caller
+from gateway.app_services import app_services, caller, send_query
 from gateway.auth import devices, limits
 from gateway.auth.access import PUBLIC, SIGNED_IN
 from gateway.auth.devices import DeviceSessions
@@ -51,7 +51,7 @@ def open_session(credentials: dict[str, Any]) -> Response:
     Only this answer has the token. Programs send it as `Authorization: Bearer`; browsers use the cookie.
     """
     device = credentials.pop("device")
-    return opened(ask(CheckPassword(**credentials)), device)
+    return start_session(send_query(CheckPassword(**credentials)), device)
 
 
 @routes.view(
@@ -71,7 +71,7 @@ def request_code(body: dict[str, Any]) -> Response:
 
     It is valid for ten minutes and five attempts. The answer is the same whether the phone is known or not.
     """
-    return answer(ask(RequestCode(**body)), status=202)
+    return answer(send_query(RequestCode(**body)), status=202)
 
 
 @routes.view(
@@ -87,7 +87,7 @@ def request_code(body: dict[str, Any]) -> Response:
 @limits.guarded
 def list_phone_holders(body: dict[str, Any]) -> Response:
     """Return who can sign in by a one-time code, if several people share the phone. The code stays valid."""
-    return answer(ask(ListPhoneHolders(**body)))
+    return answer(send_query(ListPhoneHolders(**body)))
 
 
 @routes.view(
@@ -109,7 +109,7 @@ def open_residents_session(body: dict[str, Any]) -> Response:
     Where several people share the phone, `person_id` says who signs in.
     """
     device = body.pop("device")
-    return opened(ask(SignInByCode(**body)), device)
+    return start_session(send_query(SignInByCode(**body)), device)
 
 
 @routes.view("GET", "/me", SIGNED_IN, answer=Me)
@@ -125,7 +125,7 @@ def who_am_i() -> Response:
 @routes.view("GET", "/me/sessions", SIGNED_IN, answer=DeviceSessions)
 def own_sessions() -> Response:
     """Return your open sessions, with the names of their devices."""
-    return answer(devices.listed(app_services().sessions, caller().session))
+    return answer(devices.list_sessions(app_services().sessions, caller().session))
 
 
 @routes.view("DELETE", "/me/sessions", SIGNED_IN, status=204)
@@ -152,8 +152,8 @@ def end_session() -> Response:
     return response
 
 
-def opened(found: AccountView, device: str | None) -> Response:
-    """Return the answer with a new session for an account."""
+def start_session(found: AccountView, device: str | None) -> Response:
+    """Open a session for an account and return it as the response."""
     account = Account(
         account_id=str(found.account_id),
         display_name=found.display_name,

@@ -19,7 +19,7 @@ from contracts.vocabulary import Name, Role
 from gateway.answers import Account
 from gateway.app import create_app, install_services
 from gateway.auth import limits
-from gateway.auth.register import Register
+from gateway.auth.register import ResidentRegister
 from gateway.auth.sessions import DEPARTMENT, STAFF, Sessions
 from gateway.caches.cached import Cached
 from gateway.clock import SystemClock
@@ -51,7 +51,12 @@ class Cell:
     """The application, what it stands on, and people who are signed in."""
 
     def __init__(
-        self, folder: Path, *, app: Flask | None = None, register: Register | None = None, **settings: Any
+        self,
+        folder: Path,
+        *,
+        app: Flask | None = None,
+        register: ResidentRegister | None = None,
+        **settings: Any,
     ) -> None:
         self.rpc = FakeRpc()
         self.rpc.tell("intake", "case_excerpts", CaseExcerpts(items=()))
@@ -81,7 +86,7 @@ class Cell:
             holds=self.holds,
             names=Cached(lambda: NAMES),
             clock=SystemClock(lambda: THEN),
-            register=register or Register(),
+            register=register or ResidentRegister(),
         )
         self.client: FlaskClient = self.app.test_client()
 

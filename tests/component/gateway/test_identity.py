@@ -2,8 +2,8 @@ from typing import Any
 
 import pytest
 
-from gateway.identity.factors import has_two
-from gateway.identity.settings import WrongProviderSettingsError, provider_settings
+from gateway.identity.factors import has_two_factors
+from gateway.identity.settings import InvalidProviderSettingsError, provider_settings
 from gateway.identity.ticket import LIFETIME, Ticket, Tickets
 from gateway.settings import GatewaySettings
 
@@ -28,7 +28,7 @@ TICKET = Ticket(state="s", nonce="n", verifier="v", redirect_uri="https://qiaoto
     ],
 )
 def test_two_factors_are_of_different_kinds(claims: dict[str, Any], expected: bool) -> None:  # noqa: FBT001
-    assert has_two(claims) is expected
+    assert has_two_factors(claims) is expected
 
 
 @pytest.mark.parametrize(
@@ -57,14 +57,14 @@ def test_a_provider_is_reached_over_tls_or_on_this_machine_in_a_demo(
         assert provider is not None
         assert provider.issuer == issuer
     else:
-        with pytest.raises(WrongProviderSettingsError, match="https://"):
+        with pytest.raises(InvalidProviderSettingsError, match="https://"):
             provider_settings(settings)
 
 
 def test_a_provider_needs_issuer_client_and_secret() -> None:
     assert provider_settings(GatewaySettings()) is None
     assert provider_settings(GatewaySettings(oidc_name="a name alone")) is None
-    with pytest.raises(WrongProviderSettingsError, match="QIAOTOU_OIDC_ISSUER missing"):
+    with pytest.raises(InvalidProviderSettingsError, match="QIAOTOU_OIDC_ISSUER missing"):
         provider_settings(GatewaySettings(**REGISTERED))
 
 

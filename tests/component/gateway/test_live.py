@@ -18,7 +18,7 @@ from contracts.governance.events import DecisionMoved
 from contracts.registry.events import AccountOpened, AccountSignedOut
 from contracts.vocabulary import Role
 from gateway.live.changes import Change, concerns, message, read
-from gateway.live.passing import passed_on
+from gateway.live.passing import handoff_body
 from gateway.live.streams import LIFETIME_S, Streams
 
 CASE = UUID("11111111-1111-5111-8111-111111111111")
@@ -101,7 +101,7 @@ class Pages:
         browser, server = socket.socketpair()
         self.browsers.append(browser)
         with Connection(server.family, server.type, fileno=server.detach()) as connection:
-            passing = passed_on(
+            passing = handoff_body(
                 {"gunicorn.socket": connection}, principal, address=str(self.address), overview=overview
             )
             with pytest.raises(OSError, match="passed on"):
@@ -171,7 +171,7 @@ def test_a_stream_ends_with_the_account_that_it_was_opened_for(
 
 def test_without_the_process_that_serves_them_live_changes_are_unavailable(tmp_path: Path) -> None:
     with pytest.raises(Unavailable):
-        passed_on({}, somebody("resident"), address=str(tmp_path / "nobody.sock"))
+        handoff_body({}, somebody("resident"), address=str(tmp_path / "nobody.sock"))
 
 
 def test_an_overview_reaches_cockpits_alone_and_one_that_opens_wants_it(pages: Pages) -> None:

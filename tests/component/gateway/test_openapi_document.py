@@ -16,7 +16,7 @@ SAID_ELSEWHERE = {"method_not_allowed", "unsigned_sender"}
 
 @pytest.fixture
 def document(cell: Cell) -> dict[str, Any]:
-    read: dict[str, Any] = json.loads(openapi.rendered(cell.app))
+    read: dict[str, Any] = json.loads(openapi.render_json(cell.app))
     return read
 
 
@@ -30,14 +30,14 @@ def operations(document: dict[str, Any]) -> dict[tuple[str, str], dict[str, Any]
 
 
 def test_the_file_is_current(cell: Cell) -> None:
-    made = openapi.rendered(cell.app)
+    made = openapi.render_json(cell.app)
     assert openapi.PATH.read_bytes() == made, "run: python -m gateway.openapi"
 
 
 def test_the_document_is_served_to_anybody(cell: Cell) -> None:
     response = cell.get("/openapi.json")
     assert response.status_code == 200
-    assert response.data == openapi.rendered(cell.app)
+    assert response.data == openapi.render_json(cell.app)
 
 
 def test_every_route_is_described_with_its_session_and_its_problems(document: dict[str, Any]) -> None:

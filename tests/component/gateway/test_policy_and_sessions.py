@@ -14,7 +14,7 @@ from contracts.registry.views.people import CodeRequested, PhoneHolder, PhoneHol
 from contracts.vocabulary import Role
 from gateway import open311
 from gateway.auth.sessions import STAFF, Sessions
-from gateway.http.security import Protected
+from gateway.http.security import SecurityHeaders
 from gateway.policy import POLICY, PolicyGapError, compile_policy, routes_of
 from gateway.site.routes import ROUTES
 from tests.component.gateway.cell import Cell, an_account, code_of
@@ -162,7 +162,7 @@ def test_a_production_cell_asks_browsers_to_stay_on_tls() -> None:
         return []
 
     for over_tls in (True, False):
-        response = Client(Protected(application, over_tls=over_tls)).get("/")
+        response = Client(SecurityHeaders(application, over_tls=over_tls)).get("/")
         assert ("Strict-Transport-Security" in response.headers) == over_tls
         assert response.headers.getlist("Cache-Control") == ["private"]
 

@@ -12,7 +12,7 @@ from chassis.principal import Principal
 from contracts.registry.views.accounts import AccountView
 from contracts.registry.views.sessions import SessionEnd, SessionStatus
 from gateway.auth.limits import limiter
-from gateway.auth.register import Register
+from gateway.auth.register import ResidentRegister
 from gateway.auth.sessions import STAFF, Sessions
 from tests.component.gateway.cell import Cell, a_receipt, a_report, an_account, code_of
 from tests.component.gateway.fakes import MemorySessions
@@ -55,7 +55,9 @@ def registry() -> Registry:
 
 @pytest.fixture
 def cell(tmp_path: Path, registry: Registry) -> Iterator[Cell]:
-    yield Cell(tmp_path, register=Register(lambda: registry.revision, registry.status_of, refresh_s=0))
+    yield Cell(
+        tmp_path, register=ResidentRegister(lambda: registry.revision, registry.status_of, refresh_s=0)
+    )
     limiter.reset()
 
 

@@ -4,7 +4,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from gateway.caches.shared import Shared
+from gateway.caches.shared import SharedResult
 
 
 class Clock:
@@ -25,7 +25,7 @@ def counting(made: list[int]) -> Callable[[], int]:
 
 def test_whoever_asks_within_its_age_shares_an_answer() -> None:
     clock, made = Clock(), list[int]()
-    shared = Shared[int](age_s=0.25, monotonic=clock)
+    shared = SharedResult[int](age_s=0.25, monotonic=clock)
     assert [shared.get(counting(made)) for _ in range(3)] == [1, 1, 1]
     clock.now = 0.25
     assert shared.get(counting(made)) == 2
@@ -33,7 +33,7 @@ def test_whoever_asks_within_its_age_shares_an_answer() -> None:
 
 def test_five_hundred_who_ask_at_once_cost_one_answer() -> None:
     clock, made, begun = Clock(), list[int](), threading.Event()
-    shared = Shared[int](age_s=0.25, monotonic=clock)
+    shared = SharedResult[int](age_s=0.25, monotonic=clock)
 
     def slowly() -> int:
         begun.wait(5)
@@ -48,7 +48,7 @@ def test_five_hundred_who_ask_at_once_cost_one_answer() -> None:
 
 def test_a_failure_is_for_everybody_who_waited_and_is_not_kept() -> None:
     clock = Clock()
-    shared = Shared[int](age_s=0.25, monotonic=clock)
+    shared = SharedResult[int](age_s=0.25, monotonic=clock)
     tries: list[int] = []
 
     def fail() -> int:

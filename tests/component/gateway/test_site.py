@@ -22,7 +22,7 @@ from contracts.governance.views.hearings import HearingPage, HearingState, Heari
 from contracts.governance.views.topics import TopicPage, TopicState, TopicView
 from contracts.governance.views.votes import VotePage
 from contracts.intake.views.figures import Figures, FigureView, GroupFigures
-from gateway.site.rates import FIGURES, written
+from gateway.site.rates import FIGURES, format_figure
 from gateway.site.words import TEXTS
 from tests.component.gateway.cell import CASE_ID, THEN, Cell
 
@@ -218,9 +218,9 @@ def test_a_page_is_made_once_for_all_who_ask_at_the_same_time(public: Cell) -> N
 
 
 def test_a_rate_is_rounded_down_and_never_divided_by_nothing() -> None:
-    assert written(a_figure("completion", 9996, 10_000)) == "99.9%"
-    assert written(a_figure("completion", 0, 0)) is None
-    assert written(a_figure("intensity", 1151, 6300)) == "0.18"
+    assert format_figure(a_figure("completion", 9996, 10_000)) == "99.9%"
+    assert format_figure(a_figure("completion", 0, 0)) is None
+    assert format_figure(a_figure("intensity", 1151, 6300)) == "0.18"
 
 
 def test_every_figure_and_every_text_has_both_languages() -> None:
