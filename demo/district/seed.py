@@ -22,7 +22,7 @@ from services.registry.accounts.repository import (
     CredentialStore,
 )
 from services.registry.amendments import Amendments
-from services.registry.places.outlines.handlers import outline_demo
+from services.registry.places.outlines.handlers import seed_demo_outlines
 from services.registry.places.reference_data import ReferenceData
 from services.registry.residents.people.repository import PersonStore, ResidenceStore, are_known
 from services.registry.residents.property.repository import OrganisationStore, Ownerships, UnitStore
@@ -30,10 +30,10 @@ from services.registry.residents.property.unit import organisation_id_of
 from services.registry.seed import (
     AS_REVIEWED,
     MixedCellError,
-    Seeded,
-    data_of,
+    SeedCounts,
     define,
     has_demo_accounts,
+    load_reference_data,
     main,
     seeding,
 )
@@ -41,12 +41,12 @@ from services.registry.seed import (
 _HAS_ACCOUNTS = sa.text("SELECT EXISTS (SELECT FROM account)")
 
 
-def seed(database: Database, *, mode: str, district: str, amended: Amendments = AS_REVIEWED) -> Seeded:
+def seed(database: Database, *, mode: str, district: str, amended: Amendments = AS_REVIEWED) -> SeedCounts:
     """Load the reference data with the demo's accounts, outlines and residents.
 
     Raises: WrongCellError, ReferenceDataError.
     """
-    data = data_of(district, amended)
+    data = load_reference_data(district, amended)
     accounts = list(demo_accounts(data.places, data.departments))
     if amended.before_reform:
         accounts = list(before_reform.accounts(accounts, data.places))
@@ -55,7 +55,7 @@ def seed(database: Database, *, mode: str, district: str, amended: Amendments = 
     with seeding(database, amended) as uow:
         _refuse_real_district(uow.connection, mode=mode)
         seeded = define(data, uow)._replace(accounts=define_accounts(accounts, uow))
-        outline_demo(uow)
+        seed_demo_outlines(uow)
         return seeded._replace(persons=_add_residents(data, uow, few=mode == demo.FEW_PEOPLE))
 
 

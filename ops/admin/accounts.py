@@ -133,7 +133,7 @@ def appointment(
 
 def _account(database: Database, login: str) -> UUID:
     with database.reading() as connection:
-        found = repository.holder_of(connection, login)
+        found = repository.find_by_login(connection, login)
     if found is None:
         raise OperatorError(f"There is no account {login}; ./qiaotou account list shows them all.")
     return found.account.account_id

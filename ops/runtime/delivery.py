@@ -11,10 +11,10 @@ from ops.errors import OperatorError
 from services.registry.messaging.delivery.message import (
     Channel,
     Email,
-    Forwarded,
     StaffMessage,
     TemplateMessage,
     TextMessage,
+    WebhookMessage,
 )
 from services.registry.messaging.delivery.settings import (
     VARIABLES,
@@ -69,7 +69,7 @@ def problems(environ: Mapping[str, str], url: str) -> Iterator[str]:
         Email: f"the mail server {settings.email.host}" if settings.email else "",
         TemplateMessage: "WeChat",
         StaffMessage: "WeCom",
-        Forwarded: "the receiver of forwarded messages",
+        WebhookMessage: "the receiver of forwarded messages",
     }
     for content, client in clients_of(settings).items():
         if reason := client.problem():

@@ -1,1 +1,1 @@
-"""Registry: departments, places, categories, accounts, persons and property of the district."""
+"""The registry service: the district's places, reference data, accounts, residents and outgoing messages."""

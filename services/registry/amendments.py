@@ -1,4 +1,4 @@
-"""The changes that one cell makes to the reviewed reference data."""
+"""One cell's local additions to, and removals from, the bundled reference data."""
 
 from pathlib import Path
 
@@ -9,10 +9,10 @@ from services.registry.places.reference_data import ReferenceData
 
 
 class Amendments(msgspec.Struct, frozen=True, omit_defaults=True):
-    """`added` are departments that exist only in this cell; `removed` are codes of any departments.
+    """The departments that this cell has added, and the codes of those that it has removed.
 
-    A removed department stays defined, because cases refer to it, but its users can no longer sign in. A demo
-    may begin `before_reform`.
+    A removed department stays defined, because cases refer to it, but its users can no longer sign in. With
+    `before_reform`, a demo starts with the structure from before the reform.
     """
 
     added: tuple[Department, ...] = ()

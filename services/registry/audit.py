@@ -1,6 +1,7 @@
-"""The audit's chain covers who saw whose data, and what was done to accounts. The database links each entry.
+"""Logs the head of the audit chain, which covers access to personal data and changes to accounts.
 
-Its head goes to the log, which somebody who rewrites the database does not reach there.
+The database links each entry to the previous one by a hash. An attacker who rewrites the database cannot
+change the heads in the log.
 """
 
 import sqlalchemy as sa
@@ -16,13 +17,13 @@ _HEAD = sa.text("SELECT position, hash FROM audit_link ORDER BY position DESC LI
 
 
 class HeadLog:
-    """Writes the head to the log when it is new to this process."""
+    """Logs the latest entry of the audit chain whenever it changes."""
 
     def __init__(self) -> None:
         self._last = 0
 
     def write(self, database: Database) -> None:
-        """Write the present head, if it was not written yet."""
+        """Log the current head, unless this process has already logged it."""
         with database.reading() as connection:
             head = connection.execute(_HEAD).one_or_none()
             epoch = own_epoch(connection, database.source)

@@ -1,4 +1,4 @@
-"""Definitions that registry stores and publishes, once and again after each change."""
+"""A store for definitions (places, accounts, …) that publishes an event whenever one changes."""
 
 from collections.abc import Mapping
 from typing import Any, Generic, NamedTuple, TypeVar
@@ -13,39 +13,39 @@ K = TypeVar("K")
 V = TypeVar("V")
 
 
-class Known(NamedTuple, Generic[V]):
+class StoredDefinition(NamedTuple, Generic[V]):
     """A definition and the number of events published about it."""
 
     value: V
     emitted: int
 
 
-class DefinitionStore(TableStore[K, Known[V]], Generic[K, V]):
+class DefinitionStore(TableStore[K, StoredDefinition[V]], Generic[K, V]):
     """A table with a column for each field of the definition, and the column `emitted`."""
 
     @classmethod
-    def from_row(cls, row: Mapping[str, Any]) -> Known[V]:
+    def from_row(cls, row: Mapping[str, Any]) -> StoredDefinition[V]:
         """Convert a row to the definition and the number of its events."""
-        return Known(msgspec.convert(row, cls.value), row["emitted"])
+        return StoredDefinition(msgspec.convert(row, cls.value), row["emitted"])
 
     @classmethod
-    def to_row(cls, value: Known[V]) -> dict[str, Any]:
+    def to_row(cls, value: StoredDefinition[V]) -> dict[str, Any]:
         """Convert the definition and the number of its events to columns."""
         return {**super().to_row(value.value), "emitted": value.emitted}
 
     def all(self) -> dict[K, V]:
-        """Return every definition by key, including changes of the commands before this one."""
+        """Return every definition by key, including unflushed changes in this transaction."""
         read = self.read(self.connection, "", {})
-        kept = {key: known.value for key, known in (self._kept | self._staged).items()}
-        return {each.value.code: each.value for each in read} | kept  # type: ignore[attr-defined]
+        pending = {key: stored.value for key, stored in (self._kept | self._staged).items()}
+        return {each.value.code: each.value for each in read} | pending  # type: ignore[attr-defined]
 
     def define(self, key: K, value: V, event: Payload | None, *, subject: str) -> bool:
-        """Store `value` if it has changed and publish `event`, if any; return whether it has."""
-        known = self.get(key)
-        if known is not None and known.value == value:
+        """Store `value` and publish `event`, if any, unless nothing changed; return whether it changed."""
+        stored = self.get(key)
+        if stored is not None and stored.value == value:
             return False
-        emitted = (0 if known is None else known.emitted) + (event is not None)
+        emitted = (0 if stored is None else stored.emitted) + (event is not None)
         if event is not None:
             self._uow.store(Outbox).event(event, subject=subject, sequence=emitted, ordering_key=subject)
-        self.put(key, Known(value, emitted))
+        self.put(key, StoredDefinition(value, emitted))
         return True

@@ -1,4 +1,4 @@
-"""What registry has to know about demo and test cells: their modes, and their public logins. Pure."""
+"""The modes and public logins of demo and test cells. Pure."""
 
 from uuid import NAMESPACE_URL, UUID, uuid5
 

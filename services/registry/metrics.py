@@ -1,4 +1,4 @@
-"""What registry counts."""
+"""The Prometheus metrics of registry."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager

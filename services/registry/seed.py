@@ -1,4 +1,4 @@
-"""`python -m services.registry.seed [--amendments FILE]`: loads the initial data. Can be repeated."""
+"""`python -m services.registry.seed [--amendments FILE]`: loads the initial data; safe to repeat."""
 
 import argparse
 import sys
@@ -21,9 +21,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import the_system
 from contracts.envelope import uuid7
 from services.registry import amendments, demo
-from services.registry.accounts.repository import (
-    end_sign_ins,
-)
+from services.registry.accounts.repository import delete_credentials
 from services.registry.amendments import Amendments
 from services.registry.definitions import DefinitionStore
 from services.registry.places import reference_data
@@ -39,7 +37,7 @@ from services.registry.places.organisation.repository import (
     Communities,
     DepartmentStore,
     PlaceStore,
-    define_alone,
+    lock_definitions,
 )
 from services.registry.places.organisation.version_repository import changed_codes
 from services.registry.places.reference_data import ReferenceData
@@ -62,8 +60,8 @@ class MixedCellError(WrongCellError):
     """A demo and a real district would share databases. The message is for the person who starts the cell."""
 
 
-class Seeded(NamedTuple):
-    """How many of each kind were new or changed."""
+class SeedCounts(NamedTuple):
+    """The number of new or changed records of each kind."""
 
     places: int
     departments: int
@@ -73,12 +71,12 @@ class Seeded(NamedTuple):
     persons: int = 0
 
 
-def seed(database: Database, *, mode: str, district: str, amended: Amendments = AS_REVIEWED) -> Seeded:
+def seed(database: Database, *, mode: str, district: str, amended: Amendments = AS_REVIEWED) -> SeedCounts:
     """Load the reference data of a production cell, with the cell's amendments.
 
     Raises: WrongCellError, ReferenceDataError.
     """
-    data = data_of(district, amended)
+    data = load_reference_data(district, amended)
     with seeding(database, amended) as uow:
         if has_demo_accounts(uow.connection):
             raise MixedCellError(
@@ -89,7 +87,7 @@ def seed(database: Database, *, mode: str, district: str, amended: Amendments = 
         return define(data, uow)
 
 
-def data_of(district: str, amended: Amendments) -> ReferenceData:
+def load_reference_data(district: str, amended: Amendments) -> ReferenceData:
     """Read the data files and apply the cell's amendments. Raises: WrongCellError, ReferenceDataError."""
     data = amended.applied_to(reference_data.read())
     if data.district != district:
@@ -101,8 +99,8 @@ def data_of(district: str, amended: Amendments) -> ReferenceData:
 def seeding(database: Database, amended: Amendments) -> Iterator[UnitOfWork]:
     """Lock the reference data in a unit of work, and end the sign-ins of removed departments."""
     with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
-        define_alone(uow.connection)
-        end_sign_ins(uow.connection, departments=amended.removed)
+        lock_definitions(uow.connection)
+        delete_credentials(uow.connection, departments=amended.removed)
         yield uow
 
 
@@ -111,17 +109,17 @@ def has_demo_accounts(connection: Connection) -> bool:
     return bool(connection.scalar(_HAS_ACCOUNT, {"id": demo.account_id_of(demo.OPERATOR)}))
 
 
-def define(data: ReferenceData, uow: UnitOfWork) -> Seeded:
+def define(data: ReferenceData, uow: UnitOfWork) -> SeedCounts:
     """Store all definitions in one unit of work; unchanged ones are not published again.
 
-    What the district has changed itself stays as it is.
+    Definitions that the district has edited itself are left alone.
     """
     own = changed_codes(uow.connection)
     uow.store(YearStore).prefetch(each.year for each in data.years)
-    seeded = Seeded(
-        places=_define(PlaceStore, data.places, uow, kind="place", own=own),
-        departments=_define(DepartmentStore, data.departments, uow, kind="department", own=own),
-        categories=_define(CategoryStore, data.categories, uow, kind="category", own=own),
+    seeded = SeedCounts(
+        places=_define_all(PlaceStore, data.places, uow, kind="place", own=own),
+        departments=_define_all(DepartmentStore, data.departments, uow, kind="department", own=own),
+        categories=_define_all(CategoryStore, data.categories, uow, kind="category", own=own),
         years=sum(fill_year(each, uow) for each in data.years),
     )
     for body in bodies_of(data.places):
@@ -131,7 +129,7 @@ def define(data: ReferenceData, uow: UnitOfWork) -> Seeded:
     return seeded
 
 
-def _define(
+def _define_all(
     stores: type[DefinitionStore[str, V]],
     given: Sequence[V],
     uow: UnitOfWork,
@@ -145,8 +143,8 @@ def _define(
     return sum(store.define(each.code, each, each.event(), subject=f"{kind}:{each.code}") for each in values)
 
 
-def main(arguments: Sequence[str], load: Callable[..., Seeded] = seed) -> int:
-    """Seed the database that the environment names with `load`; return the exit code."""
+def main(arguments: Sequence[str], load: Callable[..., SeedCounts] = seed) -> int:
+    """Seed the database named in the environment by calling `load`; return the exit code."""
     parser = argparse.ArgumentParser(prog="python -m services.registry.seed")
     parser.add_argument("--amendments", type=Path, help="what this cell changes of the departments")
     given = parser.parse_args(arguments)

@@ -1,4 +1,4 @@
-"""Registry on the bus: every entrypoint, each one line of delegation."""
+"""The entry points of the registry service; each delegates in one line."""
 
 from collections.abc import Sequence
 from functools import partial
@@ -151,7 +151,7 @@ AUDIT = audit.HeadLog()
 
 
 class RegistryService:
-    """登记."""
+    """登记: the registry's entry points for commands, events, queries and timers."""
 
     name = NAME
     database = DatabaseDependency()
@@ -160,17 +160,17 @@ class RegistryService:
 
     @command_batch
     def execute(self, batch: Sequence[Inbound]) -> list[bytes]:
-        """Carry out commands."""
+        """Handle a batch of commands."""
         return COMMANDS.process(self.database, batch)
 
     @event_batch(linger_s=0.15)
     def receive(self, batch: Sequence[Inbound]) -> None:
-        """Take what governance and notify ask for."""
+        """Handle a batch of events from governance and notify."""
         EVENTS.process(self.database, batch)
 
     @after_changes(seconds=5.0, eager=True)
     def replay_unknown_versions(self) -> None:
-        """Apply what an older build could not read yet."""
+        """Replay the messages that an older build parked because it did not know their version."""
         EVENTS.replay_unknown_versions(self.database)
 
     @answer_queries
@@ -180,63 +180,63 @@ class RegistryService:
 
     @every(seconds=60.0)
     def forget_old_failures(self) -> None:
-        """Drop the failed sign-ins that no longer count."""
+        """Delete failed sign-ins that are older than the rate-limit window."""
         accounts_queries.forget_old_failures(self.database)
 
     @every(seconds=60.0)
     def follow_the_calendar(self) -> None:
-        """Tell the other services whose roles have begun or ended."""
-        staff_handlers.follow_the_calendar(self.database)
+        """Update and publish the accounts whose appointments have started or ended."""
+        staff_handlers.publish_appointment_changes(self.database)
 
     @every(seconds=60.0)
     def forget_old_codes(self) -> None:
-        """Drop the codes that no longer count."""
+        """Delete one-time codes that are past their retention period."""
         codes.forget_old_codes(self.database)
 
     @after_changes(seconds=1.0, eager=True)
     def review_accounts(self) -> None:
-        """Let the accounts of residents follow the register."""
+        """Update residents' accounts after changes to the register."""
         sessions.review_accounts(self.database)
 
     @every(seconds=3600.0, first_only=True)
     def review_absent(self) -> None:
-        """Find out who can no longer sign in for a vote."""
+        """Queue a review of non-residents' accounts, whose right to sign in for a vote expires."""
         sessions.review_absent(self.database)
 
     @after_changes(seconds=1.0, eager=True)
     def import_files(self) -> None:
-        """Carry out the imports that wait."""
-        imports.work(self.database)
+        """Run the queued imports."""
+        imports.run_queued(self.database)
 
     @every(seconds=3600.0)
     def forget_left_homes(self) -> None:
-        """Drop the visits to homes that everybody has left."""
+        """Delete the planned visits to households that nobody lives in any more."""
         round_handlers.forget_left_homes(self.database)
 
     @every(seconds=3600.0)
     def delete_old(self) -> None:
-        """Delete what has been kept long enough."""
+        """Delete rows that are past their retention period."""
         retention.every_night(self.database)
 
     @every(seconds=3600.0)
     def forget_old_callers(self) -> None:
-        """Drop the callers who have been kept long enough."""
+        """Delete noted callers who are past their retention period."""
         callers.forget_old_callers(self.database)
 
     @every(seconds=60.0)
     def forget_old_imports(self) -> None:
-        """Drop the results of imports that have expired."""
+        """Delete expired import results."""
         imports.drop_expired(self.database)
 
     @when_due
     def raise_alarms(self) -> None:
-        """Tell people of the watches without a sign."""
+        """Raise the alarm for neighbour watches whose sign of life is overdue."""
         watches.raise_alarms(self.database)
 
     @after_changes(seconds=5.0, eager=True, longest_s=60.0)
     def update_watches(self) -> None:
-        """Follow deaths and moves in the watches, and tell the grid workers."""
-        watches.follow_register(self.database)
+        """Update neighbour watches after deaths and moves, and notify the grid workers."""
+        watches.apply_deaths_and_moves(self.database)
 
     @when_due
     def apply_reference_changes(self) -> None:
@@ -245,8 +245,8 @@ class RegistryService:
 
     @when_due
     def reorganise(self) -> None:
-        """Let the reorganisation come into force whose day has come."""
-        enactment.enter_due(self.database)
+        """Put a reorganisation into force once its effective date is reached."""
+        enactment.enact_due(self.database)
 
     @every(seconds=3600.0)
     def end_left_offers(self) -> None:
@@ -275,7 +275,7 @@ class RegistryService:
 
     @every(seconds=2.0, first_only=True, only_if=partial(configured, Channel.WEBHOOK))
     def forward_messages(self) -> None:
-        """Send the messages that are due to the district's own channels."""
+        """Send the messages that are due to the district's webhook."""
         delivery.send_due(self.database, Channel.WEBHOOK, every_s=2.0)
 
     @every(seconds=2.0, first_only=True, only_if=any_configured)
@@ -285,35 +285,35 @@ class RegistryService:
 
     @every(seconds=10.0, eager=True, first_only=True)
     def measure_delivery_failures(self) -> None:
-        """Count what fails on each channel."""
+        """Update the gauges of delivery failures for each channel."""
         delivery.measure_failures(self.database)
 
     @every(seconds=20.0, eager=True)
     def tell_reach(self) -> None:
-        """Tell notify by which channels people can be reached."""
-        notices.tell_reach(self.database)
+        """Publish changes in the channels on which people can be reached."""
+        notices.publish_reach_changes(self.database)
 
     @every(seconds=delivery.FOLLOW_UP_S, first_only=True)
     def follow_up_deliveries(self) -> None:
-        """Ask what has become of messages."""
+        """Fetch delivery receipts from the vendors."""
         delivery.follow_up(self.database)
 
     @every(seconds=3600.0)
     def forget_old_deliveries(self) -> None:
-        """Drop the records of messages sent long ago."""
+        """Delete old delivery records."""
         delivery.forget_old(self.database)
 
     @every(seconds=5.0, eager=True)
     def log_audit_head(self) -> None:
-        """Write the head of the audit's chain to the log."""
+        """Log the latest hash of the audit chain."""
         AUDIT.write(self.database)
 
     @every(seconds=5.0, eager=True)
     def keep_deleted(self) -> None:
-        """Let no backup bring back who was deleted."""
-        deletion.keep_deleted(self.database)
+        """Delete persons again whom a restored backup has brought back."""
+        deletion.reapply_deletions(self.database)
 
     @every(seconds=60.0)
     def reseal(self) -> None:
-        """Seal persons again who are still sealed under an older key."""
+        """Re-encrypt personal data that still uses an older key."""
         key_rotation.reseal(self.database)

@@ -1,1 +1,1 @@
-"""Accounts with roles and a place, and how somebody signs in."""
+"""Accounts, their roles and places, and the ways to sign in."""

@@ -1,4 +1,4 @@
-"""Accounts: roles, and the place where they are held. Pure."""
+"""An account with its roles and place, and the rules that validate it. Pure."""
 
 import re
 from collections.abc import Iterable
@@ -44,8 +44,8 @@ PLACE_OF: dict[Role, frozenset[str]] = {
 MAY_NAME: dict[Role, frozenset[str]] = {Role.RESIDENT: frozenset({COMMUNITY})}
 
 
-class _Held(Protocol):
-    """Roles at a place: an account or an appointment."""
+class _RolesAtPlace(Protocol):
+    """The fields that an account and an appointment share: roles and their place."""
 
     @property
     def roles(self) -> tuple[Role, ...]: ...
@@ -58,9 +58,9 @@ class _Held(Protocol):
 
 
 class Account(msgspec.Struct, frozen=True, kw_only=True):
-    """A user with roles, held at one place.
+    """A user with roles at one place.
 
-    If there are appointments, roles and place follow from them day by day; see `on`.
+    If it has appointments, they determine the roles and the place for each day; see `on`.
     """
 
     account_id: UUID
@@ -92,7 +92,7 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
         )
 
     def view(self, login: str) -> AccountView:
-        """Return the account as a session shows it."""
+        """Return the view of the account that a session uses."""
         return AccountView(
             account_id=self.account_id,
             login=login,
@@ -106,7 +106,7 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Posting(msgspec.Struct, frozen=True, kw_only=True):
-    """The places and the department that an account names, as they exist on `day`; None if they do not."""
+    """The community, grid and department that an account refers to, as of `day`; None for unknown ones."""
 
     day: date
     community: Place | None = None
@@ -115,7 +115,7 @@ class Posting(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def open_account(command: OpenAccount, principal: Principal, posting: Posting) -> Account:
-    """Return the account that an operator asks for.
+    """Validate an operator's command and return the new account.
 
     Raises: Forbidden, Invalid, UnfitRoles, UnfitPlace, UnknownGrid, UnknownDepartment.
     """
@@ -128,7 +128,7 @@ def open_account(command: OpenAccount, principal: Principal, posting: Posting) -
     account = Account(
         account_id=command.account_id,
         display_name=command.display_name,
-        roles=_roles(command.roles),
+        roles=_parse_roles(command.roles),
         community=command.community,
         grid=command.grid,
         department=command.department,
@@ -138,14 +138,14 @@ def open_account(command: OpenAccount, principal: Principal, posting: Posting) -
 
 
 def is_login(text: str) -> bool:
-    """Return whether `text` can be a login."""
+    """Return whether `text` is a well-formed login."""
     return _LOGIN.fullmatch(text) is not None
 
 
 def check(account: Account, posting: Posting) -> None:
-    """Check that name, roles and place go together. Raises: as `open_account`."""
+    """Validate an account's name, roles and place. Raises: as `open_account`."""
     check_name(account.display_name)
-    check_held(account, posting)
+    check_roles_and_place(account, posting)
 
 
 def check_name(name: str) -> None:
@@ -154,25 +154,25 @@ def check_name(name: str) -> None:
         raise Invalid(f"1 to {LONGEST_NAME} printable characters", field="display_name")
 
 
-def check_held(held: _Held, posting: Posting) -> None:
-    """Check that roles and place go together.
+def check_roles_and_place(held: _RolesAtPlace, posting: Posting) -> None:
+    """Check that the roles are valid for the place.
 
     Raises: UnfitRoles, UnfitPlace, UnknownGrid, UnknownDepartment.
     """
     if not held.roles or len(set(held.roles)) != len(held.roles):
         raise UnfitRoles("at least one role, each once")
-    _check_place_named(held)
+    _check_place_fields(held)
     _check_place_exists(held, posting)
 
 
-def _roles(given: Iterable[str]) -> tuple[Role, ...]:
+def _parse_roles(given: Iterable[str]) -> tuple[Role, ...]:
     try:
         return tuple(Role(role) for role in given)
     except ValueError as error:
         raise UnfitRoles("there is no such role") from error
 
 
-def _check_place_named(held: _Held) -> None:
+def _check_place_fields(held: _RolesAtPlace) -> None:
     needed = frozenset[str]().union(*(PLACE_OF[role] for role in held.roles))
     allowed = needed.union(*(MAY_NAME.get(role, frozenset()) for role in held.roles))
     for field in (COMMUNITY, GRID, DEPARTMENT):
@@ -183,11 +183,11 @@ def _check_place_named(held: _Held) -> None:
             raise UnfitPlace("one of these roles needs one", field=field)
 
 
-def _check_place_exists(held: _Held, posting: Posting) -> None:
-    if held.community is not None and not _stands(posting.community, Tier.COMMUNITY, posting.day):
+def _check_place_exists(held: _RolesAtPlace, posting: Posting) -> None:
+    if held.community is not None and not _exists_in_tier(posting.community, Tier.COMMUNITY, posting.day):
         raise UnfitPlace("there is no such community", field=COMMUNITY)
     if held.grid is not None:
-        if posting.grid is None or not _stands(posting.grid, Tier.GRID, posting.day):
+        if posting.grid is None or not _exists_in_tier(posting.grid, Tier.GRID, posting.day):
             raise UnknownGrid(grid=held.grid)
         if posting.grid.parent != held.community:
             raise UnfitPlace("this grid is not in this community", field=GRID)
@@ -195,12 +195,12 @@ def _check_place_exists(held: _Held, posting: Posting) -> None:
         raise UnknownDepartment(department=held.department)
 
 
-def _stands(place: Place | None, tier: Tier, day: date) -> bool:
+def _exists_in_tier(place: Place | None, tier: Tier, day: date) -> bool:
     return place is not None and place.tier is tier and place.exists_on(day)
 
 
 def unit_of(account: Account, day: date) -> str | None:
-    """Return the community or the department that somebody works for on a day."""
+    """Return the community or department that an account works for on a day."""
     standing = account.on(day)
     if COMMUNITY_STAFF.intersection(standing.roles):
         return standing.community

@@ -25,18 +25,20 @@ def refuse_when_exhausted(connection: Connection, login: str) -> None:
         raise TooManyRequests(retry_after_s=max(1, ceil(failed.oldest_counts_for_s)))
 
 
-def note(connection: Connection, login: str, *, right: bool | None) -> None:
-    """Record an attempt; success deletes earlier failures. Raises: TooManyRequests.
+def record(connection: Connection, login: str, *, right: bool | None) -> None:
+    """Record a sign-in attempt; success clears earlier failures.
 
-    An attempt that is neither (None) changes nothing: a right password without the code that it needs.
+    `right=None` changes nothing: the password was correct, but the required second factor was not given.
 
-    This can refuse even a correct password, if parallel attempts have used up the limit. Otherwise parallel
-    guesses could exceed it.
+    Even a correct password is refused if parallel attempts have used up the limit. Otherwise parallel guesses
+    could exceed it.
+
+    Raises: TooManyRequests.
     """
     login_hash = hash_of(login)
     repository.lock_failures(connection, login_hash)
     refuse_when_exhausted(connection, login)
     if right:
-        repository.forget_failures(connection, login_hash)
+        repository.clear_failures(connection, login_hash)
     elif right is not None:
         repository.add_failure(connection, login_hash)

@@ -1,4 +1,4 @@
-"""Who works with somebody: the colleagues to whom a case can be handed over, and the names of others."""
+"""Queries for staff colleagues: candidates for the handover of a case, and display names."""
 
 from collections.abc import Iterable
 
@@ -20,12 +20,12 @@ _OF_COMMUNITY = frozenset({Role.CLERK, Role.COMMITTEE})
 
 
 def colleagues(database: Database, principal: Principal, query: ListColleagues) -> Colleagues:
-    """Return who works at a place today, without the caller. Raises: Forbidden."""
+    """Return the staff who work at a place today, except the caller. Raises: Forbidden."""
     _check_staff(principal)
     with database.reading() as connection:
         today = local_day(cell_now(connection))
         found = [account.on(today) for account in staff_reads.open_accounts(connection)]
-    return _named(
+    return _colleagues_view(
         each
         for each in found
         if each.account_id != principal.account and works_at(each, query.community, query.grid)
@@ -33,16 +33,16 @@ def colleagues(database: Database, principal: Principal, query: ListColleagues) 
 
 
 def name_colleagues(database: Database, principal: Principal, query: NameColleagues) -> Colleagues:
-    """Return the names of accounts of staff, as far as they exist. Raises: Forbidden, Invalid."""
+    """Return the names of the given staff accounts, skipping unknown ids. Raises: Forbidden, Invalid."""
     _check_staff(principal)
     if len(query.account_ids) > MOST_NAMED:
         raise Invalid(field="account_ids")
     with database.reading() as connection:
-        return _named(staff_reads.accounts_of(connection, query.account_ids))
+        return _colleagues_view(staff_reads.accounts_of(connection, query.account_ids))
 
 
 def works_at(account: Account, community: str, grid: str) -> bool:
-    """Return whether somebody works for the whole district, or at this place."""
+    """Return whether an account works at this place or for the whole district."""
     roles = frozenset(account.roles)
     return (
         bool(roles & _OF_DISTRICT)
@@ -56,7 +56,7 @@ def _check_staff(principal: Principal) -> None:
         raise Forbidden("only staff can see who their colleagues are")
 
 
-def _named(accounts: Iterable[Account]) -> Colleagues:
+def _colleagues_view(accounts: Iterable[Account]) -> Colleagues:
     items = (
         Colleague(account_id=each.account_id, name=each.display_name, roles=each.roles) for each in accounts
     )

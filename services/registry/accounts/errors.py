@@ -1,16 +1,16 @@
-"""Why an account is not opened, or nobody signed in: one class a cause. Pure."""
+"""Refusals of account changes and sign-ins, one class per cause. Pure."""
 
 from chassis.refusal import Conflict, Invalid, Refusal
 
 
 class WrongCredentials(Refusal):
-    """No account has this login and this password; which of the two is wrong is not told."""
+    """The login or the password is wrong; the caller does not learn which."""
 
     code = "wrong_credentials"
 
 
 class TooManyRequests(Refusal):
-    """This login was tried in vain too often; `retry_after_s` says when to try again."""
+    """This login has too many failed attempts; `retry_after_s` says when to try again."""
 
     code = "too_many_requests"
 
@@ -20,14 +20,14 @@ class LoginTaken(Conflict):
 
 
 class UnfitRoles(Invalid):
-    """The roles are none of ours, or do not go together."""
+    """The roles are unknown, missing or repeated."""
 
     def __init__(self, detail: str) -> None:
         super().__init__(detail, field="roles")
 
 
 class UnfitPlace(Invalid):
-    """The roles and the place do not go together; `field` is the part that is wrong."""
+    """The place is not valid for the roles; `field` names the wrong part."""
 
 
 class UnfitPeriod(Invalid):
@@ -38,13 +38,13 @@ class UnfitPeriod(Invalid):
 
 
 class NoRoleToday(Refusal):
-    """The login and the password are right, but no appointment counts today."""
+    """The credentials are correct, but the account has no appointment in force today."""
 
     code = "no_role_today"
 
 
 class CodeNeeded(Refusal):
-    """The password is right, and the account has a second factor."""
+    """The password is correct, but the code of the account's second factor is missing."""
 
     code = "code_needed"
 
@@ -62,7 +62,7 @@ class SecondFactorNeeded(Refusal):
 
 
 class NoAccount(Refusal):
-    """The identity provider has verified somebody whom no administrator has invited."""
+    """The identity provider has verified a user who has no account here."""
 
     code = "no_account"
 
@@ -74,42 +74,42 @@ class OwnAccountClosed(Refusal):
 
 
 class OtherIdentity(Refusal):
-    """The account belongs to another subject of the identity provider, although the login is the same."""
+    """The account with this login is linked to a different subject of the identity provider."""
 
     code = "other_identity"
 
 
 class WrongPassword(Refusal):
-    """The present password is wrong; the caller stays signed in."""
+    """The current password is wrong; the caller stays signed in."""
 
     code = "wrong_password"
 
 
 class WrongInvitation(Refusal):
-    """The invitation is unknown, used, replaced or past its end; which of these is not told."""
+    """The invitation is unknown, used, replaced or expired; the caller does not learn which."""
 
     code = "wrong_invitation"
 
 
 class AccountClosed(Refusal):
-    """The account belongs to somebody who has left."""
+    """The account has been closed."""
 
     code = "account_closed"
 
 
 class LastOperator(Refusal):
-    """Nobody could administer accounts any more."""
+    """The change would leave no operator to administer accounts."""
 
     code = "last_operator"
 
 
 class PlaceUnattended(Refusal):
-    """Nobody else has this role at this place, so that its work would wait for nobody."""
+    """No other account has this role at this place, so its work would be left unattended."""
 
     code = "place_unattended"
 
 
 class SuccessorElsewhere(Refusal):
-    """The successor works at another place at that time, so that the work would wait for nobody."""
+    """The successor is appointed to another place at that time and could not do the work."""
 
     code = "successor_elsewhere"

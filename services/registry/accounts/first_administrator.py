@@ -1,4 +1,4 @@
-"""The first administrator of a cell, who opens all other accounts. Possible while there is none."""
+"""Creates the first administrator of a cell, who then opens all other accounts."""
 
 from datetime import date
 
@@ -15,7 +15,7 @@ from contracts.vocabulary import Role
 from services.registry import demo
 from services.registry.accounts.account import Posting, open_account
 from services.registry.accounts.handlers import open_one
-from services.registry.places.organisation.repository import define_alone
+from services.registry.places.organisation.repository import lock_definitions
 
 _OPERATORS = sa.text("SELECT EXISTS (SELECT FROM account WHERE roles @> '[\"operator\"]')")
 # Nobody is signed in yet: the command line stands in for the operator who opens accounts.
@@ -29,7 +29,7 @@ class AdministratorExists(Conflict):
 def administrator(*, login: str, display_name: str, password: str) -> OpenAccount:
     """Return the command that opens the first administrator's account.
 
-    Raises: Invalid for an unfit login, name or password; that of the demo is public.
+    Raises: Invalid for a bad login, name or password, including the demo's public password.
     """
     if password == demo.PASSWORD:
         raise Invalid("this is the public password of the demo", field="password")
@@ -49,13 +49,13 @@ def administrator(*, login: str, display_name: str, password: str) -> OpenAccoun
 def open_first_administrator(database: Database, command: OpenAccount) -> AccountView:
     """Open the account. Raises: AdministratorExists, LoginTaken, and as `administrator`."""
     with database.writing(Context(principal=_COMMAND_LINE, correlation_id=str(uuid7()))) as uow:
-        define_alone(uow.connection)
+        lock_definitions(uow.connection)
         if uow.connection.scalar(_OPERATORS):
             raise AdministratorExists("this cell has an administrator already")
         return open_one(command, uow)
 
 
 def has_administrator(database: Database) -> bool:
-    """Return whether anybody can open accounts."""
+    """Return whether the cell has an operator account."""
     with database.reading() as connection:
         return bool(connection.scalar(_OPERATORS))

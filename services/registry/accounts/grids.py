@@ -1,4 +1,4 @@
-"""Who is in charge of each grid, from when to when, and who stands in for them."""
+"""The query that lists grids with their grid workers and stand-ins."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -17,14 +17,14 @@ from contracts.registry.views.accounts import Grids, GridView, InCharge
 from contracts.vocabulary import Role
 from services.registry.accounts import staff_reads
 from services.registry.accounts.account import Account
-from services.registry.accounts.staff import terms_of
+from services.registry.accounts.staff import appointments_of
 from services.registry.places.organisation.repository import places_on
 
 _STAFF = tuple(role for role in Role if role is not Role.RESIDENT)
 
 
 def grids(database: Database, principal: Principal, query: ListGrids) -> Grids:
-    """Return every grid, or those of a community, with who is in charge. Raises: Forbidden."""
+    """Return all grids, or those of one community, with their grid workers. Raises: Forbidden."""
     if not principal.has(*_STAFF):
         raise Forbidden("only staff can see who their colleagues are")
     with database.reading() as connection:
@@ -47,16 +47,16 @@ def grids(database: Database, principal: Principal, query: ListGrids) -> Grids:
 
 
 def in_charge(accounts: Iterable[Account], today: date) -> dict[str, tuple[InCharge, ...]]:
-    """Return who is in charge of each grid on a day or will be, those with a grid of their own last."""
+    """Return the current and future grid workers by grid, with stand-ins last."""
     found: dict[str, list[InCharge]] = defaultdict(list)
     for account in accounts:
-        for grid, each in _charges(account, today):
+        for grid, each in _grid_assignments(account, today):
             found[grid].append(each)
-    return {grid: tuple(sorted(charges, key=_order)) for grid, charges in found.items()}
+    return {grid: tuple(sorted(charges, key=_sort_key)) for grid, charges in found.items()}
 
 
-def _charges(account: Account, today: date) -> Iterator[tuple[str, InCharge]]:
-    for term in terms_of(account):
+def _grid_assignments(account: Account, today: date) -> Iterator[tuple[str, InCharge]]:
+    for term in appointments_of(account):
         if term.grid is None or Role.GRID_WORKER not in term.roles or term.is_over(today):
             continue
         yield (
@@ -72,11 +72,11 @@ def _charges(account: Account, today: date) -> Iterator[tuple[str, InCharge]]:
 
 
 def _stands_in(account: Account, term: Appointment, today: date) -> bool:
-    """Return whether somebody has another grid of their own on the first day that is still to come."""
+    """Return whether the account's main grid is a different one, today or when the appointment starts."""
     return account.on(max(today, term.first_day or today)).grid != term.grid
 
 
-def _order(charge: InCharge) -> tuple[bool, date, str]:
+def _sort_key(charge: InCharge) -> tuple[bool, date, str]:
     return charge.stands_in, charge.first_day or date.min, charge.name
 
 

@@ -1,4 +1,4 @@
-"""Opening accounts: load, decide, save, outbox."""
+"""The command handler that opens an account, and helpers that save accounts."""
 
 from datetime import date
 
@@ -19,7 +19,7 @@ from services.registry.places.organisation.repository import DepartmentStore, Pl
 
 
 def open_one(command: OpenAccount, uow: UnitOfWork) -> AccountView:
-    """Open an account for an operator."""
+    """Handle an operator's command to open an account."""
     account = open_account(command, uow.principal, posting_of(command, uow))
     if uow.store(AccountStore).get(account.account_id) is not None:
         raise Conflict(account_id=str(account.account_id))
@@ -33,31 +33,31 @@ def open_one(command: OpenAccount, uow: UnitOfWork) -> AccountView:
 
 
 def define_account(account: Account, uow: UnitOfWork) -> bool:
-    """Create or change an account and publish the change; return whether there was one."""
+    """Save an account and publish its event if it is new or changed; return whether it was."""
     account_id = account.account_id
     return uow.store(AccountStore).define(account_id, account, account.event(), subject=str(account_id))
 
 
 def posting_of(
-    named: OpenAccount | Account | Appointment, uow: UnitOfWork, *, first_day: date | None = None
+    source: OpenAccount | Account | Appointment, uow: UnitOfWork, *, first_day: date | None = None
 ) -> Posting:
-    """Return the places and the department that are named, as they exist today or on a later first day."""
-    today, code = local_day(uow.now), named.department
+    """Load the places and department that `source` refers to, as of today or a later `first_day`."""
+    today, code = local_day(uow.now), source.department
     department = uow.store(DepartmentStore).get(code) if code is not None and is_code(code) else None
     return Posting(
         day=today if first_day is None else max(today, first_day),
-        community=_place(named.community, uow),
-        grid=_place(named.grid, uow),
+        community=_load_place(source.community, uow),
+        grid=_load_place(source.grid, uow),
         department=None if department is None else department.value,
     )
 
 
-def _place(code: str | None, uow: UnitOfWork) -> Place | None:
+def _load_place(code: str | None, uow: UnitOfWork) -> Place | None:
     known = uow.store(PlaceStore).get(code) if code is not None and is_code(code) else None
     return None if known is None else known.value
 
 
-def _codes(*codes: str | None) -> list[str]:
+def _well_formed_codes(*codes: str | None) -> list[str]:
     return [code for code in codes if code is not None and is_code(code)]
 
 
@@ -68,8 +68,8 @@ COMMANDS = (
         loads=(
             (AccountStore, lambda command: command.account_id),
             (CredentialStore, lambda command: [command.login] if is_login(command.login) else []),
-            (PlaceStore, lambda command: _codes(command.community, command.grid)),
-            (DepartmentStore, lambda command: _codes(command.department)),
+            (PlaceStore, lambda command: _well_formed_codes(command.community, command.grid)),
+            (DepartmentStore, lambda command: _well_formed_codes(command.department)),
         ),
     ),
 )

@@ -1,4 +1,4 @@
-"""What was done to accounts, when and by whom. Entries never change, and contain no names and no secrets."""
+"""The append-only history of changes to accounts. It contains no names and no secrets."""
 
 from collections.abc import Sequence
 from uuid import UUID
@@ -35,7 +35,7 @@ _HISTORY = sa.text(
 
 
 class Entry(msgspec.Struct, frozen=True, kw_only=True):
-    """An entry to write; the database adds the time."""
+    """A new history entry; the database adds its timestamp."""
 
     account_id: UUID
     by: str
@@ -57,7 +57,7 @@ def record(
     appointments: Sequence[Appointment] | None = None,
     other: UUID | None = None,
 ) -> None:
-    """Add an entry; `by` is the caller if it is empty."""
+    """Add a history entry; `by` defaults to the caller."""
     uow.store(Entries).append(
         Entry(
             account_id=account_id,

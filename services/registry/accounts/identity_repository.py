@@ -1,6 +1,6 @@
-"""Which account belongs to which subject of the identity provider, in PostgreSQL.
+"""Links between accounts and subjects of the identity provider, in PostgreSQL.
 
-Subjects are only kept as keyed hashes: some providers use staff numbers or identity numbers.
+Subjects are stored only as keyed hashes, because some providers use staff numbers or identity numbers.
 """
 
 from uuid import UUID

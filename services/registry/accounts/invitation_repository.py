@@ -1,4 +1,4 @@
-"""Invitations and new passwords in PostgreSQL. Invitations end in real time."""
+"""Invitations and new passwords in PostgreSQL. Invitations expire in real time, not by the cell clock."""
 
 from datetime import datetime, timedelta
 from typing import ClassVar
@@ -26,7 +26,7 @@ invitations = sa.Table(
 
 
 class Invitation(msgspec.Struct, frozen=True):
-    """The hash of an invitation's token, and its end."""
+    """An invitation's token hash and expiry time."""
 
     account_id: UUID
     token_hash: bytes
@@ -68,7 +68,10 @@ def issue(
     lifetime: timedelta,
     delivery_id: UUID | None = None,
 ) -> datetime:
-    """Store an invitation instead of any earlier one; return when it ends. `delivery_id` is its e-mail."""
+    """Store an invitation, replacing any earlier one, and return its expiry time.
+
+    `delivery_id` identifies its e-mail.
+    """
     given = {
         "account_id": account_id,
         "token_hash": token_hash,
@@ -84,8 +87,8 @@ def is_valid(connection: Connection, token_hash: bytes) -> bool:
     return connection.execute(_INVITED, {"token_hash": token_hash}).one_or_none() is not None
 
 
-def take(connection: Connection, token_hash: bytes) -> UUID | None:
-    """Use an invitation up; return its account, None if there is no such invitation."""
+def consume(connection: Connection, token_hash: bytes) -> UUID | None:
+    """Consume an invitation and return its account id; None if there is no such invitation."""
     found: UUID | None = connection.execute(_TAKE, {"token_hash": token_hash}).scalar_one_or_none()
     return found
 
@@ -96,7 +99,7 @@ def withdraw(connection: Connection, account_id: UUID) -> None:
 
 
 def set_password(connection: Connection, account_id: UUID, password_hash: str) -> str | None:
-    """Replace the password of an account; return its login, None if it cannot sign in by a password."""
+    """Replace an account's password and return its login; None if the account has no login."""
     given = {"account_id": account_id, "password_hash": password_hash}
     login: str | None = connection.execute(_SET_PASSWORD, given).scalar_one_or_none()
     return login

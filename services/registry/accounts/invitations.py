@@ -1,4 +1,4 @@
-"""Setting a password: by the one-time token of an invitation, or by the present password."""
+"""Handlers that set a password, given an invitation's one-time token or the current password."""
 
 from datetime import timedelta
 from hashlib import sha256
@@ -27,7 +27,7 @@ from services.registry.accounts.letter import letter
 from services.registry.accounts.passwords import passwords
 from services.registry.accounts.qr import picture_of
 from services.registry.accounts.repository import AccountStore
-from services.registry.accounts.staff import refuse_closed, required_operator
+from services.registry.accounts.staff import require_open, require_operator
 from services.registry.messaging.delivery import contact_repository
 from services.registry.messaging.delivery.contact_repository import Contact
 from services.registry.messaging.delivery.message import Channel, Delivery
@@ -38,11 +38,11 @@ LIFETIME = timedelta(days=7)
 
 
 def issue(database: Database, context: Context, query: IssueInvitation) -> InvitationIssued:
-    """Return a new invitation, or send it; the present password and any earlier invitation end.
+    """Create an invitation and return or e-mail its link, revoking the password and earlier invitations.
 
     Raises: Forbidden, Invalid, NotFound, AccountClosed.
     """
-    required_operator(context.required())
+    require_operator(context.required())
     if query.email is not None and not is_address(query.email):
         raise Invalid("no e-mail address", field="email")
     token, lost = token_urlsafe(32), passwords().unknown()
@@ -53,7 +53,7 @@ def issue(database: Database, context: Context, query: IssueInvitation) -> Invit
         login = invitation_repository.set_password(uow.connection, query.account_id, lost)
         if known is None or login is None:
             raise NotFound
-        refuse_closed(known.value)
+        require_open(known.value)
         expires_at = invitation_repository.issue(
             uow.connection,
             query.account_id,
@@ -64,7 +64,7 @@ def issue(database: Database, context: Context, query: IssueInvitation) -> Invit
         if delivery_id is not None:
             email = letter(query.email or "", known.value.display_name, login, link, until=expires_at)
             uow.store(Deliveries).append(Delivery(delivery_id=delivery_id, content=email, lifetime=LIFETIME))
-            contact_repository.keep(
+            contact_repository.save(
                 uow.connection, Contact(query.account_id, Channel.EMAIL, query.email or "")
             )
         if identity_repository.remove(uow.connection, query.account_id):
@@ -88,13 +88,13 @@ def accept(database: Database, context: Context, query: AcceptInvitation) -> Inv
     # No connection is held meanwhile: this is the slow part.
     password_hash = passwords().hash(query.password)
     with database.writing(context) as uow:
-        account_id = invitation_repository.take(uow.connection, token_hash)
+        account_id = invitation_repository.consume(uow.connection, token_hash)
         if account_id is None:
             raise WrongInvitation
         invitation_repository.set_password(uow.connection, account_id, password_hash)
         found = staff_reads.member(uow.connection, account_id)
         assert found is not None, "an invitation refers to an account of staff"
-        repository.forget_failures(uow.connection, attempts.hash_of(found.login))
+        repository.clear_failures(uow.connection, attempts.hash_of(found.login))
         record(uow, account_id, AccountAction.PASSWORD_SET, by=str(account_id))
     return InvitationAccepted(login=found.login, display_name=found.account.display_name)
 
@@ -106,7 +106,7 @@ def change_password(database: Database, context: Context, query: ChangePassword)
     """
     account_id = context.required().account
     with database.reading() as connection:
-        found = None if account_id is None else repository.holder(connection, account_id)
+        found = None if account_id is None else repository.find_by_id(connection, account_id)
         if found is None or not found.login:
             raise NotFound
         attempts.refuse_when_exhausted(connection, found.login)
@@ -114,7 +114,7 @@ def change_password(database: Database, context: Context, query: ChangePassword)
     is_right = passwords().matches(found.password_hash, query.current)
     password_hash = passwords().hash(query.new)
     with database.writing(context) as uow:
-        attempts.note(uow.connection, found.login, right=is_right)
+        attempts.record(uow.connection, found.login, right=is_right)
         if is_right:
             invitation_repository.set_password(uow.connection, found.account.account_id, password_hash)
             record(uow, found.account.account_id, AccountAction.PASSWORD_CHANGED)

@@ -1,4 +1,4 @@
-"""The e-mail that invites somebody to set a password. Pure."""
+"""The e-mail that invites a member of staff to set a password. Pure."""
 
 from datetime import datetime
 

@@ -42,13 +42,15 @@ class Passwords:
         return self._hasher.hash(password)
 
     def unknown(self) -> str:
-        """Return the hash of a password that nobody knows, so that signing in fails as with any wrong one."""
+        """Return the hash of a random password, so that every sign-in fails as with a wrong password."""
         return self.hash(token_urlsafe())
 
-    def matches(self, kept: str | None, password: str) -> bool:
-        """Return whether a password is correct; `kept` is None if there is no such account."""
+    def matches(self, stored_hash: str | None, password: str) -> bool:
+        """Return whether a password is correct; `stored_hash` is None if there is no such account."""
         # Verify against a dummy hash, so that the answer takes as long as usual.
-        against = kept if kept is not None and len(password) <= LONGEST_PASSWORD else self._nobodys
+        against = (
+            stored_hash if stored_hash is not None and len(password) <= LONGEST_PASSWORD else self._nobodys
+        )
         try:
             return self._hasher.verify(against, password[:LONGEST_PASSWORD])
         except (VerificationError, InvalidHashError):

@@ -1,6 +1,6 @@
-"""Signing in through the district's identity provider. The gateway has verified its answer.
+"""Sign-in through the district's identity provider, whose response the gateway has verified.
 
-Nobody gets an account or a role by it: it only says to whom an account belongs.
+The provider only identifies the user. It never creates an account or grants a role.
 """
 
 from uuid import UUID
@@ -25,12 +25,12 @@ from services.registry.accounts.errors import (
     OwnAccountClosed,
 )
 from services.registry.accounts.history import record
-from services.registry.accounts.repository import Holder
+from services.registry.accounts.repository import LoginAccount
 from services.registry.accounts.sign_in import check_second_factor_set, use_code
 
 
 def sign_in(database: Database, context: Context, query: SignInByProvider) -> AccountView:
-    """Return who signs in. The first time, their account is linked to the subject.
+    """Return the user's account, linking it to the provider's subject on the first sign-in.
 
     Raises: NoAccount, OwnAccountClosed, OtherIdentity, NoRoleToday, CodeNeeded, WrongSecondFactor,
     SecondFactorNeeded, TooManyRequests.
@@ -42,32 +42,32 @@ def sign_in(database: Database, context: Context, query: SignInByProvider) -> Ac
 def _sign_in(database: Database, context: Context, query: SignInByProvider) -> AccountView:
     with database.writing(context) as uow:
         linked = identity_repository.account_of(uow.connection, issuer=query.issuer, subject=query.subject)
-        holder = _holder(uow.connection, linked, query.login)
+        holder = _find_account(uow.connection, linked, query.login)
         account = holder.account.on(local_day(uow.now))
         if not account.roles:
             raise NoRoleToday
-        refusal = None if query.second_factor else _second_factor(uow.connection, holder, query.code)
+        refusal = None if query.second_factor else _verify_second_factor(uow.connection, holder, query.code)
         if refusal is None and not query.second_factor:
             check_second_factor_set(uow.connection, account)
         if refusal is None and linked is None:
             _link(uow, account.account_id, query)
         if refusal is None:
-            repository.note_sign_in(uow.connection, holder.login)
+            repository.record_sign_in(uow.connection, holder.login)
     # Raised after the commit, which stores a failed attempt.
     if refusal is not None:
         raise refusal
     return account.view(holder.login)
 
 
-def _holder(connection: Connection, linked: UUID | None, login: str | None) -> Holder:
+def _find_account(connection: Connection, linked: UUID | None, login: str | None) -> LoginAccount:
     """Return the open account that a subject is linked to, else the one with this login.
 
     Raises: NoAccount, OwnAccountClosed.
     """
     if linked is not None:
-        found = repository.holder(connection, linked)
+        found = repository.find_by_id(connection, linked)
     else:
-        found = repository.holder_of(connection, (login or "").strip().lower())
+        found = repository.find_by_login(connection, (login or "").strip().lower())
     if found is None or not found.login:
         raise NoAccount
     if found.account.closed_at is not None:
@@ -81,16 +81,16 @@ def _link(uow: UnitOfWork, account_id: UUID, query: SignInByProvider) -> None:
     record(uow, account_id, AccountAction.IDENTITY_LINKED, by=str(account_id))
 
 
-def _second_factor(connection: Connection, holder: Holder, code: str | None) -> Refusal | None:
-    """Use a code of our second factor up, if the account has one; return why it does not count.
+def _verify_second_factor(connection: Connection, holder: LoginAccount, code: str | None) -> Refusal | None:
+    """Verify and consume a second-factor code, if the account needs one; return the refusal, if any.
 
-    Without one, failed passwords do not matter: somebody else may have guessed them.
+    Accounts without a second factor are not rate-limited here: the failed passwords may be an attacker's.
     """
     if second_factor_repository.find(connection, holder.account.account_id).secret is None:
         return None
     refusal = use_code(connection, holder, code)
     right = None if isinstance(refusal, CodeNeeded) else refusal is None
-    attempts.note(connection, holder.login, right=right)
+    attempts.record(connection, holder.login, right=right)
     return refusal
 
 

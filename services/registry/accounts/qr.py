@@ -1,4 +1,4 @@
-"""QR codes as pictures for web pages. Pure."""
+"""QR codes as images for web pages. Pure."""
 
 import segno
 

@@ -1,4 +1,4 @@
-"""Who somebody is, and whether a password is theirs."""
+"""Query handlers that return accounts and check passwords."""
 
 from chassis.context import Context
 from chassis.data.engine import Database
@@ -13,29 +13,29 @@ from contracts.vocabulary import Role
 from services.registry import metrics
 from services.registry.accounts import attempts, repository
 from services.registry.accounts.errors import NoRoleToday
-from services.registry.accounts.sign_in import authenticated, check_second_factor_set
+from services.registry.accounts.sign_in import authenticate, check_second_factor_set
 from services.registry.demo import OFFERED, PASSWORD, account_id_of
 
 
 def account(database: Database, principal: Principal, query: GetAccount) -> AccountView:
-    """Return an account to whom it belongs or to an operator. Raises: NotFound."""
+    """Return an account to its owner or to an operator. Raises: NotFound."""
     if principal.subject != str(query.account_id) and not principal.has(Role.OPERATOR):
         raise NotFound
     with database.reading() as connection:
-        found = repository.holder(connection, query.account_id)
+        found = repository.find_by_id(connection, query.account_id)
     if found is None:
         raise NotFound
     return found.account.view(found.login)
 
 
 def demo_logins(database: Database, _query: ListDemoLogins) -> DemoLogins:
-    """Return the accounts that whoever opens a demo may use, as far as they exist and have a role."""
+    """Return the public demo accounts that exist and have a role."""
     with database.reading() as connection:
-        found = [repository.holder(connection, account_id_of(login)) for login in OFFERED]
+        found = [repository.find_by_id(connection, account_id_of(login)) for login in OFFERED]
     return DemoLogins(items=tuple(_demo_login(holder) for holder in found if holder and holder.account.roles))
 
 
-def _demo_login(holder: repository.Holder) -> DemoLogin:
+def _demo_login(holder: repository.LoginAccount) -> DemoLogin:
     account = holder.account
     return DemoLogin(
         login=holder.login, password=PASSWORD, display_name=account.display_name, role=account.roles[0]
@@ -43,13 +43,16 @@ def _demo_login(holder: repository.Holder) -> DemoLogin:
 
 
 def check_password(database: Database, context: Context, query: CheckPassword) -> AccountView:
-    """Return who signs in. Raises: NoRoleToday, SecondFactorNeeded, and as `authenticated`."""
+    """Sign a user in with a password and return their account.
+
+    Raises: NoRoleToday, SecondFactorNeeded, and as `authenticate`.
+    """
     with metrics.counting_sign_ins():
-        return _check(database, context, query)
+        return _sign_in(database, context, query)
 
 
-def _check(database: Database, context: Context, query: CheckPassword) -> AccountView:
-    holder = authenticated(database, context, login=query.login, password=query.password, code=query.code)
+def _sign_in(database: Database, context: Context, query: CheckPassword) -> AccountView:
+    holder = authenticate(database, context, login=query.login, password=query.password, code=query.code)
     with database.writing(context) as uow:
         account = holder.account.on(local_day(uow.now))
         check_second_factor_set(uow.connection, account)
@@ -59,9 +62,9 @@ def _check(database: Database, context: Context, query: CheckPassword) -> Accoun
 
 
 def forget_old_failures(database: Database) -> None:
-    """Drop the failed sign-ins that no longer count."""
+    """Delete the failed sign-ins that are older than the rate-limit window."""
     with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
-        repository.forget_old_failures(uow.connection, window=attempts.WINDOW)
+        repository.delete_old_failures(uow.connection, window=attempts.WINDOW)
 
 
 QUERIES = (

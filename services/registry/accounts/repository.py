@@ -88,12 +88,12 @@ class Credential(msgspec.Struct, frozen=True):
 
 
 class CredentialStore(TableStore[str, Credential], table=credentials, lock="UPDATE"):
-    """Credentials by login, written after the accounts. Only `invitation_store` replaces their hashes."""
+    """Credentials by login, written after the accounts. Only `invitation_repository` replaces hashes."""
 
     flush_order: ClassVar[int] = 3
 
 
-class Holder(NamedTuple):
+class LoginAccount(NamedTuple):
     """An account with its login and password hash."""
 
     login: str
@@ -101,35 +101,39 @@ class Holder(NamedTuple):
     account: Account
 
 
-def holder_of(connection: Connection, login: str) -> Holder | None:
-    """Return the account that signs in with `login`."""
-    return _holder(connection, _BY_LOGIN, login=login)
+def find_by_login(connection: Connection, login: str) -> LoginAccount | None:
+    """Return the account with this login, or None."""
+    return _find(connection, _BY_LOGIN, login=login)
 
 
-def holder(connection: Connection, account_id: UUID) -> Holder | None:
-    """Return an account by id."""
-    return _holder(connection, _BY_ID, account_id=account_id)
+def find_by_id(connection: Connection, account_id: UUID) -> LoginAccount | None:
+    """Return the account with this id, or None."""
+    return _find(connection, _BY_ID, account_id=account_id)
 
 
-def _holder(connection: Connection, wanted: sa.TextClause, **given: object) -> Holder | None:
-    row = connection.execute(wanted, given).mappings().one_or_none()
-    return None if row is None else Holder(row["login"], row["password_hash"], msgspec.convert(row, Account))
+def _find(connection: Connection, statement: sa.TextClause, **given: object) -> LoginAccount | None:
+    row = connection.execute(statement, given).mappings().one_or_none()
+    return (
+        None
+        if row is None
+        else LoginAccount(row["login"], row["password_hash"], msgspec.convert(row, Account))
+    )
 
 
-def note_sign_in(connection: Connection, login: str) -> None:
-    """Record that somebody has signed in."""
+def record_sign_in(connection: Connection, login: str) -> None:
+    """Record that a login has been used to sign in."""
     connection.execute(_USED, {"login": login})
 
 
 class Failures(NamedTuple):
-    """The number of failed attempts at a login, and how long the oldest still counts."""
+    """The number of failed attempts for a login, and the seconds until the oldest leaves the window."""
 
     number: int
     oldest_counts_for_s: float
 
 
 def lock_failures(connection: Connection, login_hash: bytes) -> None:
-    """Record attempts at one login one at a time, until the transaction ends."""
+    """Serialise the recording of attempts for one login until the transaction ends."""
     connection.execute(_LOCK, {"key": int.from_bytes(login_hash[:8], signed=True)})
 
 
@@ -144,16 +148,16 @@ def add_failure(connection: Connection, login_hash: bytes) -> None:
     connection.execute(_ADD_FAILURE, {"login_hash": login_hash})
 
 
-def forget_failures(connection: Connection, login_hash: bytes) -> None:
+def clear_failures(connection: Connection, login_hash: bytes) -> None:
     """Delete the failures of one login."""
     connection.execute(_FORGET_FAILURES, {"login_hash": login_hash})
 
 
-def forget_old_failures(connection: Connection, *, window: timedelta) -> None:
-    """Delete failures that no longer count."""
+def delete_old_failures(connection: Connection, *, window: timedelta) -> None:
+    """Delete the failures that are older than `window`."""
     connection.execute(_FORGET_OLD, {"window": window})
 
 
-def end_sign_ins(connection: Connection, *, departments: Collection[str]) -> None:
+def delete_credentials(connection: Connection, *, departments: Collection[str]) -> None:
     """Delete the credentials of these departments' users; the accounts stay, since cases refer to them."""
     connection.execute(_END_SIGN_INS, {"departments": list(departments)})

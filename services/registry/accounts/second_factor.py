@@ -23,13 +23,13 @@ def new_secret() -> str:
     return pyotp.random_base32()
 
 
-def address_of(secret: str, login: str) -> str:
-    """Return the address that an authenticator app reads from a QR code."""
+def provisioning_uri(secret: str, login: str) -> str:
+    """Return the `otpauth:` URI that an authenticator app reads from a QR code."""
     return pyotp.TOTP(secret).provisioning_uri(name=login, issuer_name=ISSUER)
 
 
 def step_of(secret: str, code: str, *, now: datetime, after: int) -> int | None:
-    """Return the time step that a code belongs to; None if it is wrong, or of `after` or an earlier step."""
+    """Return the time step that a code matches; None if it is wrong or its step is not later than `after`."""
     totp = pyotp.TOTP(secret)
     present = int(now.astimezone(UTC).timestamp()) // _STEP_S
     for step in (present + offset for offset in _OFFSETS):
@@ -39,14 +39,14 @@ def step_of(secret: str, code: str, *, now: datetime, after: int) -> int | None:
 
 
 def new_recovery_codes() -> tuple[str, ...]:
-    """Return codes of eighty bits for a lost phone, in groups that can be read and typed."""
-    return tuple(_grouped(b32encode(token_bytes(10)).decode()) for _ in range(RECOVERY_CODES))
+    """Return 80-bit recovery codes, split into groups for easy typing."""
+    return tuple(_hyphenate(b32encode(token_bytes(10)).decode()) for _ in range(RECOVERY_CODES))
 
 
-def plain(code: str) -> str:
-    """Return a code as it was generated, however somebody has typed it."""
+def normalise(code: str) -> str:
+    """Return a code in upper case, without spaces and hyphens."""
     return "".join(code.split()).replace("-", "").upper()
 
 
-def _grouped(text: str) -> str:
+def _hyphenate(text: str) -> str:
     return "-".join(text[at : at + _GROUP] for at in range(0, len(text), _GROUP))

@@ -1,4 +1,7 @@
-"""Setting up a second factor. Nobody needs a session for it: administrators get none without one."""
+"""Handlers that set up a second factor.
+
+They need no session, since administrators cannot sign in without one.
+"""
 
 from collections.abc import Sequence
 from datetime import UTC, datetime
@@ -14,43 +17,43 @@ from services.registry.accounts import attempts, second_factor, second_factor_re
 from services.registry.accounts.errors import WrongCredentials, WrongSecondFactor
 from services.registry.accounts.history import record
 from services.registry.accounts.qr import picture_of
-from services.registry.accounts.sign_in import authenticated, with_password
+from services.registry.accounts.sign_in import authenticate, verify_password
 
 
 def offer(database: Database, context: Context, query: OfferSecondFactor) -> SecondFactorOffered:
-    """Return a new secret; the present one counts until a code of the new one is entered.
+    """Return a new secret; the current one stays valid until the new one is confirmed with a code.
 
-    Raises: as `authenticated`.
+    Raises: as `authenticate`.
     """
-    holder = authenticated(database, context, login=query.login, password=query.password, code=query.code)
+    holder = authenticate(database, context, login=query.login, password=query.password, code=query.code)
     secret = second_factor.new_secret()
     with database.writing(context) as uow:
         second_factor_repository.offer(uow.connection, holder.account.account_id, secret)
-    uri = second_factor.address_of(secret, holder.login)
+    uri = second_factor.provisioning_uri(secret, holder.login)
     return SecondFactorOffered(secret=secret, uri=uri, qr=picture_of(uri))
 
 
 def accept(database: Database, context: Context, query: AcceptSecondFactor) -> RecoveryCodes:
-    """Let the secret that was offered count from now on.
+    """Activate the offered secret and return new recovery codes.
 
     Raises: WrongCredentials, WrongSecondFactor, TooManyRequests.
     """
     login, codes = query.login.strip().lower(), second_factor.new_recovery_codes()
-    holder = with_password(database, login, query.password)
+    holder = verify_password(database, login, query.password)
     with database.writing(context) as uow:
-        right = holder is not None and _accepted(uow, holder.account.account_id, query.code, codes)
-        attempts.note(uow.connection, login, right=right)
+        right = holder is not None and _activate(uow, holder.account.account_id, query.code, codes)
+        attempts.record(uow.connection, login, right=right)
     if not right:
         raise WrongCredentials if holder is None else WrongSecondFactor
     return RecoveryCodes(codes=codes)
 
 
-def _accepted(uow: UnitOfWork, account_id: UUID, code: str, recovery_codes: Sequence[str]) -> bool:
-    """Let the secret that was offered count if this is a code of it; return whether it is."""
+def _activate(uow: UnitOfWork, account_id: UUID, code: str, recovery_codes: Sequence[str]) -> bool:
+    """Activate the offered secret if `code` matches it; return whether it did."""
     secret = second_factor_repository.find(uow.connection, account_id).offered
     if secret is None:
         return False
-    step = second_factor.step_of(secret, second_factor.plain(code), now=datetime.now(UTC), after=0)
+    step = second_factor.step_of(secret, second_factor.normalise(code), now=datetime.now(UTC), after=0)
     if step is None:
         return False
     second_factor_repository.accept(uow.connection, account_id, secret, step=step, codes=recovery_codes)

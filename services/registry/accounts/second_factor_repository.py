@@ -52,7 +52,7 @@ _REMOVE_CODES = sa.text("DELETE FROM recovery_code WHERE account_id = :account_i
 
 
 class SecondFactor(NamedTuple):
-    """The secrets of an account, each None if there is none, and the last time step that was used."""
+    """An account's active and offered secrets, if any, and the last time step used."""
 
     secret: str | None
     offered: str | None
@@ -60,25 +60,27 @@ class SecondFactor(NamedTuple):
 
 
 def find(connection: Connection, account_id: UUID) -> SecondFactor:
-    """Return the second factor of an account, locked so that a code counts once."""
+    """Load and lock an account's second factor, so that each code is accepted only once."""
     row = connection.execute(_FIND, {"account_id": account_id}).one_or_none()
     if row is None:
         return SecondFactor(None, None, 0)
     return SecondFactor(
-        _opened(account_id, "sealed", row.sealed), _opened(account_id, "offered", row.offered), row.last_step
+        _decrypt(account_id, "sealed", row.sealed),
+        _decrypt(account_id, "offered", row.offered),
+        row.last_step,
     )
 
 
 def offer(connection: Connection, account_id: UUID, secret: str) -> None:
-    """Store a secret that does not count yet."""
-    sealed = person_settings().vault.seal(secret, _spot(account_id, "offered"))
+    """Store a secret that is not active yet."""
+    sealed = person_settings().vault.seal(secret, _column_ref(account_id, "offered"))
     connection.execute(_OFFER, {"account_id": account_id, "offered": sealed})
 
 
 def accept(connection: Connection, account_id: UUID, secret: str, *, step: int, codes: Iterable[str]) -> None:
-    """Let a secret count from now on, with new recovery codes."""
+    """Activate a secret and replace the recovery codes."""
     vault = person_settings().vault
-    sealed = vault.seal(secret, _spot(account_id, "sealed"))
+    sealed = vault.seal(secret, _column_ref(account_id, "sealed"))
     connection.execute(_ACCEPT, {"account_id": account_id, "sealed": sealed, "step": step})
     connection.execute(_REMOVE_CODES, {"account_id": account_id})
     hashes = [{"account_id": account_id, "code_hash": _hash(account_id, code)} for code in codes]
@@ -86,12 +88,12 @@ def accept(connection: Connection, account_id: UUID, secret: str, *, step: int, 
 
 
 def use(connection: Connection, account_id: UUID, *, step: int) -> None:
-    """Let no code of this time step or an earlier one count again."""
+    """Mark a time step as used, which invalidates its code and all earlier ones."""
     connection.execute(_USE, {"account_id": account_id, "step": step})
 
 
 def use_recovery_code(connection: Connection, account_id: UUID, code: str) -> bool:
-    """Use a recovery code up; return whether there was such a code."""
+    """Consume a recovery code; return whether it was valid."""
     given = {"account_id": account_id, "code_hash": _hash(account_id, code)}
     return connection.execute(_USE_CODE, given).one_or_none() is not None
 
@@ -102,15 +104,15 @@ def remove(connection: Connection, account_id: UUID) -> None:
         connection.execute(statement, {"account_id": account_id})
 
 
-def _opened(account_id: UUID, column: str, sealed: bytes | None) -> str | None:
+def _decrypt(account_id: UUID, column: str, sealed: bytes | None) -> str | None:
     if sealed is None:
         return None
-    return person_settings().vault.open(bytes(sealed), _spot(account_id, column))
+    return person_settings().vault.open(bytes(sealed), _column_ref(account_id, column))
 
 
-def _spot(account_id: UUID, column: str) -> ColumnRef:
+def _column_ref(account_id: UUID, column: str) -> ColumnRef:
     return ColumnRef("second_factor", account_id, column)
 
 
 def _hash(account_id: UUID, code: str) -> bytes:
-    return person_settings().vault.index(second_factor.plain(code), column=f"recovery_code {account_id}")
+    return person_settings().vault.index(second_factor.normalise(code), column=f"recovery_code {account_id}")

@@ -1,4 +1,4 @@
-"""Checks who somebody is: by login, password and, where the account has one, a second factor."""
+"""Authentication by login, password and, if the account has one, a second factor."""
 
 import os
 from datetime import UTC, datetime
@@ -19,59 +19,59 @@ from services.registry.accounts.errors import (
     WrongSecondFactor,
 )
 from services.registry.accounts.passwords import passwords
-from services.registry.accounts.repository import Holder
+from services.registry.accounts.repository import LoginAccount
 
 
-def authenticated(
+def authenticate(
     database: Database, context: Context, *, login: str, password: str, code: str | None
-) -> Holder:
-    """Return the account of somebody who has proved to be its owner.
+) -> LoginAccount:
+    """Verify a user's credentials and return their account.
 
-    Failures count for every process, whichever of password and code was wrong. Blanks and capitals that a
-    phone adds to a login do not matter.
+    A wrong password and a wrong code both count towards the rate limit, across all processes. Surrounding
+    spaces and capitals in the login are ignored.
 
     Raises: WrongCredentials, CodeNeeded, WrongSecondFactor, TooManyRequests.
     """
     login = login.strip().lower()
-    found = with_password(database, login, password)
+    found = verify_password(database, login, password)
     with database.writing(context) as uow:
         # Read again: the account may have been closed while the password was checked.
-        present = None if found is None else repository.holder_of(uow.connection, login)
+        present = None if found is None else repository.find_by_login(uow.connection, login)
         refusal: Refusal | None = WrongCredentials()
         if present is not None and found is not None and present.password_hash == found.password_hash:
             refusal = use_code(uow.connection, present, code)
         right = None if isinstance(refusal, CodeNeeded) else refusal is None
-        attempts.note(uow.connection, login, right=right)
+        attempts.record(uow.connection, login, right=right)
         if right:
-            repository.note_sign_in(uow.connection, login)
+            repository.record_sign_in(uow.connection, login)
     if refusal is not None or present is None:
         raise refusal or WrongCredentials
     return present
 
 
-def with_password(database: Database, login: str, password: str) -> Holder | None:
+def verify_password(database: Database, login: str, password: str) -> LoginAccount | None:
     """Return the account with this login and this password, None if there is none.
 
     Its second factor is not checked, and the attempt is not recorded. Raises: TooManyRequests.
     """
     with database.reading() as connection:
         attempts.refuse_when_exhausted(connection, login)
-        found = repository.holder_of(connection, login) if is_login(login) else None
+        found = repository.find_by_login(connection, login) if is_login(login) else None
     # No connection is held meanwhile: this is the slow part.
     right = passwords().matches(None if found is None else found.password_hash, password)
     return found if right else None
 
 
 def check_second_factor_set(connection: Connection, account: Account) -> None:
-    """Check that an administrator of a real district has a second factor. Raises: SecondFactorNeeded."""
+    """Check that an administrator has a second factor, where one is required. Raises: SecondFactorNeeded."""
     if Role.OPERATOR not in account.roles or not _is_required():
         return
     if second_factor_repository.find(connection, account.account_id).secret is None:
         raise SecondFactorNeeded
 
 
-def use_code(connection: Connection, holder: Holder, code: str | None) -> Refusal | None:
-    """Use a code of the second factor up, if there is one; return why it does not count."""
+def use_code(connection: Connection, holder: LoginAccount, code: str | None) -> Refusal | None:
+    """Verify and consume a second-factor code, if the account needs one; return the refusal, if any."""
     account_id = holder.account.account_id
     known = second_factor_repository.find(connection, account_id)
     if known.secret is None:
@@ -79,7 +79,7 @@ def use_code(connection: Connection, holder: Holder, code: str | None) -> Refusa
     if not code:
         return CodeNeeded()
     step = second_factor.step_of(
-        known.secret, second_factor.plain(code), now=datetime.now(UTC), after=known.last_step
+        known.secret, second_factor.normalise(code), now=datetime.now(UTC), after=known.last_step
     )
     if step is not None:
         second_factor_repository.use(connection, account_id, step=step)
@@ -93,5 +93,5 @@ def use_code(connection: Connection, holder: Holder, code: str | None) -> Refusa
 
 def _is_required() -> bool:
     """Return whether administrators need a second factor: in production, unless it is `optional`."""
-    told = os.environ.get("QIAOTOU_SECOND_FACTOR")
-    return told == "required" or (told != "optional" and Settings.from_env().mode == "production")
+    setting = os.environ.get("QIAOTOU_SECOND_FACTOR")
+    return setting == "required" or (setting != "optional" and Settings.from_env().mode == "production")

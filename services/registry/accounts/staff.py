@@ -1,4 +1,4 @@
-"""Inviting, changing and closing the accounts of staff. Pure.
+"""Rules for inviting, changing and closing staff accounts. Pure.
 
 An operator 运维 administers accounts.
 """
@@ -20,8 +20,8 @@ from services.registry.accounts.account import (
     PLACE_OF,
     Account,
     Posting,
-    check_held,
     check_name,
+    check_roles_and_place,
     is_login,
 )
 from services.registry.accounts.errors import (
@@ -40,14 +40,17 @@ _PLACES = (DEPARTMENT, COMMUNITY, GRID)
 PostingOf = Callable[[Appointment], Posting]
 
 
-def required_operator(principal: Principal) -> None:
-    """Check that somebody may administer accounts. Raises: Forbidden."""
+def require_operator(principal: Principal) -> None:
+    """Check that the caller may administer accounts. Raises: Forbidden."""
     if not principal.has(Role.OPERATOR):
         raise Forbidden("only an operator can administer accounts")
 
 
 def invite(command: InviteAccount, posting_of: PostingOf, *, today: date) -> Account:
-    """Return a new account. Raises: Invalid, UnfitPeriod, and as `check_held`."""
+    """Validate an invitation and return the new account.
+
+    Raises: Invalid, UnfitPeriod, and as `check_roles_and_place`.
+    """
     if not is_login(command.login):
         raise Invalid("3 to 64 of a-z, 0-9, dot, dash and underscore", field="login")
     check_name(command.display_name)
@@ -61,17 +64,18 @@ def invite(command: InviteAccount, posting_of: PostingOf, *, today: date) -> Acc
 
 
 def change(account: Account, command: ChangeAccount, posting_of: PostingOf, *, today: date) -> Account:
-    """Return an account with another name or other appointments.
+    """Return the account with its new name or appointments.
 
-    Appointments that it has already are not checked again: their places may have ended since.
+    Existing appointments are not validated again, because their places may have ended since.
+
     Raises: AccountClosed, and as `invite`.
     """
-    refuse_closed(account)
+    require_open(account)
     name = account.display_name if command.display_name is None else command.display_name
     check_name(name)
     if command.appointments is None:
         return msgspec.structs.replace(account, display_name=name)
-    known = set(terms_of(account))
+    known = set(appointments_of(account))
     _check_appointments([each for each in command.appointments if each not in known], posting_of, today=today)
     if not command.appointments:
         raise Invalid("at least one; close the account of somebody who has left", field="appointments")
@@ -79,38 +83,44 @@ def change(account: Account, command: ChangeAccount, posting_of: PostingOf, *, t
 
 
 def close(account: Account, *, now: datetime, today: date) -> Account:
-    """Return the account of somebody who has left. Raises: AccountClosed."""
-    refuse_closed(account)
-    return msgspec.structs.replace(account, appointments=terms_of(account), closed_at=now).on(today)
+    """Return the account as closed. Raises: AccountClosed."""
+    require_open(account)
+    return msgspec.structs.replace(account, appointments=appointments_of(account), closed_at=now).on(today)
 
 
 def take_over(successor: Account, leaver: Account, *, today: date) -> Account:
-    """Return the successor with what the leaver had before them, from today on.
+    """Return the successor's account with the leaver's appointments added, starting today.
 
     Raises: AccountClosed; SuccessorElsewhere; Conflict if they are the same.
     """
-    refuse_closed(successor)
+    require_open(successor)
     if successor.account_id == leaver.account_id:
         raise Conflict("somebody else has to take over", field="successor")
-    own = terms_of(successor)
-    new = [each for each in _left_by(leaver, today) if not any(_covers(mine, each) for mine in own)]
+    own = appointments_of(successor)
+    new = [
+        each
+        for each in _transferable_appointments(leaver, today)
+        if not any(_covers(mine, each) for mine in own)
+    ]
     for each in new:
-        _check_taken_up(each, leaver, (*own, *new))
+        _check_can_take_over(each, leaver, (*own, *new))
     return msgspec.structs.replace(successor, appointments=(*own, *new)).on(today) if new else successor
 
 
-def _check_taken_up(left: Appointment, leaver: Account, terms: Iterable[Appointment]) -> None:
-    """Check that the successor can do what the leaver did, from its first day on.
+def _check_can_take_over(left: Appointment, leaver: Account, terms: Iterable[Appointment]) -> None:
+    """Check that an inherited appointment would take effect for the successor on its first day.
 
     Raises: SuccessorElsewhere.
     """
     begins = left.first_day or date.min
-    if standing_on(terms_of(leaver), begins).holds(left) and not standing_on(terms, begins).holds(left):
+    if standing_on(appointments_of(leaver), begins).holds(left) and not standing_on(terms, begins).holds(
+        left
+    ):
         raise SuccessorElsewhere(place=left.department or left.grid or left.community)
 
 
-def terms_of(account: Account) -> tuple[Appointment, ...]:
-    """Return the appointments of an account; one without any has its roles for good."""
+def appointments_of(account: Account) -> tuple[Appointment, ...]:
+    """Return an account's appointments; if it has none, its roles count as one permanent appointment."""
     if account.appointments or not account.roles:
         return account.appointments
     return (
@@ -123,27 +133,30 @@ def terms_of(account: Account) -> tuple[Appointment, ...]:
     )
 
 
-def refuse_closed(account: Account) -> None:
-    """Refuse to do anything with a closed account. Raises: AccountClosed."""
+def require_open(account: Account) -> None:
+    """Check that an account is not closed. Raises: AccountClosed."""
     if account.closed_at is not None:
         raise AccountClosed
 
 
-def is_lasting_operator(account: Account) -> bool:
-    """Return whether somebody administers accounts until further notice."""
+def is_permanent_operator(account: Account) -> bool:
+    """Return whether an open account has an operator appointment without an end date."""
     return account.closed_at is None and any(
-        Role.OPERATOR in each.roles and each.last_day is None for each in terms_of(account)
+        Role.OPERATOR in each.roles and each.last_day is None for each in appointments_of(account)
     )
 
 
-def keep_an_operator(others: Iterable[Account]) -> None:
-    """Check that somebody else administers accounts until further notice. Raises: LastOperator."""
-    if not any(is_lasting_operator(each) for each in others):
+def require_other_operator(others: Iterable[Account]) -> None:
+    """Check that one of the other accounts is a permanent operator. Raises: LastOperator."""
+    if not any(is_permanent_operator(each) for each in others):
         raise LastOperator
 
 
-def keep_attended(leaver: Account, others: Iterable[Account], *, today: date) -> None:
-    """Check that each role of the leaver is held by somebody else at its place. Raises: PlaceUnattended."""
+def require_cover(leaver: Account, others: Iterable[Account], *, today: date) -> None:
+    """Check that another account holds each of the leaver's roles at the same place.
+
+    Raises: PlaceUnattended.
+    """
     held = {post for each in others for post in _posts(each, today)}
     for post in _posts(leaver, today):
         if post not in held:
@@ -152,17 +165,17 @@ def keep_attended(leaver: Account, others: Iterable[Account], *, today: date) ->
 
 
 def _posts(account: Account, today: date) -> Iterator[tuple[Role | str | None, ...]]:
-    """Yield each role with the places that it needs, the smallest last."""
-    for each in terms_of(account):
+    """Yield each current role with the places that it requires, the smallest place last."""
+    for each in appointments_of(account):
         if account.closed_at is None and each.counts_on(today):
             for role in each.roles:
                 if role not in _NEVER_TAKEN_OVER:
                     yield role, *(getattr(each, kind) if kind in PLACE_OF[role] else None for kind in _PLACES)
 
 
-def _left_by(leaver: Account, today: date) -> Iterator[Appointment]:
-    """Yield what is left for a successor."""
-    for each in terms_of(leaver):
+def _transferable_appointments(leaver: Account, today: date) -> Iterator[Appointment]:
+    """Yield the leaver's current and future appointments that a successor inherits."""
+    for each in appointments_of(leaver):
         roles = tuple(role for role in each.roles if role not in _NEVER_TAKEN_OVER)
         if roles and not each.is_over(today):
             begins = today if each.first_day is None else max(today, each.first_day)
@@ -170,7 +183,7 @@ def _left_by(leaver: Account, today: date) -> Iterator[Appointment]:
 
 
 def _covers(mine: Appointment, theirs: Appointment) -> bool:
-    """Return whether somebody has the same roles at the same place for the whole time already."""
+    """Return whether one appointment includes another's roles, place and whole period."""
     return (
         set(theirs.roles) <= set(mine.roles)
         and (mine.community, mine.grid, mine.department) == (theirs.community, theirs.grid, theirs.department)
@@ -183,4 +196,4 @@ def _check_appointments(given: Iterable[Appointment], posting_of: PostingOf, *, 
     for each in given:
         if each.last_day is not None and each.last_day < max(today, each.first_day or today):
             raise UnfitPeriod
-        check_held(each, posting_of(each))
+        check_roles_and_place(each, posting_of(each))

@@ -1,4 +1,4 @@
-"""Commands on the accounts of staff: load, decide, save, outbox."""
+"""Command handlers for staff accounts."""
 
 from collections.abc import Callable
 from secrets import token_bytes
@@ -31,8 +31,8 @@ from services.registry.accounts.staff_reads import Member
 
 def invite(command: InviteAccount, uow: UnitOfWork) -> StaffAccount:
     """Open an account, whose password is set by an invitation."""
-    staff.required_operator(uow.principal)
-    account = staff.invite(command, _postings(uow), today=local_day(uow.now))
+    staff.require_operator(uow.principal)
+    account = staff.invite(command, _posting_loader(uow), today=local_day(uow.now))
     if uow.store(AccountStore).get(account.account_id) is not None:
         raise Conflict(account_id=str(account.account_id))
     logins = uow.store(CredentialStore)
@@ -49,38 +49,38 @@ def invite(command: InviteAccount, uow: UnitOfWork) -> StaffAccount:
 
 def change(command: ChangeAccount, uow: UnitOfWork) -> StaffAccount:
     """Change the name or the appointments of an account."""
-    staff.required_operator(uow.principal)
-    found, today = _member(command.account_id, uow), local_day(uow.now)
-    account = staff.change(found.account, command, _postings(uow), today=today)
-    if staff.is_lasting_operator(found.account) and not staff.is_lasting_operator(account):
-        staff.keep_an_operator(_others_at_work(uow, command.account_id))
+    staff.require_operator(uow.principal)
+    found, today = _load_member(command.account_id, uow), local_day(uow.now)
+    account = staff.change(found.account, command, _posting_loader(uow), today=today)
+    if staff.is_permanent_operator(found.account) and not staff.is_permanent_operator(account):
+        staff.require_other_operator(_lock_other_active_accounts(uow, command.account_id))
     define_account(account, uow)
     record(uow, command.account_id, AccountAction.CHANGED, appointments=command.appointments)
-    return view_of(_with(found, account))
+    return view_of(_with_account(found, account))
 
 
 def close(command: CloseAccount, uow: UnitOfWork) -> StaffAccount:
     """Close an account, and hand over its appointments."""
-    staff.required_operator(uow.principal)
-    found, today = _member(command.account_id, uow), local_day(uow.now)
-    others = _others_at_work(uow, command.account_id)
-    if staff.is_lasting_operator(found.account):
-        staff.keep_an_operator(others)
+    staff.require_operator(uow.principal)
+    found, today = _load_member(command.account_id, uow), local_day(uow.now)
+    others = _lock_other_active_accounts(uow, command.account_id)
+    if staff.is_permanent_operator(found.account):
+        staff.require_other_operator(others)
     if command.successor is not None:
         _hand_over(found.account, command.successor, uow)
     elif not command.unattended:
-        staff.keep_attended(found.account, others, today=today)
+        staff.require_cover(found.account, others, today=today)
     account = staff.close(found.account, now=uow.now, today=today)
     define_account(account, uow)
     invitation_repository.withdraw(uow.connection, command.account_id)
     identity_repository.remove(uow.connection, command.account_id)
     invitation_repository.set_password(uow.connection, command.account_id, passwords().unknown())
     record(uow, command.account_id, AccountAction.CLOSED, other=command.successor)
-    return view_of(_with(found, account))
+    return view_of(_with_account(found, account))
 
 
-def follow_the_calendar(database: Database) -> None:
-    """Tell the other services whose roles have begun or ended since yesterday."""
+def publish_appointment_changes(database: Database) -> None:
+    """Update and publish the accounts whose appointments have started or ended."""
     with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
         today = local_day(uow.now)
         appointed = AccountStore.read(uow.connection, "WHERE closed_at IS NULL AND appointments <> '[]'", {})
@@ -93,7 +93,7 @@ def follow_the_calendar(database: Database) -> None:
 
 
 def _hand_over(leaver: Account, successor_id: UUID, uow: UnitOfWork) -> None:
-    before = _member(successor_id, uow).account
+    before = _load_member(successor_id, uow).account
     after = staff.take_over(before, leaver, today=local_day(uow.now))
     if after != before:
         define_account(after, uow)
@@ -106,27 +106,27 @@ def _hand_over(leaver: Account, successor_id: UUID, uow: UnitOfWork) -> None:
     )
 
 
-def _member(account_id: UUID, uow: UnitOfWork) -> Member:
-    """Return an account of staff as this command sees it. Raises: NotFound."""
+def _load_member(account_id: UUID, uow: UnitOfWork) -> Member:
+    """Load a staff account, including unflushed changes in this transaction. Raises: NotFound."""
     known, found = uow.store(AccountStore).get(account_id), staff_reads.member(uow.connection, account_id)
     if known is None or found is None:
         raise NotFound
-    return _with(found, known.value)
+    return _with_account(found, known.value)
 
 
-def _with(found: Member, account: Account) -> Member:
+def _with_account(found: Member, account: Account) -> Member:
     return msgspec.structs.replace(found, account=account)
 
 
-def _others_at_work(uow: UnitOfWork, account_id: UUID) -> list[Account]:
-    """Return everybody else who can sign in, locked, so that the last two cannot leave at the same time."""
+def _lock_other_active_accounts(uow: UnitOfWork, account_id: UUID) -> list[Account]:
+    """Lock and return the other active accounts, so that the last two cannot be closed concurrently."""
     accounts = uow.store(AccountStore)
-    ids = [each for each in staff_reads.at_work(uow.connection) if each != account_id]
+    ids = [each for each in staff_reads.active_account_ids(uow.connection) if each != account_id]
     accounts.prefetch(ids)
     return [known.value for known in map(accounts.get, ids) if known is not None]
 
 
-def _postings(uow: UnitOfWork) -> Callable[[Appointment], Posting]:
+def _posting_loader(uow: UnitOfWork) -> Callable[[Appointment], Posting]:
     return lambda appointment: posting_of(appointment, uow, first_day=appointment.first_day)
 
 

@@ -1,4 +1,4 @@
-"""What an administrator is told about the accounts of staff."""
+"""Query handlers for the administration of staff accounts."""
 
 from typing import NamedTuple
 
@@ -10,7 +10,7 @@ from chassis.refusal import Invalid, NotFound
 from contracts.registry.queries.accounts import GetAccountHistory, GetStaffAccount, ListAccounts
 from contracts.registry.views.accounts import AccountHistory, MailState, StaffAccount, StaffPage
 from services.registry.accounts import history, staff_reads
-from services.registry.accounts.staff import required_operator, terms_of
+from services.registry.accounts.staff import appointments_of, require_operator
 from services.registry.accounts.staff_reads import Member
 from services.registry.messaging.delivery.message import State
 
@@ -26,19 +26,19 @@ _MAIL = {
 }
 
 
-class _Place(NamedTuple):
+class _Cursor(NamedTuple):
     login: str
 
 
-_cursors = Cursors(_Place)
+_cursors = Cursors(_Cursor)
 
 
 def list_accounts(database: Database, principal: Principal, query: ListAccounts) -> StaffPage:
     """Return a page of accounts. Raises: Forbidden, Invalid, MalformedCursor."""
-    required_operator(principal)
+    require_operator(principal)
     if not 1 <= query.limit <= MOST:
         raise Invalid(f"1 to {MOST}", field="limit")
-    after = _cursors.decode(query.cursor) or _Place("")
+    after = _cursors.decode(query.cursor) or _Cursor("")
     with database.reading() as connection:
         found = staff_reads.page(
             connection,
@@ -48,13 +48,13 @@ def list_accounts(database: Database, principal: Principal, query: ListAccounts)
             closed=query.closed,
             limit=query.limit + 1,
         )
-    items, cursor = _cursors.page(found, query.limit, lambda each: _Place(each.login))
+    items, cursor = _cursors.page(found, query.limit, lambda each: _Cursor(each.login))
     return StaffPage(items=tuple(map(view_of, items)), next_cursor=cursor)
 
 
 def staff_account(database: Database, principal: Principal, query: GetStaffAccount) -> StaffAccount:
-    """Return an account of staff. Raises: Forbidden, NotFound."""
-    required_operator(principal)
+    """Return one staff account. Raises: Forbidden, NotFound."""
+    require_operator(principal)
     with database.reading() as connection:
         found = staff_reads.member(connection, query.account_id)
     if found is None:
@@ -63,8 +63,8 @@ def staff_account(database: Database, principal: Principal, query: GetStaffAccou
 
 
 def account_history(database: Database, principal: Principal, query: GetAccountHistory) -> AccountHistory:
-    """Return what was done to an account. Raises: Forbidden, NotFound."""
-    required_operator(principal)
+    """Return the history of changes to an account. Raises: Forbidden, NotFound."""
+    require_operator(principal)
     with database.reading() as connection:
         if staff_reads.member(connection, query.account_id) is None:
             raise NotFound
@@ -83,7 +83,7 @@ def view_of(member: Member) -> StaffAccount:
         community=account.community,
         grid=account.grid,
         department=account.department,
-        appointments=terms_of(account),
+        appointments=appointments_of(account),
         closed_at=account.closed_at,
         second_factor=member.second_factor,
         signed_in=member.signed_in,

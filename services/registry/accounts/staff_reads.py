@@ -1,4 +1,4 @@
-"""The SQL of the lists of staff. Residents sign in by codes; they have no login and are not listed."""
+"""SQL queries for staff accounts. Residents have no login and are not listed."""
 
 from collections.abc import Collection, Sequence
 from uuid import UUID
@@ -46,7 +46,7 @@ _OF_IDS = sa.text(f"{_ACCOUNTS} WHERE a.account_id = ANY(:ids)")
 
 
 class Member(msgspec.Struct, frozen=True, kw_only=True):
-    """An account of staff with its login; `invited` if they cannot sign in yet, `mail` if that was sent."""
+    """A staff account with its login; `invited` until it can sign in, `mail` the state of its invitation."""
 
     login: str
     invited: bool
@@ -57,43 +57,43 @@ class Member(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def state(self) -> AccountState:
-        """Whether somebody can sign in."""
+        """Whether the account is invited, active or closed."""
         if self.account.closed_at is not None:
             return AccountState.CLOSED
         return AccountState.INVITED if self.invited else AccountState.ACTIVE
 
 
 def member(connection: Connection, account_id: UUID) -> Member | None:
-    """Return an account of staff."""
+    """Return a staff account by id, or None."""
     row = connection.execute(_ONE, {"account_id": account_id}).mappings().one_or_none()
-    return None if row is None else _member(row)
+    return None if row is None else _member_from_row(row)
 
 
 def page(
     connection: Connection, *, after: str, role: str | None, place: str | None, closed: bool, limit: int
 ) -> Sequence[Member]:
-    """Return the accounts of staff after a login."""
+    """Return a page of staff accounts, ordered by login and starting after `after`."""
     given = {"after": after, "role": role, "place": place, "closed": closed, "limit": limit}
-    return [_member(row) for row in connection.execute(_PAGE, given).mappings()]
+    return [_member_from_row(row) for row in connection.execute(_PAGE, given).mappings()]
 
 
-def at_work(connection: Connection) -> Sequence[UUID]:
-    """Return the accounts that can sign in."""
+def active_account_ids(connection: Connection) -> Sequence[UUID]:
+    """Return the ids of the accounts that can sign in."""
     return list(connection.execute(_AT_WORK).scalars())
 
 
 def open_accounts(connection: Connection) -> Sequence[Account]:
-    """Return every open account of staff; a district has some hundred."""
+    """Return all staff accounts that are not closed; a district has a few hundred."""
     return [msgspec.convert(dict(row), Account) for row in connection.execute(_OPEN).mappings()]
 
 
 def accounts_of(connection: Connection, account_ids: Collection[UUID]) -> Sequence[Account]:
-    """Return accounts of staff, also closed ones, as far as they exist."""
+    """Return the staff accounts with these ids, including closed ones."""
     found = connection.execute(_OF_IDS, {"ids": list(account_ids)}).mappings()
     return [msgspec.convert(dict(row), Account) for row in found]
 
 
-def _member(row: sa.RowMapping) -> Member:
+def _member_from_row(row: sa.RowMapping) -> Member:
     fields = {name: row[name] for name in ("login", "invited", "signed_in", "second_factor")}
     mail = None if row["mail"] is None else State(row["mail"])
     return Member(account=msgspec.convert(dict(row), Account), mail=mail, **fields)

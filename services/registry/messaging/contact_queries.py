@@ -1,4 +1,4 @@
-"""Linking an account with WeChat or WeCom by its owner, who is signed in to both."""
+"""Handlers for an account's contact channels, links to WeChat or WeCom, and undelivered messages."""
 
 import hmac
 from datetime import datetime, timedelta
@@ -26,7 +26,7 @@ from services.registry.messaging.delivery.settings import configured
 from services.registry.messaging.delivery.wechat import Wechat
 from services.registry.messaging.delivery.wecom import Wecom
 from services.registry.messaging.notices.contacts import contacts_of
-from services.registry.messaging.notices.handlers import tell_reach
+from services.registry.messaging.notices.handlers import publish_reach_changes
 from services.registry.messaging.sender import clients
 from services.registry.residents.people import masking
 from services.registry.residents.people.errors import ProofNeeded
@@ -37,29 +37,32 @@ _AUTHORIZE = "https://open.weixin.qq.com/connect/oauth2/authorize"
 
 
 def own_contacts(database: Database, principal: Principal, _query: ListOwnContacts) -> OwnContacts:
-    """Return how the caller is reached. Raises: Forbidden."""
-    account_id = _account(principal)
+    """Return the channels on which the caller can be reached. Raises: Forbidden."""
+    account_id = _require_account(principal)
     with database.reading() as connection:
         found = contacts_of(connection, [account_id]).get(account_id, {})
     items = tuple(
-        ContactView(channel=channel, address=_shown(channel, found[channel]))
+        ContactView(channel=channel, address=_mask_address(channel, found[channel]))
         for channel in Channel
         if channel in found and configured(channel)
     )
-    return OwnContacts(items=items, linkable=tuple(_linkable(principal)))
+    return OwnContacts(items=items, linkable=tuple(_linkable_channels(principal)))
 
 
 def undelivered(database: Database, principal: Principal, _query: ListUndelivered) -> UndeliveredList:
-    """Return what has not been delivered. Raises: Forbidden."""
+    """Return a summary of undelivered messages. Raises: Forbidden."""
     if not principal.has(Role.OPERATOR):
         raise Forbidden
     with database.reading() as connection:
         return UndeliveredList(items=tuple(repository.undelivered(connection)))
 
 
-def begin(database: Database, context: Context, query: BeginLink) -> LinkBegun:
-    """Return the address that leads back with a code. Raises: Forbidden, ProofNeeded, NotFound."""
-    account_id, client = _linking(context.required(), query.channel)
+def begin_link(database: Database, context: Context, query: BeginLink) -> LinkBegun:
+    """Return the vendor's authorization URL, which redirects back with a code.
+
+    Raises: Forbidden, ProofNeeded, NotFound.
+    """
+    account_id, client = _account_and_client(context.required(), query.channel)
     with database.writing(context) as uow:
         state = _state(account_id, uow.now + LIFETIME)
     given = {
@@ -72,12 +75,15 @@ def begin(database: Database, context: Context, query: BeginLink) -> LinkBegun:
     return LinkBegun(url=f"{_AUTHORIZE}?{urlencode(given)}#wechat_redirect")
 
 
-def accept(database: Database, context: Context, query: AcceptLink) -> OwnContacts:
-    """Store who has come back. Raises: Forbidden, ProofNeeded, NotFound, Invalid, Unavailable."""
+def accept_link(database: Database, context: Context, query: AcceptLink) -> OwnContacts:
+    """Exchange an authorization code for the vendor's user id and store the link.
+
+    Raises: Forbidden, ProofNeeded, NotFound, Invalid, Unavailable.
+    """
     principal = context.required()
-    account_id, client = _linking(principal, query.channel)
+    account_id, client = _account_and_client(principal, query.channel)
     with database.writing(context) as uow:
-        if not _is_valid(query.state, account_id, now=uow.now):
+        if not _is_valid_state(query.state, account_id, now=uow.now):
             raise Invalid("begin again", field="state")
     address = client.identify(query.authorization_code)
     if isinstance(address, Outcome):
@@ -85,50 +91,50 @@ def accept(database: Database, context: Context, query: AcceptLink) -> OwnContac
     if not address:
         raise Invalid("nobody is known by it", field="authorization_code")
     with database.writing(context) as uow:
-        contact_repository.keep(uow.connection, Contact(account_id, query.channel, address))
-    tell_reach(database)
+        contact_repository.save(uow.connection, Contact(account_id, query.channel, address))
+    publish_reach_changes(database)
     return own_contacts(database, principal, ListOwnContacts())
 
 
-def remove(database: Database, context: Context, query: RemoveLink) -> OwnContacts:
-    """Forget what the caller has linked. Raises: Forbidden."""
+def remove_link(database: Database, context: Context, query: RemoveLink) -> OwnContacts:
+    """Delete the caller's link on a channel. Raises: Forbidden."""
     principal = context.required()
     with database.writing(context) as uow:
-        contact_repository.forget(uow.connection, _account(principal), query.channel)
-    tell_reach(database)
+        contact_repository.delete(uow.connection, _require_account(principal), query.channel)
+    publish_reach_changes(database)
     return own_contacts(database, principal, ListOwnContacts())
 
 
-def _account(principal: Principal) -> UUID:
+def _require_account(principal: Principal) -> UUID:
     if principal.account is None:
         raise Forbidden
     return principal.account
 
 
-def _linkable(principal: Principal) -> list[Channel]:
+def _linkable_channels(principal: Principal) -> list[Channel]:
     wanted = (Channel.WECHAT,) if principal.has(Role.RESIDENT) else (Channel.WECOM, Channel.WECHAT)
     return [each for each in wanted if configured(each)]
 
 
-def _linking(principal: Principal, channel: Channel) -> tuple[UUID, Wechat | Wecom]:
-    """Return whose account is to be linked, and with what."""
-    account_id = _account(principal)
+def _account_and_client(principal: Principal, channel: Channel) -> tuple[UUID, Wechat | Wecom]:
+    """Return the account to link and the channel's client."""
+    account_id = _require_account(principal)
     if not principal.is_proven:
         # Whoever shares a phone would otherwise get the messages of the others.
         raise ProofNeeded
-    if channel not in _linkable(principal):
+    if channel not in _linkable_channels(principal):
         raise NotFound("nobody can link this here")
     found = [each for each in clients().values() if isinstance(each, Wechat | Wecom)]
     return account_id, next(each for each in found if each.channel is channel)
 
 
 def _state(account_id: UUID, until: datetime) -> str:
-    """Return what WeChat passes on: nobody else can finish what this account has begun."""
+    """Return the signed OAuth `state`, which ensures that only this account can complete the link."""
     end = f"{int(until.timestamp()):x}"
     return f"{end}x{person_settings().vault.index(f'{account_id} {end}', column='contact link').hex()}"
 
 
-def _is_valid(state: str, account_id: UUID, *, now: datetime) -> bool:
+def _is_valid_state(state: str, account_id: UUID, *, now: datetime) -> bool:
     try:
         until = datetime.fromtimestamp(int(state.partition("x")[0], 16), now.tzinfo)
     except (ValueError, OverflowError, OSError):
@@ -136,7 +142,7 @@ def _is_valid(state: str, account_id: UUID, *, now: datetime) -> bool:
     return now < until and hmac.compare_digest(_state(account_id, until).encode(), state.encode())
 
 
-def _shown(channel: Channel, address: str) -> str | None:
+def _mask_address(channel: Channel, address: str) -> str | None:
     if channel is Channel.WEBHOOK:
         scheme, _, address = address.partition(":")
         channel = Channel.SMS if scheme == "tel" else Channel.EMAIL
@@ -151,7 +157,7 @@ def _shown(channel: Channel, address: str) -> str | None:
 QUERIES = (
     answer(ListOwnContacts, own_contacts),
     answer(ListUndelivered, undelivered),
-    answer_in_context(BeginLink, begin),
-    answer_in_context(AcceptLink, accept),
-    answer_in_context(RemoveLink, remove),
+    answer_in_context(BeginLink, begin_link),
+    answer_in_context(AcceptLink, accept_link),
+    answer_in_context(RemoveLink, remove_link),
 )

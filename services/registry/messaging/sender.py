@@ -1,8 +1,8 @@
-"""Sends what is due, and asks what has become of it.
+"""Sends due deliveries and fetches their receipts.
 
-Each step is recorded before it is taken and again afterwards, in transactions of their own. A process that
-is killed in between leaves `sending` behind, which counts as unknown: nothing that may have arrived is sent
-again by the same channel, unless it is urgent and the vendor drops repeats.
+Each attempt is recorded before and after it is made, in separate transactions. A process killed in between
+leaves the state `sending`, which counts as unknown. A message that may have arrived is never sent again on
+the same channel, unless it is urgent and the vendor drops duplicates.
 """
 
 import math
@@ -32,21 +32,21 @@ from services.registry.messaging.delivery.message import (
     Channel,
     Content,
     Email,
-    Forwarded,
     Outcome,
     StaffMessage,
     State,
     TemplateMessage,
     TextMessage,
-    pause_before,
+    WebhookMessage,
+    retry_delay,
     urgent_outcome,
 )
-from services.registry.messaging.delivery.repository import Failures, Result, Taken
+from services.registry.messaging.delivery.repository import ClaimedDelivery, Failures, Result
 from services.registry.messaging.delivery.settings import DeliverySettings, configured, delivery_settings
 from services.registry.messaging.delivery.webhook import Webhook
 from services.registry.messaging.delivery.wechat import Wechat
 from services.registry.messaging.delivery.wecom import Wecom
-from services.registry.messaging.notices.handlers import delivery_ids, send_otherwise
+from services.registry.messaging.notices.handlers import delivery_ids, send_by_fallback
 
 log = structlog.get_logger()
 
@@ -61,38 +61,39 @@ _NOT_CONFIGURED = Outcome(State.WAITING, reason="not_configured")
 
 
 def send_due(database: Database, channel: Channel, *, every_s: float = 1.0) -> int:
-    """Send what is due, as much as the vendor takes in `every_s`; return the number of attempts."""
-    return _turn(database, channel, unsent=True, every_s=every_s) if configured(channel) else 0
+    """Send due messages, up to the channel's rate limit for `every_s`; return the number of attempts."""
+    return _process_due(database, channel, unsent=True, every_s=every_s) if configured(channel) else 0
 
 
 def follow_up(database: Database) -> int:
-    """Ask for the receipts that are due, and settle what a killed process has left; return their number.
+    """Fetch due receipts and resolve interrupted deliveries; return how many were processed.
 
-    Receipts are left for later while many messages wait: each takes a request. What waits for a channel that
-    is not set up any more expires here.
+    Receipts are postponed while many messages are queued, because each costs a request. Messages queued for a
+    channel that is no longer configured expire here.
     """
     with database.reading() as connection:
         channels = repository.channels_due(connection, is_day=is_day(cell_now(connection)), most=AT_ONCE)
-    turn = partial(_turn, database, every_s=FOLLOW_UP_S)
+    turn = partial(_process_due, database, every_s=FOLLOW_UP_S)
     expired = sum(turn(each, unsent=True) for each in channels if not configured(each))
     return expired + sum(turn(each, unsent=False) for each, waiting in channels.items() if waiting < AT_ONCE)
 
 
 def fall_back(database: Database) -> None:
-    """Give the urgent messages that a channel has not accepted in time to the next one.
+    """Queue urgent messages on their next channel if the first has not accepted them in time.
 
-    It asks no vendor, so none can hold it up. The first channel keeps trying: the next may fail too.
+    This calls no vendor, so a slow one cannot delay it. The first channel keeps trying, since the next may
+    fail too.
     """
     while True:
         with database.writing(_context()) as uow:
-            due = repository.take_overdue(uow.connection, limit=_FALLBACKS_AT_ONCE)
-            send_otherwise([each for each in due if each is not None], uow)
+            due = repository.claim_overdue(uow.connection, limit=_FALLBACKS_AT_ONCE)
+            send_by_fallback([each for each in due if each is not None], uow)
         if len(due) < _FALLBACKS_AT_ONCE:
             return
 
 
 def measure_failures(database: Database) -> None:
-    """Set the gauges of what fails on each channel."""
+    """Update the failure gauges of each channel."""
     with database.reading() as connection:
         found = repository.failures(connection, of_one_recipient=OF_ONE_PHONE)
     for channel in Channel:
@@ -105,12 +106,12 @@ def measure_failures(database: Database) -> None:
 def forget_old(database: Database) -> None:
     """Delete the records of deliveries that were finished a month ago, and addresses of closed accounts."""
     with database.writing(_context()) as uow:
-        contact_repository.forget_closed(uow.connection)
-        repository.forget_old(uow.connection, window=KEPT)
+        contact_repository.delete_for_closed_accounts(uow.connection)
+        repository.delete_old(uow.connection, window=KEPT)
 
 
-def _turn(database: Database, channel: Channel, *, unsent: bool, every_s: float) -> int:
-    """Work on what is due. The first message goes alone: a vendor who is down or busy gets no more."""
+def _process_due(database: Database, channel: Channel, *, unsent: bool, every_s: float) -> int:
+    """Process due deliveries. One is tried first, so that a failing vendor is not sent the rest."""
     most = math.ceil(delivery_settings().rates[channel] * every_s)
     number, until = 0, time.monotonic() + _LONGEST_TURN_S
     with database.reading() as connection:
@@ -119,23 +120,23 @@ def _turn(database: Database, channel: Channel, *, unsent: bool, every_s: float)
         while number < most and time.monotonic() < until:
             limit = min(AT_ONCE, most - number) if number else 1
             with database.autocommitting() as connection:
-                due = repository.take(connection, channel, unsent=unsent, limit=limit, is_day=by_day)
+                due = repository.claim(connection, channel, unsent=unsent, limit=limit, is_day=by_day)
             if not due:
                 break
-            outcomes = _attempts(due, threads) if unsent else list(threads.map(_inquired, due))
+            outcomes = _send_all(due, threads) if unsent else list(threads.map(_fetch_receipt, due))
             _record(database, channel, zip(due, outcomes, strict=True))
             number += len(due)
-            if unsent and all(map(_is_vendors_trouble, outcomes)):
+            if unsent and all(map(_is_vendor_failure, outcomes)):
                 break
     return number
 
 
-def _is_vendors_trouble(outcome: Outcome) -> bool:
+def _is_vendor_failure(outcome: Outcome) -> bool:
     return outcome.state in (State.WAITING, State.UNKNOWN) and outcome.reason not in OF_ONE_PHONE
 
 
-def _attempts(due: list[Taken], threads: ThreadPoolExecutor) -> list[Outcome]:
-    """Send messages at the same time; those of a mailing by one request, which costs far less CPU."""
+def _send_all(due: list[ClaimedDelivery], threads: ThreadPoolExecutor) -> list[Outcome]:
+    """Send messages concurrently; a mailing is sent as one request, which costs far less CPU."""
     mailings: dict[UUID, dict[UUID, TextMessage]] = defaultdict(dict)
     for each in due:
         if isinstance(each.content, TextMessage) and each.content.mailing and not each.expired:
@@ -144,28 +145,30 @@ def _attempts(due: list[Taken], threads: ThreadPoolExecutor) -> list[Outcome]:
     if isinstance(client := clients().get(TextMessage), AlibabaCloud):
         sent = threads.map(client.send_mailing, mailings, [[*each.values()] for each in mailings.values()])
         found = {key: outcome for keys, outcome in zip(mailings.values(), sent, strict=True) for key in keys}
-    alone = threads.map(_attempted, [each for each in due if not found.get(each.delivery_id)])
+    alone = threads.map(_send_one, [each for each in due if not found.get(each.delivery_id)])
     return [found.get(each.delivery_id) or next(alone) for each in due]
 
 
-def _attempted(taken: Taken) -> Outcome:
-    if taken.expired:
-        return Outcome(State.EXPIRED, reason=taken.reason)
-    client = clients().get(type(taken.content))
-    return _NOT_CONFIGURED if client is None else client.send(taken.delivery_id, taken.content)
+def _send_one(delivery: ClaimedDelivery) -> Outcome:
+    if delivery.expired:
+        return Outcome(State.EXPIRED, reason=delivery.reason)
+    client = clients().get(type(delivery.content))
+    return _NOT_CONFIGURED if client is None else client.send(delivery.delivery_id, delivery.content)
 
 
-def _inquired(taken: Taken) -> Outcome:
-    interrupted = taken.state is State.SENDING
-    known = Outcome(State.UNKNOWN, "interrupted") if interrupted else Outcome(taken.state, taken.reason)
-    client = clients().get(type(taken.content))
-    if not isinstance(client, AlibabaCloud) or not isinstance(taken.content, TextMessage):
+def _fetch_receipt(delivery: ClaimedDelivery) -> Outcome:
+    interrupted = delivery.state is State.SENDING
+    known = Outcome(State.UNKNOWN, "interrupted") if interrupted else Outcome(delivery.state, delivery.reason)
+    client = clients().get(type(delivery.content))
+    if not isinstance(client, AlibabaCloud) or not isinstance(delivery.content, TextMessage):
         return known
-    found = client.inquire(taken.delivery_id, taken.content, on=local_day(taken.attempted_at))
+    found = client.inquire(delivery.delivery_id, delivery.content, on=local_day(delivery.attempted_at))
     return known if found is None else found
 
 
-def _record(database: Database, channel: Channel, outcomes: Iterable[tuple[Taken, Outcome]]) -> None:
+def _record(
+    database: Database, channel: Channel, outcomes: Iterable[tuple[ClaimedDelivery, Outcome]]
+) -> None:
     results = [_result(channel, taken, outcome) for taken, outcome in outcomes]
     failed = [
         taken.notice
@@ -175,7 +178,7 @@ def _record(database: Database, channel: Channel, outcomes: Iterable[tuple[Taken
     if failed:
         with database.writing(_context()) as uow:
             repository.record(uow.connection, results)
-            send_otherwise(failed, uow)
+            send_by_fallback(failed, uow)
     else:
         # A statement by itself takes one round trip, a unit of work four.
         with database.autocommitting() as connection:
@@ -185,21 +188,21 @@ def _record(database: Database, channel: Channel, outcomes: Iterable[tuple[Taken
         _report(channel, taken, outcome)
 
 
-def _result(channel: Channel, taken: Taken, outcome: Outcome) -> Result:
-    if taken.is_urgent:
-        outcome = urgent_outcome(outcome, channel, attempts=taken.attempts)
-    pause = pause_before(
+def _result(channel: Channel, delivery: ClaimedDelivery, outcome: Outcome) -> Result:
+    if delivery.is_urgent:
+        outcome = urgent_outcome(outcome, channel, attempts=delivery.attempts)
+    pause = retry_delay(
         outcome,
-        attempts=taken.attempts,
-        inquiries=taken.inquiries,
+        attempts=delivery.attempts,
+        inquiries=delivery.inquiries,
         confirmed=channel is Channel.SMS,
-        urgent=taken.is_urgent,
+        urgent=delivery.is_urgent,
     )
-    return Result(taken, outcome, pause)
+    return Result(delivery, outcome, pause)
 
 
 def _supersede(database: Database, channel: Channel, results: Iterable[Result]) -> None:
-    """Stop trying other channels for an alarm that has arrived: hours later it would read as a new one."""
+    """Cancel a delivered alarm on the other channels, where it would later look like a new alarm."""
     arrived = State.DELIVERED if channel is Channel.SMS else State.ACCEPTED
     others = [
         each
@@ -212,13 +215,13 @@ def _supersede(database: Database, channel: Channel, results: Iterable[Result]) 
             repository.supersede(connection, others)
 
 
-def _report(channel: Channel, taken: Taken, outcome: Outcome) -> None:
-    if outcome.state is not taken.state:
+def _report(channel: Channel, delivery: ClaimedDelivery, outcome: Outcome) -> None:
+    if outcome.state is not delivery.state:
         metrics.DELIVERIES.labels(channel.value, outcome.state.value).inc()
-    if outcome.reason != taken.reason:
+    if outcome.reason != delivery.reason:
         log.warning(
             "delivery.not_confirmed",
-            delivery_id=str(taken.delivery_id),
+            delivery_id=str(delivery.delivery_id),
             channel=channel.value,
             state=outcome.state.value,
             reason=outcome.reason,
@@ -226,18 +229,18 @@ def _report(channel: Channel, taken: Taken, outcome: Outcome) -> None:
 
 
 class Client(Protocol):
-    """Sends messages of one kind."""
+    """The interface of a channel's client."""
 
     def send(self, delivery_id: UUID, message: Any, /) -> Outcome:
         """Send a message."""
 
     def problem(self) -> str:
-        """Return why nothing can be sent, or nothing."""
+        """Return why the channel cannot send, or an empty string."""
 
 
 @lru_cache(maxsize=1)
 def clients() -> Mapping[type[Content], Client]:
-    """Return what sends each kind of message, as far as it is set up."""
+    """Return this process's clients by message type, for the configured channels."""
     return clients_of(delivery_settings())
 
 
@@ -253,7 +256,7 @@ def clients_of(settings: DeliverySettings) -> dict[type[Content], Client]:
     if settings.wecom is not None:
         found[StaffMessage] = Wecom(settings.wecom)
     if settings.webhook is not None:
-        found[Forwarded] = Webhook(settings.webhook)
+        found[WebhookMessage] = Webhook(settings.webhook)
     return found
 
 

@@ -1,1 +1,1 @@
-"""Registry's own database, step by step."""
+"""The schema migrations of registry's database."""

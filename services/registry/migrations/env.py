@@ -1,4 +1,4 @@
-"""Alembic's entry."""
+"""The entry point for Alembic."""
 
 from chassis.data.migrate import run
 

@@ -1,1 +1,1 @@
-"""What people ask about their own data 个人信息申请: to have it corrected, or deleted."""
+"""Protection of personal data: access, correction and deletion requests 个人信息申请, and key rotation."""

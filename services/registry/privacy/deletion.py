@@ -1,4 +1,4 @@
-"""Deleting a person's data 删除个人信息. What refers to the person stays, and names nobody."""
+"""Deletes a person's data 删除个人信息. Records that refer to the person remain, but are anonymous."""
 
 from datetime import datetime
 from typing import ClassVar
@@ -76,15 +76,15 @@ class Deletions(Journal[Deletion]):
     flush_order: ClassVar[int] = 10
 
     def write_many(self, rows: list[Deletion]) -> None:
-        """Delete them."""
+        """Delete the persons' data."""
         for row in rows:
             given = msgspec.structs.asdict(row) | {"callers": list(row.callers)}
             for statement in _STATEMENTS:
                 self.connection.execute(sa.text(statement), given)
 
 
-def keep_deleted(database: Database) -> None:
-    """Remember outside of the database who was deleted, and delete whom a backup has brought back."""
+def reapply_deletions(database: Database) -> None:
+    """Record deletions outside the database, and repeat those that a restored backup has undone."""
     periods = person_settings().vault.periods
     if periods is None:
         return
@@ -100,7 +100,7 @@ def keep_deleted(database: Database) -> None:
 
 
 def delete_person(uow: UnitOfWork, person_id: UUID, *, at: datetime) -> None:
-    """Delete everything that tells who somebody is, and have the other services do so too."""
+    """Delete all data that identifies a person, and publish an event so that other services do too."""
     person = uow.store(PersonStore).get(person_id)
     callers = () if person is None else callers_with(uow.connection, phone=person.phone, name=person.name)
     report_deletion(person_id, uow)

@@ -1,4 +1,4 @@
-"""Why a request about somebody's data is refused. Pure."""
+"""Refusals of data requests. Pure."""
 
 from collections.abc import Iterable
 
@@ -7,13 +7,13 @@ from contracts.registry.views.privacy import StillNeeded
 
 
 class AskedBefore(Refusal):
-    """The person has asked for the same, and that is not answered yet."""
+    """The person already has an unanswered request of the same kind."""
 
     code = "data_asked_before"
 
 
 class AnotherClerk(Refusal):
-    """Whoever has agreed to a deletion cannot confirm it too."""
+    """The member of staff who approved a deletion cannot also confirm it."""
 
     code = "another_clerk"
 

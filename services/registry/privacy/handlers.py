@@ -1,4 +1,4 @@
-"""Taking requests about somebody's own data, and answering them: load, decide, save, outbox."""
+"""Command handlers that record and answer data requests."""
 
 from uuid import UUID
 
@@ -14,31 +14,37 @@ from services.registry.privacy import repository
 from services.registry.privacy.deletion import delete_person
 from services.registry.privacy.errors import AskedBefore, DataStillNeeded
 from services.registry.privacy.repository import DataRequests
-from services.registry.privacy.request import DataRequest, answered, fit_text
+from services.registry.privacy.request import DataRequest, apply_answer, fit_text
 from services.registry.residents.people import reads
-from services.registry.residents.people.authority import kept_community
+from services.registry.residents.people.authority import managed_community
 from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
 
 
 def ask_about_own_data(command: AskAboutOwnData, uow: UnitOfWork) -> DataRequestReceipt:
-    """申请更正、删除. Raises: Forbidden, ProofNeeded, UnknownPerson, AskedBefore, Invalid."""
+    """申请更正、删除: request the correction or deletion of the caller's own data.
+
+    Raises: Forbidden, ProofNeeded, UnknownPerson, AskedBefore, Invalid.
+    """
     person_id = uow.principal.account
     if person_id is None:
         raise Forbidden
     if not uow.principal.is_proven:
         raise ProofNeeded
-    return _noted(command, person_id, reads.community_of(uow.connection, person_id), uow)
+    return _create_request(command, person_id, reads.community_of(uow.connection, person_id), uow)
 
 
 def note_data_request(command: NoteDataRequest, uow: UnitOfWork) -> DataRequestReceipt:
-    """代为登记申请. Raises: Forbidden, UnknownPerson, AskedBefore, Invalid."""
-    community = kept_community(uow.principal)
+    """代为登记申请: record a request on a resident's behalf.
+
+    Raises: Forbidden, UnknownPerson, AskedBefore, Invalid.
+    """
+    community = managed_community(uow.principal)
     if reads.community_of(uow.connection, command.person_id) != community:
         raise UnknownPerson
-    return _noted(command, command.person_id, community, uow)
+    return _create_request(command, command.person_id, community, uow)
 
 
-def _noted(
+def _create_request(
     command: AskAboutOwnData | NoteDataRequest, person_id: UUID, community: str | None, uow: UnitOfWork
 ) -> DataRequestReceipt:
     if community is None:
@@ -64,12 +70,15 @@ def _receipt(request: DataRequest) -> DataRequestReceipt:
 
 
 def answer_data_request(command: AnswerDataRequest, uow: UnitOfWork) -> DataRequestReceipt:
-    """办理申请. Raises: Forbidden, NotFound, IllegalTransition, AnotherClerk, DataStillNeeded, Invalid."""
-    community = kept_community(uow.principal)
+    """办理申请: approve or decline a request, and delete the data after a second approval.
+
+    Raises: Forbidden, NotFound, IllegalTransition, AnotherClerk, DataStillNeeded, Invalid.
+    """
+    community = managed_community(uow.principal)
     known = uow.store(DataRequests).get(command.request_id)
     if known is None or (known.community, known.person_id) != (community, command.person_id):
         raise NotFound
-    request = answered(
+    request = apply_answer(
         known, agreed=command.agreed, answer=command.answer, by=uow.principal.subject, now=uow.now
     )
     if command.agreed and request.kind is DataWish.DELETION:

@@ -1,4 +1,4 @@
-"""Encrypting personal data again, with the key of today."""
+"""Re-encrypts personal data with the current key."""
 
 from typing import NamedTuple
 
@@ -20,9 +20,9 @@ AT_A_TIME = 1_000
 
 
 def reseal(database: Database) -> int:
-    """Seal up to a thousand persons again who are sealed under an older key; return how many.
+    """Re-encrypt up to a thousand persons whose data uses an older key; return how many.
 
-    Once there are none, the keys that nothing needs any more are destroyed.
+    Once none is left, the keys that are no longer needed are destroyed.
     """
     vault = person_settings().vault
     with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
@@ -35,8 +35,8 @@ def reseal(database: Database) -> int:
     return number
 
 
-class _Sealed(NamedTuple):
-    """The encrypted columns of a table, and its key."""
+class _EncryptedTable(NamedTuple):
+    """A table's name, primary key and encrypted columns."""
 
     table: str
     key: str
@@ -45,17 +45,17 @@ class _Sealed(NamedTuple):
 
 # Persons have hashes besides, and go through their store.
 _TABLES = (
-    _Sealed("person_correction", "correction_id", ("earlier",)),
-    _Sealed("noted_caller", "caller_id", ("phone", "name")),
-    _Sealed("commitment", "commitment_id", ("about", "reason", "errand", "watch")),
-    _Sealed("diary_entry", "entry_id", ("heard", "promise")),
-    _Sealed("diary_version", "version_id", ("heard",)),
-    _Sealed("agreement", "agreement_id", ("contact",)),
-    _Sealed("party_offer", "offer_id", ("terms", "services")),
-    _Sealed("data_request", "request_id", ("text", "answer")),
-    _Sealed("delivery", "delivery_id", ("sealed",)),
-    _Sealed("contact", "contact_id", ("sealed",)),
-    _Sealed("second_factor", "account_id", ("sealed", "offered")),
+    _EncryptedTable("person_correction", "correction_id", ("earlier",)),
+    _EncryptedTable("noted_caller", "caller_id", ("phone", "name")),
+    _EncryptedTable("commitment", "commitment_id", ("about", "reason", "errand", "watch")),
+    _EncryptedTable("diary_entry", "entry_id", ("heard", "promise")),
+    _EncryptedTable("diary_version", "version_id", ("heard",)),
+    _EncryptedTable("agreement", "agreement_id", ("contact",)),
+    _EncryptedTable("party_offer", "offer_id", ("terms", "services")),
+    _EncryptedTable("data_request", "request_id", ("text", "answer")),
+    _EncryptedTable("delivery", "delivery_id", ("sealed",)),
+    _EncryptedTable("contact", "contact_id", ("sealed",)),
+    _EncryptedTable("second_factor", "account_id", ("sealed", "offered")),
 )
 _OLDER_PERSONS = (
     "WHERE substring(name FROM 1 FOR length(%(header)s)) <> %(header)s LIMIT %(limit)s FOR UPDATE"
@@ -63,7 +63,7 @@ _OLDER_PERSONS = (
 
 
 def _reseal_batch(uow: UnitOfWork, *, limit: int) -> int:
-    """Encrypt up to `limit` persons again, and as many rows of other tables; return how many there were."""
+    """Re-encrypt up to `limit` persons, and as many rows of each other table; return the total."""
     vault = person_settings().vault
     store = uow.store(PersonStore)
     found = store.lock_where(_OLDER_PERSONS, {"header": vault.header, "limit": limit})
@@ -72,7 +72,7 @@ def _reseal_batch(uow: UnitOfWork, *, limit: int) -> int:
     return len(found) + sum(_reseal(uow.connection, each, vault, limit=limit) for each in _TABLES)
 
 
-def _reseal(connection: Connection, sealed: _Sealed, vault: Vault, *, limit: int) -> int:
+def _reseal(connection: Connection, sealed: _EncryptedTable, vault: Vault, *, limit: int) -> int:
     columns = ", ".join(sealed.columns)
     older = " OR ".join(f"substring({each} FROM 1 FOR length(:header)) <> :header" for each in sealed.columns)
     values = ", ".join(f"{each} = :{each}" for each in sealed.columns)

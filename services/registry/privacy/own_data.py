@@ -1,4 +1,4 @@
-"""What the register knows of one person: for themselves, or for a clerk who hands it to them."""
+"""Query handlers for a person's full record, requested by the person or by a clerk for them."""
 
 from typing import Any
 from uuid import UUID
@@ -24,9 +24,9 @@ from services.registry.care.rounds.queries import grids_in_care
 from services.registry.care.volunteers.repository import services_of
 from services.registry.privacy.queries import requests_of
 from services.registry.residents.people import reads, repository
-from services.registry.residents.people.authority import kept_community
+from services.registry.residents.people.authority import managed_community
 from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
-from services.registry.residents.people.person import fit_reason
+from services.registry.residents.people.person import validate_reason
 from services.registry.residents.people.sealed import person_of
 from services.registry.residents.people.settings import person_settings
 
@@ -46,7 +46,10 @@ WHERE o.person_id = :person_id ORDER BY o.valid_from DESC, u.code
 
 
 def own_record(database: Database, principal: Principal, _query: GetOwnRecord) -> PersonRecord:
-    """Return what is on record of the caller. Raises: Forbidden, ProofNeeded where others share the phone."""
+    """Return the caller's full record.
+
+    Raises: Forbidden; ProofNeeded if they signed in with a shared phone.
+    """
     if principal.account is None:
         raise Forbidden
     if not principal.is_proven:
@@ -60,17 +63,18 @@ def own_record(database: Database, principal: Principal, _query: GetOwnRecord) -
 
 
 def hand_out_record(database: Database, context: Context, query: HandOutRecord) -> PersonRecord:
-    """Return what is on record of a person to a clerk, and put that on record too.
+    """Return a person's full record to a clerk, and log the disclosure.
 
-    It has only the notes that the caller reads in the diary too, and none after a death.
+    It includes only the notes that the clerk may read in the diary, and none if the person has died.
+
     Raises: Forbidden, UnknownPerson, ReasonMissing.
     """
     principal, person_id = context.required(), query.person_id
-    community, why = kept_community(principal), fit_reason(query.reason)
+    community, why = managed_community(principal), validate_reason(query.reason)
     with database.writing(context) as uow:
         if reads.community_of(uow.connection, person_id) != community:
             raise UnknownPerson
-        repository.note_reveal(
+        repository.log_reveal(
             uow.connection,
             person_id=person_id,
             revealed_to=principal.subject,
@@ -94,9 +98,11 @@ def _record(connection: Connection, person_id: UUID) -> PersonRecord:
     given = {"person_id": person_id}
     return PersonRecord(
         person=msgspec.convert(person_of(row, person_settings().vault), PersonDetails, from_attributes=True),
-        homes=tuple(_placed(each, HomeOfPerson) for each in connection.execute(_HOMES, given).mappings()),
+        homes=tuple(
+            _with_address(each, HomeOfPerson) for each in connection.execute(_HOMES, given).mappings()
+        ),
         property=tuple(
-            _placed(each, PropertyOfPerson) for each in connection.execute(_PROPERTY, given).mappings()
+            _with_address(each, PropertyOfPerson) for each in connection.execute(_PROPERTY, given).mappings()
         ),
         corrections=tuple(
             CorrectionView(
@@ -113,7 +119,7 @@ def _record(connection: Connection, person_id: UUID) -> PersonRecord:
     )
 
 
-def _placed(row: sa.RowMapping, kind: Any) -> Any:
+def _with_address(row: sa.RowMapping, kind: Any) -> Any:
     return msgspec.convert({**row, "address": Name(zh=row["name_zh"], en=row["name_en"])}, kind)
 
 

@@ -1,4 +1,4 @@
-"""The requests about own data that wait for staff, and those of one person."""
+"""Query handlers for a community's pending data requests, and for one person's requests."""
 
 from uuid import UUID
 
@@ -12,7 +12,7 @@ from contracts.registry.views.privacy import DataRequestItem, DataRequestList, D
 from services.registry.privacy import repository
 from services.registry.privacy.request import DataRequest
 from services.registry.residents.people import masking, reads
-from services.registry.residents.people.authority import kept_community
+from services.registry.residents.people.authority import managed_community
 from services.registry.residents.people.sealed import person_of
 from services.registry.residents.people.settings import person_settings
 
@@ -20,8 +20,8 @@ MOST = 200
 
 
 def list_data_requests(database: Database, principal: Principal, _query: ListDataRequests) -> DataRequestList:
-    """Return what waits for the caller's community. Raises: Forbidden."""
-    community = kept_community(principal)
+    """Return the pending data requests of the caller's community. Raises: Forbidden."""
+    community = managed_community(principal)
     with database.reading() as connection:
         found = repository.waiting_in(connection, community, limit=MOST)
         return DataRequestList(items=tuple(_item(connection, each) for each in found))
@@ -44,7 +44,7 @@ def _item(connection: Connection, request: DataRequest) -> DataRequestItem:
 
 
 def requests_of(connection: Connection, person_id: UUID) -> tuple[DataRequestView, ...]:
-    """Return what a person has asked about their data, the newest first."""
+    """Return a person's data requests, newest first."""
     return tuple(
         DataRequestView(
             request_id=each.request_id,

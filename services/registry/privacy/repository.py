@@ -1,4 +1,4 @@
-"""Requests about somebody's own data in PostgreSQL. What people wrote is encrypted."""
+"""Data requests in PostgreSQL. Their texts and answers are encrypted."""
 
 from uuid import UUID
 
@@ -57,12 +57,12 @@ class DataRequests(SealedStore[UUID, DataRequest], table=requests, lock="UPDATE"
 
 
 def is_waiting(connection: Connection, person_id: UUID, kind: DataWish) -> bool:
-    """Return whether a person has asked for the same before, and waits for an answer."""
+    """Return whether a person has a pending request of this kind."""
     return bool(connection.scalar(_SAME, {"person_id": person_id, "kind": kind.value}))
 
 
 def waiting_in(connection: Connection, community: str, *, limit: int) -> list[DataRequest]:
-    """Return the requests of a community that wait for staff, the oldest first."""
+    """Return a community's pending requests, oldest first."""
     return DataRequests.read(connection, _WAITING_THERE, {"community": community, "limit": limit})
 
 
@@ -72,6 +72,6 @@ def of_person(connection: Connection, person_id: UUID) -> list[DataRequest]:
 
 
 def still_needed(connection: Connection, person_id: UUID) -> tuple[StillNeeded, ...]:
-    """Return why registry still needs the data of a person."""
+    """Return the reasons why registry cannot delete a person's data yet."""
     given = {"person_id": person_id, "contested": VOTE_LASTS}
     return tuple(map(StillNeeded, connection.scalars(_NEEDED, given)))

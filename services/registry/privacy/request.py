@@ -1,4 +1,4 @@
-"""A request about somebody's own data, from the question to the answer. Pure."""
+"""A request to correct or delete a person's data, and how it is answered. Pure."""
 
 from datetime import datetime
 from uuid import UUID
@@ -16,7 +16,7 @@ _SHORTEST_TEXT = 2
 
 
 class DataRequest(msgspec.Struct, frozen=True, kw_only=True):
-    """A request. `checked_by` has agreed to a deletion, `answered_by` has confirmed or refused it."""
+    """A data request. `checked_by` approved a deletion first; `answered_by` gave the final answer."""
 
     request_id: UUID
     person_id: UUID
@@ -33,15 +33,15 @@ class DataRequest(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def fit_text(text: str, *, field: str, required: bool) -> str:
-    """Return what somebody has written, without blanks around it. Raises: Invalid."""
+    """Return a text without surrounding spaces, after checking its length. Raises: Invalid."""
     found = text.strip()
     if len(found) > LONGEST_TEXT or (required and len(found) < _SHORTEST_TEXT):
         raise Invalid(field=field, reason="length")
     return found
 
 
-def answered(request: DataRequest, *, agreed: bool, answer: str, by: str, now: datetime) -> DataRequest:
-    """Return a request after an answer. A deletion is `done` once two members of staff agree.
+def apply_answer(request: DataRequest, *, agreed: bool, answer: str, by: str, now: datetime) -> DataRequest:
+    """Return the request after an answer. A deletion is `done` once two members of staff approve it.
 
     Raises: IllegalTransition, AnotherClerk, Invalid for a refusal without a reason.
     """

@@ -1,1 +1,1 @@
-"""Reorganisations: dated decisions by which communities and grids begin, end and change."""
+"""Reorganisations 区划调整: dated decisions that create, end and change communities and grids."""

@@ -1,4 +1,4 @@
-"""The chart of the organisation 一委一居一中心, and who works where."""
+"""Query handlers for the organisation chart 一委一居一中心 and the staff of each unit."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -39,7 +39,7 @@ _FEWEST_BUILDINGS = 5
 
 
 class _District:
-    """What the chart is made from."""
+    """The data from which the chart is built."""
 
     def __init__(self, connection: Connection) -> None:
         self.today = today = local_day(cell_now(connection))
@@ -53,10 +53,10 @@ class _District:
         self._secretaries = _secretaries(connection, self._staff, today)
         self._branches = party.units(connection, Tier.GRID)
         self._groups = party.units(connection, Tier.BUILDING)
-        self._reorganisations = reorganisations.all_of(connection)
+        self._reorganisations = reorganisations.load_all(connection)
 
     def unit(self, place: Place) -> ChartUnit:
-        """Return a community or a street office."""
+        """Return the chart entry of a community or a street office."""
         code = place.code
         staff = [each for each in self._staff if each.community == code]
         roles = Counter(role for each in staff for role in each.roles)
@@ -111,7 +111,7 @@ class _District:
 
 
 def chart(database: Database, _query: GetChart) -> Chart:
-    """Return the communities and street offices of today."""
+    """Return today's chart of communities and street offices."""
     with database.snapshot() as connection:
         district = _District(connection)
     places = [each for _, each in sorted(district.tree.items())]
@@ -122,7 +122,7 @@ def chart(database: Database, _query: GetChart) -> Chart:
 
 
 def staff_of_units(database: Database, principal: Principal, _query: ListStaffOfUnits) -> StaffList:
-    """Return who works for communities and departments. Raises: Forbidden."""
+    """Return the staff of communities and departments. Raises: Forbidden."""
     if not principal.has(Role.DISPATCHER):
         raise Forbidden
     with database.reading() as connection:
@@ -145,7 +145,7 @@ def staff_of_units(database: Database, principal: Principal, _query: ListStaffOf
 
 
 def _secretaries(connection: Connection, staff: Sequence[Account], today: date) -> set[UUID]:
-    """Return those who were named secretary of the unit that they still work for."""
+    """Return the ids of the Party secretaries who still work for the unit that they were appointed to."""
     named = party.secretaries(connection)
     return {each.account_id for each in staff if named.get(unit_of(each, today) or "") == each.account_id}
 

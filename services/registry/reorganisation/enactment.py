@@ -1,4 +1,4 @@
-"""生效: a reorganisation changes everything in registry by one transaction, which also has its event."""
+"""生效: puts a reorganisation into force, writing all its changes and its event in one transaction."""
 
 from datetime import date, timedelta
 
@@ -20,61 +20,61 @@ from services.registry.accounts.repository import AccountStore
 from services.registry.accounts.sessions.repository import review_absent
 from services.registry.care.community.repository import Listings
 from services.registry.care.party.repository import Secretaries, Secretary
-from services.registry.places.organisation.repository import define_alone
+from services.registry.places.organisation.repository import lock_definitions
 from services.registry.places.reference import handlers as reference
 from services.registry.places.reference.draft import Draft
 from services.registry.reorganisation import repository, transfers
 from services.registry.reorganisation.errors import UnfitPlan
 from services.registry.reorganisation.handlers import save
-from services.registry.reorganisation.lifecycle import By, Facts, Step, transition
+from services.registry.reorganisation.lifecycle import Actor, GuardInput, Step, transition
 from services.registry.reorganisation.outcome import Outcome
-from services.registry.reorganisation.reorganisation import Done, Reorganisation, in_force
+from services.registry.reorganisation.reorganisation import Enactment, Reorganisation, put_in_force
 from services.registry.reorganisation.repository import Reorganisations
-from services.registry.reorganisation.reversal import way_back
+from services.registry.reorganisation.reversal import reverse_plan
 
 log = structlog.get_logger()
 
 
-def enter_due(database: Database) -> None:
-    """Let the reorganisation come into force whose day has come. One that fits no more goes on waiting."""
+def enact_due(database: Database) -> None:
+    """Put the due reorganisation into force; if its plan no longer fits the district, it stays pending."""
     with database.reading() as connection:
         if not repository.is_due(connection):
             return
     # Its plan was checked against the reference data of its day.
     reference.apply_due(database)
     with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
-        define_alone(uow.connection)
-        found = _due(uow.store(Reorganisations).all(), local_day(uow.now))
+        lock_definitions(uow.connection)
+        found = _next_due(uow.store(Reorganisations).all(), local_day(uow.now))
         if found is None:
             return
-        transfers.hold_staff_and_rooms(uow.connection)
+        transfers.lock_staff_and_listings(uow.connection)
         try:
             outcome = repository.outcome_of(uow.connection, found, today=local_day(uow.now))
         except UnfitPlan:
             return
-        _enter(found, outcome, uow)
+        _enact(found, outcome, uow)
     log.info("reorganisation.in_force", reorganisation_id=str(found.reorganisation_id))
 
 
-def _due(all_of: list[Reorganisation], today: date) -> Reorganisation | None:
-    """Return the one whose day has come. Places have one version a day, so two never share a day."""
+def _next_due(reorganisations: list[Reorganisation], today: date) -> Reorganisation | None:
+    """Return the due reorganisation, if any; at most one per day, as places have one version per day."""
     earliest = max(
-        (each.in_force_on + timedelta(days=1) for each in all_of if each.in_force_on), default=today
+        (each.in_force_on + timedelta(days=1) for each in reorganisations if each.in_force_on), default=today
     )
-    for each in all_of:
-        facts = Facts(by=By.SYSTEM, today=today, not_before=max(each.effective_on, earliest))
+    for each in reorganisations:
+        facts = GuardInput(by=Actor.SYSTEM, today=today, not_before=max(each.effective_on, earliest))
         if transition(each.state, Step.ENTER_INTO_FORCE, facts, kind=Trigger.TIMER) is not None:
             return each
     return None
 
 
-def _enter(found: Reorganisation, outcome: Outcome, uow: UnitOfWork) -> None:
+def _enact(found: Reorganisation, outcome: Outcome, uow: UnitOfWork) -> None:
     unrepresented = found.without(ElectedBody.REPRESENTATIVES)
     event = outcome.event(found.reorganisation_id, undoes=found.undoes, unrepresented=unrepresented)
-    done = Done(
-        event=event, effects=outcome.effects(), staff=outcome.staff_changes(), way_back=way_back(outcome)
+    done = Enactment(
+        event=event, effects=outcome.effects(), staff=outcome.staff_changes(), way_back=reverse_plan(outcome)
     )
-    save(in_force(found, done), uow, event)
+    save(put_in_force(found, done), uow, event)
     Draft(uow, outcome.tree.on).save_reorganised(outcome.tree.changed.values())
     for key, account in outcome.staff.items():
         if account != outcome.district.staff[key]:
@@ -88,7 +88,7 @@ def _enter(found: Reorganisation, outcome: Outcome, uow: UnitOfWork) -> None:
     # The rest is found by the new tree.
     uow.keep()
     uow.flush()
-    transfers.follow(uow.connection, outcome.tree)
+    transfers.transfer_open_records(uow.connection, outcome.tree)
     _move_residents(outcome, uow)
 
 

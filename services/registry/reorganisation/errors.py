@@ -14,18 +14,18 @@ class UnfitPlan(Refusal):
 
 
 class AnotherReorganisation(Refusal):
-    """One reorganisation at a time waits for its day."""
+    """Another reorganisation is already approved and not yet in force."""
 
     code = "another_reorganisation"
 
 
 class HandoverOpen(Refusal):
-    """Something has not been handed over yet."""
+    """Some items of the handover are not signed yet."""
 
     code = "handover_open"
 
 
 class TooEarly(Refusal):
-    """Comments are still taken."""
+    """The period for comments has not ended."""
 
     code = "too_early"

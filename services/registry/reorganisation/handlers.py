@@ -1,4 +1,4 @@
-"""The commands about reorganisations: load, decide, save."""
+"""Command handlers for reorganisations."""
 
 from typing import Protocol
 from uuid import UUID
@@ -14,28 +14,30 @@ from contracts.registry.commands import organisation as asks
 from contracts.registry.events import RepresentativesElected
 from contracts.registry.views.organisation import ReorganisationPlan, ReorganisationReceipt
 from services.registry.accounts.account import unit_of
-from services.registry.places.organisation.repository import define_alone
+from services.registry.places.organisation.repository import lock_definitions
 from services.registry.reorganisation import reorganisation as decisions
 from services.registry.reorganisation import repository
-from services.registry.reorganisation.lifecycle import WAITING, Facts, Step
+from services.registry.reorganisation.lifecycle import WAITING, GuardInput, Step
 from services.registry.reorganisation.outcome import Outcome
-from services.registry.reorganisation.reorganisation import Reorganisation, acting
+from services.registry.reorganisation.reorganisation import Reorganisation, authorize
 from services.registry.reorganisation.repository import Reorganisations
-from services.registry.reorganisation.staff import is_concerned
+from services.registry.reorganisation.staff import is_affected
 
 # All have one subject, so that the other services follow them in their order.
 _SUBJECT = "reorganisations"
 
 
-class _AboutOne(Protocol):
+class _ReorganisationCommand(Protocol):
+    """A command that names an existing reorganisation."""
+
     @property
     def reorganisation_id(self) -> UUID: ...
 
 
 def draft(command: asks.DraftReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
-    """起草. Raises: Forbidden, Invalid, UnfitPlan, a text's length."""
-    facts = acting(None, Step.DRAFT, uow.principal, today=local_day(uow.now))
-    define_alone(uow.connection)
+    """起草: draft a reorganisation. Raises: Forbidden, Invalid, UnfitPlan, TextTooShort, TextTooLong."""
+    facts = authorize(None, Step.DRAFT, uow.principal, today=local_day(uow.now))
+    lock_definitions(uow.connection)
     drafted = decisions.draft(command, _plan_of(command, uow), facts)
     _outcome(drafted, uow).check_names()
     return save(drafted, uow)
@@ -61,24 +63,33 @@ def _plan_of(command: asks.DraftReorganisation, uow: UnitOfWork) -> Reorganisati
 
 
 def edit(command: asks.EditReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
-    """修改方案. Raises: Forbidden, NotFound, IllegalTransition, Invalid, UnfitPlan, a text's length."""
-    found, facts = _wanted(command, Step.EDIT, uow)
+    """修改方案: edit the plan.
+
+    Raises: Forbidden, NotFound, IllegalTransition, Invalid, UnfitPlan, TextTooShort, TextTooLong.
+    """
+    found, facts = _load_for_command(command, Step.EDIT, uow)
     edited = decisions.edit(found, command, facts)
     _outcome(edited, uow).check_names()
     return save(edited, uow)
 
 
 def consult(command: asks.ConsultOnReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
-    """征求意见. Raises: Forbidden, NotFound, IllegalTransition, Invalid, UnfitPlan."""
-    found, facts = _wanted(command, Step.CONSULT, uow)
+    """征求意见: publish the plan for comments.
+
+    Raises: Forbidden, NotFound, IllegalTransition, Invalid, UnfitPlan.
+    """
+    found, facts = _load_for_command(command, Step.CONSULT, uow)
     published = decisions.consult(found, command.until, facts)
     _outcome(published, uow)
     return save(published, uow)
 
 
 def approve(command: asks.ApproveReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
-    """批准. Raises: Forbidden, NotFound, IllegalTransition, TooEarly, AnotherReorganisation, UnfitPlan."""
-    found, facts = _wanted(command, Step.APPROVE, uow)
+    """批准: record the district's approval.
+
+    Raises: Forbidden, NotFound, IllegalTransition, TooEarly, AnotherReorganisation, UnfitPlan.
+    """
+    found, facts = _load_for_command(command, Step.APPROVE, uow)
     facts = replace(
         facts, another_waits=any(each.state in WAITING for each in uow.store(Reorganisations).all())
     )
@@ -88,8 +99,11 @@ def approve(command: asks.ApproveReorganisation, uow: UnitOfWork) -> Reorganisat
 
 
 def record_election(command: asks.RecordElection, uow: UnitOfWork) -> ReorganisationReceipt:
-    """登记选举. Raises: Forbidden, NotFound, IllegalTransition, Conflict, Invalid, UnfitPlan."""
-    found, facts = _wanted(command, Step.RECORD_ELECTION, uow)
+    """登记选举: record an election in a new community.
+
+    Raises: Forbidden, NotFound, IllegalTransition, Conflict, Invalid, UnfitPlan.
+    """
+    found, facts = _load_for_command(command, Step.RECORD_ELECTION, uow)
     recorded = decisions.record_election(found, command, facts)
     if recorded.done is not None:
         event = RepresentativesElected(reorganisation_id=found.reorganisation_id, community=command.community)
@@ -99,26 +113,35 @@ def record_election(command: asks.RecordElection, uow: UnitOfWork) -> Reorganisa
     for each in command.members:
         before, after = outcome.district.staff.get(each), outcome.staff.get(each)
         if not (
-            before and after and is_concerned(before, units, on) and unit_of(after, on) == command.community
+            before and after and is_affected(before, units, on) and unit_of(after, on) == command.community
         ):
             raise Invalid(field="members")
     return save(recorded, uow)
 
 
 def sign_handover(command: asks.SignHandover, uow: UnitOfWork) -> ReorganisationReceipt:
-    """登记交接. Raises: Forbidden, NotFound, IllegalTransition, Invalid, a text's length."""
-    found, facts = _wanted(command, Step.SIGN_HANDOVER, uow)
+    """登记交接: record that an item was handed over.
+
+    Raises: Forbidden, NotFound, IllegalTransition, Invalid, TextTooShort, TextTooLong.
+    """
+    found, facts = _load_for_command(command, Step.SIGN_HANDOVER, uow)
     return save(decisions.sign_handover(found, command, facts, communities=uow.principal.communities), uow)
 
 
 def settle(command: asks.SettleReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
-    """办结. Raises: Forbidden, NotFound, IllegalTransition, HandoverOpen."""
-    return save(decisions.settle(*_wanted(command, Step.SETTLE, uow)), uow)
+    """办结: close a reorganisation after its handover.
+
+    Raises: Forbidden, NotFound, IllegalTransition, HandoverOpen.
+    """
+    return save(decisions.settle(*_load_for_command(command, Step.SETTLE, uow)), uow)
 
 
 def withdraw(command: asks.WithdrawReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
-    """撤回. Raises: Forbidden, NotFound, IllegalTransition, a text's length."""
-    found, facts = _wanted(command, Step.WITHDRAW, uow)
+    """撤回: withdraw a reorganisation.
+
+    Raises: Forbidden, NotFound, IllegalTransition, TextTooShort, TextTooLong.
+    """
+    found, facts = _load_for_command(command, Step.WITHDRAW, uow)
     return save(decisions.withdraw(found, command.reason, facts), uow)
 
 
@@ -139,14 +162,19 @@ def save(changed: Reorganisation, uow: UnitOfWork, event: Payload | None = None)
     )
 
 
-def _wanted(asked: _AboutOne, step: Step, uow: UnitOfWork) -> tuple[Reorganisation, Facts]:
-    """Return a reorganisation, and who takes a step of it. Raises: Forbidden, NotFound, StaleVersion."""
-    define_alone(uow.connection)
-    found = uow.store(Reorganisations).get(asked.reorganisation_id)
-    facts = acting(found, step, uow.principal, today=local_day(uow.now))
+def _load_for_command(
+    command: _ReorganisationCommand, step: Step, uow: UnitOfWork
+) -> tuple[Reorganisation, GuardInput]:
+    """Load a command's reorganisation and authorize the caller for the step.
+
+    Raises: Forbidden, NotFound, StaleVersion.
+    """
+    lock_definitions(uow.connection)
+    found = uow.store(Reorganisations).get(command.reorganisation_id)
+    facts = authorize(found, step, uow.principal, today=local_day(uow.now))
     if found is None:
         raise NotFound
-    expected = getattr(asked, "expected_version", None)
+    expected = getattr(command, "expected_version", None)
     if expected not in (None, found.version):
         raise StaleVersion(expected=expected, actual=found.version)
     return found, facts

@@ -15,7 +15,7 @@ from services.registry.reorganisation.errors import AnotherReorganisation, Hando
 
 
 class Step(StrEnum):
-    """What is done about a reorganisation."""
+    """A step in the life cycle of a reorganisation."""
 
     DRAFT = "draft"  # 起草
     EDIT = "edit"  # 修改方案
@@ -28,8 +28,8 @@ class Step(StrEnum):
     WITHDRAW = "withdraw"  # 撤回
 
 
-class By(StrEnum):
-    """Who takes a step."""
+class Actor(StrEnum):
+    """The role that takes a step."""
 
     DISPATCHER = "dispatcher"  # 区指导中心调度员
     CLERK = "clerk"  # 服务中心工作人员
@@ -37,10 +37,10 @@ class By(StrEnum):
     SYSTEM = "system"  # 系统
 
 
-class Facts(msgspec.Struct, frozen=True, kw_only=True):
-    """What the conditions look at; `not_before` is the first day on which the step can be taken."""
+class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
+    """The input to the life cycle's guards; `not_before` is the earliest day for the step."""
 
-    by: By
+    by: Actor
     today: date
     not_before: date = date.min
     committees_missing: int = 0
@@ -48,45 +48,45 @@ class Facts(msgspec.Struct, frozen=True, kw_only=True):
     another_waits: bool = False
 
 
-def all_elected(facts: Facts) -> bool:
+def all_elected(facts: GuardInput) -> bool:
     """Every new community has elected its committee."""
     return not facts.committees_missing
 
 
-def not_all_elected(facts: Facts) -> bool:
+def not_all_elected(facts: GuardInput) -> bool:
     """A new community has no committee yet, so the old ones go on."""
     return bool(facts.committees_missing)
 
 
-def its_day_has_come(facts: Facts) -> bool:
+def its_day_has_come(facts: GuardInput) -> bool:
     """It is the effective day or later, and no other has come into force today."""
     return facts.today >= facts.not_before
 
 
-def comments_are_over(facts: Facts) -> None:
+def comments_are_over(facts: GuardInput) -> None:
     """The time for comments is over. Raises: TooEarly."""
     if facts.today < facts.not_before:
         raise TooEarly(not_before=first_moment(facts.not_before).isoformat())
 
 
-def no_other_waits(facts: Facts) -> None:
+def no_other_waits(facts: GuardInput) -> None:
     """No other reorganisation is approved and not in force yet. Raises: AnotherReorganisation."""
     if facts.another_waits:
         raise AnotherReorganisation
 
 
-def all_handed_over(facts: Facts) -> None:
+def all_handed_over(facts: GuardInput) -> None:
     """Everything has been handed over. Raises: HandoverOpen."""
     if facts.handover_open:
         raise HandoverOpen(open=facts.handover_open)
 
 
-Row = lifecycle.Row[State, Step, By, Facts]
+Row = lifecycle.Row[State, Step, Actor, GuardInput]
 command = partial(Row, Trigger.COMMAND)
 timer = partial(Row, Trigger.TIMER)
 
-_DISTRICT = frozenset({By.DISPATCHER})
-_HEIRS = frozenset({By.DISPATCHER, By.CLERK, By.COMMITTEE})
+_DISTRICT = frozenset({Actor.DISPATCHER})
+_HEIRS = frozenset({Actor.DISPATCHER, Actor.CLERK, Actor.COMMITTEE})
 _APPROVAL = (comments_are_over, no_other_waits)
 WAITING = (State.APPROVED, State.ELECTED)
 IN_FORCE = (State.IN_FORCE, State.SETTLED)
@@ -102,7 +102,7 @@ TABLE: tuple[Row, ...] = (
     command(State.APPROVED, Step.RECORD_ELECTION, State.APPROVED, _DISTRICT, when=not_all_elected),
     command(State.APPROVED, Step.RECORD_ELECTION, State.ELECTED, _DISTRICT, when=all_elected),
     command(State.ELECTED, Step.RECORD_ELECTION, State.ELECTED, _DISTRICT),
-    timer(State.ELECTED, Step.ENTER_INTO_FORCE, State.IN_FORCE, frozenset({By.SYSTEM}),
+    timer(State.ELECTED, Step.ENTER_INTO_FORCE, State.IN_FORCE, frozenset({Actor.SYSTEM}),
           when=its_day_has_come, emits=ReorganisationInForce),
     # Representatives may be elected later than the committee.
     *list[Row](command(each, Step.RECORD_ELECTION, each, _DISTRICT, emits=RepresentativesElected)

@@ -1,4 +1,4 @@
-"""All that a plan changes in registry, and what it tells the other services. Pure."""
+"""Computes everything that a plan changes in registry, and the event for the other services. Pure."""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping
@@ -20,31 +20,33 @@ from contracts.registry.views.organisation import (
     UnitSize,
 )
 from services.registry.accounts.account import Account, unit_of
-from services.registry.care.community.listing import Listed, is_in_use
+from services.registry.care.community.listing import StoredListing, is_in_use
 from services.registry.places.organisation.place import Place
 from services.registry.reorganisation.errors import UnfitPlan
-from services.registry.reorganisation.staff import check_moves, reposted
-from services.registry.reorganisation.tree import Reshaped, community_in, grids_in
+from services.registry.reorganisation.staff import check_moves, reassign
+from services.registry.reorganisation.tree import TreeChange, community_in, grids_in
 
 
 class District(NamedTuple):
-    """What a plan is applied to: the places down to buildings, and the `households` of each building.
+    """The state that a plan is applied to: places down to buildings, staff and directory entries.
 
-    `planned` are the changes of places that an operator has stored for later days.
+    `households` counts those of each building. `planned` are changes to places that are scheduled for later
+    days.
     """
 
     places: Mapping[str, Place]
     households: Mapping[str, int]
     staff: Mapping[UUID, Account]
-    listings: Mapping[UUID, Listed]
+    listings: Mapping[UUID, StoredListing]
     departments: frozenset[str]
     planned: tuple[Place, ...] = ()
 
 
 class Outcome:
-    """A district after a plan; `elected` has the community of each new member of a committee.
+    """The district after a plan; `elected` maps each new committee member to their community.
 
-    Staff who have left and rooms that were given up since the plan was made are passed over.
+    Staff who have left and premises that were given up since the plan was made are ignored.
+
     Raises: UnfitPlan.
     """
 
@@ -52,11 +54,11 @@ class Outcome:
         self, district: District, plan: ReorganisationPlan, on: date, elected: Mapping[UUID, str]
     ) -> None:
         self.district, self.plan = district, plan
-        self.tree = tree = Reshaped(district.places, plan, on)
+        self.tree = tree = TreeChange(district.places, plan, on)
         tree.check_planned(district.planned)
         moves = {each.account_id: each for each in plan.staff}
         self.staff = {
-            key: reposted(each, tree, move=moves.get(key), elected_in=elected.get(key))
+            key: reassign(each, tree, move=moves.get(key), elected_in=elected.get(key))
             for key, each in district.staff.items()
         }
         self.listings = {key: self._listing(each) for key, each in district.listings.items()}
@@ -66,7 +68,7 @@ class Outcome:
                 raise UnfitPlan(code, "no_such_place")
 
     def check_names(self) -> None:
-        """Check the staff and the rooms that a new plan names. Raises: UnfitPlan."""
+        """Validate the staff and the premises that a new plan refers to. Raises: UnfitPlan."""
         check_moves(self.plan.staff, self.district.staff, self.tree, self.district.departments)
         units, times = set(self.tree.units()), Counter(each.listing_id for each in self.plan.premises)
         for move in self.plan.premises:
@@ -77,7 +79,7 @@ class Outcome:
                 raise UnfitPlan(rooms.name, "named_twice")
 
     def new_communities(self) -> list[str]:
-        """Return the communities whose residents have to elect."""
+        """Return the codes of the new communities, which must hold elections."""
         founded = self.tree.founded()
         return [each.code for each in founded if each.tier is Tier.COMMUNITY and not each.street_office]
 
@@ -91,7 +93,7 @@ class Outcome:
         }
 
     def staff_changes(self) -> tuple[StaffChange, ...]:
-        """Return who goes where."""
+        """Return the staff who change unit or become secretary."""
         on, secretaries = self.tree.on, self.secretaries().values()
         changes = (
             StaffChange(
@@ -110,7 +112,7 @@ class Outcome:
         )
 
     def effects(self) -> Effects:
-        """Return what everybody may know of it."""
+        """Return the public summary of the plan's effects."""
         staff, premises = self.staff_changes(), tuple(self._premises())
         named = {code for each in staff for code in (each.before, each.after)}
         named |= {code for each in premises for code in (each.before, each.after)}
@@ -128,7 +130,7 @@ class Outcome:
     def event(
         self, reorganisation_id: UUID, *, undoes: UUID | None, unrepresented: list[str]
     ) -> ReorganisationInForce:
-        """Return what the other services are told."""
+        """Return the event for the other services."""
         tree = self.tree
         return ReorganisationInForce(
             reorganisation_id=reorganisation_id,
@@ -145,7 +147,7 @@ class Outcome:
             undoes=undoes,
         )
 
-    def _listing(self, listed: Listed) -> Listed:
+    def _listing(self, listed: StoredListing) -> StoredListing:
         move = next((each for each in self.plan.premises if each.listing_id == listed.listing_id), None)
         if move is None or listed.premises is None:
             return replace(listed, community=self.tree.heir_of(listed.community))
@@ -189,7 +191,7 @@ class Outcome:
         code: str,
         tree: Mapping[str, Place],
         staff: Mapping[UUID, Account],
-        listings: Mapping[UUID, Listed],
+        listings: Mapping[UUID, StoredListing],
     ) -> UnitSize | None:
         if code not in tree:
             return None
@@ -221,7 +223,7 @@ class Outcome:
                     )
 
     def _shares(self) -> Iterator[FundShare]:
-        """Yield the shares of each unit that loses grids or ends, or in a pool of all that give or take."""
+        """Yield how each affected unit's budget is split: by its grids, or across the pool of all units."""
         tree, had, has = self.tree, grids_in(self.tree.before), grids_in(self.tree.after)
         concerned = [code for code in tree.units() if had[code] != has[code] or code in tree.heirs]
         pool = Counter({code: len(has[code]) for code in concerned if has[code]})

@@ -1,4 +1,4 @@
-"""What everybody, and what the staff may know of reorganisations."""
+"""Query handlers for the public and the staff views of reorganisations."""
 
 from collections import defaultdict
 from datetime import date
@@ -31,32 +31,35 @@ _DISTRICT = (Role.DISPATCHER, Role.INSPECTOR)
 _COMMUNITIES = (Role.CLERK, Role.COMMITTEE)
 
 
-def published(database: Database, _query: asks.ListReorganisations) -> views.Reorganisations:
-    """Return those that have been published for comments."""
-    return _listed(database, with_drafts=False)
+def list_published(database: Database, _query: asks.ListReorganisations) -> views.Reorganisations:
+    """Return the reorganisations that have been published for comments."""
+    return _list(database, with_drafts=False)
 
 
-def files(
+def list_for_staff(
     database: Database, principal: Principal, _query: asks.ListReorganisationFiles
 ) -> views.Reorganisations:
-    """Return those that somebody of the staff may see. Raises: Forbidden."""
-    return _listed(database, with_drafts=_is_of_district(principal))
+    """Return the reorganisations that the calling member of staff may see. Raises: Forbidden."""
+    return _list(database, with_drafts=_is_of_district(principal))
 
 
 def reorganisation(database: Database, query: asks.GetReorganisation) -> views.ReorganisationView:
-    """Return a published one. Raises: NotFound."""
+    """Return the public view of a published reorganisation. Raises: NotFound."""
     with database.reading() as connection:
-        found, today = _one(connection, query.reorganisation_id, with_drafts=False)
+        found, today = _load(connection, query.reorganisation_id, with_drafts=False)
         return _view(found, _outcome(connection, found, today), today)
 
 
-def file(
+def staff_view(
     database: Database, principal: Principal, query: asks.GetReorganisationFile
 ) -> views.ReorganisationFile:
-    """Return one with who moves where, and its handover. Raises: Forbidden, NotFound."""
+    """Return the staff view of a reorganisation, with staff moves and the handover.
+
+    Raises: Forbidden, NotFound.
+    """
     sees_all = _is_of_district(principal)
     with database.reading() as connection:
-        found, today = _one(connection, query.reorganisation_id, with_drafts=sees_all)
+        found, today = _load(connection, query.reorganisation_id, with_drafts=sees_all)
         outcome = _outcome(connection, found, today)
     staff = (
         found.done.staff if found.done else outcome.staff_changes() if isinstance(outcome, Outcome) else ()
@@ -70,18 +73,23 @@ def file(
         staff=tuple(each for each in staff if sees_all or own & {each.before, each.after}),
         handover=tuple(each for each in found.handover if sees_all or each.heir in own),
         handover_due_on=found.in_force_on and found.in_force_on + HANDOVER,
-        steps=tuple(each for each in REORGANISATION.commands_in(found.state) if _may(found, each, principal)),
+        steps=tuple(
+            each for each in REORGANISATION.commands_in(found.state) if _may_take_step(found, each, principal)
+        ),
     )
 
 
 def planned_event(
     database: Database, principal: Principal, query: asks.GetPlannedEvent
 ) -> views.PlannedEvent:
-    """Return its event, as it was or as it would be. Raises: Forbidden, NotFound, UnfitPlan."""
+    """Return a reorganisation's event, or a preview of it if it is not in force yet.
+
+    Raises: Forbidden, NotFound, UnfitPlan.
+    """
     if not _is_of_district(principal):
         raise Forbidden
     with database.reading() as connection:
-        found, today = _one(connection, query.reorganisation_id, with_drafts=True)
+        found, today = _load(connection, query.reorganisation_id, with_drafts=True)
         if found.done is not None:
             return views.PlannedEvent(event=found.done.event)
         outcome = repository.outcome_of(connection, found, today=today)
@@ -91,7 +99,7 @@ def planned_event(
 
 
 def reorganised(database: Database, _query: asks.GetReorganised) -> views.Reorganised:
-    """Return how many are in force, and whose archives each community keeps."""
+    """Return the number of reorganisations in force, and the archives each community has inherited."""
     with database.reading() as connection:
         count = repository.count_in_force(connection)
         clause = "WHERE tier = 'community' AND successors <> '[]' ORDER BY code"
@@ -113,7 +121,7 @@ def _is_of_district(principal: Principal) -> bool:
     return principal.has(*_DISTRICT)
 
 
-def _may(found: Reorganisation, step: Step, principal: Principal) -> bool:
+def _may_take_step(found: Reorganisation, step: Step, principal: Principal) -> bool:
     is_left = {
         Step.RECORD_ELECTION: any(found.without(each) for each in ElectedBody)
         or (found.elections and not found.done),
@@ -122,14 +130,14 @@ def _may(found: Reorganisation, step: Step, principal: Principal) -> bool:
     return bool(is_left.get(step, True)) and role_in(found, step, principal) is not None
 
 
-def _listed(database: Database, *, with_drafts: bool) -> views.Reorganisations:
+def _list(database: Database, *, with_drafts: bool) -> views.Reorganisations:
     with database.reading() as connection:
-        found, today = repository.all_of(connection), local_day(cell_now(connection))
+        found, today = repository.load_all(connection), local_day(cell_now(connection))
     shown = (each for each in found if with_drafts or each.consulted_until)
     return views.Reorganisations(items=tuple(_summary(each, today) for each in shown))
 
 
-def _one(connection: Connection, key: UUID, *, with_drafts: bool) -> tuple[Reorganisation, date]:
+def _load(connection: Connection, key: UUID, *, with_drafts: bool) -> tuple[Reorganisation, date]:
     found = Reorganisations.find(connection, [key]).get(key)
     if found is None or not (with_drafts or found.consulted_until):
         raise NotFound
@@ -137,7 +145,7 @@ def _one(connection: Connection, key: UUID, *, with_drafts: bool) -> tuple[Reorg
 
 
 def _outcome(connection: Connection, found: Reorganisation, today: date) -> Outcome | UnfitPlan | None:
-    """Return what a plan that waits would do, or why it cannot."""
+    """Return a pending plan's outcome, or the refusal if it no longer fits; None if it is not pending."""
     if found.done is not None or found.state is State.WITHDRAWN:
         return None
     try:
@@ -180,10 +188,10 @@ def _view(
 
 
 QUERIES = (
-    answer_anyone(asks.ListReorganisations, published),
+    answer_anyone(asks.ListReorganisations, list_published),
     answer_anyone(asks.GetReorganisation, reorganisation),
     answer_anyone(asks.GetReorganised, reorganised),
-    answer(asks.ListReorganisationFiles, files),
-    answer(asks.GetReorganisationFile, file),
+    answer(asks.ListReorganisationFiles, list_for_staff),
+    answer(asks.GetReorganisationFile, staff_view),
     answer(asks.GetPlannedEvent, planned_event),
 )

@@ -1,4 +1,4 @@
-"""A reorganisation as a value, and how each step changes it. Pure."""
+"""The reorganisation aggregate, and a function for each of its steps. Pure."""
 
 from collections.abc import Collection
 from datetime import date, timedelta
@@ -21,7 +21,7 @@ from contracts.registry.views.organisation import (
     StaffChange,
 )
 from contracts.registry.views.organisation import ReorganisationState as State
-from services.registry.reorganisation.lifecycle import By, Facts, Step, roles_of, transition
+from services.registry.reorganisation.lifecycle import Actor, GuardInput, Step, roles_of, transition
 from services.wording import fit_text
 
 COMMENTS = timedelta(days=30)
@@ -30,8 +30,8 @@ HANDOVER, OVERDUE = timedelta(days=10), timedelta(days=30)
 _SHORTEST, _LONGEST, _LONGEST_NAME, _LONGEST_OPINIONS = 2, 200, 64, 5_000
 
 
-class Done(msgspec.Struct, frozen=True, kw_only=True):
-    """What a reorganisation did when it came into force."""
+class Enactment(msgspec.Struct, frozen=True, kw_only=True):
+    """The changes that a reorganisation made when it came into force."""
 
     event: ReorganisationInForce
     effects: Effects
@@ -40,7 +40,7 @@ class Done(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Reorganisation(msgspec.Struct, frozen=True, kw_only=True):
-    """One decision. `members` has the community of each elected member; `emitted` counts its events."""
+    """A reorganisation. `members` maps elected members to communities; `emitted` counts its events."""
 
     reorganisation_id: UUID
     state: State
@@ -55,65 +55,74 @@ class Reorganisation(msgspec.Struct, frozen=True, kw_only=True):
     elections: tuple[ElectionRecord, ...] = ()
     members: dict[UUID, str] = {}
     in_force_on: date | None = None
-    done: Done | None = None
+    done: Enactment | None = None
     handover: tuple[HandoverItem, ...] = ()
     version: int = 0
     emitted: int = 0
 
     def without(self, body: ElectedBody) -> list[str]:
-        """Return the new communities that have not elected a body yet."""
+        """Return the new communities that have not elected this body yet."""
         return [each.community for each in self.elections if each.body is body and each.elected_on is None]
 
     def day(self, today: date) -> date:
-        """Return the day from which it holds, or can hold at the earliest."""
+        """Return the date on which it came into force, or the earliest on which it can."""
         return self.in_force_on or max(self.effective_on, today)
 
     @property
     def handover_open(self) -> int:
-        """How much has not been handed over yet."""
+        """The number of items not yet handed over."""
         return sum(each.day is None for each in self.handover)
 
     def is_overdue(self, today: date) -> bool:
-        """Return whether what is open now has been so for more than 30 days."""
+        """Return whether more than 30 days have passed since it came into force."""
         return self.in_force_on is not None and today > self.in_force_on + OVERDUE
 
 
-def role_in(found: Reorganisation | None, step: Step, principal: Principal) -> By | None:
-    """Return the role in which somebody may take a step; a community acts only as an heir."""
-    heirs = {each.heir for each in found.handover} if found else set()
+def role_in(reorganisation: Reorganisation | None, step: Step, principal: Principal) -> Actor | None:
+    """Return the role in which the caller may take a step; community staff act only for an heir."""
+    heirs = {each.heir for each in reorganisation.handover} if reorganisation else set()
     is_heir = not heirs.isdisjoint(principal.communities)
-    roles = sorted(roles_of(step, found.state if found else None), key=list(By).index)
-    return next((each for each in roles if principal.has(each) and (is_heir or each is By.DISPATCHER)), None)
+    roles = sorted(roles_of(step, reorganisation.state if reorganisation else None), key=list(Actor).index)
+    return next(
+        (each for each in roles if principal.has(each) and (is_heir or each is Actor.DISPATCHER)), None
+    )
 
 
-def acting(found: Reorganisation | None, step: Step, principal: Principal, *, today: date) -> Facts:
-    """Return who takes a step. Raises: Forbidden."""
-    by = role_in(found, step, principal)
+def authorize(
+    reorganisation: Reorganisation | None, step: Step, principal: Principal, *, today: date
+) -> GuardInput:
+    """Check that the caller may take a step, and return the input for its guards. Raises: Forbidden."""
+    by = role_in(reorganisation, step, principal)
     if by is None:
         raise Forbidden
-    return Facts(by=by, today=today)
+    return GuardInput(by=by, today=today)
 
 
-def draft(command: asks.DraftReorganisation, plan: ReorganisationPlan, facts: Facts) -> Reorganisation:
-    """起草. Raises: Invalid, a text's length."""
+def draft(command: asks.DraftReorganisation, plan: ReorganisationPlan, facts: GuardInput) -> Reorganisation:
+    """起草: return a new draft. Raises: Invalid, TextTooShort, TextTooLong."""
     return Reorganisation(
         reorganisation_id=command.reorganisation_id,
         state=transition(None, Step.DRAFT, facts).target,
         title=fit_text(command.title, "title", _SHORTEST, _LONGEST),
-        effective_on=_coming(command.effective_on, "effective_on", facts),
+        effective_on=_require_not_past(command.effective_on, "effective_on", facts),
         plan=plan,
         undoes=command.undoes,
     )
 
 
-def edit(found: Reorganisation, command: asks.EditReorganisation, facts: Facts) -> Reorganisation:
-    """修改方案; with other places it undoes nothing. Raises: IllegalTransition, Invalid, a length."""
+def edit(
+    reorganisation: Reorganisation, command: asks.EditReorganisation, facts: GuardInput
+) -> Reorganisation:
+    """修改方案: replace the plan; if its places change, it no longer undoes an earlier one.
+
+    Raises: IllegalTransition, Invalid, TextTooShort, TextTooLong.
+    """
     return replace(
-        found,
-        undoes=found.undoes if _places_of(command.plan) == _places_of(found.plan) else None,
-        state=transition(found.state, Step.EDIT, facts).target,
+        reorganisation,
+        undoes=reorganisation.undoes if _places_of(command.plan) == _places_of(reorganisation.plan) else None,
+        state=transition(reorganisation.state, Step.EDIT, facts).target,
         title=fit_text(command.title, "title", _SHORTEST, _LONGEST),
-        effective_on=_coming(command.effective_on, "effective_on", facts),
+        effective_on=_require_not_past(command.effective_on, "effective_on", facts),
         plan=command.plan,
         consulted_until=None,
     )
@@ -123,83 +132,112 @@ def _places_of(plan: ReorganisationPlan) -> set[object]:
     return {*(each.code for each in plan.founded), *plan.moved, *plan.ended}
 
 
-def consult(found: Reorganisation, until: date | None, facts: Facts) -> Reorganisation:
-    """征求意见. Raises: IllegalTransition, Invalid."""
-    state = transition(found.state, Step.CONSULT, facts).target
-    until = _coming(until or facts.today + COMMENTS, "until", facts)
-    if until > found.effective_on:
+def consult(reorganisation: Reorganisation, until: date | None, facts: GuardInput) -> Reorganisation:
+    """征求意见: publish the plan for comments. Raises: IllegalTransition, Invalid."""
+    state = transition(reorganisation.state, Step.CONSULT, facts).target
+    until = _require_not_past(until or facts.today + COMMENTS, "until", facts)
+    if until > reorganisation.effective_on:
         raise Invalid("comments end by the effective day", field="until")
-    return replace(found, state=state, consulted_until=until)
+    return replace(reorganisation, state=state, consulted_until=until)
 
 
 def approve(
-    found: Reorganisation, command: asks.ApproveReorganisation, facts: Facts, *, new: Collection[str]
+    reorganisation: Reorganisation,
+    command: asks.ApproveReorganisation,
+    facts: GuardInput,
+    *,
+    new: Collection[str],
 ) -> Reorganisation:
-    """批准; `new` communities have to elect. Raises: IllegalTransition, TooEarly, AnotherReorganisation."""
-    facts = replace(facts, not_before=found.consulted_until or date.min, committees_missing=len(new))
+    """批准: record the approval; the `new` communities must then hold elections.
+
+    Raises: IllegalTransition, TooEarly, AnotherReorganisation.
+    """
+    facts = replace(facts, not_before=reorganisation.consulted_until or date.min, committees_missing=len(new))
     return replace(
-        found,
-        state=transition(found.state, Step.APPROVE, facts).target,
+        reorganisation,
+        state=transition(reorganisation.state, Step.APPROVE, facts).target,
         document=fit_text(command.document, "document", _SHORTEST, _LONGEST),
         opinions=fit_text(command.opinions, "opinions", _SHORTEST, _LONGEST_OPINIONS),
         elections=tuple(ElectionRecord(community=each, body=body) for each in new for body in ElectedBody),
     )
 
 
-def record_election(found: Reorganisation, command: asks.RecordElection, facts: Facts) -> Reorganisation:
-    """登记选举, or correct it until the reorganisation is in force.
+def record_election(
+    reorganisation: Reorganisation, command: asks.RecordElection, facts: GuardInput
+) -> Reorganisation:
+    """登记选举: record an election, or correct it while the reorganisation is not yet in force.
 
     Raises: IllegalTransition, NotFound, Conflict, Invalid, a text's length.
     """
     is_committee = command.body is ElectedBody.COMMITTEE
-    missing = set(found.without(ElectedBody.COMMITTEE)) - ({command.community} if is_committee else set())
-    row = transition(found.state, Step.RECORD_ELECTION, replace(facts, committees_missing=len(missing)))
+    missing = set(reorganisation.without(ElectedBody.COMMITTEE)) - (
+        {command.community} if is_committee else set()
+    )
+    row = transition(
+        reorganisation.state, Step.RECORD_ELECTION, replace(facts, committees_missing=len(missing))
+    )
     key = (command.community, command.body)
-    before = next((each for each in found.elections if (each.community, each.body) == key), None)
+    before = next((each for each in reorganisation.elections if (each.community, each.body) == key), None)
     if before is None:
         raise NotFound
-    if before.elected_on is not None and found.done is not None:
+    if before.elected_on is not None and reorganisation.done is not None:
         raise Conflict(field="body")
-    if not (found.consulted_until or date.min) <= command.elected_on <= facts.today:
+    if not (reorganisation.consulted_until or date.min) <= command.elected_on <= facts.today:
         raise Invalid(field="elected_on")
     document = fit_text(command.document, "document", _SHORTEST, _LONGEST)
     held = replace(before, elected_on=command.elected_on, document=document)
-    elections = tuple(held if each is before else each for each in found.elections)
-    return replace(found, state=row.target, elections=elections, members=_members(found, command))
+    elections = tuple(held if each is before else each for each in reorganisation.elections)
+    return replace(
+        reorganisation, state=row.target, elections=elections, members=_members(reorganisation, command)
+    )
 
 
-def _members(found: Reorganisation, command: asks.RecordElection) -> dict[UUID, str]:
+def _members(reorganisation: Reorganisation, command: asks.RecordElection) -> dict[UUID, str]:
     if bool(command.members) != (command.body is ElectedBody.COMMITTEE):
         raise Invalid(field="members")
     if not command.members:
-        return found.members
-    others = {key: code for key, code in found.members.items() if code != command.community}
+        return reorganisation.members
+    others = {key: code for key, code in reorganisation.members.items() if code != command.community}
     if others.keys() & set(command.members):
         raise Invalid(field="members")
     return others | dict.fromkeys(command.members, command.community)
 
 
-def in_force(found: Reorganisation, done: Done) -> Reorganisation:
-    """生效: each unit that has ended has a list of what it hands over."""
+def put_in_force(reorganisation: Reorganisation, done: Enactment) -> Reorganisation:
+    """生效: mark it as in force, with a handover list for each unit that has ended."""
     handover = tuple(
         HandoverItem(place=each.community, heir=each.heir, kind=kind)
         for each in done.event.ended
         for kind in HandoverKind
     )
-    return replace(found, state=State.IN_FORCE, in_force_on=done.event.on, done=done, handover=handover)
+    return replace(
+        reorganisation, state=State.IN_FORCE, in_force_on=done.event.on, done=done, handover=handover
+    )
 
 
 def sign_handover(
-    found: Reorganisation, command: asks.SignHandover, facts: Facts, *, communities: Collection[str]
+    reorganisation: Reorganisation,
+    command: asks.SignHandover,
+    facts: GuardInput,
+    *,
+    communities: Collection[str],
 ) -> Reorganisation:
-    """登记交接, by the district or the staff of the heir. Raises: IllegalTransition, NotFound, Invalid."""
-    transition(found.state, Step.SIGN_HANDOVER, facts)
+    """登记交接: record a handover, as the district or as staff of the heir.
+
+    Raises: IllegalTransition, NotFound, Invalid.
+    """
+    transition(reorganisation.state, Step.SIGN_HANDOVER, facts)
     item = next(
-        (each for each in found.handover if (each.place, each.kind) == (command.place, command.kind)), None
+        (
+            each
+            for each in reorganisation.handover
+            if (each.place, each.kind) == (command.place, command.kind)
+        ),
+        None,
     )
-    if item is None or (facts.by is not By.DISPATCHER and item.heir not in communities):
+    if item is None or (facts.by is not Actor.DISPATCHER and item.heir not in communities):
         raise NotFound
-    if not (found.consulted_until or date.min) <= command.day <= facts.today:
+    if not (reorganisation.consulted_until or date.min) <= command.day <= facts.today:
         raise Invalid(field="day")
     signed = replace(
         item,
@@ -207,22 +245,26 @@ def sign_handover(
         taker=fit_text(command.taker, "taker", _SHORTEST, _LONGEST_NAME),
         day=command.day,
     )
-    return replace(found, handover=tuple(signed if each is item else each for each in found.handover))
+    return replace(
+        reorganisation, handover=tuple(signed if each is item else each for each in reorganisation.handover)
+    )
 
 
-def settle(found: Reorganisation, facts: Facts) -> Reorganisation:
-    """办结. Raises: IllegalTransition, HandoverOpen."""
-    row = transition(found.state, Step.SETTLE, replace(facts, handover_open=found.handover_open))
-    return replace(found, state=row.target)
+def settle(reorganisation: Reorganisation, facts: GuardInput) -> Reorganisation:
+    """办结: close it after the handover. Raises: IllegalTransition, HandoverOpen."""
+    row = transition(
+        reorganisation.state, Step.SETTLE, replace(facts, handover_open=reorganisation.handover_open)
+    )
+    return replace(reorganisation, state=row.target)
 
 
-def withdraw(found: Reorganisation, reason: str, facts: Facts) -> Reorganisation:
-    """撤回. Raises: IllegalTransition, a text's length."""
-    state = transition(found.state, Step.WITHDRAW, facts).target
-    return replace(found, state=state, reason=fit_text(reason, "reason", _SHORTEST, _LONGEST))
+def withdraw(reorganisation: Reorganisation, reason: str, facts: GuardInput) -> Reorganisation:
+    """撤回: withdraw it, giving a reason. Raises: IllegalTransition, TextTooShort, TextTooLong."""
+    state = transition(reorganisation.state, Step.WITHDRAW, facts).target
+    return replace(reorganisation, state=state, reason=fit_text(reason, "reason", _SHORTEST, _LONGEST))
 
 
-def _coming(day: date, field: str, facts: Facts) -> date:
+def _require_not_past(day: date, field: str, facts: GuardInput) -> date:
     if day < facts.today:
         raise Invalid("what exists can only change from today on", field=field)
     return day

@@ -55,19 +55,19 @@ class Reorganisations(TableStore[UUID, Reorganisation], table=reorganisations, u
     """Reorganisations by id, protected by the lock on all definitions. A district has few."""
 
     def all(self) -> list[Reorganisation]:
-        """Return every one, with the changes of the commands before this one."""
-        stored = {each.reorganisation_id: each for each in all_of(self.connection)}
+        """Return every reorganisation, including unflushed changes in this transaction."""
+        stored = {each.reorganisation_id: each for each in load_all(self.connection)}
         return list((stored | self._kept | self._staged).values())
 
 
-def all_of(connection: Connection) -> list[Reorganisation]:
+def load_all(connection: Connection) -> list[Reorganisation]:
     """Return every reorganisation, the latest first."""
     order = "ORDER BY coalesce(in_force_on, effective_on) DESC, reorganisation_id"
     return Reorganisations.read(connection, order, {})
 
 
 def is_due(connection: Connection) -> bool:
-    """Return whether the day of a reorganisation has come."""
+    """Return whether a reorganisation has reached its effective date."""
     return bool(direct.rows(connection, _IS_DUE, {})[0][0])
 
 
@@ -77,7 +77,7 @@ def count_in_force(connection: Connection) -> int:
 
 
 def district(connection: Connection) -> District:
-    """Return the district as it stands."""
+    """Load the current state of the district."""
     places = PlaceStore.read(connection, "WHERE tier NOT IN ('doorway', 'household')", {})
     listed = Listings.read(connection, "WHERE removed_because IS NULL ORDER BY name, listing_id", {})
     planned = (each.definition for each in Versions.read(connection, "WHERE number IS NULL", {}))
@@ -92,5 +92,5 @@ def district(connection: Connection) -> District:
 
 
 def outcome_of(connection: Connection, found: Reorganisation, *, today: date) -> Outcome:
-    """Return what a plan would do to the district as it stands. Raises: UnfitPlan."""
+    """Return the outcome of applying a plan to the current district. Raises: UnfitPlan."""
     return Outcome(district(connection), found.plan, found.day(today), found.members)

@@ -1,4 +1,4 @@
-"""The plan that leads back from a reorganisation. Pure."""
+"""Builds the plan that undoes a reorganisation. Pure."""
 
 from contracts.registry.events import Tier
 from contracts.registry.views.organisation import (
@@ -12,15 +12,15 @@ from contracts.registry.views.organisation import (
 )
 from services.registry.places.organisation.place import Place
 from services.registry.reorganisation.outcome import Outcome
-from services.registry.reorganisation.tree import Reshaped
+from services.registry.reorganisation.tree import TreeChange
 
 
-def way_back(outcome: Outcome) -> ReorganisationPlan:
-    """Return the plan that restores places, staff and rooms as they were."""
+def reverse_plan(outcome: Outcome) -> ReorganisationPlan:
+    """Return the plan that restores places, staff and premises as they were."""
     tree, departments = outcome.tree, outcome.district.departments
     kept = [(tree.before[code], each) for code, each in tree.after.items() if code in tree.before]
     return ReorganisationPlan(
-        founded=tuple(_again(tree.before[code]) for code in tree.heirs),
+        founded=tuple(_refounding(tree.before[code]) for code in tree.heirs),
         moved=tuple(
             Moving(place=old.code, to=old.parent or "") for old, new in kept if old.parent != new.parent
         ),
@@ -46,7 +46,7 @@ def way_back(outcome: Outcome) -> ReorganisationPlan:
     )
 
 
-def _again(place: Place) -> Founding:
+def _refounding(place: Place) -> Founding:
     return Founding(
         code=place.code,
         name_zh=place.name_zh,
@@ -56,8 +56,8 @@ def _again(place: Place) -> Founding:
     )
 
 
-def _heir(founded: Place, tree: Reshaped) -> str:
-    """Return the place that it came from; for one that came from nowhere, the nearest of its kind."""
+def _heir(founded: Place, tree: TreeChange) -> str:
+    """Return the heir of a new place: its predecessor, or else the closest place of the same tier."""
     alike = [each for each in tree.before.values() if each.tier is founded.tier and not each.street_office]
     units, predecessor = tree.units(), tree.predecessor(founded.code)
     if predecessor is not None and (founded.street_office or not tree.before[predecessor].street_office):

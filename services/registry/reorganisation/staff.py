@@ -1,4 +1,4 @@
-"""Where the staff go: 人随格走，格随居动. Nobody loses their post. Pure."""
+"""Reassigns staff in a reorganisation 人随格走，格随居动; all keep a post. Pure."""
 
 from collections.abc import Container, Iterator, Mapping, Sequence
 from datetime import date, timedelta
@@ -10,19 +10,19 @@ from contracts.appointments import Appointment
 from contracts.registry.views.organisation import StaffMove
 from contracts.vocabulary import Role
 from services.registry.accounts.account import COMMUNITY_STAFF, Account, unit_of
-from services.registry.accounts.staff import terms_of
+from services.registry.accounts.staff import appointments_of
 from services.registry.reorganisation.errors import UnfitPlan
-from services.registry.reorganisation.tree import Reshaped
+from services.registry.reorganisation.tree import TreeChange
 
 
 def check_moves(
-    moves: Sequence[StaffMove], staff: Mapping[UUID, Account], tree: Reshaped, departments: Container[str]
+    moves: Sequence[StaffMove], staff: Mapping[UUID, Account], tree: TreeChange, departments: Container[str]
 ) -> None:
-    """Check that the plan moves only those whom it concerns, to where they can go. Raises: UnfitPlan."""
+    """Check that the plan moves only affected staff, and only to valid destinations. Raises: UnfitPlan."""
     units = set(tree.units())
     for at, move in enumerate(moves):
         account = staff.get(move.account_id)
-        if account is None or not is_concerned(account, units, tree.on):
+        if account is None or not is_affected(account, units, tree.on):
             raise UnfitPlan(move.account_id, "not_concerned")
         if account.on(tree.on).grid is not None:
             raise UnfitPlan(account.display_name, "goes_with_grid")
@@ -33,13 +33,15 @@ def check_moves(
         _check_destination(move, account, tree, departments)
 
 
-def is_concerned(account: Account, units: Container[str | None], day: date) -> bool:
-    """Return whether somebody works for one of these units, or did before going elsewhere."""
-    return unit_of(account, day) is not None and any(each.community in units for each in terms_of(account))
+def is_affected(account: Account, units: Container[str | None], day: date) -> bool:
+    """Return whether a member of staff works, or has worked, for one of these units."""
+    return unit_of(account, day) is not None and any(
+        each.community in units for each in appointments_of(account)
+    )
 
 
 def _check_destination(
-    move: StaffMove, account: Account, tree: Reshaped, departments: Container[str]
+    move: StaffMove, account: Account, tree: TreeChange, departments: Container[str]
 ) -> None:
     if (move.community is None) == (move.department is None) or (move.secretary and move.department):
         raise UnfitPlan(account.display_name, "wrong_tier")
@@ -49,36 +51,40 @@ def _check_destination(
         raise UnfitPlan(move.community, "no_such_place")
 
 
-def reposted(account: Account, tree: Reshaped, *, move: StaffMove | None, elected_in: str | None) -> Account:
-    """Return somebody's account from the day of the reorganisation on; earlier days keep their appointments.
+def reassign(
+    account: Account, tree: TreeChange, *, move: StaffMove | None, elected_in: str | None
+) -> Account:
+    """Return an account with its appointments updated from the effective date; earlier days are kept.
 
     A seat in a residents' committee ends with the community, and only an election gives a new one.
     """
-    if all(set(each.roles) == {Role.RESIDENT} for each in terms_of(account)):
+    if all(set(each.roles) == {Role.RESIDENT} for each in appointments_of(account)):
         # Residents follow their homes.
         return account
     own = unit_of(account, tree.on)
     terms = tuple(
         new
-        for each in terms_of(account)
+        for each in appointments_of(account)
         for is_own in [own is not None and own in (each.community, each.department)]
-        for new in _terms(each, tree, move if is_own else None, elected_in if is_own else None)
+        for new in _split_appointment(each, tree, move if is_own else None, elected_in if is_own else None)
     )
-    return account if terms == terms_of(account) else replace(account, appointments=terms).on(tree.on)
+    return account if terms == appointments_of(account) else replace(account, appointments=terms).on(tree.on)
 
 
-def _terms(
-    term: Appointment, tree: Reshaped, move: StaffMove | None, elected_in: str | None
+def _split_appointment(
+    term: Appointment, tree: TreeChange, move: StaffMove | None, elected_in: str | None
 ) -> Iterator[Appointment]:
-    """Yield what becomes of an appointment: itself, or its part before the day and its part from it on."""
-    new = term if term.is_over(tree.on) else _moved(term, tree, move, elected_in)
+    """Yield an appointment unchanged, or split into its parts before and from the effective date."""
+    new = term if term.is_over(tree.on) else _move_appointment(term, tree, move, elected_in)
     if new != term and (term.first_day is None or term.first_day < tree.on):
         yield replace(term, last_day=tree.on - timedelta(days=1))
         new = replace(new, first_day=tree.on)
     yield new
 
 
-def _moved(term: Appointment, tree: Reshaped, move: StaffMove | None, elected_in: str | None) -> Appointment:
+def _move_appointment(
+    term: Appointment, tree: TreeChange, move: StaffMove | None, elected_in: str | None
+) -> Appointment:
     others = tuple(each for each in term.roles if each not in {*COMMUNITY_STAFF, Role.DEPARTMENT})
     grid = term.grid and tree.heir_of(term.grid)
     if grid is not None:

@@ -1,4 +1,4 @@
-"""The SQL by which the rest of registry follows the new tree. What has ended stays where it was."""
+"""The SQL that moves open records to their new communities and grids. Closed records stay."""
 
 import json
 from uuid import UUID
@@ -8,7 +8,7 @@ from sqlalchemy import Connection
 from chassis.data import direct
 from contracts.registry.events import Tier
 from services.registry.places.organisation.community import bodies_of
-from services.registry.reorganisation.tree import Reshaped
+from services.registry.reorganisation.tree import TreeChange
 
 
 def _heir(column: str) -> str:
@@ -61,15 +61,15 @@ SELECT account_id, moved FROM (
 """  # noqa: S608
 
 
-def hold_staff_and_rooms(connection: Connection) -> None:
-    """Let nobody change accounts of staff or the directory until the transaction ends."""
+def lock_staff_and_listings(connection: Connection) -> None:
+    """Lock the staff accounts and the directory until the transaction ends."""
     direct.execute(connection, _STAFF, {})
     direct.execute(connection, "LOCK listing IN EXCLUSIVE MODE", {})
 
 
-def follow(connection: Connection, tree: Reshaped) -> None:
-    """Give what is open to whoever is responsible now."""
-    given = _given(tree)
+def transfer_open_records(connection: Connection, tree: TreeChange) -> None:
+    """Move open records to the communities and grids that are now responsible."""
+    given = _parameters(tree)
     for statement in _STATEMENTS:
         direct.execute(connection, statement, given)
     for body in bodies_of(each for code, each in tree.changed.items() if code in tree.after):
@@ -78,12 +78,12 @@ def follow(connection: Connection, tree: Reshaped) -> None:
         )
 
 
-def residents_moved(connection: Connection, tree: Reshaped) -> dict[UUID, str]:
-    """Return the new community of each resident with an account who has another one now."""
-    return dict(direct.rows(connection, _RESIDENTS, _given(tree)))
+def residents_moved(connection: Connection, tree: TreeChange) -> dict[UUID, str]:
+    """Return the new community by account id, for the residents whose community has changed."""
+    return dict(direct.rows(connection, _RESIDENTS, _parameters(tree)))
 
 
-def _given(tree: Reshaped) -> dict[str, object]:
+def _parameters(tree: TreeChange) -> dict[str, object]:
     buildings = (tree.before[code] for code, each in tree.changed.items() if each.tier is Tier.BUILDING)
     new_grids = (each.code for each in tree.founded() if each.tier is Tier.GRID)
     return {

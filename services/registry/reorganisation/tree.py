@@ -1,4 +1,4 @@
-"""What a plan makes of the tree of places. Pure."""
+"""Applies a plan to the tree of places. Pure."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
@@ -18,10 +18,12 @@ _LONGEST_NAME = 120
 _UNITS = (Tier.COMMUNITY, Tier.GRID)
 
 
-class Reshaped:
-    """The tree before and after a plan that holds from the day `on`. Raises: UnfitPlan.
+class TreeChange:
+    """The tree of places before and after a plan that takes effect `on` a day.
 
-    `before` and `after` have the places that exist; `changed` has also those that end.
+    `before` and `after` hold the places that exist; `changed` also includes those that end.
+
+    Raises: UnfitPlan.
     """
 
     def __init__(self, places: Mapping[str, Place], plan: ReorganisationPlan, on: date) -> None:
@@ -41,7 +43,7 @@ class Reshaped:
         return self.before, self.after
 
     def heir_of(self, code: str) -> str:
-        """Return who takes over from a place: itself, unless it ends."""
+        """Return the code of a place's heir, or its own code if it does not end."""
         return self.heirs.get(code, code)
 
     def units(self) -> list[str]:
@@ -55,11 +57,11 @@ class Reshaped:
         return place is not None and place.tier is Tier.COMMUNITY
 
     def founded(self) -> list[Place]:
-        """Return the communities, street offices and grids that begin."""
+        """Return the new communities, street offices and grids."""
         return [each for code, each in sorted(self.changed.items()) if code not in self.before]
 
     def predecessor(self, code: str) -> str | None:
-        """Return the place that has given a new one most, None where it has got nothing."""
+        """Return the place from which a new one takes most of its parts, or None."""
         parts = (each for each in self.after.values() if each.parent == code and each.code in self.before)
         givers = Counter(self.before[each.code].parent or "" for each in parts)
         ended = [place for place, heir in self.heirs.items() if heir == code]
@@ -67,13 +69,13 @@ class Reshaped:
 
     def _apply(self, plan: ReorganisationPlan) -> None:
         placed = [each.place for each in plan.moved] + [each.place for each in plan.ended]
-        _once([*(each.code for each in plan.founded), *placed])
-        _once(each.place for each in plan.renamed)
+        _check_unique([*(each.code for each in plan.founded), *placed])
+        _check_unique(each.place for each in plan.renamed)
         # Communities first, since new grids belong to them.
         for founding in sorted(plan.founded, key=lambda each: each.community is not None):
-            self._found(founding)
+            self._create(founding)
         for code in self.heirs:
-            self._standing(code, *_UNITS)
+            self._require_place(code, *_UNITS)
             del self.after[code]
         for moving in plan.moved:
             self._move(moving)
@@ -82,44 +84,44 @@ class Reshaped:
         for ending in plan.ended:
             self._end(ending)
 
-    def _found(self, asked: Founding) -> None:
-        tier, earlier = Tier.GRID if asked.community else Tier.COMMUNITY, self._known.get(asked.code)
-        if not is_code(asked.code) or (asked.street_office and tier is Tier.GRID):
-            raise UnfitPlan(asked.code, "malformed")
+    def _create(self, founding: Founding) -> None:
+        tier, earlier = Tier.GRID if founding.community else Tier.COMMUNITY, self._known.get(founding.code)
+        if not is_code(founding.code) or (founding.street_office and tier is Tier.GRID):
+            raise UnfitPlan(founding.code, "malformed")
         if earlier is not None and (earlier.tier is not tier or self.on < (earlier.valid_to or date.max)):
-            raise UnfitPlan(asked.code, "code_in_use")
-        if asked.community in self.heirs:
-            raise UnfitPlan(asked.community, "no_such_place")
+            raise UnfitPlan(founding.code, "code_in_use")
+        if founding.community in self.heirs:
+            raise UnfitPlan(founding.community, "no_such_place")
         district = next(each.code for each in self.before.values() if each.tier is Tier.DISTRICT)
-        parent = self._parent(asked.community or district, tier)
-        names = _names(asked.code, asked)
+        parent = self._require_parent(founding.community or district, tier)
+        names = _validate_names(founding.code, founding)
         new = earlier or Place(
-            code=asked.code, tier=tier, parent=parent, fictional=False, valid_from=self.on, **names
+            code=founding.code, tier=tier, parent=parent, fictional=False, valid_from=self.on, **names
         )
-        self.after[asked.code] = replace(
-            self._under(new, parent),
+        self.after[founding.code] = replace(
+            self._reparent(new, parent),
             **names,
-            street_office=asked.street_office,
+            street_office=founding.street_office,
             valid_to=None,
             successor=None,
             successors=(),
         )
 
-    def _move(self, asked: Moving) -> None:
-        place = self._standing(asked.place, Tier.GRID, Tier.BUILDING)
-        if place.parent == asked.to:
-            raise UnfitPlan(asked.place, "changes_nothing")
-        self.after[place.code] = self._under(place, self._parent(asked.to, place.tier))
+    def _move(self, move: Moving) -> None:
+        place = self._require_place(move.place, Tier.GRID, Tier.BUILDING)
+        if place.parent == move.to:
+            raise UnfitPlan(move.place, "changes_nothing")
+        self.after[place.code] = self._reparent(place, self._require_parent(move.to, place.tier))
 
-    def _rename(self, asked: Renaming) -> None:
-        place = self._standing(asked.place, *_UNITS)
-        self.after[place.code] = replace(place, **_names(asked.place, asked))
+    def _rename(self, renaming: Renaming) -> None:
+        place = self._require_place(renaming.place, *_UNITS)
+        self.after[place.code] = replace(place, **_validate_names(renaming.place, renaming))
 
-    def _end(self, asked: Ending) -> None:
-        place = self.before[asked.place]
-        heir = self._standing(asked.heir, place.tier)
+    def _end(self, ending: Ending) -> None:
+        place = self.before[ending.place]
+        heir = self._require_place(ending.heir, place.tier)
         for left in [each for each in self.after.values() if each.parent == place.code]:
-            self.after[left.code] = self._under(left, self._parent(heir.code, left.tier))
+            self.after[left.code] = self._reparent(left, self._require_parent(heir.code, left.tier))
         parts = (self.after.get(code) for code, each in self.before.items() if each.parent == place.code)
         takers = sorted({each.parent for each in parts if each and each.parent} - {heir.code})
         self._ended[place.code] = replace(
@@ -141,22 +143,25 @@ class Reshaped:
             raise UnfitPlan(error.code, "conflicting_change") from error
 
     def check_planned(self, planned: Iterable[Place]) -> None:
-        """Check that no planned change of reference data is about what begins or ends. Raises: UnfitPlan."""
+        """Check that no scheduled change of reference data affects a place that is created or ended.
+
+        Raises: UnfitPlan.
+        """
         founded = {each.code for each in self.founded()}
         for each in planned:
             if each.code in founded or self.heirs.keys() & {each.code, each.parent, each.successor}:
                 raise UnfitPlan(each.code, "conflicting_change")
 
-    def _under(self, place: Place, parent: str) -> Place:
+    def _reparent(self, place: Place, parent: str) -> Place:
         return replace(place, parent=parent, parent_since=self.on)
 
-    def _parent(self, code: str, of: Tier) -> str:
-        parent = self._standing(code, *Tier)
+    def _require_parent(self, code: str, of: Tier) -> str:
+        parent = self._require_place(code, *Tier)
         if parent.tier is not ABOVE[of] or parent.street_office:
             raise UnfitPlan(code, "wrong_tier")
         return code
 
-    def _standing(self, code: str, *tiers: Tier) -> Place:
+    def _require_place(self, code: str, *tiers: Tier) -> Place:
         place = self.after.get(code)
         if place is None:
             raise UnfitPlan(code, "no_such_place")
@@ -166,7 +171,7 @@ class Reshaped:
 
 
 def community_in(tree: Mapping[str, Place], code: str) -> str:
-    """Return the community of a place; a community lies in itself."""
+    """Return the community that contains a place; for a community, its own code."""
     place = tree[code]
     while place.tier is not Tier.COMMUNITY:
         place = tree[place.parent or ""]
@@ -182,13 +187,13 @@ def grids_in(tree: Mapping[str, Place]) -> defaultdict[str, list[str]]:
     return found
 
 
-def _names(code: str, named: Founding | Renaming) -> dict[str, Any]:
+def _validate_names(code: str, named: Founding | Renaming) -> dict[str, Any]:
     if not all(is_words(each, _LONGEST_NAME) for each in (named.name_zh, named.name_en)):
         raise UnfitPlan(code, "malformed")
     return {"name_zh": named.name_zh, "name_en": named.name_en}
 
 
-def _once(codes: Iterable[str]) -> None:
+def _check_unique(codes: Iterable[str]) -> None:
     for code, times in Counter(codes).items():
         if times > 1:
             raise UnfitPlan(code, "named_twice")

@@ -1,1 +1,1 @@
-"""Reads the tables that people hand in: workbooks and text files, as spreadsheets save them."""
+"""Reads uploaded tables: workbooks, and the text files that spreadsheets save."""

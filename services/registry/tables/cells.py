@@ -31,13 +31,13 @@ class Row(NamedTuple):
 
 
 def half_width(text: str) -> str:
-    """Return a text with ordinary letters, digits, signs and blanks: `１２３　Ｘ` -> `123 X`.
+    """Convert full-width letters, digits, signs and spaces to half width: `１２３ Ｘ` -> `123 X`.
 
-    Accents, which macOS writes as characters of their own, belong to their letters.
+    Combining accents, which macOS writes separately, are composed with their letters.
     """
     return text if text.isascii() else normalize("NFC", text.translate(_PLAIN))
 
 
 def compact(text: str) -> str:
-    """Return a text without blanks, in half width and with plain hyphens, for numbers and codes."""
+    """Return a text in half width, without spaces and with plain hyphens, for numbers and codes."""
     return "".join((text if text.isascii() else text.translate(_COMPACT)).split())

@@ -1,4 +1,4 @@
-"""Finds the heading of a table, below titles and notes, in one row or in two. Pure."""
+"""Finds a table's heading, which may follow titles and notes and may span two rows. Pure."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -13,9 +13,10 @@ _REMARKS = re.compile(r"\([^)]*\)|\[[^]]*\]|【[^】]*】|[*:]+")
 
 
 class Layout:
-    """The columns of a kind of table, each with its usual headings, the preferred one first.
+    """The columns of a kind of table, each with its accepted headings, the preferred one first.
 
-    `needed` columns must be there. Of the `alternatives`, the first filled one of several columns counts.
+    `needed` columns are mandatory. A name in `alternatives` may match several columns; the first non-empty
+    one is used.
     """
 
     def __init__(
@@ -27,24 +28,24 @@ class Layout:
     ) -> None:
         self.columns, self.needed, self.alternatives = columns, tuple(needed), frozenset(alternatives)
         self._names = {
-            _plain(heading): name
+            _normalise(heading): name
             for name, headings in columns.items()
             for heading in (name, name.replace("_", " "), *headings)
         }
         self._order = {heading: order for order, heading in enumerate(self._names)}
 
     def name_of(self, heading: str) -> str | None:
-        """Return the column that a heading means, or None."""
-        text = _plain(heading)
+        """Return the column name for a heading, or None."""
+        text = _normalise(heading)
         return self._names.get(text) or self._names.get(_REMARKS.sub("", text))
 
     def knows(self, heading: str) -> bool:
-        """Return whether a text is a heading."""
+        """Return whether a text is one of the accepted headings."""
         return len(heading) <= _LONGEST and self.name_of(heading) is not None
 
     def order_of(self, heading: str) -> int:
-        """Return the place of a heading in the order of preference."""
-        text = _plain(heading)
+        """Return a heading's rank in the order of preference."""
+        text = _normalise(heading)
         return self._order.get(text, self._order.get(_REMARKS.sub("", text), len(self._order)))
 
     def called(self, name: str) -> str:
@@ -95,7 +96,7 @@ def _candidates(rows: Sequence[Row], layout: Layout) -> Iterator[Heading]:
         single = [cell.text for cell in row.cells]
         yield _heading(single, layout, below=index + 1)
         if index + 1 < len(rows):
-            double = _combined(single, [cell.text for cell in rows[index + 1].cells], layout)
+            double = _merge_two_rows(single, [cell.text for cell in rows[index + 1].cells], layout)
             if double is not None:
                 yield _heading(double, layout, below=index + 2)
 
@@ -109,14 +110,14 @@ def _heading(texts: Sequence[str], layout: Layout, *, below: int) -> Heading:
     return Heading(tuple(columns), below)
 
 
-def _combined(upper: list[str], lower: list[str], layout: Layout) -> list[str] | None:
+def _merge_two_rows(upper: list[str], lower: list[str], layout: Layout) -> list[str] | None:
     """Return the headings of two rows, the upper one of which names groups of columns.
 
     `产权人` above `姓名` and `身份证号` gives `产权人姓名` and `产权人身份证号`. Returns None if the second
     row holds data, which is anything below a heading that needs no second row.
     """
     width = max(len(upper), len(lower))
-    upper, lower = _filled(upper, width), _filled(lower, width)
+    upper, lower = _pad(upper, width), _pad(lower, width)
     group, texts = "", []
     for above, below in zip(upper, lower, strict=True):
         group = above or group
@@ -132,11 +133,11 @@ def _combined(upper: list[str], lower: list[str], layout: Layout) -> list[str] |
     return texts
 
 
-def _filled(texts: list[str], width: int) -> list[str]:
+def _pad(texts: list[str], width: int) -> list[str]:
     return texts + [""] * (width - len(texts))
 
 
-def _plain(heading: str) -> str:
+def _normalise(heading: str) -> str:
     return compact(heading).lower().replace("_", "")
 
 

@@ -1,4 +1,4 @@
-"""Reads any table that somebody hands in, as lines with named columns."""
+"""Reads an uploaded table of any format into lines with named columns."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -25,9 +25,9 @@ _ENDS = frozenset("无有详知aAlL")
 
 
 class Line(NamedTuple):
-    """A row by column name; empty cells are missing. Several columns of `differing` names disagree.
+    """A row's non-empty cells by column name.
 
-    `row` are the cells as they stand in the file.
+    `differing` lists the names whose duplicate columns disagree. `row` holds the original cells.
     """
 
     number: int
@@ -53,7 +53,7 @@ def read(content: bytes, layout: Layout, *, most_rows: int, largest_bytes: int) 
     """Read a table in whatever form it was saved. Raises: UnfitFile."""
     if len(content) > largest_bytes:
         raise UnfitFile("too_large")
-    rows, heading = _found(content, layout, most_rows + _FURTHER_ROWS + 1)
+    rows, heading = _find_sheet(content, layout, most_rows + _FURTHER_ROWS + 1)
     named = sorted(
         (column for column in heading.columns if column.name is not None),
         key=lambda column: layout.order_of(column.heading),
@@ -61,7 +61,7 @@ def read(content: bytes, layout: Layout, *, most_rows: int, largest_bytes: int) 
     lines, passed_over = [], []
     for row in iter_yielding(rows[heading.below :]):
         line = _line(row, named, layout)
-        if _is_no_data(row, line, heading, layout):
+        if _should_skip(row, line, heading, layout):
             passed_over.append(row.number)
         elif line.cells:
             lines.append(line)
@@ -72,7 +72,7 @@ def read(content: bytes, layout: Layout, *, most_rows: int, largest_bytes: int) 
     return Table(lines, heading.columns, tuple(passed_over))
 
 
-def _found(content: bytes, layout: Layout, most: int) -> tuple[Sequence[Row], Heading]:
+def _find_sheet(content: bytes, layout: Layout, most: int) -> tuple[Sequence[Row], Heading]:
     """Return the rows of the sheet with the heading. Raises: UnfitFile, also if several sheets have one."""
     if not workbook.is_workbook(content):
         rows = list(islice(iter_yielding(text_file.rows_of(content, layout.knows)), most))
@@ -83,7 +83,7 @@ def _found(content: bytes, layout: Layout, most: int) -> tuple[Sequence[Row], He
     if not sheets:
         raise UnfitFile("no_rows")
     found = [(rows, headings.find(rows, layout)) for rows in sheets]
-    whole = [(rows, each) for rows, each in found if each is not None and _is_whole(each, layout)]
+    whole = [(rows, each) for rows, each in found if each is not None and _has_needed_columns(each, layout)]
     if len([rows for rows, each in whole if len(rows) > each.below]) > 1:
         raise UnfitFile("several_sheets")
     best = max(whole, key=lambda each: len(each[0]) - each[1].below, default=None)
@@ -93,11 +93,11 @@ def _found(content: bytes, layout: Layout, most: int) -> tuple[Sequence[Row], He
     return best
 
 
-def _is_whole(heading: Heading, layout: Layout) -> bool:
+def _has_needed_columns(heading: Heading, layout: Layout) -> bool:
     return set(layout.needed) <= {column.name for column in heading.columns}
 
 
-def _is_no_data(row: Row, line: Line, heading: Heading, layout: Layout) -> bool:
+def _should_skip(row: Row, line: Line, heading: Heading, layout: Layout) -> bool:
     """Return whether a row holds a total or a note, or is the heading again."""
     if headings.is_repeated(row, heading, layout):
         return True

@@ -17,8 +17,8 @@ _FIRST_ROWS = 40
 
 
 def rows_of(content: bytes, knows: Callable[[str], bool]) -> Iterator[Row]:
-    """Yield the rows that are not empty. `knows` tells which texts are headings. Raises: UnfitFile."""
-    text = decoded(content)
+    """Yield the non-empty rows; `knows` tests whether a text is a heading. Raises: UnfitFile."""
+    text = decode(content)
     if "\0" in text:
         raise UnfitFile("not_a_table")
     try:
@@ -29,21 +29,21 @@ def rows_of(content: bytes, knows: Callable[[str], bool]) -> Iterator[Row]:
         raise UnfitFile("not_a_table") from error
 
 
-def decoded(content: bytes) -> str:
+def decode(content: bytes) -> str:
     """Decode a file by its byte order mark, else as UTF-8 or GB 18030. Raises: UnfitFile."""
     for mark, encoding in _MARKS:
         if content.startswith(mark):
-            return _decoded(content, (encoding,))
+            return _decode_as(content, (encoding,))
     if b"\0" in content and len(content) % 2 == 0:
         # UTF-16 without its mark: one of two bytes is null in digits, commas and the ends of lines.
         little = content[1::2].count(0) >= content[::2].count(0)
         text = content.decode("utf-16-le" if little else "utf-16-be", errors="replace")
         if _TABLE.search(text) and "\ufffd" not in text:
             return text
-    return _decoded(content, ("utf-8", "gb18030"))
+    return _decode_as(content, ("utf-8", "gb18030"))
 
 
-def _decoded(content: bytes, encodings: Iterable[str]) -> str:
+def _decode_as(content: bytes, encodings: Iterable[str]) -> str:
     for encoding in encodings:
         try:
             return content.decode(encoding)
@@ -53,11 +53,11 @@ def _decoded(content: bytes, encodings: Iterable[str]) -> str:
 
 
 def _delimiter(text: str, knows: Callable[[str], bool]) -> str:
-    """Return the sign between cells: the one by which most headings are found."""
-    return max(_DELIMITERS, key=lambda sign: _headings(text, sign, knows))
+    """Return the delimiter that yields the most known headings."""
+    return max(_DELIMITERS, key=lambda sign: _count_headings(text, sign, knows))
 
 
-def _headings(text: str, delimiter: str, knows: Callable[[str], bool]) -> int:
+def _count_headings(text: str, delimiter: str, knows: Callable[[str], bool]) -> int:
     most = 0
     try:
         for cells in islice(_records(text, delimiter), _FIRST_ROWS):

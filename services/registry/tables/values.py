@@ -1,6 +1,6 @@
-"""Reads the values of cells in the ways that people write them. Pure.
+"""Parses cell values in the formats that people commonly type. Pure.
 
-Whatever can be read in two ways is not guessed: `Unreadable` names the reason.
+Ambiguous values are never guessed: `Unreadable` gives the reason.
 """
 
 import re
@@ -79,12 +79,12 @@ def id_number_of(text: str) -> str:
 
 
 def code_of(text: str) -> str:
-    """Return the code of a place."""
+    """Normalise the code of a place."""
     return compact(text).lstrip("'").lower()
 
 
 def name_of(text: str) -> str:
-    """Return a name without the blanks that line up short names: `李　明` is `李明`."""
+    """Return a name without the spaces used to align short names: `李 明` becomes `李明`."""
     return _DOT.sub("·", _GAP.sub("", " ".join(half_width(text).split())))
 
 

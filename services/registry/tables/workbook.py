@@ -1,6 +1,6 @@
-"""Reads workbooks: .xlsx, .xls and .et, .ods.
+"""Reads workbooks: .xlsx, .xls, .et and .ods.
 
-Another process does it, since these formats can make a small file use any amount of memory and time.
+Parsing runs in a subprocess, because a small file in these formats can use unlimited memory and time.
 """
 
 import os
@@ -26,15 +26,15 @@ def is_workbook(content: bytes) -> bool:
 
 
 def sheets_of(content: bytes, *, most_rows: int) -> list[list[Row]]:
-    """Return up to `most_rows` rows that are not empty of each visible sheet. Raises: UnfitFile."""
+    """Return up to `most_rows` non-empty rows from each visible sheet. Raises: UnfitFile."""
     found = _read(content, most_rows)
     if isinstance(found, str):
         raise UnfitFile(found)
     return found
 
 
-def _in_memory(name: str) -> int:
-    """Open a file without a path: files of persons are never written to a disk."""
+def _open_memory_file(name: str) -> int:
+    """Open an anonymous in-memory file, so that personal data is never written to disk."""
     if hasattr(os, "memfd_create"):
         return os.memfd_create(name)
     # Builds for old systems, such as conda-forge's, lack it.
@@ -42,12 +42,12 @@ def _in_memory(name: str) -> int:
 
 
 def _read(content: bytes, most_rows: int) -> str | list[list[Row]]:
-    given, answer = _in_memory("workbook"), _in_memory("rows")
+    source, answer = _open_memory_file("workbook"), _open_memory_file("rows")
     try:
-        with os.fdopen(os.dup(given), "wb") as stream:
+        with os.fdopen(os.dup(source), "wb") as stream:
             stream.write(content)
-        os.lseek(given, 0, os.SEEK_SET)
-        _run(given, answer, most_rows)
+        os.lseek(source, 0, os.SEEK_SET)
+        _run(source, answer, most_rows)
         with os.fdopen(os.dup(answer), "rb") as stream:
             stream.seek(0)
             found: str | list[list[Row]] = _decoder.decode(stream.read())
@@ -56,14 +56,14 @@ def _read(content: bytes, most_rows: int) -> str | list[list[Row]]:
         # The process ran out of memory or time.
         return "too_large"
     finally:
-        os.close(given)
+        os.close(source)
         os.close(answer)
 
 
-def _run(given: int, answer: int, most_rows: int) -> None:
+def _run(source: int, answer: int, most_rows: int) -> None:
     process = subprocess.Popen(  # noqa: S603 - no argument comes from a client
-        [sys.executable, "-I", str(_PROGRAM), str(given), str(answer), str(most_rows)],
-        pass_fds=(given, answer),
+        [sys.executable, "-I", str(_PROGRAM), str(source), str(answer), str(most_rows)],
+        pass_fds=(source, answer),
         stdin=subprocess.DEVNULL,
         stdout=subprocess.DEVNULL,
         stderr=subprocess.DEVNULL,

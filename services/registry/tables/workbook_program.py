@@ -1,6 +1,6 @@
-"""Reads a workbook in a process of its own, with limited memory: `workbook_program.py INPUT OUTPUT`.
+"""Reads a workbook in a subprocess with limited memory: `workbook_program.py INPUT OUTPUT`.
 
-Both are file descriptors. The output is msgpack: a word for what is wrong, or the rows of each visible sheet.
+Both arguments are file descriptors. The output is msgpack: an error code, or the rows of each visible sheet.
 This file is run by its path, so it imports nothing of ours.
 """
 
@@ -35,20 +35,20 @@ Cells = list[tuple[str, bool]]
 Merged = tuple[int, int, int]
 
 
-def main(given: int, found: int, most_rows: int) -> None:
-    """Read the workbook of one descriptor, and write its sheets to the other."""
+def main(input_fd: int, output_fd: int, most_rows: int) -> None:
+    """Read a workbook from one file descriptor and write its sheets to the other."""
     resource.setrlimit(resource.RLIMIT_AS, (MEMORY_BYTES, MEMORY_BYTES))
     resource.setrlimit(resource.RLIMIT_CPU, (CPU_S, CPU_S))
-    with os.fdopen(given, "rb") as stream:
+    with os.fdopen(input_fd, "rb") as stream:
         content = stream.read()
     # The libraries' warnings quote the content of cells, which must not be printed.
     warnings.simplefilter("ignore")
-    with os.fdopen(found, "wb") as stream:
+    with os.fdopen(output_fd, "wb") as stream:
         stream.write(msgspec.msgpack.encode(sheets_of(content, most_rows)))
 
 
 def sheets_of(content: bytes, most_rows: int) -> str | list[list[tuple[int, Cells]]]:
-    """Return the rows of each visible sheet, or a word for what is wrong."""
+    """Return the rows of each visible sheet, or an error code."""
     try:
         if content.startswith(_ZIP):
             with zipfile.ZipFile(io.BytesIO(content)) as packed:
@@ -57,8 +57,8 @@ def sheets_of(content: bytes, most_rows: int) -> str | list[list[tuple[int, Cell
         with CalamineWorkbook.from_filelike(io.BytesIO(content)) as book:
             visible = [each.name for each in book.sheets_metadata if each.visible == SheetVisibleEnum.Visible]
             found = {name: _rows(book.get_sheet_by_name(name), most_rows) for name in visible}
-        if content.startswith(_ZIP) and _shows_more(content):
-            _complete(content, found)
+        if content.startswith(_ZIP) and _needs_full_parse(content):
+            _restore_formats(content, found)
     except PasswordError:
         return "protected"
     except Exception:  # noqa: BLE001 - damaged files raise anything
@@ -69,11 +69,11 @@ def sheets_of(content: bytes, most_rows: int) -> str | list[list[tuple[int, Cell
 def _rows(sheet: CalamineSheet, most_rows: int) -> list[tuple[int, Cells]]:
     rows = (_cells(row[:MOST_COLUMNS]) for row in sheet.to_python(skip_empty_area=False))
     merged = [(top + 1, bottom + 1, left) for (top, left), (bottom, _) in sheet.merged_cell_ranges or ()]
-    return _kept(rows, merged, most_rows)
+    return _non_empty_rows(rows, merged, most_rows)
 
 
-def _shows_more(content: bytes) -> bool:
-    """Return whether cells show what the fast library leaves out: zeros of a format, failed formulas."""
+def _needs_full_parse(content: bytes) -> bool:
+    """Return whether the workbook has what the fast parser misses: padded numbers or failed formulas."""
     with zipfile.ZipFile(io.BytesIO(content)) as packed:
         names = packed.namelist()
         return (_STYLES in names and _ZEROS_IN_STYLES.search(packed.read(_STYLES)) is not None) or any(
@@ -81,8 +81,8 @@ def _shows_more(content: bytes) -> bool:
         )
 
 
-def _complete(content: bytes, found: dict[str, list[tuple[int, Cells]]]) -> None:
-    """Give numbers the zeros that their format shows, such as 000007, and failed formulas their `#N/A`."""
+def _restore_formats(content: bytes, found: dict[str, list[tuple[int, Cells]]]) -> None:
+    """Restore the leading zeros of formatted numbers (000007) and the `#N/A` of failed formulas."""
     # It takes three times as long to start as everything else, and few files need it.
     from openpyxl import load_workbook  # noqa: PLC0415
 
@@ -104,8 +104,10 @@ def _complete(content: bytes, found: dict[str, list[tuple[int, Cells]]]) -> None
                     cells[position] = text.zfill(cell.number_format.count("0")), True
 
 
-def _kept(rows: Iterable[Cells], merged: Sequence[Merged], most_rows: int) -> list[tuple[int, Cells]]:
-    """Number the rows and drop empty ones. Cells merged downwards count in each of their rows."""
+def _non_empty_rows(
+    rows: Iterable[Cells], merged: Sequence[Merged], most_rows: int
+) -> list[tuple[int, Cells]]:
+    """Number the rows and drop empty ones; a vertically merged cell is copied to each of its rows."""
     filled = ((number, row) for number, row in enumerate(rows, start=1) if any(text for text, _ in row))
     kept = list(islice(filled, most_rows))
     by_number = dict(kept)

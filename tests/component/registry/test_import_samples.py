@@ -15,7 +15,7 @@ from ops.commands.people import sample_
 from services.registry.residents.imports import units
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.layouts import LAYOUTS
-from services.registry.residents.imports.newcomer import newcomer
+from services.registry.residents.imports.newcomer import parse_newcomer
 from services.registry.residents.imports.sample import sample
 from services.registry.tables.errors import UnfitFile
 from services.registry.tables.reader import Table, read
@@ -53,10 +53,10 @@ def test_a_sample_is_read_column_by_column_once_it_is_filled_in(kind: ImportKind
     assert len(found.lines) == 2
     assert None not in [column.name for column in found.columns]
     if kind is ImportKind.UNITS:
-        (deed,) = units.deeds(found.lines, faults, demo=True, today=TODAY)
+        (deed,) = units.parse_deeds(found.lines, faults, demo=True, today=TODAY)
         assert len(deed.owners) == 2
     else:
-        people = [newcomer(line, faults, demo=True, today=TODAY).person for line in found.lines]
+        people = [parse_newcomer(line, faults, demo=True, today=TODAY).person for line in found.lines]
         assert [each.name for each in people] == ["示例甲", "示例乙"]
     assert faults.found == []
 

@@ -19,7 +19,7 @@ from services.registry.places.reference.tables import definitions_of
 from services.registry.residents.imports import units
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.layouts import LAYOUTS
-from services.registry.residents.imports.newcomer import newcomer
+from services.registry.residents.imports.newcomer import parse_newcomer
 from services.registry.tables.reader import read
 from tests.unit.registry.neighbours import an_id_number
 
@@ -65,9 +65,11 @@ def imported(kind: str, content: bytes) -> Any:
         return definitions_of(content, on=TODAY, known=lambda *_: None)
     faults, table = Faults(), read(content, LAYOUTS[ImportKind(kind)], most_rows=10, largest_bytes=100_000)
     if kind == "units":
-        found = [each._replace(rows=()) for each in units.deeds(table.lines, faults, demo=True, today=TODAY)]
+        found = [
+            each._replace(rows=()) for each in units.parse_deeds(table.lines, faults, demo=True, today=TODAY)
+        ]
         return found, faults.found
-    return [newcomer(line, faults, demo=True, today=TODAY)._replace(row=0) for line in table.lines], (
+    return [parse_newcomer(line, faults, demo=True, today=TODAY)._replace(row=0) for line in table.lines], (
         faults.found
     )
 

@@ -258,6 +258,6 @@ def test_nothing_that_stands_in_a_cell_is_printed(capfd: pytest.CaptureFixture[s
 
 
 def test_a_byte_order_mark_decides() -> None:
-    assert text_file.decoded("姓名".encode("utf-16")) == "姓名"
+    assert text_file.decode("姓名".encode("utf-16")) == "姓名"
     with pytest.raises(UnfitFile):
-        text_file.decoded(b"\xef\xbb\xbf\xff")
+        text_file.decode(b"\xef\xbb\xbf\xff")

@@ -26,7 +26,7 @@ from ops.runtime.display import Display
 from ops.runtime.processes import keys_for_persons
 from ops.servers.servers import Servers
 from services.registry import seed
-from services.registry.privacy.deletion import delete_person, keep_deleted
+from services.registry.privacy.deletion import delete_person, reapply_deletions
 from services.registry.privacy.key_rotation import reseal
 from services.registry.residents.people import reads
 from services.registry.residents.people.settings import person_settings
@@ -96,7 +96,7 @@ def test_no_backup_can_name_a_deleted_person_for_long(
 
             with registry.writing(Context(principal=the_system(), correlation_id="t")) as uow:
                 delete_person(uow, asked.person_id, at=uow.now)
-            keep_deleted(registry)
+            reapply_deletions(registry)
             let_pass(registry, PERIOD)
             keys.write(keys.of_cell(cell), copy)
 
@@ -104,7 +104,7 @@ def test_no_backup_can_name_a_deleted_person_for_long(
             Restore(other, QUIET).run(out, copy)
             with databases_of(other) as theirs, registry_of(other, theirs) as restored:
                 assert holders(restored) == [asked.person_id]
-                keep_deleted(restored)
+                reapply_deletions(restored)
                 assert holders(restored) == []
                 assert rows(restored, "SELECT count(*) FROM person") == [(0,)]
 

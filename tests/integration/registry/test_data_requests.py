@@ -20,7 +20,7 @@ from contracts.registry.queries.privacy import GetOwnRecord, HandOutRecord, List
 from contracts.registry.views.privacy import DataWish, PersonRecord
 from contracts.vocabulary import Role
 from services.registry.privacy import own_data
-from services.registry.privacy.deletion import keep_deleted
+from services.registry.privacy.deletion import reapply_deletions
 from services.registry.privacy.key_rotation import reseal
 from services.registry.privacy.queries import list_data_requests
 from services.registry.residents.people.settings import person_settings
@@ -189,12 +189,12 @@ def test_a_restored_backup_brings_nobody_back_who_was_deleted(
 ) -> None:
     replace(period_keys, read(period_keys).with_deleted({UUID(flower.subject): DELETED}, now=DELETED))
     person_settings.cache_clear()
-    keep_deleted(estate)
+    reapply_deletions(estate)
     assert own(estate, flower).person is None
     assert rows(estate, "SELECT person_id, deleted_at FROM person_deletion") == [
         (UUID(flower.subject), DELETED)
     ]
-    keep_deleted(estate)
+    reapply_deletions(estate)
     assert rows(estate, "SELECT count(*) FROM outbox WHERE type = 'registry.person.deleted.v1'") == [(1,)]
 
 
@@ -204,5 +204,5 @@ def test_who_is_deleted_is_remembered_outside_of_the_database(
     asked = ask(estate, flower, DataWish.DELETION)
     for clerk in (CLERK, COLLEAGUE):
         answer(estate, flower, asked, clerk)
-    keep_deleted(estate)
+    reapply_deletions(estate)
     assert read(period_keys).deleted.keys() == {UUID(flower.subject)}

@@ -141,7 +141,7 @@ def test_a_process_killed_while_it_sends_leaves_something_unknown_behind(
 ) -> None:
     asked = ask(district)
     with district.writing(NOBODY) as uow:
-        repository.take(uow.connection, Channel.SMS, unsent=True)
+        repository.claim(uow.connection, Channel.SMS, unsent=True)
     assert sender.send_due(district, Channel.SMS) + sender.follow_up(district) == 0
     let_time_pass(district, seconds=121)
     assert (sender.send_due(district, Channel.SMS), sender.follow_up(district)) == (0, 1)

@@ -75,7 +75,7 @@ def test_only_what_the_receiver_asks_for_later_is_sent_again(district, receiver,
 
 def test_no_channel_reaches_somebody_who_has_died(district, receiver):
     with district.engine.begin() as connection:
-        contact_repository.keep(
+        contact_repository.save(
             connection, contact_repository.Contact(PERSON, DeliveryChannel.EMAIL, "a@home.example")
         )
         connection.execute(sa.text("UPDATE person SET died_on = '2026-01-01'"))

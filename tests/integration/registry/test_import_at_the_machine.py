@@ -36,7 +36,7 @@ def run(estate: Database, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> It
     (tmp_path / "run").mkdir()
     servers = type("Servers", (), {"databases": _Databases(estate)})
     monkeypatch.setattr(people, "Servers", lambda _: servers)
-    monkeypatch.setattr(people.time, "sleep", lambda _: background.work(estate))
+    monkeypatch.setattr(people.time, "sleep", lambda _: background.run_queued(estate))
 
     def run(*arguments: str) -> Result:
         return CliRunner().invoke(main, ["people", "--cell", str(tmp_path), "import", *arguments])

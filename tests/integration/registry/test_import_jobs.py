@@ -52,7 +52,7 @@ def test_a_file_is_imported_in_the_background(estate: Database) -> None:
     assert (receipt["state"], receipt["rows"]) == ("queued", 2)
     assert counts(estate)[0] == 0
     assert seen(estate, receipt).state is ImportState.QUEUED
-    background.work(estate)
+    background.run_queued(estate)
     found = seen(estate, receipt)
     assert (found.state, found.new, found.handled, found.faulty) == (ImportState.DONE, 2, 2, 0)
     assert counts(estate)[:2] == (2, 2)
@@ -64,10 +64,10 @@ def test_one_error_keeps_all_rows_out_unless_the_right_ones_are_asked_for(estate
     refused = started(estate, content)
     skip_faulty = started(estate, content, skip_faulty=True)
     tried = started(estate, content, skip_faulty=True, dry_run=True)
-    background.work_once(estate)
+    background.run_next(estate)
     assert (seen(estate, refused).state, seen(estate, refused).faulty) == (ImportState.REFUSED, 1)
     assert counts(estate)[0] == 0
-    background.work(estate)
+    background.run_queued(estate)
     assert (seen(estate, skip_faulty).state, seen(estate, skip_faulty).new) == (ImportState.DONE, 2)
     assert seen(estate, tried).known == 2
     assert counts(estate)[0] == 2
@@ -81,12 +81,12 @@ def test_one_error_keeps_all_rows_out_unless_the_right_ones_are_asked_for(estate
 
 def test_the_rows_that_came_back_are_imported_once_they_are_right(estate: Database) -> None:
     receipt = started(estate, a_csv(PERSONS, *COUPLE, WRONG), skip_faulty=True)
-    background.work(estate)
+    background.run_queued(estate)
     reader = Recipient()
     query = GetImportFile(import_id=UUID(receipt["import_id"]), reader=reader.public)
     returned = reader.open(background.import_file(estate, CLERK, query).content, largest=10**6)
     again = started(estate, returned.replace(MISTYPED.encode(), an_id_number(date(2010, 1, 1), 5).encode()))
-    background.work(estate)
+    background.run_queued(estate)
     found = seen(estate, again)
     assert (found.rows, found.new, found.faults) == (1, 1, ())
 
@@ -96,11 +96,11 @@ def test_an_import_that_is_interrupted_leaves_nothing_and_begins_again(
 ) -> None:
     receipt = started(estate, a_csv(PERSONS, *COUPLE))
     with monkeypatch.context() as patch:
-        patch.setattr(background.imports, "finished", lambda *_, **__: 1 / 0)
-        background.work(estate)
+        patch.setattr(background.imports, "finish", lambda *_, **__: 1 / 0)
+        background.run_queued(estate)
     assert counts(estate)[0] == 0
     assert seen(estate, receipt).state is ImportState.WRITING
-    background.work(estate)
+    background.run_queued(estate)
     assert (seen(estate, receipt).state, counts(estate)[0]) == (ImportState.DONE, 2)
 
 
@@ -108,9 +108,9 @@ def test_an_import_that_always_stops_its_process_ends_as_failed(
     estate: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     receipt = started(estate, a_csv(PERSONS, *COUPLE))
-    monkeypatch.setattr(background.imports, "finished", lambda *_, **__: 1 / 0)
+    monkeypatch.setattr(background.imports, "finish", lambda *_, **__: 1 / 0)
     for _ in range(MOST_TRIES + 1):
-        background.work(estate)
+        background.run_queued(estate)
     assert seen(estate, receipt).state is ImportState.FAILED
     with pytest.raises(NotFinished):
         result(estate, receipt)
@@ -131,10 +131,10 @@ def test_an_import_happens_once_a_key_and_three_at_a_time(estate: Database) -> N
 
 def test_a_short_file_does_not_wait_for_a_long_one(estate: Database) -> None:
     with estate.engine.begin() as connection:
-        assert repository.is_alone(connection)
+        assert repository.try_lock_imports(connection)
         assert taken(estate, a_csv(PERSONS, *COUPLE))["code"] == "unavailable"
         receipt = started(estate, a_csv(PERSONS, *COUPLE))
-        background.work(estate)
+        background.run_queued(estate)
         assert seen(estate, receipt).state is ImportState.QUEUED
     assert taken(estate, a_csv(PERSONS, *COUPLE))["new"] == 2
 
@@ -152,7 +152,7 @@ def test_nobody_else_sees_an_import_and_its_data_is_encrypted_and_forgotten(esta
         seen(estate, receipt, by=colleague)
     ((content,),) = rows(estate, "SELECT content FROM import_job")
     assert "李小明".encode("gb18030") not in bytes(content)
-    background.work(estate)
+    background.run_queued(estate)
     ((content, kept),) = rows(estate, "SELECT content, result FROM import_job")
     assert content is None
     assert "李小明".encode() not in bytes(kept)
@@ -166,7 +166,7 @@ def test_a_unit_is_imported_with_all_of_its_rows_or_none(estate: Database) -> No
     heading = ("房屋编码", "建筑面积", "产权单位")
     content = a_csv(heading, (HOME, "68.25", "甲公司"), (HOME, "六十", "乙公司"))
     receipt = started(estate, content, kind=ImportKind.UNITS, skip_faulty=True)
-    background.work(estate)
+    background.run_queued(estate)
     found = seen(estate, receipt)
     assert (found.state, found.new, found.faulty) == (ImportState.DONE, 0, 2)
     assert [each.code for each in found.faults] == ["rest_of_unit", "not_an_area"]

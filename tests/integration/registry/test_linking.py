@@ -26,7 +26,7 @@ def by(principal: Principal) -> Context:
 
 def state(database: Database, principal: Principal, channel: DeliveryChannel = WECHAT) -> str:
     """Begin to link an account, and return what comes back besides the code."""
-    url = contact_queries.begin(
+    url = contact_queries.begin_link(
         database, by(principal), BeginLink(channel=channel, site="https://q.example/")
     ).url
     given = parse_qs(urlsplit(url).query)
@@ -39,7 +39,7 @@ def accept(
     database: Database, principal: Principal, given: str, channel: DeliveryChannel = WECHAT, code: str = CODE
 ) -> list[DeliveryChannel]:
     query = AcceptLink(channel=channel, authorization_code=code, state=given)
-    return [each.channel for each in contact_queries.accept(database, by(principal), query).items]
+    return [each.channel for each in contact_queries.accept_link(database, by(principal), query).items]
 
 
 @pytest.mark.parametrize(("principal", "channel"), [(RESIDENT, WECHAT), (CLERK, WECOM), (CLERK, WECHAT)])
@@ -49,7 +49,7 @@ def test_who_comes_back_from_wechat_or_wecom_is_reached_there_until_the_link_is_
     assert accept(database, principal, state(database, principal, channel), channel) == [channel]
     found = contact_queries.own_contacts(database, principal, ListOwnContacts())
     assert found.items == (ContactView(channel=channel, address=None),)
-    assert contact_queries.remove(database, by(principal), RemoveLink(channel=channel)).items == ()
+    assert contact_queries.remove_link(database, by(principal), RemoveLink(channel=channel)).items == ()
 
 
 def test_nobody_can_finish_what_somebody_else_has_begun(database: Database) -> None:

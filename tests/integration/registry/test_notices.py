@@ -66,7 +66,7 @@ def hear(database: Database, *due: Notice) -> None:
 
 def told(database: Database) -> list[Reach]:
     """Tell notify who can be reached, and return all that it was ever told."""
-    notices.tell_reach(database)
+    notices.publish_reach_changes(database)
     events = [
         msgspec.json.decode(each.data, type=ReachChanged) for each in sent(database) if "reach" in each.type
     ]

@@ -40,7 +40,7 @@ from services.registry.places.reference_data import ReferenceData
 from services.registry.residents.people.models import metadata as people_tables
 from services.registry.residents.property.repository import metadata as property_tables
 from services.registry.residents.roll.repository import metadata as roll_tables
-from services.registry.seed import Seeded, WrongCellError
+from services.registry.seed import SeedCounts, WrongCellError
 from tests.support.messages import rows, sent
 
 pytestmark = pytest.mark.slow
@@ -48,7 +48,7 @@ pytestmark = pytest.mark.slow
 DISTRICT = "140303"
 
 
-def seeded(database: Database, mode: str = "production") -> Seeded:
+def seeded(database: Database, mode: str = "production") -> SeedCounts:
     return (seed.seed if mode == "production" else seed_demo)(database, mode=mode, district=DISTRICT)
 
 
@@ -107,7 +107,7 @@ def test_a_production_cell_never_starts_with_a_moved_clock(database: Database) -
             set_offset(connection, timedelta(0), mode="test")
 
 
-def define(database: Database, data: ReferenceData) -> Seeded:
+def define(database: Database, data: ReferenceData) -> SeedCounts:
     with database.writing(Context(principal=the_system(), correlation_id="t")) as uow:
         return seed.define(data, uow)
 
@@ -138,7 +138,7 @@ def test_the_migration_makes_the_tables_that_the_code_declares(database: Databas
 
 
 def test_a_production_cell_begins_with_places_departments_and_categories_alone(database: Database) -> None:
-    assert seeded(database) == Seeded(places=3852, departments=30, categories=88, years=33, accounts=0)
+    assert seeded(database) == SeedCounts(places=3852, departments=30, categories=88, years=33, accounts=0)
     told = sent(database)
     assert Counter(event.type for event in told) == {
         "registry.place.defined.v1": 497,
@@ -168,7 +168,7 @@ def test_what_is_told_of_a_place_is_what_the_file_says(founded: Database) -> Non
 
 def test_seeding_again_tells_nothing(staffed: Database) -> None:
     before = sent(staffed)
-    assert seeded(staffed, "test") == Seeded(places=0, departments=0, categories=0, years=0, accounts=0)
+    assert seeded(staffed, "test") == SeedCounts(places=0, departments=0, categories=0, years=0, accounts=0)
     assert sent(staffed) == before
 
 
@@ -178,7 +178,7 @@ def test_a_changed_row_is_told_again_and_nothing_else_is(founded: Database) -> N
         msgspec.structs.replace(each, department="ZJJ") if each.code == "0202" else each
         for each in data.categories
     ]
-    assert define(founded, data._replace(categories=changed)) == Seeded(0, 0, 1, 0, 0)
+    assert define(founded, data._replace(categories=changed)) == SeedCounts(0, 0, 1, 0, 0)
     event = sent(founded)[-1]
     assert (event.subject, event.sequence) == ("category:0202", 2)
     assert decode_data(event.data, CategoryDefined).department == "ZJJ"
@@ -197,7 +197,7 @@ def test_a_running_cell_takes_new_names_of_known_codes_at_its_next_start(databas
             categories=list(map(before, data.categories)), departments=list(map(before, data.departments))
         ),
     )
-    assert seeded(database) == Seeded(places=0, departments=1, categories=1, years=0, accounts=0)
+    assert seeded(database) == SeedCounts(places=0, departments=1, categories=1, years=0, accounts=0)
     department, category = sent(database)[-2:]
     assert (department.subject, category.subject) == ("department:CLH", "category:0705")
     assert decode_data(department.data, DepartmentDefined).name_zh == "残疾人联合会"
@@ -211,7 +211,7 @@ def test_a_heading_changes_in_silence(founded: Database) -> None:
         msgspec.structs.replace(each, name_en="Streets") if each.code == "01" else each
         for each in data.categories
     ]
-    assert define(founded, data._replace(categories=changed)) == Seeded(0, 0, 1, 0, 0)
+    assert define(founded, data._replace(categories=changed)) == SeedCounts(0, 0, 1, 0, 0)
     assert len(sent(founded)) == before
 
 
@@ -282,7 +282,7 @@ def test_categories_and_departments_are_listed(founded: Database) -> None:
 def test_two_seeds_at_once_define_everything_once(database: Database) -> None:
     with ThreadPoolExecutor(2) as threads:
         outcomes = list(threads.map(lambda _: seeded(database, "test"), range(2)))
-    assert sorted(outcomes) == [Seeded(0, 0, 0, 0, 0), Seeded(3852, 30, 88, 33, 436, persons=225)]
+    assert sorted(outcomes) == [SeedCounts(0, 0, 0, 0, 0), SeedCounts(3852, 30, 88, 33, 436, persons=225)]
     assert len(sent(database)) == 497 + 30 + 76 + 33 + 436
 
 

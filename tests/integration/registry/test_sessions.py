@@ -56,7 +56,7 @@ class Resident:
         view = codes.sign_in_as(self.database, self.path, PERSON)
         assert isinstance(view, AccountView), view
         with self.database.engine.begin() as connection:
-            contact_repository.keep(connection, contact_repository.Contact(PERSON, Channel.WECHAT, "openid"))
+            contact_repository.save(connection, contact_repository.Contact(PERSON, Channel.WECHAT, "openid"))
         return view
 
     def status(self, session: AccountView) -> SessionStatus | None:

@@ -111,13 +111,13 @@ def test_roles_count_on_their_days_and_the_others_are_told_when_that_changes(sta
     later = msgspec.structs.replace(WORKER, first_day=begins, last_day=begins)
     account_id = employ(staffed, later)
     assert sign_in(staffed) == "no_role_today"
-    staff_handlers.follow_the_calendar(staffed)
+    staff_handlers.publish_appointment_changes(staffed)
     assert len(of(staffed, account_id)) == 1
     for roles in (["grid_worker"], []):
         with staffed.engine.begin() as connection:
             connection.execute(sa.text("UPDATE cell_clock SET ahead = ahead + interval '1 day'"))
-        staff_handlers.follow_the_calendar(staffed)
-        staff_handlers.follow_the_calendar(staffed)
+        staff_handlers.publish_appointment_changes(staffed)
+        staff_handlers.publish_appointment_changes(staffed)
         assert of(staffed, account_id)[-1]["roles"] == roles
         assert isinstance(sign_in(staffed), AccountView) == bool(roles)
     assert len(of(staffed, account_id)) == 3
@@ -173,7 +173,7 @@ def test_a_successor_with_a_grid_of_their_own_looks_after_both_from_the_same_day
     told = of(staffed, successor)[-1]
     assert (told["grid"], told["further_grids"]) == ("c01-g02", ["c01-g01"])
     number = len(of(staffed, successor))
-    staff_handlers.follow_the_calendar(staffed)
+    staff_handlers.publish_appointment_changes(staffed)
     assert len(of(staffed, successor)) == number
 
 

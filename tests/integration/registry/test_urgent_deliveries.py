@@ -60,7 +60,7 @@ def test_an_urgent_message_goes_to_the_next_channel_after_a_minute_whatever_hold
     tell(database, WECHAT, WECOM)
     if fault == "hangs":
         with database.autocommitting() as connection:
-            repository.take(connection, WECHAT, unsent=True)
+            repository.claim(connection, WECHAT, unsent=True)
     elif fault == "unknown":
         with database.autocommitting() as connection:
             connection.exec_driver_sql("UPDATE delivery SET state = 'unknown', next_at = NULL")

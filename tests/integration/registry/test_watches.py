@@ -58,7 +58,7 @@ def at(town, moment):
     before = len(sent(town))
     for _ in range(5):
         handlers.raise_alarms(town)
-        handlers.follow_register(town)
+        handlers.apply_deaths_and_moves(town)
     return [each.type.split(".")[2] for each in sent(town)[before:]]
 
 

@@ -43,7 +43,7 @@ def _by_day(database):
 
 def link(database: Database, channel: DeliveryChannel, address: str) -> None:
     with database.engine.begin() as connection:
-        contact_repository.keep(connection, Contact(SOMEBODY, channel, address))
+        contact_repository.save(connection, Contact(SOMEBODY, channel, address))
 
 
 def tell(database: Database, *channels: DeliveryChannel, mandatory: bool = False) -> None:

@@ -39,7 +39,7 @@ from services.registry import seed
 from services.registry.demo import account_id_of
 from services.registry.places import reference_data
 from services.registry.places.organisation.place import Place
-from services.registry.reorganisation.enactment import enter_due
+from services.registry.reorganisation.enactment import enact_due
 from tests.support.messages import a_command, answer_of
 from tests.support.tables import empty
 
@@ -127,7 +127,7 @@ class Town:
         for each in self.databases.values():
             with each.engine.begin() as connection:
                 set_offset(connection, ahead, mode="test")
-        enter_due(self.databases["registry"])
+        enact_due(self.databases["registry"])
         self.deliver()
 
     def deliver(self):

@@ -41,7 +41,7 @@ def test_a_visit_that_arrives_late_does_not_set_the_next_one_back() -> None:
 
 def test_visits_are_not_kept_as_promises_are() -> None:
     with pytest.raises(IllegalTransition):
-        commitment.keep(visits(), by=Role.GRID_WORKER, at=AT)
+        commitment.fulfil(visits(), by=Role.GRID_WORKER, at=AT)
 
 
 def test_what_has_ended_stays_ended_and_says_why() -> None:
@@ -69,7 +69,7 @@ def test_a_promise_has_words_and_a_day_that_is_still_to_come() -> None:
         )
 
     day = AT.date() + timedelta(days=3)
-    kept = commitment.keep(promised("带药上门", day), by=Role.GRID_WORKER, at=AT)
+    kept = commitment.fulfil(promised("带药上门", day), by=Role.GRID_WORKER, at=AT)
     assert (kept.state, kept.due_on, kept.ended_at) == (CommitmentState.KEPT, day, AT)
     with pytest.raises(TextTooShort):
         promised("药", day)

@@ -5,7 +5,7 @@ import pytest
 from chassis.mail import is_address
 from services.registry.messaging.delivery import settings
 from services.registry.messaging.delivery.alibaba_cloud import canonical_query, signed_headers
-from services.registry.messaging.delivery.message import Outcome, State, Template, pause_before
+from services.registry.messaging.delivery.message import Outcome, State, Template, retry_delay
 from services.registry.messaging.delivery.settings import SmsSettings, WrongDeliverySettingsError, read
 
 SMS = {
@@ -104,7 +104,7 @@ def test_an_address_is_one_address(text: str, *, valid: bool) -> None:
 
 def test_attempts_become_rarer_and_an_unknown_one_is_never_repeated() -> None:
     def pause(state: State, *, attempts: int = 1, inquiries: int = 0, confirmed: bool = True) -> float | None:
-        found = pause_before(Outcome(state), attempts=attempts, inquiries=inquiries, confirmed=confirmed)
+        found = retry_delay(Outcome(state), attempts=attempts, inquiries=inquiries, confirmed=confirmed)
         return None if found is None else found / timedelta(seconds=1)
 
     assert [pause(State.WAITING, attempts=number) for number in (1, 2, 5, 90)] == [5, 10, 80, 900]

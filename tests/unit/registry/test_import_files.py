@@ -11,7 +11,7 @@ from contracts.row_faults import COLUMNS, REASONS, row_fault, row_faults
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.layouts import LAYOUTS
 from services.registry.residents.imports.merged import fill_households
-from services.registry.residents.imports.newcomer import newcomer
+from services.registry.residents.imports.newcomer import parse_newcomer
 from services.registry.residents.imports.relations import relation_of
 from services.registry.tables.errors import Unreadable
 from services.registry.tables.reader import Line, read
@@ -185,7 +185,7 @@ def test_a_household_that_may_have_been_forgotten_is_not_filled_in(more: str) ->
 def test_an_invalid_number_is_not_also_said_to_differ_from_the_birthday(number: str) -> None:
     faults = Faults()
     (line,) = lines(f"户编码,与户主关系,姓名,身份证号\nh1,户主,王,{number}\n")
-    newcomer(line, faults, demo=False, today=date(2026, 3, 1))
+    parse_newcomer(line, faults, demo=False, today=date(2026, 3, 1))
     assert [each.column for each in faults.found] == ["id_number"]
 
 

@@ -10,9 +10,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from services.registry.residents.imports.columns import Faults
-from services.registry.residents.imports.newcomer import newcomer
-from services.registry.residents.imports.persons import OnRecord, check
-from services.registry.residents.people.identity import Known, Register
+from services.registry.residents.imports.newcomer import parse_newcomer
+from services.registry.residents.imports.persons import ExistingRecords, check
+from services.registry.residents.people.identity import Register, RegisteredPerson
 from services.registry.residents.people.person import Household
 from services.registry.tables.cells import Cell
 from services.registry.tables.reader import Line
@@ -64,13 +64,13 @@ def people() -> st.SearchStrategy[list[Somebody]]:
     return drawn.map(lambda found: [Somebody(number, *each) for number, each in enumerate(found, start=1)])
 
 
-def imported(known: dict[UUID, Known], lines: Iterable[Line], *, correct: bool) -> set[str]:
+def imported(known: dict[UUID, RegisteredPerson], lines: Iterable[Line], *, correct: bool) -> set[str]:
     """Import a file without the rows that a clerk is asked about; return the addresses of the others."""
     wanted = list(lines)
     while True:
         faults = Faults()
-        rows = [newcomer(line, faults, demo=True, today=TODAY) for line in wanted]
-        on_record = OnRecord(households=HOMES, heads={}, register=Register(known.values()))
+        rows = [parse_newcomer(line, faults, demo=True, today=TODAY) for line in wanted]
+        on_record = ExistingRecords(households=HOMES, heads={}, register=Register(known.values()))
         found = check(rows, on_record, faults, community="c02", today=TODAY, correct=correct)
         if not faults.found:
             break
@@ -84,7 +84,7 @@ def imported(known: dict[UUID, Known], lines: Iterable[Line], *, correct: bool) 
     return {line.text("address") or "" for line in wanted}
 
 
-def leave(known: dict[UUID, Known], addresses: Iterable[str]) -> None:
+def leave(known: dict[UUID, RegisteredPerson], addresses: Iterable[str]) -> None:
     for person_id, each in known.items():
         if each.person.address in addresses and each.latest is not None:
             ended = msgspec.structs.replace(each.latest, valid_to=LEFT)
@@ -95,7 +95,7 @@ def leave(known: dict[UUID, Known], addresses: Iterable[str]) -> None:
 def test_nobody_is_lost_doubled_or_merged_with_somebody_else(
     everybody: list[Somebody], data: st.DataObject
 ) -> None:
-    known: dict[UUID, Known] = {}
+    known: dict[UUID, RegisteredPerson] = {}
     first = data.draw(st.sets(st.sampled_from(everybody)), label="on the first file")
     there = imported(
         known, [each.line(row) for row, each in enumerate(sorted(first), start=2)], correct=False

@@ -8,7 +8,14 @@ import pytest
 from contracts.registry.views.people import Relation
 from services.registry.residents.people import id_number, masking
 from services.registry.residents.people.errors import MovedBefore, ReasonMissing
-from services.registry.residents.people.person import Person, Residence, Resident, faults_of, fit_reason, move
+from services.registry.residents.people.person import (
+    Person,
+    Residence,
+    Resident,
+    faults_of,
+    move,
+    validate_reason,
+)
 from services.registry.residents.property.unit import area_of
 from tests.unit.registry.neighbours import an_id_number
 
@@ -105,7 +112,7 @@ def test_a_move_lies_after_the_last_and_not_in_the_future(on: date) -> None:
 @pytest.mark.parametrize("reason", ["", "   ", "四个字吧 "[:4], "字" * 201, "看一看\n看一看"])
 def test_a_reason_is_a_line_of_five_to_two_hundred_characters(reason: str) -> None:
     with pytest.raises(ReasonMissing):
-        fit_reason(reason)
+        validate_reason(reason)
 
 
 @pytest.mark.parametrize(

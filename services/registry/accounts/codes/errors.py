@@ -1,4 +1,4 @@
-"""Why no code is sent, or a sign-in with a code fails. Pure."""
+"""Refusals of requests for a one-time code, and of sign-ins with one. Pure."""
 
 from chassis.refusal import Refusal
 
@@ -13,7 +13,7 @@ class WrongCode(Refusal):
 
 
 class WrongProof(Refusal):
-    """The end of the identity number is wrong. The code is used up, so that nobody can go on guessing."""
+    """The last digits of the identity number are wrong. The code is consumed, to prevent guessing."""
 
     code = "wrong_proof"
 

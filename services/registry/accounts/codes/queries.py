@@ -1,4 +1,4 @@
-"""Asking for a code, and signing in by one: the account is opened when its person comes first."""
+"""Handlers that send one-time codes and sign residents in; the first sign-in creates the account."""
 
 import hmac
 import secrets
@@ -46,7 +46,7 @@ LIFETIME, DAY = timedelta(minutes=10), timedelta(days=1)
 
 
 def request_code(database: Database, context: Context, query: RequestCode) -> CodeRequested:
-    """Send a code to a phone; whether it is anybody's is not told.
+    """Send a code to a phone, without revealing whether the number is registered.
 
     Raises: Invalid, TooManyCodes, Unavailable.
     """
@@ -59,10 +59,10 @@ def request_code(database: Database, context: Context, query: RequestCode) -> Co
     phone_index = b"".join(person_settings().vault.person_indexes(query.phone, column="phone"))
     with database.writing(context) as uow:
         repository.lock(uow.connection, phone_index)
-        asked = repository.asked(uow.connection, phone_index, window=DAY)
+        asked = repository.recent_requests(uow.connection, phone_index, window=DAY)
         if asked.number >= CODES_A_DAY:
             raise TooManyCodes(retry_after_s=max(1, ceil(asked.oldest_counts_for_s)))
-        holders = reads_people.holders(uow.connection, phone_index, on=local_day(uow.now))
+        holders = reads_people.phone_holders(uow.connection, phone_index, on=local_day(uow.now))
         made = repository.add(
             uow.connection,
             request_id,
@@ -79,7 +79,10 @@ def request_code(database: Database, context: Context, query: RequestCode) -> Co
 
 
 def sign_in(database: Database, context: Context, query: SignInByCode) -> AccountView:
-    """Return who signs in by a code. Raises: WrongCode, SeveralPersons, ProofNeeded, WrongProof."""
+    """Sign a resident in with a code and return their account.
+
+    Raises: WrongCode, SeveralPersons, ProofNeeded, WrongProof.
+    """
     with database.writing(context) as uow:
         found = _sign_in(query, uow)
     # Every try counts, also one that is refused: nothing is raised before it is committed.
@@ -90,13 +93,13 @@ def sign_in(database: Database, context: Context, query: SignInByCode) -> Accoun
 
 
 def _sign_in(query: SignInByCode, uow: UnitOfWork) -> AccountView | Refusal:
-    holders = _holders(query.request_id, query.code, uow)
+    holders = _verify_code(query.request_id, query.code, uow)
     if len(holders) > 1 and query.person_id is None:
         return SeveralPersons()
     person_id = query.person_id or next(iter(holders), None)
     person = uow.store(PersonStore).get(person_id) if person_id in holders else None
     # A correction may have been committed while this waited for the person's row.
-    if person is None or not _still_holds(person, query.request_id, uow):
+    if person is None or not _still_has_phone(person, query.request_id, uow):
         return WrongCode()
     end = (query.id_number_end or "").upper()
     if not end and len(set(holders.values())) > 1:
@@ -104,22 +107,22 @@ def _sign_in(query: SignInByCode, uow: UnitOfWork) -> AccountView | Refusal:
         return ProofNeeded()
     repository.use(uow.connection, query.request_id)
     if len(holders) == 1:
-        return _admit(person, uow)
+        return _refresh_account(person, uow)
     if end and (len(end) != PROOF or not (person.id_number or "").endswith(end)):
         return WrongProof()
-    return msgspec.structs.replace(_admit(person, uow), shared_phone=not end)
+    return msgspec.structs.replace(_refresh_account(person, uow), shared_phone=not end)
 
 
-def _still_holds(person: Person, request_id: UUID, uow: UnitOfWork) -> bool:
+def _still_has_phone(person: Person, request_id: UUID, uow: UnitOfWork) -> bool:
     phone_index = repository.phone_of(uow.connection, request_id)
-    return person.person_id in reads_people.holders(uow.connection, phone_index, on=local_day(uow.now))
+    return person.person_id in reads_people.phone_holders(uow.connection, phone_index, on=local_day(uow.now))
 
 
 def phone_holders(database: Database, context: Context, query: ListPhoneHolders) -> PhoneHolders:
-    """Return who can sign in by a code. Raises: WrongCode."""
+    """Return the residents who share the phone that a code was sent to. Raises: WrongCode."""
     with database.writing(context) as uow:
         persons = uow.store(PersonStore)
-        found = [persons.get(each) for each in _holders(query.request_id, query.code, uow)]
+        found = [persons.get(each) for each in _verify_code(query.request_id, query.code, uow)]
     if not found:
         raise WrongCode
     return PhoneHolders(
@@ -131,18 +134,18 @@ def phone_holders(database: Database, context: Context, query: ListPhoneHolders)
     )
 
 
-def _holders(request_id: UUID, code: str, uow: UnitOfWork) -> dict[UUID, str | None]:
-    """Try a code, and return who has its phone, with their households; nobody if it is wrong."""
+def _verify_code(request_id: UUID, code: str, uow: UnitOfWork) -> dict[UUID, str | None]:
+    """Verify a code and return the households of the phone's owners by person; empty if it is wrong."""
     tried = repository.try_code(uow.connection, request_id, tries=TRIES, lifetime=LIFETIME)
     if tried is None or not hmac.compare_digest(tried.code_hash, _hash(request_id, code)):
         return {}
-    return reads_people.holders(uow.connection, tried.phone_index, on=local_day(uow.now))
+    return reads_people.phone_holders(uow.connection, tried.phone_index, on=local_day(uow.now))
 
 
 def forget_old_codes(database: Database) -> None:
-    """Drop the codes that no longer count."""
+    """Delete the codes that are past their retention period."""
     with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
-        repository.forget_old(uow.connection, window=period_of("registry", "login_code"))
+        repository.delete_old(uow.connection, window=period_of("registry", "login_code"))
 
 
 def _text_message(request_id: UUID, *, phone: str, code: str) -> Delivery:
@@ -150,11 +153,11 @@ def _text_message(request_id: UUID, *, phone: str, code: str) -> Delivery:
     return Delivery(delivery_id=request_id, content=content, lifetime=LIFETIME)
 
 
-def _admit(person: Person, uow: UnitOfWork) -> AccountView:
-    """Return a person's account as of today: a resident's, of the community where they live or own."""
+def _refresh_account(person: Person, uow: UnitOfWork) -> AccountView:
+    """Create or update a resident's account, in the community where they live or own property."""
     revision = sessions.revision(uow.connection)
     known = uow.store(AccountStore).get(person.person_id)
-    (standing,) = sessions.standings(uow.connection, [person.person_id], on=local_day(uow.now))
+    (standing,) = sessions.eligibilities(uow.connection, [person.person_id], on=local_day(uow.now))
     account = account_for(person, standing)
     check(account, posting_of(account, uow))
     if define_account(account, uow) and known is not None:

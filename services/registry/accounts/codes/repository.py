@@ -43,29 +43,29 @@ _USE = sa.text("UPDATE login_code SET used_at = clock_timestamp() WHERE request_
 _FORGET = sa.text("DELETE FROM login_code WHERE requested_at <= clock_timestamp() - :window")
 
 
-class Asked(NamedTuple):
-    """The number of codes that a phone has asked for, and how long the oldest still counts."""
+class RecentRequests(NamedTuple):
+    """How many codes a phone has requested, and the seconds until the oldest leaves the window."""
 
     number: int
     oldest_counts_for_s: float
 
 
-class Tried(NamedTuple):
-    """A code that may be tried: its phone and its hash."""
+class StoredCode(NamedTuple):
+    """The hashes of a valid code and of the phone that it was sent to."""
 
     phone_index: bytes
     code_hash: bytes
 
 
 def lock(connection: Connection, phone_index: bytes) -> None:
-    """Create codes for one phone one at a time, until the transaction ends."""
+    """Serialise the creation of codes for one phone until the transaction ends."""
     connection.execute(_LOCK, {"key": int.from_bytes(phone_index[:8], signed=True)})
 
 
-def asked(connection: Connection, phone_index: bytes, *, window: timedelta) -> Asked:
-    """Return how many codes a phone has asked for within `window`."""
+def recent_requests(connection: Connection, phone_index: bytes, *, window: timedelta) -> RecentRequests:
+    """Return how many codes a phone has requested within `window`."""
     row = connection.execute(_ASKED, {"phone_index": phone_index, "window": window}).one()
-    return Asked(int(row[0]), float(row[1]))
+    return RecentRequests(int(row[0]), float(row[1]))
 
 
 def add(
@@ -87,11 +87,13 @@ def add(
     return made
 
 
-def try_code(connection: Connection, request_id: UUID, *, tries: int, lifetime: timedelta) -> Tried | None:
-    """Count an attempt and return the code, or None if it may not be tried. The row stays locked."""
+def try_code(
+    connection: Connection, request_id: UUID, *, tries: int, lifetime: timedelta
+) -> StoredCode | None:
+    """Count an attempt and return the locked code; None if it is used, expired or out of attempts."""
     given = {"request_id": request_id, "tries": tries, "lifetime": lifetime}
     row = connection.execute(_TRY, given).one_or_none()
-    return None if row is None else Tried(bytes(row[0]), bytes(row[1]))
+    return None if row is None else StoredCode(bytes(row[0]), bytes(row[1]))
 
 
 def phone_of(connection: Connection, request_id: UUID) -> bytes:
@@ -104,6 +106,6 @@ def use(connection: Connection, request_id: UUID) -> None:
     connection.execute(_USE, {"request_id": request_id})
 
 
-def forget_old(connection: Connection, *, window: timedelta) -> None:
-    """Delete codes that no longer count."""
+def delete_old(connection: Connection, *, window: timedelta) -> None:
+    """Delete the codes that are older than `window`."""
     connection.execute(_FORGET, {"window": window})

@@ -29,6 +29,6 @@ class Sink:
 
 @lru_cache(maxsize=1)
 def sink() -> Sink | None:
-    """Return where this process sends codes, or None."""
+    """Return this process's file sink for codes, or None if it has none."""
     settings = Settings.from_env()
     return Sink(Path(settings.codes_file)) if settings.codes_file and settings.mode in MODES else None

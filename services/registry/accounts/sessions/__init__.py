@@ -1,1 +1,1 @@
-"""The sessions of residents follow the register."""
+"""Keeps residents' accounts and sessions in step with the register of residents."""

@@ -1,4 +1,4 @@
-"""Signing residents out, and keeping their accounts as the register has them."""
+"""Signs residents out, and updates their accounts after changes to the register."""
 
 from uuid import UUID
 
@@ -17,13 +17,13 @@ from services.registry.accounts.account import Account
 from services.registry.accounts.handlers import define_account
 from services.registry.accounts.repository import AccountStore
 from services.registry.accounts.sessions import repository
-from services.registry.accounts.sessions.repository import ChangedAccounts, Review, Standing
+from services.registry.accounts.sessions.repository import ChangedAccounts, Review, SignInEligibility
 from services.registry.messaging.delivery import contact_repository
 from services.registry.messaging.delivery.message import Channel
 from services.registry.residents.people import masking, reads
-from services.registry.residents.people.authority import kept_community
+from services.registry.residents.people.authority import managed_community
 from services.registry.residents.people.errors import UnknownPerson
-from services.registry.residents.people.persistence import note_change
+from services.registry.residents.people.persistence import queue_account_review
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.register_change import RegisterChange
 from services.registry.residents.people.repository import PersonStore, RegisterChanges, corrections_of
@@ -33,17 +33,17 @@ _MOST_CORRECTIONS = 100
 
 
 def sign_out_person(message: SignOutPerson, uow: UnitOfWork) -> SignedOut:
-    """Sign somebody out on every device. Raises: Forbidden, UnknownPerson."""
-    community = kept_community(uow.principal)
+    """Sign a resident out on every device. Raises: Forbidden, UnknownPerson."""
+    community = managed_community(uow.principal)
     person = uow.store(PersonStore).get(message.person_id)
     if person is None or reads.community_of(uow.connection, message.person_id) != community:
         raise UnknownPerson
-    note_change(message.person_id, uow, cause=SignOutCause.REQUESTED)
+    queue_account_review(message.person_id, uow, cause=SignOutCause.REQUESTED)
     return SignedOut(person_id=message.person_id)
 
 
-def account_for(person: Person, standing: Standing) -> Account:
-    """Return a person's account. It has no role while they may not sign in."""
+def account_for(person: Person, standing: SignInEligibility) -> Account:
+    """Build a person's account; it has no role while they are not allowed to sign in."""
     return Account(
         account_id=person.person_id,
         display_name=masking.name(person.name),
@@ -53,7 +53,7 @@ def account_for(person: Person, standing: Standing) -> Account:
 
 
 def review_accounts(database: Database) -> None:
-    """Bring the accounts up to date whose persons have changed."""
+    """Update the accounts of all persons who are queued for review."""
     while True:
         with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
             reviews = repository.take_reviews(uow.connection, limit=REVIEWS_AT_ONCE)
@@ -63,7 +63,7 @@ def review_accounts(database: Database) -> None:
 
 
 def review_absent(database: Database) -> None:
-    """Have those reviewed who live elsewhere: a roll lets them sign in for a limited time."""
+    """Queue a review of non-residents' accounts: being on a roll lets them sign in for a limited time."""
     with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
         repository.review_absent(uow.connection)
 
@@ -74,7 +74,7 @@ def _review(reviews: dict[UUID, Review], uow: UnitOfWork) -> None:
     accounts.prefetch(reviews)
     known = [key for key in reviews if accounts.get(key) is not None]
     persons = PersonStore.find(uow.connection, known)
-    for standing in repository.standings(uow.connection, list(persons), on=local_day(uow.now)):
+    for standing in repository.eligibilities(uow.connection, list(persons), on=local_day(uow.now)):
         _update(account_for(persons[standing.person_id], standing), uow)
         if reviews[standing.person_id].is_first:
             _sign_out_if_corrected(standing.person_id, uow)
@@ -85,7 +85,7 @@ def _review(reviews: dict[UUID, Review], uow: UnitOfWork) -> None:
 
 
 def _sign_out_if_corrected(person_id: UUID, uow: UnitOfWork) -> None:
-    """End the sessions that version 0.2.0 has left open after a phone was corrected."""
+    """Sign out a person whose phone was corrected under version 0.2.0, which left sessions open."""
     found = corrections_of(uow.connection, person_id, limit=_MOST_CORRECTIONS)
     if corrected_by := next((row.corrected_by for row, earlier in found if earlier.get("phone")), None):
         uow.store(RegisterChanges).append(RegisterChange(person_id, SignOutCause.PHONE_CHANGED, corrected_by))
@@ -95,7 +95,7 @@ def _update(account: Account, uow: UnitOfWork) -> None:
     if define_account(account, uow):
         uow.store(ChangedAccounts).append(account.account_id)
     if not account.roles:
-        contact_repository.forget(uow.connection, account.account_id, Channel.WECHAT)
+        contact_repository.delete(uow.connection, account.account_id, Channel.WECHAT)
 
 
 COMMANDS: tuple[CommandRoute, ...] = (

@@ -1,4 +1,4 @@
-"""Whether the session of a resident is still valid, and when somebody was signed out."""
+"""Query handlers for the status of a resident's session and their past sign-outs."""
 
 from chassis.data.engine import Database
 from chassis.principal import Principal
@@ -6,10 +6,10 @@ from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden
 from contracts.registry.queries.sessions import GetAccountRevision, GetSessionStatus, ListSignOuts
 from contracts.registry.views.sessions import SessionEnd, SessionStatus, SignOuts
-from services.registry.accounts.repository import holder
+from services.registry.accounts.repository import find_by_id
 from services.registry.accounts.sessions import repository
 from services.registry.residents.people import reads
-from services.registry.residents.people.authority import sees
+from services.registry.residents.people.authority import may_view
 from services.registry.residents.people.errors import UnknownPerson
 
 MOST = 100
@@ -22,14 +22,17 @@ def account_revision(database: Database, _query: GetAccountRevision) -> int:
 
 
 def session_status(database: Database, principal: Principal, query: GetSessionStatus) -> SessionStatus:
-    """Return what has become of the caller's session. Raises: Forbidden."""
+    """Return whether the caller's session is still valid, and if so its current account.
+
+    Raises: Forbidden.
+    """
     if principal.account is None:
         raise Forbidden
     with database.reading() as connection:
         # Read first: the rest is then at least as new as the revision.
         revision = repository.revision(connection)
         is_signed_out = repository.last_sign_out(connection, principal.account) > query.last_sign_out
-        found = holder(connection, principal.account)
+        found = find_by_id(connection, principal.account)
     if found is not None and found.account.closed_at is not None:
         return SessionStatus(revision=revision, end=SessionEnd.CLOSED)
     if is_signed_out or (found is not None and not found.account.roles):
@@ -42,7 +45,7 @@ def session_status(database: Database, principal: Principal, query: GetSessionSt
 def list_sign_outs(database: Database, principal: Principal, query: ListSignOuts) -> SignOuts:
     """Return when and why a person was signed out. Raises: Forbidden, UnknownPerson."""
     with database.reading() as connection:
-        if not sees(principal, reads.community_of(connection, query.person_id)):
+        if not may_view(principal, reads.community_of(connection, query.person_id)):
             raise UnknownPerson
         return SignOuts(items=tuple(repository.sign_outs(connection, query.person_id, limit=MOST)))
 

@@ -1,4 +1,4 @@
-"""Sign-outs, the accounts that have to be compared with the register, and the revision of all accounts."""
+"""Sign-outs, the queue of account reviews and the account revision counter in PostgreSQL."""
 
 from datetime import date
 from typing import ClassVar
@@ -50,15 +50,15 @@ FROM person p LEFT JOIN LATERAL (
 
 
 class Review(msgspec.Struct, frozen=True):
-    """A person whose account may be out of date. `is_first`: it has never followed the register before."""
+    """A person whose account may be out of date; `is_first` if it has never been reviewed before."""
 
     person_id: UUID
     signed_out: bool
     is_first: bool
 
 
-class Standing(msgspec.Struct, frozen=True):
-    """Whether somebody may sign in, and the community where they live or else own property."""
+class SignInEligibility(msgspec.Struct, frozen=True):
+    """Whether a person may sign in, and the community where they live or own property."""
 
     person_id: UUID
     community: str | None
@@ -72,12 +72,12 @@ class ChangedAccounts(Journal[UUID]):
     flush_order: ClassVar[int] = 21
 
     def write_many(self, rows: list[UUID]) -> None:  # noqa: ARG002 - one revision serves all
-        """Begin a new revision."""
+        """Increment the account revision."""
         advance_revision(self.connection)
 
 
 def revision(connection: Connection) -> int:
-    """Return a number that grows whenever the session of some resident has to change or to end."""
+    """Return a counter that increases whenever any resident's session must be updated or ended."""
     return int(direct.rows(connection, _REVISION, {})[0][0])
 
 
@@ -92,17 +92,17 @@ def sign_outs(connection: Connection, person_id: UUID, *, limit: int) -> list[Si
 
 
 def take_reviews(connection: Connection, *, limit: int) -> dict[UUID, Review]:
-    """Remove the oldest reviews, and return them by person."""
+    """Dequeue the oldest reviews and return them by person id."""
     return {each.person_id: each for each in direct.values(connection, Review, _TAKE, {"limit": limit})}
 
 
 def review_absent(connection: Connection) -> None:
-    """Have the accounts reviewed of all who do not live in the district."""
+    """Queue a review for the account of everyone who does not live in the district."""
     direct.execute(connection, _REVIEW_ABSENT, {})
 
 
-def standings(connection: Connection, person_ids: list[UUID], *, on: date) -> list[Standing]:
-    """Return the standings of those who are on record."""
+def eligibilities(connection: Connection, person_ids: list[UUID], *, on: date) -> list[SignInEligibility]:
+    """Return the sign-in eligibility of each of these persons who is on record."""
     return direct.values(
-        connection, Standing, _STANDINGS, {"ids": person_ids, "voted_after": on - VOTE_LASTS}
+        connection, SignInEligibility, _STANDINGS, {"ids": person_ids, "voted_after": on - VOTE_LASTS}
     )

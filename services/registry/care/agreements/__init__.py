@@ -1,1 +1,1 @@
-"""Co-building agreements with local units; their promises are commitments."""
+"""Co-building agreements 共驻共建协议 with local units; their pledges are stored as commitments."""

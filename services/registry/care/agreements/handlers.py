@@ -1,4 +1,4 @@
-"""The commands of a service centre about its agreements."""
+"""Command handlers for a service centre's agreements."""
 
 from uuid import UUID, uuid5
 
@@ -13,7 +13,7 @@ from contracts.registry.views.agreements import AgreementReceipt, AgreementState
 from contracts.registry.views.rounds import CommitmentKind
 from contracts.vocabulary import Role
 from services.registry.care.agreements import repository
-from services.registry.care.agreements.lifecycle import Facts, Step, transition
+from services.registry.care.agreements.lifecycle import GuardInput, Step, transition
 from services.registry.care.agreements.repository import Agreement, Agreements
 from services.registry.care.community.authority import own_community
 from services.registry.care.rounds import commitment, lifecycle
@@ -22,12 +22,15 @@ from services.registry.care.rounds.commitment import LONGEST_ABOUT, SHORTEST_ABO
 from services.registry.care.rounds.repository import Commitments
 from services.wording import fit_text
 
-_CLERK = Facts(by=Role.CLERK)
+_CLERK = GuardInput(by=Role.CLERK)
 _LONGEST_NAME = 100
 
 
 def draft(command: asks.DraftAgreement, uow: UnitOfWork) -> AgreementReceipt:
-    """起草. Raises: Forbidden, NotFound, IllegalTransition, Invalid, a text's length."""
+    """起草: draft an agreement with its pledges.
+
+    Raises: Forbidden, NotFound, IllegalTransition, Invalid, TextTooShort, TextTooLong.
+    """
     community = own_community(uow.principal)
     if command.ends_on < max(command.starts_on, local_day(uow.now)):
         raise Invalid(field="ends_on")
@@ -35,7 +38,7 @@ def draft(command: asks.DraftAgreement, uow: UnitOfWork) -> AgreementReceipt:
     if not in_term or not 1 <= len(command.pledges) <= asks.MOST_PLEDGES:
         raise Invalid("each promise is due within the term", field="pledges")
     if command.renews is not None:
-        _after(Step.RENEW, command.renews, uow)
+        _apply_step(Step.RENEW, command.renews, uow)
     drafted = Agreement(
         agreement_id=command.agreement_id,
         community=community,
@@ -48,13 +51,13 @@ def draft(command: asks.DraftAgreement, uow: UnitOfWork) -> AgreementReceipt:
         renews=command.renews,
     )
     for number, each in enumerate(command.pledges):
-        _keep(_pledge(uuid5(drafted.agreement_id, str(number)), each, drafted, uow), uow)
+        _save_pledge(_new_pledge(uuid5(drafted.agreement_id, str(number)), each, drafted, uow), uow)
     return _save(drafted, uow)
 
 
-def _pledge(commitment_id: UUID, command: asks.Pledge, of: Agreement, uow: UnitOfWork) -> Commitment:
-    facts = lifecycle.Facts(by=Role.CLERK, kind=CommitmentKind.PLEDGE)
-    return commitment.made(
+def _new_pledge(commitment_id: UUID, command: asks.Pledge, of: Agreement, uow: UnitOfWork) -> Commitment:
+    facts = lifecycle.GuardInput(by=Role.CLERK, kind=CommitmentKind.PLEDGE)
+    return commitment.new_commitment(
         commitment_id,
         Home(community=of.community, grid=""),
         lifecycle.transition(None, lifecycle.Step.PLEDGE, facts),
@@ -68,47 +71,53 @@ def _pledge(commitment_id: UUID, command: asks.Pledge, of: Agreement, uow: UnitO
 
 
 def sign(command: asks.SignAgreement, uow: UnitOfWork) -> AgreementReceipt:
-    """双方签署. Raises: Forbidden, NotFound, IllegalTransition."""
-    signed = replace(_after(Step.SIGN, command.agreement_id, uow), signed_on=local_day(uow.now))
+    """双方签署: record that both sides have signed. Raises: Forbidden, NotFound, IllegalTransition."""
+    signed = replace(_apply_step(Step.SIGN, command.agreement_id, uow), signed_on=local_day(uow.now))
     earlier = signed.renews and uow.store(Agreements).get(signed.renews)
     if earlier and earlier.state is AgreementState.RUNNING:
-        _save(_after(Step.RENEW, earlier.agreement_id, uow), uow)
+        _save(_apply_step(Step.RENEW, earlier.agreement_id, uow), uow)
     return _save(signed, uow)
 
 
 def end(command: asks.EndAgreement, uow: UnitOfWork) -> AgreementReceipt:
-    """终止. Raises: Forbidden, NotFound, IllegalTransition, a text's length."""
-    ended = _after(Step.END, command.agreement_id, uow)
+    """终止: end an agreement and its open pledges.
+
+    Raises: Forbidden, NotFound, IllegalTransition, TextTooShort, TextTooLong.
+    """
+    ended = _apply_step(Step.END, command.agreement_id, uow)
     reason = fit_text(command.reason, "reason", SHORTEST_ABOUT, LONGEST_ABOUT)
     for each in repository.pledges(uow.connection, [ended.agreement_id])[ended.agreement_id]:
         owed = uow.store(Commitments).get(each.commitment_id)
         if owed is not None and owed.ended_at is None:
-            _keep(commitment.end(owed, reason=reason, by=Role.CLERK, at=uow.now), uow)
+            _save_pledge(commitment.end(owed, reason=reason, by=Role.CLERK, at=uow.now), uow)
     return _save(replace(ended, reason=reason, ends_on=min(ended.ends_on, local_day(uow.now))), uow)
 
 
 def settle_pledge(command: asks.SettlePledge, uow: UnitOfWork) -> AgreementReceipt:
-    """登记事项. Raises: Forbidden, NotFound, IllegalTransition, a text's length."""
-    found = _after(Step.SETTLE_PLEDGE, command.agreement_id, uow)
+    """登记事项: record a pledge as kept or ended.
+
+    Raises: Forbidden, NotFound, IllegalTransition, TextTooShort, TextTooLong.
+    """
+    found = _apply_step(Step.SETTLE_PLEDGE, command.agreement_id, uow)
     owed = uow.store(Commitments).get(command.commitment_id)
     if owed is None or owed.agreement_id != found.agreement_id:
         raise NotFound
     if command.reason is None:
-        _keep(commitment.keep(owed, by=Role.CLERK, at=uow.now), uow)
+        _save_pledge(commitment.fulfil(owed, by=Role.CLERK, at=uow.now), uow)
     else:
-        _keep(commitment.end(owed, reason=command.reason, by=Role.CLERK, at=uow.now), uow)
+        _save_pledge(commitment.end(owed, reason=command.reason, by=Role.CLERK, at=uow.now), uow)
     return _save(found, uow)
 
 
-def _after(step: Step, agreement_id: UUID, uow: UnitOfWork) -> Agreement:
-    """Return an agreement of the caller's community in the state that a step leads to."""
+def _apply_step(step: Step, agreement_id: UUID, uow: UnitOfWork) -> Agreement:
+    """Load an agreement of the caller's community and return it in the state after `step`."""
     community, found = own_community(uow.principal), uow.store(Agreements).get(agreement_id)
     if found is None or found.community != community:
         raise NotFound
     return replace(found, state=transition(found.state, step, _CLERK).target)
 
 
-def _keep(pledge: Commitment, uow: UnitOfWork) -> None:
+def _save_pledge(pledge: Commitment, uow: UnitOfWork) -> None:
     uow.store(Commitments).put(pledge.commitment_id, pledge)
 
 

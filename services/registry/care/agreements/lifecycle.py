@@ -12,7 +12,7 @@ from contracts.vocabulary import Role
 
 
 class Step(StrEnum):
-    """What is done about an agreement."""
+    """A step in the life cycle of an agreement."""
 
     DRAFT = "draft"  # 起草
     SIGN = "sign"  # 双方签署
@@ -21,13 +21,13 @@ class Step(StrEnum):
     END = "end"  # 终止
 
 
-class Facts(msgspec.Struct, frozen=True, kw_only=True):
-    """Who takes a step."""
+class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
+    """The input to the life cycle's guards: the role that takes the step."""
 
     by: Role
 
 
-Row = lifecycle.Row[State, Step, Role, Facts]
+Row = lifecycle.Row[State, Step, Role, GuardInput]
 command = partial(Row, Trigger.COMMAND)
 _CLERK = frozenset({Role.CLERK})
 

@@ -1,4 +1,4 @@
-"""The agreements of a community. Promises are counted for all its units together: nobody ranks them."""
+"""Query handlers for agreements. Pledges are counted per community, so that units cannot be ranked."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -21,15 +21,15 @@ from services.registry.places.organisation.place import is_code
 WARNED_DAYS = 60
 
 
-def signed(database: Database, query: ListAgreements) -> Agreements:
-    """Return what a community has signed. Raises: NotFound."""
+def signed_agreements(database: Database, query: ListAgreements) -> Agreements:
+    """Return a community's signed agreements. Raises: NotFound."""
     if not is_code(query.code):
         raise NotFound
     return _agreements(database, query.code, for_staff=False)
 
 
-def own(database: Database, principal: Principal, _query: ListOwnAgreements) -> Agreements:
-    """Return those of the caller's community, with drafts and contacts. Raises: Forbidden."""
+def own_agreements(database: Database, principal: Principal, _query: ListOwnAgreements) -> Agreements:
+    """Return the agreements of the caller's community, with drafts and contacts. Raises: Forbidden."""
     community = principal.scope.get("community")
     if community is None or not principal.has(Role.CLERK, Role.COMMITTEE):
         raise Forbidden
@@ -52,7 +52,7 @@ def _agreements(database: Database, community: str, *, for_staff: bool) -> Agree
 
 
 def _was_missed(pledge: Commitment, today: date) -> bool:
-    """Return whether its day passed while it was owed, and it was never kept."""
+    """Return whether a pledge passed its due date while open and was never kept."""
     owed_until = today if pledge.ended_at is None else local_day(pledge.ended_at)
     return pledge.state is not CommitmentState.KEPT and pledge.due_on < owed_until
 
@@ -83,4 +83,4 @@ def _view(found: Agreement, pledges: Iterable[Commitment], today: date, *, for_s
     )
 
 
-QUERIES = (answer_anyone(ListAgreements, signed), answer(ListOwnAgreements, own))
+QUERIES = (answer_anyone(ListAgreements, signed_agreements), answer(ListOwnAgreements, own_agreements))

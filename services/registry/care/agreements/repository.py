@@ -58,21 +58,21 @@ class Agreement(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Agreements(SealedStore[UUID, Agreement], table=agreements, lock="UPDATE", upsert=True):
-    """Agreements by id, locked, and written before their promises."""
+    """Agreements by id, locked when read and written before their pledges."""
 
     sealed = ("contact",)
     flush_order = -1
 
 
 def of_community(connection: Connection, community: str, *, drafts: bool) -> list[Agreement]:
-    """Return the agreements of a community by the names of the units."""
+    """Return a community's agreements, ordered by the name of the local unit."""
     return Agreements.read(connection, _OF_COMMUNITY, {"community": community, "drafts": drafts})
 
 
 def pledges(
     connection: Connection, agreement_ids: Iterable[UUID]
 ) -> defaultdict[UUID | None, list[Commitment]]:
-    """Return the promises of agreements, the earliest first."""
+    """Return the pledges of these agreements by agreement id, earliest first."""
     found = defaultdict[UUID | None, list[Commitment]](list)
     for each in Commitments.read(connection, _PLEDGES, {"ids": list(agreement_ids)}):
         found[each.agreement_id].append(each)

@@ -1,1 +1,1 @@
-"""A community's directory of what is near, and its figures."""
+"""A community's directory of nearby facilities, premises and providers, and its figures."""

@@ -1,4 +1,4 @@
-"""Who keeps a community's lists. Pure."""
+"""Permission to maintain a community's directory, agreements and teams. Pure."""
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden

@@ -1,4 +1,4 @@
-"""What is counted for a community by day, and kept of nobody."""
+"""Anonymous daily counters for a community's figures."""
 
 from datetime import date
 from typing import NamedTuple
@@ -23,9 +23,9 @@ class Count(NamedTuple):
 
 
 class Counts(Journal[Count]):
-    """The sums of each day."""
+    """The daily totals of each counter."""
 
     def write_many(self, rows: list[Count]) -> None:
-        """Add to them."""
+        """Add the occurrences to the daily totals."""
         for each in sorted(rows):
             direct.execute(self.connection, _ADD, each._asdict())

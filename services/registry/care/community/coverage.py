@@ -1,4 +1,4 @@
-"""Who has a facility within ten minutes on foot. Pure."""
+"""Computes how many households have a facility within a ten-minute walk. Pure."""
 
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
@@ -12,7 +12,7 @@ REACH_M = 500 / 1.3
 
 
 class Building(NamedTuple):
-    """Households at one position. Without a position they count as too far."""
+    """A building's position and number of households; without a position it counts as out of reach."""
 
     code: str
     point: Point | None
@@ -20,7 +20,7 @@ class Building(NamedTuple):
 
 
 def coverage(buildings: Sequence[Building], facilities: Sequence[Facility]) -> Iterator[Coverage]:
-    """Yield the coverage by each kind."""
+    """Yield the coverage for each kind of facility."""
     everybody = sum(each.households for each in buildings)
     for kind in FacilityKind:
         points = [each.point for each in facilities if each.kind is kind]

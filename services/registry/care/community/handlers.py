@@ -1,4 +1,4 @@
-"""The commands of a community's service centre about its directory and its window."""
+"""Command handlers for a community's directory and service window."""
 
 from uuid import UUID
 
@@ -12,7 +12,7 @@ from contracts.registry.commands.community import CountContact, RemoveListing, S
 from contracts.registry.views.community import ContactCounted, ListingReceipt
 from services.registry.care.community.authority import own_community
 from services.registry.care.community.counts import Count, Counts
-from services.registry.care.community.listing import Listed
+from services.registry.care.community.listing import StoredListing
 from services.registry.care.community.repository import Listings
 from services.registry.care.rounds.commitment import LONGEST_ABOUT, SHORTEST_ABOUT
 from services.wording import fit_text
@@ -23,26 +23,31 @@ _LONGEST_NAME = 60
 
 
 def save_listing(command: SaveListing, uow: UnitOfWork) -> ListingReceipt:
-    """Enter or correct something. Raises: Forbidden, NotFound, Invalid, a text's length."""
+    """Add or correct a directory entry. Raises: Forbidden, NotFound, Invalid, TextTooShort, TextTooLong."""
     community = own_community(uow.principal)
     if sum(each is not None for each in (command.facility, command.premises, command.provider)) != 1:
         raise Invalid(field="facility")
-    entry = Listed(
-        listing_id=command.listing_id if command.replaces is None else _own(command.replaces, uow).listing_id,
+    entry = StoredListing(
+        listing_id=command.listing_id
+        if command.replaces is None
+        else _load_own_listing(command.replaces, uow).listing_id,
         community=community,
         name=fit_text(command.name, "name", SHORTEST_ABOUT, _LONGEST_NAME),
         checked_on=local_day(uow.now),
         facility=command.facility,
         premises=command.premises,
         provider=command.provider
-        and replace(command.provider, credit_code=_credit_code(command.provider.credit_code)),
+        and replace(command.provider, credit_code=_validate_credit_code(command.provider.credit_code)),
     )
     uow.store(Listings).put(entry.listing_id, entry)
     return ListingReceipt(listing_id=entry.listing_id)
 
 
-def _credit_code(typed: str) -> str:
-    """Return a code whose last character agrees with the others. Raises: Invalid."""
+def _validate_credit_code(typed: str) -> str:
+    """Return a unified social credit code in upper case, after verifying its check character.
+
+    Raises: Invalid.
+    """
     code = typed.upper()
     *values, check = (_CHARACTERS.find(each) for each in code or "?")
     if -1 in (*values, check) or (sum(value * 3**at for at, value in enumerate(values)) + check) % len(
@@ -53,9 +58,9 @@ def _credit_code(typed: str) -> str:
 
 
 def remove_listing(command: RemoveListing, uow: UnitOfWork) -> ListingReceipt:
-    """Take something out. Raises: Forbidden, NotFound, a text's length."""
+    """Remove an entry from the directory. Raises: Forbidden, NotFound, TextTooShort, TextTooLong."""
     entry, why = (
-        _own(command.listing_id, uow),
+        _load_own_listing(command.listing_id, uow),
         fit_text(command.reason, "reason", SHORTEST_ABOUT, LONGEST_ABOUT),
     )
     uow.store(Listings).put(
@@ -64,7 +69,7 @@ def remove_listing(command: RemoveListing, uow: UnitOfWork) -> ListingReceipt:
     return ListingReceipt(listing_id=entry.listing_id)
 
 
-def _own(listing_id: UUID, uow: UnitOfWork) -> Listed:
+def _load_own_listing(listing_id: UUID, uow: UnitOfWork) -> StoredListing:
     community, entry = own_community(uow.principal), uow.store(Listings).get(listing_id)
     if entry is None or entry.community != community or entry.removed_because is not None:
         raise NotFound
@@ -72,7 +77,7 @@ def _own(listing_id: UUID, uow: UnitOfWork) -> Listed:
 
 
 def count_contact(command: CountContact, uow: UnitOfWork) -> ContactCounted:
-    """一口受理. Raises: Forbidden."""
+    """一口受理: count an enquiry at the service window. Raises: Forbidden."""
     today = local_day(uow.now)
     uow.store(Counts).append(
         Count(own_community(uow.principal), today, "settled_at_once", int(command.settled))

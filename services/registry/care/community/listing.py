@@ -5,12 +5,12 @@ from datetime import date
 from contracts.registry.views.community import Listing
 
 
-class Listed(Listing, frozen=True, kw_only=True):
-    """An entry, which stays on record when it is taken out."""
+class StoredListing(Listing, frozen=True, kw_only=True):
+    """A directory entry as stored; a removed entry is kept, with the reason."""
 
     removed_because: str | None = None
 
 
 def is_in_use(entry: Listing, day: date) -> bool:
-    """Return whether an entry counts on a day: planned rooms do not, nor those whose lease is over."""
+    """Return whether an entry is in use on a day; planned premises and expired leases are not."""
     return entry.premises is None or (not entry.premises.planned and day <= (entry.premises.until or day))

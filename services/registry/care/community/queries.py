@@ -1,4 +1,4 @@
-"""The directory for everybody, and a community for those who plan it."""
+"""Query handlers for the public directory and a community's planning view."""
 
 from datetime import date, timedelta
 
@@ -25,22 +25,25 @@ _HALF_A_YEAR, _DAYS_AHEAD = timedelta(days=183), 14
 
 
 def directory(database: Database, _query: GetDirectory) -> Directory:
-    """Return what is open or in use."""
+    """Return the directory entries that are in use today."""
     with database.reading() as connection:
         today = local_day(cell_now(connection))
         return Directory(
-            items=tuple(each for each in repository.listed(connection) if is_in_use(each, today))
+            items=tuple(each for each in repository.all_listings(connection) if is_in_use(each, today))
         )
 
 
 def community(database: Database, principal: Principal, query: GetCommunityLife) -> CommunityLife:
-    """Return a community; the facilities of others count for it too. Raises: Forbidden, NotFound."""
+    """Return a community's listings, coverage and figures. Coverage includes other communities' facilities.
+
+    Raises: Forbidden, NotFound.
+    """
     is_own = principal.has(Role.CLERK, Role.COMMITTEE) and principal.scope.get("community") == query.code
     if not is_own and not principal.has(Role.DISPATCHER, Role.INSPECTOR):
         raise Forbidden
     with database.reading() as connection:
         today = local_day(cell_now(connection))
-        rota, listed = _rota(connection, query.code, today), repository.listed(connection)
+        rota, listed = _staffing_figure(connection, query.code, today), repository.all_listings(connection)
         buildings = repository.buildings(connection, query.code, today=today)
         figures = repository.figures(connection, query.code, since=today - _HALF_A_YEAR, today=today)
     own = tuple(each for each in listed if each.community == query.code)
@@ -59,8 +62,11 @@ def community(database: Database, principal: Principal, query: GetCommunityLife)
     return CommunityLife(households=households, listings=own, coverage=covered, figures=(*figures, rota))
 
 
-def _rota(connection: Connection, code: str, today: date) -> CommunityFigure:
-    """Return on how many of the next days the grids have somebody. Raises: NotFound."""
+def _staffing_figure(connection: Connection, code: str, today: date) -> CommunityFigure:
+    """Return the share of the coming days on which the community's grids have a grid worker.
+
+    Raises: NotFound.
+    """
     grids = places_on(connection, today, parent=code, tier=Tier.GRID, ended=False)
     if not grids:
         raise NotFound

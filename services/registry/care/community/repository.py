@@ -1,4 +1,4 @@
-"""The directory in PostgreSQL, and what the figures of a community are made from."""
+"""The directory in PostgreSQL, and the SQL behind a community's figures."""
 
 from datetime import date
 from uuid import UUID
@@ -13,7 +13,7 @@ from chassis.data.table_store import TableStore
 from contracts.registry.views.community import CommunityFigure, Listing
 from contracts.vocabulary import Point
 from services.registry.care.community.coverage import Building
-from services.registry.care.community.listing import Listed
+from services.registry.care.community.listing import StoredListing
 
 metadata = sa.MetaData()
 
@@ -57,18 +57,18 @@ FROM owed WHERE kind = 'help' AND household IS NOT NULL
 """
 
 
-class Listings(TableStore[UUID, Listed], table=listings, lock="UPDATE", upsert=True):
-    """Entries by id."""
+class Listings(TableStore[UUID, StoredListing], table=listings, lock="UPDATE", upsert=True):
+    """Directory entries by id."""
 
 
-def listed(connection: Connection) -> list[Listing]:
-    """Return the entries of the whole district, by name."""
+def all_listings(connection: Connection) -> list[Listing]:
+    """Return the district's directory entries, ordered by name."""
     found = Listings.read(connection, "WHERE removed_because IS NULL ORDER BY name, listing_id", {})
     return [msgspec.convert(msgspec.structs.asdict(each), Listing) for each in found]
 
 
 def buildings(connection: Connection, community: str, *, today: date) -> list[Building]:
-    """Return where the households of a community are."""
+    """Return a community's buildings with their positions and numbers of households."""
     rows = direct.rows(connection, _BUILDINGS, {"community": community, "today": today})
     return [
         Building(code, None if east is None else Point(longitude_deg=east, latitude_deg=north), households)
@@ -77,7 +77,7 @@ def buildings(connection: Connection, community: str, *, today: date) -> list[Bu
 
 
 def figures(connection: Connection, community: str, *, since: date, today: date) -> list[CommunityFigure]:
-    """Return how a community has kept its word."""
+    """Return a community's service figures for the period from `since` to today."""
     return direct.values(
         connection, CommunityFigure, _FIGURES, {"community": community, "since": since, "today": today}
     )

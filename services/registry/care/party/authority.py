@@ -1,4 +1,4 @@
-"""Who is a member to whom, and who is a secretary."""
+"""Permissions of Party members and secretaries."""
 
 from typing import NamedTuple
 from uuid import UUID
@@ -12,28 +12,31 @@ from services.registry.care.party.repository import secretaries
 from services.registry.residents.people.errors import ProofNeeded
 
 
-class Led(NamedTuple):
-    """The community or the department whose Party organisation somebody leads; both None for anybody else."""
+class SecretaryScope(NamedTuple):
+    """The community or department of which the caller is Party secretary; both None for other callers."""
 
     community: str | None
     department: str | None
 
 
-def led_by(connection: Connection, principal: Principal) -> Led:
-    """Return what the caller leads. A secretary who has gone to work elsewhere leads nothing."""
+def secretary_scope(connection: Connection, principal: Principal) -> SecretaryScope:
+    """Return the caller's scope as secretary; it is empty once they work for another unit."""
     named = secretaries(connection)
 
     def own(place: str, *roles: Role) -> str | None:
         code = principal.scope.get(place) if principal.has(*roles) else None
         return code if principal.account is not None and named.get(code or "") == principal.account else None
 
-    return Led(
+    return SecretaryScope(
         own("community", Role.CLERK, Role.COMMITTEE, Role.GRID_WORKER), own("department", Role.DEPARTMENT)
     )
 
 
-def member(principal: Principal) -> UUID:
-    """Return the resident who is asking. Raises: Forbidden, ProofNeeded where others share the phone."""
+def require_member(principal: Principal) -> UUID:
+    """Return the calling resident's id.
+
+    Raises: Forbidden; ProofNeeded if they signed in with a shared phone.
+    """
     if principal.account is None or not principal.has(Role.RESIDENT):
         raise Forbidden
     if not principal.is_proven:

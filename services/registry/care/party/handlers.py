@@ -1,4 +1,4 @@
-"""The commands of the district, of secretaries and of members."""
+"""Command handlers for Party secretaries, branches, groups and members' offers."""
 
 from uuid import UUID
 
@@ -17,7 +17,7 @@ from services.refusals import UnknownDepartment
 from services.registry.accounts.account import unit_of
 from services.registry.accounts.repository import AccountStore
 from services.registry.care.party import repository
-from services.registry.care.party.authority import led_by, member
+from services.registry.care.party.authority import require_member, secretary_scope
 from services.registry.care.party.repository import (
     Offer,
     Offers,
@@ -39,7 +39,7 @@ _MOST_OFFERS, _MINUTES_A_DAY = 10, 1440
 
 
 def name_secretary(command: asks.NameSecretary, uow: UnitOfWork) -> PartyReceipt:
-    """任命书记. Raises: Forbidden, NotFound."""
+    """任命书记: appoint a Party secretary. Raises: Forbidden, NotFound."""
     if not uow.principal.has(Role.DISPATCHER):
         raise Forbidden
     known = uow.store(AccountStore).get(command.account_id)
@@ -51,8 +51,11 @@ def name_secretary(command: asks.NameSecretary, uow: UnitOfWork) -> PartyReceipt
 
 
 def save_unit(command: asks.SavePartyUnit, uow: UnitOfWork) -> PartyReceipt:
-    """支部建在网格上，党小组建在楼栋中. Raises: Forbidden, NotFound, Invalid, a text's length."""
-    community, places = _led_community(uow), sorted(set(command.places))
+    """支部建在网格上，党小组建在楼栋中: assign a branch to grids, or a group to buildings.
+
+    Raises: Forbidden, NotFound, Invalid, TextTooShort, TextTooLong.
+    """
+    community, places = _require_secretary(uow), sorted(set(command.places))
     tiers = repository.tiers(uow.connection, community, [each for each in places if is_code(each)])
     kinds = set(tiers.values())
     if len(tiers) < len(places) or len(kinds) > 1 or not kinds <= {Tier.GRID, Tier.BUILDING}:
@@ -74,8 +77,11 @@ def save_unit(command: asks.SavePartyUnit, uow: UnitOfWork) -> PartyReceipt:
 
 
 def make_offer(command: asks.MakeOffer, uow: UnitOfWork) -> PartyReceipt:
-    """报到. Raises: Forbidden, ProofNeeded, UnknownPerson, UnknownDepartment, Conflict, a text's length."""
-    person_id = member(uow.principal)
+    """报到: record a member's offer to serve their community.
+
+    Raises: Forbidden, ProofNeeded, UnknownPerson, UnknownDepartment, Conflict, TextTooShort, TextTooLong.
+    """
+    person_id = require_member(uow.principal)
     home = residents.home_of(uow.connection, person_id)
     if home is None:
         raise UnknownPerson
@@ -103,21 +109,22 @@ def make_offer(command: asks.MakeOffer, uow: UnitOfWork) -> PartyReceipt:
 
 
 def accept_offer(command: asks.AcceptOffer, uow: UnitOfWork) -> PartyReceipt:
-    """接收. Raises: Forbidden, NotFound, IllegalTransition."""
+    """接收: accept a member's offer. Raises: Forbidden, NotFound, IllegalTransition."""
     return _save(
-        replace(_received(command.offer_id, OfferState.OFFERED, "accept", uow), state=OfferState.ACTIVE), uow
+        replace(_load_offer(command.offer_id, OfferState.OFFERED, "accept", uow), state=OfferState.ACTIVE),
+        uow,
     )
 
 
 def end_offer(command: asks.EndOffer, uow: UnitOfWork) -> PartyReceipt:
-    """结束, by the member; the secretary can decline a new one. Raises: NotFound, ProofNeeded."""
+    """结束: end one's own offer or, as secretary, decline a new one. Raises: NotFound, ProofNeeded."""
     offer = uow.store(Offers).get(command.offer_id)
     if offer is not None and offer.person_id == uow.principal.account:
-        member(uow.principal)
-    elif led_by(uow.connection, uow.principal).community is None:
+        require_member(uow.principal)
+    elif secretary_scope(uow.connection, uow.principal).community is None:
         raise NotFound
     else:
-        offer = _received(command.offer_id, OfferState.OFFERED, "decline", uow)
+        offer = _load_offer(command.offer_id, OfferState.OFFERED, "decline", uow)
     if offer.state is OfferState.OFFERED:
         uow.store(Offers).put(offer.offer_id, None)
         return _receipt(uow)
@@ -125,8 +132,11 @@ def end_offer(command: asks.EndOffer, uow: UnitOfWork) -> PartyReceipt:
 
 
 def record_service(command: asks.RecordPartyService, uow: UnitOfWork) -> PartyReceipt:
-    """一证一簿. Raises: Forbidden, NotFound, IllegalTransition, Invalid, a text's length."""
-    offer = _received(command.offer_id, OfferState.ACTIVE, "record", uow)
+    """一证一簿: record a service that a member has performed.
+
+    Raises: Forbidden, NotFound, IllegalTransition, Invalid, TextTooShort, TextTooLong.
+    """
+    offer = _load_offer(command.offer_id, OfferState.ACTIVE, "record", uow)
     if command.day > local_day(uow.now) or not 1 <= command.minutes <= _MINUTES_A_DAY:
         raise Invalid(field="day")
     done = PartyService(
@@ -145,19 +155,19 @@ def record_service(command: asks.RecordPartyService, uow: UnitOfWork) -> PartyRe
 def end_left_offers(database: Database) -> None:
     """End the offers of members who have died or moved away."""
     with database.engine.begin() as connection:
-        repository.end_left(connection)
+        repository.end_offers_of_departed(connection)
 
 
-def _led_community(uow: UnitOfWork) -> str:
-    community = led_by(uow.connection, uow.principal).community
+def _require_secretary(uow: UnitOfWork) -> str:
+    community = secretary_scope(uow.connection, uow.principal).community
     if community is None:
         raise Forbidden
     return community
 
 
-def _received(offer_id: UUID, state: OfferState, step: str, uow: UnitOfWork) -> Offer:
-    """Return an offer to the caller's community, if it is in this state."""
-    community, offer = _led_community(uow), uow.store(Offers).get(offer_id)
+def _load_offer(offer_id: UUID, state: OfferState, step: str, uow: UnitOfWork) -> Offer:
+    """Load an offer to the caller's community and check that it is in `state`."""
+    community, offer = _require_secretary(uow), uow.store(Offers).get(offer_id)
     if offer is None or offer.community != community or offer.ended_at is not None:
         raise NotFound
     if offer.state is not state:

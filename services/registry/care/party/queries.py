@@ -1,4 +1,4 @@
-"""What a member, and what a secretary sees."""
+"""Query handlers for Party members and secretaries."""
 
 from collections.abc import Sequence
 
@@ -13,7 +13,7 @@ from contracts.registry.events import Tier
 from contracts.registry.queries.organisation import GetPartyWork, ListOwnOffers
 from contracts.registry.views.party import Offers, OfferView, PartyWork
 from services.registry.care.party import repository
-from services.registry.care.party.authority import led_by, member
+from services.registry.care.party.authority import require_member, secretary_scope
 from services.registry.care.party.repository import Offer
 from services.registry.places.organisation.repository import all_departments
 from services.registry.residents.people.repository import PersonStore
@@ -21,7 +21,7 @@ from services.registry.residents.people.repository import PersonStore
 
 def own_offers(database: Database, principal: Principal, _query: ListOwnOffers) -> Offers:
     """Return the caller's offers. Raises: Forbidden, ProofNeeded."""
-    person_id = member(principal)
+    person_id = require_member(principal)
     with database.reading() as connection:
         named = repository.secretaries(connection)
         return Offers(
@@ -31,9 +31,9 @@ def own_offers(database: Database, principal: Principal, _query: ListOwnOffers) 
 
 
 def party_work(database: Database, principal: Principal, _query: GetPartyWork) -> PartyWork:
-    """Return what a secretary leads. Raises: Forbidden."""
+    """Return the branches, groups and offers of the secretary's organisation. Raises: Forbidden."""
     with database.reading() as connection:
-        led = led_by(connection, principal)
+        led = secretary_scope(connection, principal)
         organisation = led.community or led.department
         if organisation is None:
             raise Forbidden

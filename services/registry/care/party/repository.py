@@ -1,4 +1,4 @@
-"""Party work in PostgreSQL. What members have offered and done is encrypted."""
+"""Party work in PostgreSQL. Members' offers and service records are encrypted."""
 
 from collections import defaultdict
 from datetime import date, datetime
@@ -85,7 +85,7 @@ class Secretary(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Terms(msgspec.Struct, frozen=True, kw_only=True):
-    """What a member has said."""
+    """The content of an offer: the help offered and how to reach the member."""
 
     offer: str
     reach: str
@@ -121,7 +121,7 @@ class Secretaries(TableStore[str, Secretary], table=party_secretaries, upsert=Tr
 
 
 class Offers(SealedStore[UUID, Offer | None], table=party_offers, lock="UPDATE", upsert=True):
-    """Offers by id, locked; None deletes one."""
+    """Offers by id, locked when read; storing None deletes one."""
 
     sealed = as_json = ("terms", "services")
 
@@ -135,22 +135,22 @@ class Offers(SealedStore[UUID, Offer | None], table=party_offers, lock="UPDATE",
 
 
 class PartyUnits(Journal[PartyUnit]):
-    """Changes of branches and groups. A place has one at a time, and earlier links stay on record."""
+    """Assignments of branches and groups to places. A place has one at a time; past ones are kept."""
 
     def write_many(self, rows: list[PartyUnit]) -> None:
-        """End the links that hold no more, and begin the new ones."""
+        """End the outdated assignments and insert the new ones."""
         for each in rows:
             for statement in _SAVE_UNIT:
                 direct.execute(self.connection, statement, each._asdict())
 
 
 def secretaries(connection: Connection) -> dict[str, UUID]:
-    """Return who was named secretary of each community and department."""
+    """Return the secretary's account id by community or department code."""
     return {each.organisation: each.account_id for each in Secretaries.read(connection, "ORDER BY 1", {})}
 
 
 def units(connection: Connection, tier: Tier) -> defaultdict[str, list[BranchView]]:
-    """Return by community the branches, which are on grids, or the groups, which are on buildings."""
+    """Return the branches (tier grid) or the groups (tier building) by community."""
     found = defaultdict[str, list[BranchView]](list)
     for community, unit_id, name, places in direct.rows(connection, _UNITS, {"tier": tier.value}):
         found[community].append(BranchView(unit_id=unit_id, name=name, places=tuple(places)))
@@ -158,23 +158,23 @@ def units(connection: Connection, tier: Tier) -> defaultdict[str, list[BranchVie
 
 
 def tiers(connection: Connection, community: str, codes: list[str]) -> dict[str, str]:
-    """Return the tier of those of these places that lie in a community."""
+    """Return the tier of each of these places that is in the community."""
     return dict(direct.rows(connection, _TIERS, {"community": community, "codes": codes}))
 
 
 def offers_of(connection: Connection, person_id: UUID) -> list[Offer]:
-    """Return a member's offers, those that have ended last."""
+    """Return a member's offers, open ones first."""
     order = "WHERE person_id = %(id)s ORDER BY ended_at DESC NULLS FIRST"
     return [each for each in Offers.read(connection, order, {"id": person_id}) if each]
 
 
 def offers_to(connection: Connection, *, community: str | None, department: str | None) -> list[Offer]:
-    """Return the offers to a community, or those of a department's members that were taken up."""
+    """Return the offers to a community, or the accepted offers of a department's members."""
     given = {"community": community, "department": department}
     return [each for each in Offers.read(connection, _FOLLOWED, given) if each]
 
 
-def end_left(connection: Connection) -> None:
+def end_offers_of_departed(connection: Connection) -> None:
     """End the offers of members who have died or moved away."""
     for statement in _END_LEFT:
         direct.execute(connection, statement, {})

@@ -1,4 +1,4 @@
-"""Who looks after a household: the grid workers of its grid, and the clerks of its community. Pure."""
+"""Permissions for households, which their grid workers and the community's clerks look after. Pure."""
 
 from typing import NamedTuple
 from uuid import UUID
@@ -10,14 +10,14 @@ from services.registry.care.rounds.entry import Entry
 
 
 class Carer(NamedTuple):
-    """Somebody who looks after a household, and the role in which they do."""
+    """The account that looks after a household, and the role in which it does so."""
 
     account_id: UUID
     role: Role
 
 
 def carer(principal: Principal, *, community: str | None, grid: str | None) -> Carer | None:
-    """Return the caller as somebody who looks after this grid, None if they do not."""
+    """Return the caller as a carer for this grid, or None if they do not look after it."""
     if principal.account is None:
         return None
     if principal.has(Role.GRID_WORKER) and grid in principal.grids:
@@ -28,21 +28,21 @@ def carer(principal: Principal, *, community: str | None, grid: str | None) -> C
 
 
 def worked_grids(principal: Principal) -> tuple[str, ...]:
-    """Return the grids whose worker the caller is or stands in for, their own first."""
+    """Return the grids that the caller covers as grid worker or stand-in, their own first."""
     return principal.grids if principal.has(Role.GRID_WORKER) else ()
 
 
-def is_confidant(principal: Principal, *, grid: str, author: UUID) -> bool:
-    """Return whether somebody who looks after a grid also reads what an author keeps confidential there."""
+def may_read_confidential(principal: Principal, *, grid: str, author: UUID) -> bool:
+    """Return whether the caller is a confidential entry's author or a grid worker of its grid."""
     return principal.account == author or grid in worked_grids(principal)
 
 
 def may_correct(principal: Principal, entry: Entry) -> bool:
-    """Return whether somebody who looks after an entry's grid is its author or the grid's own worker."""
+    """Return whether the caller is the entry's author or the main grid worker of its grid."""
     return principal.account == entry.written_by or entry.grid in worked_grids(principal)[:1]
 
 
-def some_carer(principal: Principal) -> None:
-    """Check that the caller looks after anybody. Raises: Forbidden."""
+def require_carer(principal: Principal) -> None:
+    """Check that the caller is a grid worker or a clerk. Raises: Forbidden."""
     if principal.account is None or not principal.has(Role.GRID_WORKER, Role.CLERK):
         raise Forbidden("only grid workers and the service centre look after households")

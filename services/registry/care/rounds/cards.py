@@ -1,4 +1,4 @@
-"""Service cards 服务卡: a random code at each doorway, which leads to today's grid worker."""
+"""Service cards 服务卡: a random code posted at each doorway that identifies today's grid worker."""
 
 import sqlalchemy as sa
 from sqlalchemy import Connection
@@ -14,7 +14,7 @@ from contracts.registry.views.rounds import ServiceCard, ServiceCards
 from contracts.vocabulary import Name
 from services.registry.accounts import staff_reads
 from services.registry.accounts.grids import in_charge
-from services.registry.care.rounds.authority import some_carer
+from services.registry.care.rounds.authority import require_carer
 from services.registry.care.rounds.queries import grids_in_care
 
 _DOORWAYS = "place d JOIN place b ON b.code = d.parent AND d.tier = 'doorway' AND d.valid_to IS NULL"
@@ -30,8 +30,8 @@ WHERE b.parent = ANY(:grids) OR card.code = :code ORDER BY d.code
 
 
 def cards(database: Database, principal: Principal, _query: ListServiceCards) -> ServiceCards:
-    """Return the cards of the caller's grids, and make the missing ones. Raises: Forbidden."""
-    some_carer(principal)
+    """Return the cards of the caller's grids, creating any that are missing. Raises: Forbidden."""
+    require_carer(principal)
     with database.engine.begin() as connection:
         grids = list(grids_in_care(connection, principal))
         connection.execute(_MAKE, {"grids": grids})
@@ -39,7 +39,7 @@ def cards(database: Database, principal: Principal, _query: ListServiceCards) ->
 
 
 def card(database: Database, query: GetServiceCard) -> ServiceCard:
-    """Return a card to whoever stands before it. Raises: NotFound."""
+    """Return the card with this code; no sign-in is needed. Raises: NotFound."""
     with database.reading() as connection:
         found = _read(connection, grids=[], code=query.code)
     if not found:

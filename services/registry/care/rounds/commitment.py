@@ -1,4 +1,4 @@
-"""A commitment 约定: who owes what to whom, and by when. Pure."""
+"""A commitment 约定 (visit, promise, errand, watch, task or pledge) and its steps. Pure."""
 
 from collections.abc import Iterable
 from datetime import date, datetime, timedelta
@@ -15,7 +15,7 @@ from contracts.registry.views.rounds import Errand, Met
 from contracts.registry.views.watches import WatchEnding, WatchRole
 from contracts.vocabulary import Role
 from services.registry.care.rounds.authority import Carer
-from services.registry.care.rounds.lifecycle import Facts, Row, Step, transition
+from services.registry.care.rounds.lifecycle import GuardInput, Row, Step, transition
 from services.wording import fit_text
 
 SHORTEST_ABOUT, LONGEST_ABOUT = 2, 200
@@ -27,7 +27,7 @@ _FARTHEST = timedelta(days=366)
 
 
 class Home(msgspec.Struct, frozen=True, kw_only=True):
-    """Where something is owed: a household, or nobody's in particular in a grid. An agreement has no grid."""
+    """The place of a commitment: a household, or a whole grid. The grid is empty for an agreement."""
 
     community: str
     grid: str
@@ -35,7 +35,7 @@ class Home(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Watch(msgspec.Struct, frozen=True, kw_only=True):
-    """What was agreed for a watch, and when the next sign is expected, or the missed one was."""
+    """The terms of a neighbour watch, and when its next (or missed) sign of life is due."""
 
     neighbours: tuple[UUID, ...]
     weekdays: tuple[int, ...]
@@ -49,10 +49,10 @@ class Watch(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Commitment(msgspec.Struct, frozen=True, kw_only=True):
-    """What is owed; `every_days` for regular visits. `reason` says why it ended.
+    """Something owed by a date; `every_days` is the interval of visits, `reason` why it ended.
 
-    `person_id` is whom it is owed to, where that matters. `helpers` are neighbours and kin, or volunteers. At
-    `alarm_at` a watch takes its next step by itself.
+    `person_id` is the beneficiary, where there is one. `helpers` are neighbours and relatives, or volunteers.
+    At `alarm_at` a watch escalates automatically.
     """
 
     commitment_id: UUID
@@ -93,17 +93,20 @@ def plan_visits(
     by: Carer,
     now: datetime,
 ) -> Commitment:
-    """约定走访. Raises: Forbidden, Invalid, TextTooShort, TextTooLong."""
-    row = transition(None, Step.PLAN, Facts(by=by.role, kind=Kind.VISIT))
+    """约定走访: schedule regular visits to a household.
+
+    Raises: Forbidden, Invalid, TextTooShort, TextTooLong.
+    """
+    row = transition(None, Step.PLAN, GuardInput(by=by.role, kind=Kind.VISIT))
     if not 1 <= every_days <= MOST_DAYS:
         raise Invalid(f"from 1 to {MOST_DAYS}", field="every_days")
-    return made(
+    return new_commitment(
         commitment_id,
         home,
         row,
         kind=Kind.VISIT,
         about=fit_text(about, "about", SHORTEST_ABOUT, LONGEST_ABOUT),
-        due_on=coming_day(first_on or local_day(now), "first_on", now=now),
+        due_on=validate_due_date(first_on or local_day(now), "first_on", now=now),
         by=by,
         now=now,
         every_days=every_days,
@@ -113,15 +116,15 @@ def plan_visits(
 def promise(
     commitment_id: UUID, home: Home, *, about: str, due_on: date, entry_id: UUID, by: Carer, now: datetime
 ) -> Commitment:
-    """答应: what somebody will do by a day. Raises: Forbidden, Invalid, TextTooShort, TextTooLong."""
-    row = transition(None, Step.PROMISE, Facts(by=by.role, kind=Kind.PROMISE))
-    return made(
+    """答应: promise to do something by a date. Raises: Forbidden, Invalid, TextTooShort, TextTooLong."""
+    row = transition(None, Step.PROMISE, GuardInput(by=by.role, kind=Kind.PROMISE))
+    return new_commitment(
         commitment_id,
         home,
         row,
         kind=Kind.PROMISE,
         about=fit_text(about, "promise", SHORTEST_ABOUT, LONGEST_ABOUT),
-        due_on=coming_day(due_on, "promise_by", now=now),
+        due_on=validate_due_date(due_on, "promise_by", now=now),
         by=by,
         now=now,
         entry_id=entry_id,
@@ -129,21 +132,24 @@ def promise(
 
 
 def take_errand(command: TakeErrand, home: Home, *, by: Carer, now: datetime) -> Commitment:
-    """接受委托. Raises: Forbidden, EvidenceMissing, Invalid, TextTooShort, TextTooLong."""
-    row = transition(None, Step.TAKE, Facts(by=by.role, kind=Kind.ERRAND, signed=command.signed))
+    """接受委托: accept an errand on a resident's behalf.
+
+    Raises: Forbidden, EvidenceMissing, Invalid, TextTooShort, TextTooLong.
+    """
+    row = transition(None, Step.TAKE, GuardInput(by=by.role, kind=Kind.ERRAND, signed=command.signed))
     errand = Errand(
         scope=fit_text(command.scope, "scope", SHORTEST_ABOUT, LONGEST_ABOUT),
         deputy=fit_text(command.deputy, "deputy", SHORTEST_ABOUT, LONGEST_NAME),
-        originals=_papers(command.originals, "originals"),
-        copies=_papers(command.copies, "copies"),
+        originals=_validate_papers(command.originals, "originals"),
+        copies=_validate_papers(command.copies, "copies"),
     )
-    return made(
+    return new_commitment(
         command.commitment_id,
         home,
         row,
         kind=Kind.ERRAND,
         about=fit_text(command.about, "about", SHORTEST_ABOUT, LONGEST_ABOUT),
-        due_on=coming_day(command.until, "until", now=now),
+        due_on=validate_due_date(command.until, "until", now=now),
         by=by,
         now=now,
         errand=errand,
@@ -151,27 +157,35 @@ def take_errand(command: TakeErrand, home: Home, *, by: Carer, now: datetime) ->
     )
 
 
-def hand_in(taken: Commitment, *, office: str, by: Role) -> Commitment:
-    """递交. Raises: Forbidden, IllegalTransition, TextTooShort, TextTooLong."""
-    row = row_for(taken, Step.HAND_IN, by)
-    assert taken.errand is not None, "only errands are handed in"
+def hand_in(commitment: Commitment, *, office: str, by: Role) -> Commitment:
+    """递交: record that an errand's papers were submitted to an office.
+
+    Raises: Forbidden, IllegalTransition, TextTooShort, TextTooLong.
+    """
+    row = row_for(commitment, Step.HAND_IN, by)
+    assert commitment.errand is not None, "only errands are handed in"
     errand = msgspec.structs.replace(
-        taken.errand, office=fit_text(office, "office", SHORTEST_ABOUT, LONGEST_OFFICE)
+        commitment.errand, office=fit_text(office, "office", SHORTEST_ABOUT, LONGEST_OFFICE)
     )
-    return msgspec.structs.replace(taken, state=row.target, errand=errand)
+    return msgspec.structs.replace(commitment, state=row.target, errand=errand)
 
 
-def finish(taken: Commitment, *, signed: bool, by: Role, at: datetime) -> Commitment:
-    """办结退还. Raises: Forbidden, IllegalTransition, EvidenceMissing."""
-    facts = Facts(by=by, kind=taken.kind, signed=signed)
-    row = transition(taken.state, Step.FINISH, facts)
-    return msgspec.structs.replace(taken, state=row.target, ended_at=at)
+def finish(commitment: Commitment, *, signed: bool, by: Role, at: datetime) -> Commitment:
+    """办结退还: finish an errand and return its papers.
+
+    Raises: Forbidden, IllegalTransition, EvidenceMissing.
+    """
+    facts = GuardInput(by=by, kind=commitment.kind, signed=signed)
+    row = transition(commitment.state, Step.FINISH, facts)
+    return msgspec.structs.replace(commitment, state=row.target, ended_at=at)
 
 
 def visit(visits: Commitment, met: Met, *, by: Role, on: date) -> Commitment:
-    """走访: plan the next visit by what came of this one. Raises: Forbidden, IllegalTransition.
+    """走访: record a visit and schedule the next one according to its result.
 
-    One that was written without a network may arrive after a later one, and changes nothing then.
+    A visit recorded offline may arrive after a later one; it is then ignored.
+
+    Raises: Forbidden, IllegalTransition.
     """
     assert visits.every_days is not None, "visits are regular"
     row = row_for(visits, Step.VISIT, by)
@@ -182,26 +196,29 @@ def visit(visits: Commitment, met: Met, *, by: Role, on: date) -> Commitment:
     return msgspec.structs.replace(visits, state=row.target, due_on=on + wait, seen_on=seen)
 
 
-def keep(promised: Commitment, *, by: Role, at: datetime) -> Commitment:
-    """办到. Raises: Forbidden, IllegalTransition."""
-    return msgspec.structs.replace(promised, state=row_for(promised, Step.KEEP, by).target, ended_at=at)
+def fulfil(commitment: Commitment, *, by: Role, at: datetime) -> Commitment:
+    """办到: mark a promise or a pledge as kept. Raises: Forbidden, IllegalTransition."""
+    return msgspec.structs.replace(commitment, state=row_for(commitment, Step.KEEP, by).target, ended_at=at)
 
 
 def end(commitment: Commitment, *, reason: str, by: Role, at: datetime) -> Commitment:
-    """结束. Raises: Forbidden, IllegalTransition, TextTooShort, TextTooLong."""
+    """结束: end a commitment, giving a reason.
+
+    Raises: Forbidden, IllegalTransition, TextTooShort, TextTooLong.
+    """
     row = row_for(commitment, Step.END, by)
     why = fit_text(reason, "reason", SHORTEST_ABOUT, LONGEST_ABOUT)
     return msgspec.structs.replace(commitment, state=row.target, reason=why, ended_at=at, alarm_at=None)
 
 
-def _papers(names: Iterable[str], field: str) -> tuple[str, ...]:
+def _validate_papers(names: Iterable[str], field: str) -> tuple[str, ...]:
     return tuple(fit_text(each, field, 1, LONGEST_PAPER) for each in names)
 
 
-def made(
+def new_commitment(
     commitment_id: UUID, home: Home, row: Row, *, by: Carer, now: datetime, **more: object
 ) -> Commitment:
-    """Return a new commitment with `more` fields."""
+    """Return a new commitment; `more` holds the fields that depend on its kind."""
     return Commitment(
         commitment_id=commitment_id,
         state=row.target,
@@ -213,13 +230,16 @@ def made(
 
 
 def row_for(commitment: Commitment, step: Step, by: Role) -> Row:
-    """Return the row that allows a step. Raises: Forbidden, IllegalTransition, EvidenceMissing."""
+    """Return the row of the life-cycle table that allows a step.
+
+    Raises: Forbidden, IllegalTransition, EvidenceMissing.
+    """
     holds = commitment.errand is not None and bool(commitment.errand.originals)
-    return transition(commitment.state, step, Facts(by=by, kind=commitment.kind, holds_originals=holds))
+    return transition(commitment.state, step, GuardInput(by=by, kind=commitment.kind, holds_originals=holds))
 
 
-def coming_day(day: date, field: str, *, now: datetime) -> date:
-    """Return a day within the next year. Raises: Invalid."""
+def validate_due_date(day: date, field: str, *, now: datetime) -> date:
+    """Return `day` if it is between today and a year from now. Raises: Invalid."""
     today = local_day(now)
     if not today <= day <= today + _FARTHEST:
         raise Invalid("from today, for a year", field=field)

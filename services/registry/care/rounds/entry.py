@@ -16,7 +16,7 @@ SHORTEST_TEXT, LONGEST_TEXT = 1, 5_000
 
 
 class Entry(msgspec.Struct, frozen=True, kw_only=True):
-    """What somebody has heard and done, at a household or elsewhere in a grid; `person_id` spoke."""
+    """A diary entry about a household or a grid; `person_id` is the resident who spoke."""
 
     entry_id: UUID
     at: datetime
@@ -36,7 +36,7 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Version(msgspec.Struct, frozen=True, kw_only=True):
-    """What an entry said until it was corrected."""
+    """The content of an entry before a correction."""
 
     version_id: UUID
     entry_id: UUID
@@ -50,7 +50,10 @@ class Version(msgspec.Struct, frozen=True, kw_only=True):
 def check(
     *, heard: str, met: Met | None, household: str | None, promise: str | None, promise_by: date | None
 ) -> str:
-    """Return the text of a new entry. Raises: NothingWritten, Invalid, TextTooShort, TextTooLong."""
+    """Validate a new entry and return its text.
+
+    Raises: NothingWritten, Invalid, TextTooShort, TextTooLong.
+    """
     if met is not None and household is None:
         raise Invalid("a visit is one to a household", field="household")
     if (promise is None) != (promise_by is None):
@@ -63,7 +66,10 @@ def check(
 
 
 def correct(entry: Entry, command: CorrectEntry, *, by: UUID, now: datetime) -> tuple[Entry, Version | None]:
-    """更正: return the entry and its earlier version, None if nothing changes. Raises: a text's length."""
+    """更正: return the corrected entry and its earlier version, which is None if nothing changed.
+
+    Raises: TextTooShort, TextTooLong.
+    """
     heard = command.heard
     corrected = msgspec.structs.replace(
         entry,

@@ -1,4 +1,4 @@
-"""Refusals of the round: one class a cause, each with its public code. Pure."""
+"""Refusals of commands on commitments and the diary, one class per cause. Pure."""
 
 from chassis.refusal import NotFound, Refusal
 
@@ -12,12 +12,12 @@ class UnknownEntry(NotFound):
 
 
 class NothingWritten(Refusal):
-    """An entry says neither what was heard nor what came of a visit."""
+    """An entry has no text, no visit result and no promise."""
 
     code = "nothing_written"
 
 
 class VisitedAlready(Refusal):
-    """This household is visited regularly already."""
+    """Regular visits to this household are already scheduled."""
 
     code = "visited_already"

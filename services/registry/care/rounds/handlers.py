@@ -1,4 +1,4 @@
-"""One function a command of the round: load, decide, save."""
+"""Command handlers for visits, errands and the diary."""
 
 from uuid import UUID, uuid5
 
@@ -27,7 +27,13 @@ from services.offline import LONGEST_AGO, counted_at
 from services.registry.care.rounds import commitment as decisions
 from services.registry.care.rounds import entry as diary
 from services.registry.care.rounds import repository, residents
-from services.registry.care.rounds.authority import Carer, carer, is_confidant, may_correct, some_carer
+from services.registry.care.rounds.authority import (
+    Carer,
+    carer,
+    may_correct,
+    may_read_confidential,
+    require_carer,
+)
 from services.registry.care.rounds.commitment import Commitment, Home
 from services.registry.care.rounds.entry import Entry
 from services.registry.care.rounds.errors import UnknownCommitment, UnknownEntry, VisitedAlready
@@ -42,8 +48,11 @@ log = structlog.get_logger()
 
 
 def plan_visits(command: PlanVisits, uow: UnitOfWork) -> CommitmentReceipt:
-    """约定走访. Raises: Forbidden, UnknownHousehold, VisitedAlready, Invalid, a text's length."""
-    home, by = place_in_care(command.household, uow)
+    """约定走访: schedule regular visits to a household.
+
+    Raises: Forbidden, UnknownHousehold, VisitedAlready, Invalid, TextTooShort, TextTooLong.
+    """
+    home, by = load_place_for_carer(command.household, uow)
     if home.household is None:
         raise UnknownHousehold(household=command.household)
     store = uow.store(Commitments)
@@ -62,8 +71,11 @@ def plan_visits(command: PlanVisits, uow: UnitOfWork) -> CommitmentReceipt:
 
 
 def take_errand(command: TakeErrand, uow: UnitOfWork) -> CommitmentReceipt:
-    """接受委托. Raises: Forbidden, UnknownHousehold, EvidenceMissing, Invalid, a text's length."""
-    home, by = place_in_care(command.household, uow)
+    """接受委托: accept an errand on a resident's behalf.
+
+    Raises: Forbidden, UnknownHousehold, EvidenceMissing, Invalid, TextTooShort, TextTooLong.
+    """
+    home, by = load_place_for_carer(command.household, uow)
     if home.household is None:
         raise UnknownHousehold(household=command.household)
     if command.person_id is not None and residents.home_of(uow.connection, command.person_id) != home:
@@ -72,22 +84,31 @@ def take_errand(command: TakeErrand, uow: UnitOfWork) -> CommitmentReceipt:
 
 
 def hand_in_errand(command: HandInErrand, uow: UnitOfWork) -> CommitmentReceipt:
-    """递交. Raises: Forbidden, UnknownCommitment, IllegalTransition, a text's length."""
-    found, by = commitment_in_care(command.commitment_id, uow)
-    if repository.lapsed(uow.connection, [found]):
+    """递交: record that an errand's papers were submitted to an office.
+
+    Raises: Forbidden, UnknownCommitment, IllegalTransition, TextTooShort, TextTooLong.
+    """
+    found, by = load_commitment_for_carer(command.commitment_id, uow)
+    if repository.lapsed_errands(uow.connection, [found]):
         raise IllegalTransition(CommitmentState.ENDED, Step.HAND_IN)
     return save(decisions.hand_in(found, office=command.office, by=by.role), uow)
 
 
 def finish_errand(command: FinishErrand, uow: UnitOfWork) -> CommitmentReceipt:
-    """办结退还. Raises: Forbidden, UnknownCommitment, IllegalTransition, EvidenceMissing."""
-    found, by = commitment_in_care(command.commitment_id, uow)
+    """办结退还: finish an errand and return its papers.
+
+    Raises: Forbidden, UnknownCommitment, IllegalTransition, EvidenceMissing.
+    """
+    found, by = load_commitment_for_carer(command.commitment_id, uow)
     return save(decisions.finish(found, signed=command.signed, by=by.role, at=uow.now), uow)
 
 
 def end_commitment(command: EndCommitment, uow: UnitOfWork) -> CommitmentReceipt:
-    """结束. Raises: Forbidden, UnknownCommitment, IllegalTransition, a text's length."""
-    found, by = commitment_in_care(command.commitment_id, uow)
+    """结束: end a commitment, giving a reason.
+
+    Raises: Forbidden, UnknownCommitment, IllegalTransition, TextTooShort, TextTooLong.
+    """
+    found, by = load_commitment_for_carer(command.commitment_id, uow)
     ended = decisions.end(found, reason=command.reason, by=by.role, at=uow.now)
     if ended.watch is not None:
         ended = with_ending(ended, WatchEnding.BY_STAFF)
@@ -96,13 +117,13 @@ def end_commitment(command: EndCommitment, uow: UnitOfWork) -> CommitmentReceipt
 
 
 def write_entry(command: WriteEntry, uow: UnitOfWork) -> DiaryReceipt:
-    """记日志, and settle what it says was done.
+    """记日志: write a diary entry, and update the visits and promises that it refers to.
 
     Raises: Forbidden, UnknownHousehold, UnknownCommitment, IllegalTransition, NothingWritten, Invalid, a
     text's length.
     """
-    some_carer(uow.principal)
-    home, by = place_in_care(command.household or _own_grid(uow), uow)
+    require_carer(uow.principal)
+    home, by = load_place_for_carer(command.household or _own_grid(uow), uow)
     heard = diary.check(
         heard=command.heard,
         met=command.met,
@@ -111,7 +132,7 @@ def write_entry(command: WriteEntry, uow: UnitOfWork) -> DiaryReceipt:
         promise_by=command.promise_by,
     )
     _check_speaker(command.person_id or None, home.household, uow)
-    kept = None if command.keeps is None else commitment_in_care(command.keeps, uow)[0]
+    kept = None if command.keeps is None else load_commitment_for_carer(command.keeps, uow)[0]
     at = counted_at(command.done_at, after=uow.now - LONGEST_AGO, now=uow.now) or uow.now
     entry = Entry(
         entry_id=command.entry_id,
@@ -130,7 +151,7 @@ def write_entry(command: WriteEntry, uow: UnitOfWork) -> DiaryReceipt:
         # How a confidential promise was kept tells what it was.
         confidential=bool(command.confidential) or (kept is not None and kept.confidential),
     )
-    _settle(entry, kept, by, uow)
+    _update_commitments(entry, kept, by, uow)
     if command.promise is not None and command.promise_by is not None:
         promised = decisions.promise(
             uuid5(entry.entry_id, Kind.PROMISE),
@@ -147,15 +168,18 @@ def write_entry(command: WriteEntry, uow: UnitOfWork) -> DiaryReceipt:
 
 
 def forget_left_homes(database: Database) -> None:
-    """Delete the visits to homes that everybody has left."""
+    """Delete the planned visits to households that nobody lives in any more."""
     with database.engine.begin() as connection:
-        number = len(repository.forget_left(connection))
+        number = len(repository.delete_for_departed(connection))
     if number:
         log.info("visits.forgotten", visits=number)
 
 
 def correct_entry(command: CorrectEntry, uow: UnitOfWork) -> DiaryReceipt:
-    """更正日志, and keep the earlier version. Raises: UnknownEntry, Invalid, a text's length."""
+    """更正日志: correct a diary entry and store its earlier version.
+
+    Raises: UnknownEntry, Invalid, TextTooShort, TextTooLong.
+    """
     found, principal = uow.store(Entries).get(command.entry_id), uow.principal
     if found is None or principal.account is None:
         raise UnknownEntry
@@ -173,19 +197,22 @@ def correct_entry(command: CorrectEntry, uow: UnitOfWork) -> DiaryReceipt:
 
 
 def _check_speaker(person_id: UUID | None, household: str | None, uow: UnitOfWork) -> None:
-    """Check who spoke, who may have moved or died while the entry waited for a network. Raises: Invalid."""
+    """Check that the speaker has lived in the household; an offline entry may arrive after they left.
+
+    Raises: Invalid.
+    """
     if person_id is not None and not residents.has_lived_in(uow.connection, person_id, household):
         raise Invalid("choose somebody who is registered in this household", field="person_id")
 
 
 def _save_promise(promised: Commitment, entry: Entry, uow: UnitOfWork) -> None:
-    """Store a promise, which is made to whoever spoke and is as confidential as its entry."""
+    """Store a promise, copying the speaker and the confidentiality from its diary entry."""
     promised = replace(promised, person_id=entry.person_id, confidential=entry.confidential)
     uow.store(Commitments).put(promised.commitment_id, promised)
 
 
-def _settle(entry: Entry, promised: Commitment | None, by: Carer, uow: UnitOfWork) -> None:
-    """Note a visit with the household's regular ones, and a promise as kept."""
+def _update_commitments(entry: Entry, promised: Commitment | None, by: Carer, uow: UnitOfWork) -> None:
+    """Record the entry's visit in the household's schedule, and mark its promise as kept."""
     store = uow.store(Commitments)
     if entry.met is not None and entry.household is not None:
         for visits in store.visits_of(entry.household):
@@ -193,7 +220,7 @@ def _settle(entry: Entry, promised: Commitment | None, by: Carer, uow: UnitOfWor
             store.put(seen.commitment_id, seen)
     # A colleague may have kept it while the entry waited for a network.
     if promised is not None and promised.state is not CommitmentState.KEPT:
-        store.put(promised.commitment_id, decisions.keep(promised, by=by.role, at=entry.at))
+        store.put(promised.commitment_id, decisions.fulfil(promised, by=by.role, at=entry.at))
 
 
 def _own_grid(uow: UnitOfWork) -> str:
@@ -204,9 +231,9 @@ def _own_grid(uow: UnitOfWork) -> str:
     return grids[0]
 
 
-def place_in_care(code: str, uow: UnitOfWork) -> tuple[Home, Carer]:
-    """Return a household or grid that the caller looks after. Raises: Forbidden, UnknownHousehold."""
-    some_carer(uow.principal)
+def load_place_for_carer(code: str, uow: UnitOfWork) -> tuple[Home, Carer]:
+    """Load a household or grid that the caller looks after. Raises: Forbidden, UnknownHousehold."""
+    require_carer(uow.principal)
     home = repository.home(uow.connection, code)
     by = None if home is None else carer(uow.principal, community=home.community, grid=home.grid)
     if home is None or by is None:
@@ -214,9 +241,9 @@ def place_in_care(code: str, uow: UnitOfWork) -> tuple[Home, Carer]:
     return home, by
 
 
-def looked_after(person_id: UUID, uow: UnitOfWork) -> tuple[Home, Carer]:
-    """Return the home of somebody whom the caller looks after. Raises: Forbidden, UnknownPerson."""
-    some_carer(uow.principal)
+def load_home_for_carer(person_id: UUID, uow: UnitOfWork) -> tuple[Home, Carer]:
+    """Load the home of a person whom the caller looks after. Raises: Forbidden, UnknownPerson."""
+    require_carer(uow.principal)
     home = residents.home_of(uow.connection, person_id)
     by = None if home is None else carer(uow.principal, community=home.community, grid=home.grid)
     if home is None or by is None:
@@ -224,14 +251,14 @@ def looked_after(person_id: UUID, uow: UnitOfWork) -> tuple[Home, Carer]:
     return home, by
 
 
-def commitment_in_care(commitment_id: UUID, uow: UnitOfWork) -> tuple[Commitment, Carer]:
-    """Return a commitment to those whom the caller looks after. Raises: Forbidden, UnknownCommitment."""
-    some_carer(uow.principal)
+def load_commitment_for_carer(commitment_id: UUID, uow: UnitOfWork) -> tuple[Commitment, Carer]:
+    """Load a commitment in a grid that the caller looks after. Raises: Forbidden, UnknownCommitment."""
+    require_carer(uow.principal)
     found = uow.store(Commitments).get(commitment_id)
     by = None if found is None else carer(uow.principal, community=found.community, grid=found.grid)
     if found is None or by is None or found.agreement_id is not None:
         raise UnknownCommitment
-    if found.confidential and not is_confidant(uow.principal, grid=found.grid, author=found.made_by):
+    if found.confidential and not may_read_confidential(uow.principal, grid=found.grid, author=found.made_by):
         raise UnknownCommitment
     return found, by
 

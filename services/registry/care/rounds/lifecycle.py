@@ -1,4 +1,4 @@
-"""The life cycle of a commitment: what is owed to a household or a grid, by when. Pure."""
+"""The life cycle of a commitment to a household or a grid. Pure."""
 
 from enum import StrEnum
 from functools import partial
@@ -15,7 +15,7 @@ from services.refusals import EvidenceMissing
 
 
 class Step(StrEnum):
-    """What is done about a commitment."""
+    """A step in the life cycle of a commitment."""
 
     PLAN = "plan"  # 约定走访
     PROMISE = "promise"  # 答应
@@ -41,8 +41,8 @@ class Step(StrEnum):
     END = "end"  # 结束
 
 
-class By(StrEnum):
-    """Who takes a step."""
+class Actor(StrEnum):
+    """The role that takes a step."""
 
     RESIDENT = "resident"  # 居民
     GRID_WORKER = "grid_worker"  # 网格员
@@ -50,63 +50,63 @@ class By(StrEnum):
     SYSTEM = "system"  # 系统
 
 
-class Facts(msgspec.Struct, frozen=True, kw_only=True):
-    """What the conditions look at; `signed` says whether somebody has signed for the step."""
+class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
+    """The input to the life cycle's guards; `signed` is whether the resident has signed for the step."""
 
-    by: Role | By
+    by: Role | Actor
     kind: Kind
     signed: bool = True
     holds_originals: bool = False
 
 
-def is_visit(facts: Facts) -> bool:
+def is_visit(facts: GuardInput) -> bool:
     """The household is visited regularly."""
     return facts.kind is Kind.VISIT
 
 
-def is_promise(facts: Facts) -> bool:
+def is_promise(facts: GuardInput) -> bool:
     """Something was promised."""
     return facts.kind is Kind.PROMISE
 
 
-def is_pledge(facts: Facts) -> bool:
+def is_pledge(facts: GuardInput) -> bool:
     """A local unit has promised something in an agreement."""
     return facts.kind is Kind.PLEDGE
 
 
-def is_errand(facts: Facts) -> bool:
+def is_errand(facts: GuardInput) -> bool:
     """Somebody is represented at an office."""
     return facts.kind is Kind.ERRAND
 
 
-def is_watch(facts: Facts) -> bool:
+def is_watch(facts: GuardInput) -> bool:
     """Neighbours look after somebody."""
     return facts.kind is Kind.WATCH
 
 
-def is_help(facts: Facts) -> bool:
+def is_help(facts: GuardInput) -> bool:
     """Volunteers are asked for."""
     return facts.kind is Kind.HELP
 
 
-def holds_no_originals(facts: Facts) -> None:
+def holds_no_originals(facts: GuardInput) -> None:
     """No papers have to be given back against signature. Raises: EvidenceMissing."""
     if facts.holds_originals:
         raise EvidenceMissing(missing="signature")
 
 
-def is_signed(facts: Facts) -> None:
+def is_signed(facts: GuardInput) -> None:
     """The person has signed. Raises: EvidenceMissing."""
     if not facts.signed:
         raise EvidenceMissing(missing="signature")
 
 
-Row = lifecycle.Row[State, Step, By, Facts]
+Row = lifecycle.Row[State, Step, Actor, GuardInput]
 command = partial(Row, Trigger.COMMAND)
 timer = partial(Row, Trigger.TIMER)
 
-_CARERS = frozenset({By.GRID_WORKER, By.CLERK})
-_CLERK, _RESIDENT, _SYSTEM = frozenset({By.CLERK}), frozenset({By.RESIDENT}), frozenset({By.SYSTEM})
+_CARERS = frozenset({Actor.GRID_WORKER, Actor.CLERK})
+_CLERK, _RESIDENT, _SYSTEM = frozenset({Actor.CLERK}), frozenset({Actor.RESIDENT}), frozenset({Actor.SYSTEM})
 _ALL = _CARERS | _RESIDENT
 _WATCHING = (State.OPEN, State.MISSED, State.WORKER_CALLED, State.ESCALATED)
 

@@ -1,4 +1,4 @@
-"""What those who look after households ask: what is due, and what was written."""
+"""Query handlers for grid workers and clerks: due commitments, households and the diary."""
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
@@ -34,7 +34,13 @@ from contracts.registry.views.rounds import (
 )
 from contracts.vocabulary import Role
 from services.registry.care.rounds import repository, residents
-from services.registry.care.rounds.authority import carer, is_confidant, may_correct, some_carer, worked_grids
+from services.registry.care.rounds.authority import (
+    carer,
+    may_correct,
+    may_read_confidential,
+    require_carer,
+    worked_grids,
+)
 from services.registry.care.rounds.entry import Entry
 from services.registry.care.rounds.repository import Reader
 
@@ -54,8 +60,11 @@ CURSORS = Cursors(Cursor)
 
 
 def get_round(database: Database, principal: Principal, _query: GetRound) -> Round:
-    """Return what is due in the caller's grids, and what they have written today. Raises: Forbidden."""
-    some_carer(principal)
+    """Return the commitments due in the caller's grids, and the caller's totals for today.
+
+    Raises: Forbidden.
+    """
+    require_carer(principal)
     assert principal.account is not None, "only accounts look after households"
     with database.reading() as connection:
         today = local_day(cell_now(connection))
@@ -63,9 +72,9 @@ def get_round(database: Database, principal: Principal, _query: GetRound) -> Rou
             connection, _reader(connection, principal), until=today + _AHEAD, limit=MOST_DUE
         )
         addresses = repository.addresses(connection, {each.household for each in found})
-        done = repository.written(connection, principal.account, since=first_moment(today))
-        lapsed = repository.lapsed(connection, found)
-    residents.note_reading(database, principal, found)
+        done = repository.activity_counts(connection, principal.account, since=first_moment(today))
+        lapsed = repository.lapsed_errands(connection, found)
+    residents.log_note_access(database, principal, found)
     return Round(
         today=today,
         items=tuple(
@@ -91,28 +100,28 @@ def get_round(database: Database, principal: Principal, _query: GetRound) -> Rou
 
 def list_doorsteps(database: Database, principal: Principal, _query: ListDoorsteps) -> Doorsteps:
     """Return the households of the caller's grids. Raises: Forbidden."""
-    some_carer(principal)
+    require_carer(principal)
     with database.reading() as connection:
         found = repository.doorsteps(connection, grids_in_care(connection, principal))
-    residents.note_looks(database, principal, (each.code for each in found if each.visits))
+    residents.log_access(database, principal, (each.code for each in found if each.visits))
     return Doorsteps(items=found)
 
 
 def ledger(database: Database, principal: Principal, query: GetHomeLedger) -> HomeLedger:
-    """Return who lives in a household. Raises: Forbidden, NotFound."""
-    some_carer(principal)
+    """Return the residents of a household. Raises: Forbidden, NotFound."""
+    require_carer(principal)
     with database.reading() as connection:
         home = repository.home(connection, query.household)
         if home is None or not carer(principal, community=home.community, grid=home.grid):
             raise NotFound
         found = residents.living_in(connection, [query.household], today=local_day(cell_now(connection)))
-    residents.note_looks(database, principal, [home.household])
+    residents.log_access(database, principal, [home.household])
     return HomeLedger(items=found.get(query.household, ()))
 
 
 def grid_ledger(database: Database, principal: Principal, _query: GetGridLedger) -> GridLedger:
-    """Return who lives in the grids whose worker the caller is. Raises: Forbidden."""
-    some_carer(principal)
+    """Return the residents of the grids that the caller covers as grid worker. Raises: Forbidden."""
+    require_carer(principal)
     with database.reading() as connection:
         homes = [each.code for each in repository.doorsteps(connection, worked_grids(principal))]
         found = residents.living_in(connection, homes, today=local_day(cell_now(connection)))
@@ -121,7 +130,7 @@ def grid_ledger(database: Database, principal: Principal, _query: GetGridLedger)
 
 def list_entries(database: Database, principal: Principal, query: ListEntries) -> DiaryPage:
     """Return the diary of the caller's grids, newest first. Raises: Forbidden, Invalid, MalformedCursor."""
-    some_carer(principal)
+    require_carer(principal)
     if not 1 <= query.limit <= LARGEST_PAGE:
         raise Invalid(f"1 to {LARGEST_PAGE}", field="limit")
     with database.reading() as connection:
@@ -136,7 +145,7 @@ def list_entries(database: Database, principal: Principal, query: ListEntries) -
         )
         entries, further = CURSORS.page(found, query.limit, lambda last: Cursor(last.at, last.entry_id))
         items = _entry_views(connection, principal, entries)
-    residents.note_reading(database, principal, entries)
+    residents.log_note_access(database, principal, entries)
     return DiaryPage(items=items, next_cursor=further)
 
 
@@ -178,7 +187,7 @@ def _entry_views(
                 if version.entry_id == each.entry_id
                 and (
                     not version.confidential
-                    or is_confidant(principal, grid=each.grid, author=each.written_by)
+                    or may_read_confidential(principal, grid=each.grid, author=each.written_by)
                 )
             ),
         )

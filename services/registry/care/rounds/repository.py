@@ -1,4 +1,4 @@
-"""Commitments and the diary in PostgreSQL. What people have said is encrypted."""
+"""Commitments and the diary in PostgreSQL. Their free text is encrypted."""
 
 from collections.abc import Sequence
 from datetime import date, datetime
@@ -108,7 +108,7 @@ _LAPSED = sa.text(f"""
 SELECT commitment_id FROM commitment WHERE commitment_id = ANY(:ids)
 AND EXISTS ({_OWED_TO}) AND NOT EXISTS ({_OWED_TO} AND p.died_on IS NULL)
 """)  # noqa: S608 - a constant
-# What a `Reader` reads; `authority.is_confidant` says the same of one row.
+# The rows that a `Reader` may see; `authority.may_read_confidential` is the same rule for one row.
 _READABLE = "grid = ANY(%(grids)s) AND (NOT confidential OR grid = ANY(%(worked)s) OR {author} = %(account)s)"
 _DUE = f"""
 WHERE ended_at IS NULL AND {_READABLE.format(author="made_by")}
@@ -170,15 +170,15 @@ class Versions(SealedStore[UUID, Version], table=versions, upsert=True):
 
 
 class Reader(NamedTuple):
-    """Somebody who looks after `grids`, and is the grid worker of those that are `worked`."""
+    """A caller's read scope: all `grids` that they look after, and those `worked` as grid worker."""
 
     account: UUID | None
     grids: list[str]
     worked: list[str]
 
 
-class Written(NamedTuple):
-    """How much somebody has written since a time."""
+class ActivityCounts(NamedTuple):
+    """The numbers of entries, visits, kept promises and cases that one account has recorded."""
 
     entries: int
     visits: int
@@ -187,7 +187,7 @@ class Written(NamedTuple):
 
 
 def home(connection: Connection, code: str) -> Home | None:
-    """Return where a household or a grid is, None if there is no such place."""
+    """Return the community and grid of a household or a grid, or None if there is no such place."""
     row = connection.execute(_HOME, {"code": code}).one_or_none()
     if row is None or row.grid is None:
         return None
@@ -208,22 +208,22 @@ def doorsteps(connection: Connection, grids: Sequence[str]) -> tuple[Doorstep, .
 
 
 def due(connection: Connection, reader: Reader, *, until: date, limit: int) -> list[Commitment]:
-    """Return what is due in a reader's grids by a day, the earliest first."""
+    """Return the commitments due by `until` in a reader's grids, earliest first."""
     return Commitments.read(connection, _DUE, {**reader._asdict(), "until": until, "limit": limit})
 
 
-def forget_left(connection: Connection) -> set[UUID]:
+def delete_for_departed(connection: Connection) -> set[UUID]:
     """Delete the visits and requests of people who have died or moved away; return their ids."""
     return set(connection.scalars(_FORGET_LEFT))
 
 
-def lapsed(connection: Connection, found: Sequence[Commitment]) -> set[UUID]:
-    """Return the errands among these whose authorisation has ended by death (Civil Code, article 173)."""
+def lapsed_errands(connection: Connection, found: Sequence[Commitment]) -> set[UUID]:
+    """Return the ids of the errands whose authorisation was ended by death (Civil Code, article 173)."""
     return set(connection.scalars(_LAPSED, {"ids": [each.commitment_id for each in found if each.errand]}))
 
 
 def notes_of(connection: Connection, person_id: UUID, *, grids: list[str] | None) -> tuple[HomeNote, ...]:
-    """Return what is noted in a person's name and not confidential, newest first; in all `grids` if None."""
+    """Return the non-confidential notes about a person, newest first; `grids=None` means all grids."""
     given = {"person_id": person_id, "grids": grids}
     diary, agreed = (
         Entries.read(connection, _OF_PERSON, given),
@@ -231,24 +231,24 @@ def notes_of(connection: Connection, person_id: UUID, *, grids: list[str] | None
     )
     notes = [
         *(HomeNote(at=each.at, text=each.heard) for each in diary if each.heard),
-        *(HomeNote(at=each.made_at, text=_in_words(each)) for each in agreed),
+        *(HomeNote(at=each.made_at, text=_note_text(each)) for each in agreed),
     ]
     return tuple(sorted(notes, key=lambda note: note.at, reverse=True))
 
 
-def _in_words(agreed: Commitment) -> str:
-    errand = agreed.errand
+def _note_text(commitment: Commitment) -> str:
+    errand = commitment.errand
     more = (
         ()
         if errand is None
         else (errand.scope, errand.deputy, *errand.originals, *errand.copies, errand.office)
     )
-    return " · ".join(each for each in (agreed.about, *more, agreed.reason) if each)
+    return " · ".join(each for each in (commitment.about, *more, commitment.reason) if each)
 
 
-def written(connection: Connection, by: UUID, *, since: datetime) -> Written:
-    """Return how much somebody has written since a time."""
-    return Written(*connection.execute(_WRITTEN, {"by": by, "since": since}).one())
+def activity_counts(connection: Connection, by: UUID, *, since: datetime) -> ActivityCounts:
+    """Return the counts of an account's diary activity since a time."""
+    return ActivityCounts(*connection.execute(_WRITTEN, {"by": by, "since": since}).one())
 
 
 def page(
@@ -273,11 +273,11 @@ def versions_of(connection: Connection, found: Sequence[Entry]) -> list[Version]
 
 
 def addresses(connection: Connection, codes: set[str | None]) -> dict[str | None, Name]:
-    """Return what places are called."""
+    """Return the names of places by code."""
     rows = connection.execute(_ADDRESSES, {"codes": [each for each in codes if each is not None]})
     return {row.code: Name(zh=row.name_zh, en=row.name_en) for row in rows}
 
 
 def names(connection: Connection, accounts: set[UUID]) -> dict[UUID, str]:
-    """Return what accounts are called."""
+    """Return the display names of accounts by id."""
     return {row[0]: row[1] for row in connection.execute(_NAMES, {"ids": list(accounts)})}

@@ -1,4 +1,4 @@
-"""What the round reads of the register, and the record of who has looked."""
+"""Reads residents from the register for grid workers' rounds, and logs that access."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -39,7 +39,7 @@ AND CAST(person_id AS text) <> :by AND NOT EXISTS (
 
 
 def home_of(connection: Connection, person_id: UUID | None) -> Home | None:
-    """Return where somebody lives; None if they have died, or are not on the register."""
+    """Return a person's home; None if they have died or are not on the register."""
     household = connection.scalar(_HOUSEHOLD, {"person_id": person_id})
     return None if household is None else home(connection, household)
 
@@ -47,7 +47,7 @@ def home_of(connection: Connection, person_id: UUID | None) -> Home | None:
 def living_in(
     connection: Connection, households: list[str], *, today: date
 ) -> dict[str, tuple[Dweller, ...]]:
-    """Return who lives in each of these households, the oldest first; empty ones are left out."""
+    """Return the residents by household, oldest first; empty households are left out."""
     rows = {row.person_id: row for row in connection.execute(_LIVING_IN, {"households": households})}
     found: dict[str, tuple[Dweller, ...]] = {}
     for each in dwellers(connection, rows, today=today):
@@ -57,30 +57,30 @@ def living_in(
 
 
 def has_lived_in(connection: Connection, person_id: UUID, household: str | None) -> bool:
-    """Return whether somebody is or was registered in a household."""
+    """Return whether a person is or was registered in a household."""
     return bool(connection.scalar(_HAS_LIVED, {"person_id": person_id, "household": household}))
 
 
 def still_at_home(connection: Connection, person_ids: Iterable[UUID], *, since: date) -> tuple[UUID, ...]:
-    """Return those who live where they lived on a day."""
+    """Return the ids of the persons who have not moved since a day."""
     return tuple(connection.scalars(_STILL, {"ids": list(person_ids), "since": since}))
 
 
 def dwellers(connection: Connection, person_ids: Iterable[UUID], *, today: date) -> tuple[Dweller, ...]:
-    """Return people with masked names, as far as they live; the oldest first."""
+    """Return the living among these persons, with masked names, oldest first."""
     found = sorted(PersonStore.find(connection, person_ids).values(), key=lambda each: each.birthday)
-    return tuple(_masked(each, today) for each in found if each.died_on is None)
+    return tuple(_masked_view(each, today) for each in found if each.died_on is None)
 
 
 def speakers(
     connection: Connection, person_ids: Iterable[UUID | None], *, today: date
 ) -> dict[UUID | None, Dweller]:
-    """Return people with masked names by their ids, also those who have died."""
+    """Return persons by id with masked names, including those who have died."""
     found = PersonStore.find(connection, {each for each in person_ids if each is not None})
-    return {person_id: _masked(each, today) for person_id, each in found.items()}
+    return {person_id: _masked_view(each, today) for person_id, each in found.items()}
 
 
-def _masked(person: Person, today: date) -> Dweller:
+def _masked_view(person: Person, today: date) -> Dweller:
     age = _age(person.birthday, person.died_on or today)
     return Dweller(person_id=person.person_id, name=masking.name(person.name), age=age)
 
@@ -89,25 +89,25 @@ def _age(born: date, today: date) -> int:
     return today.year - born.year - ((today.month, today.day) < (born.month, born.day))
 
 
-def note_looks(
+def log_access(
     database: Database,
     principal: Principal,
     households: Iterable[str | None],
     *,
     persons: Iterable[UUID] = (),
 ) -> None:
-    """Record for `persons` and everybody in `households` that the caller is shown what stands about them."""
+    """Log that the caller has seen data about `persons` and about everyone in `households`."""
     seen = {"households": sorted({each for each in households if each is not None}), "persons": list(persons)}
     if any(seen.values()):
         with database.engine.begin() as connection:
             connection.execute(_LOOK, {"by": principal.subject, **seen})
 
 
-def note_reading(database: Database, principal: Principal, found: Iterable[Entry | Commitment]) -> None:
-    """Record a look for the person whom each note names, or else for its household.
+def log_note_access(database: Database, principal: Principal, found: Iterable[Entry | Commitment]) -> None:
+    """Log access for the person that each note names, or else for its household.
 
-    Residents read this record, so a confidential note leaves none: it would tell that there is one.
+    Confidential notes are not logged: residents can read the log, which would reveal that such a note exists.
     """
     notes = [each for each in found if not each.confidential]
     households = (each.household for each in notes if each.person_id is None)
-    note_looks(database, principal, households, persons=(each.person_id for each in notes if each.person_id))
+    log_access(database, principal, households, persons=(each.person_id for each in notes if each.person_id))

@@ -1,4 +1,4 @@
-"""The steps of a watch. Pure."""
+"""The steps of a neighbour watch 邻里守望. Pure."""
 
 from collections.abc import Collection
 from datetime import date, datetime, timedelta
@@ -21,10 +21,10 @@ from services.registry.care.rounds.commitment import (
     Commitment,
     Home,
     Watch,
-    made,
+    new_commitment,
     row_for,
 )
-from services.registry.care.rounds.lifecycle import By, Facts, Step, transition
+from services.registry.care.rounds.lifecycle import Actor, GuardInput, Step, transition
 from services.wording import fit_text
 
 _HOUR, _DAY = timedelta(hours=1), timedelta(days=1)
@@ -38,15 +38,18 @@ _NEXT = {State.MISSED: Step.CALL_WORKER, State.WORKER_CALLED: Step.ESCALATE}
 
 
 def agree(command: AgreeWatch, home: Home, *, kin: Collection[UUID], by: Carer, now: datetime) -> Commitment:
-    """结对. Raises: Forbidden, EvidenceMissing, Invalid, a text's length."""
-    row = transition(None, Step.AGREE, Facts(by=by.role, kind=Kind.WATCH, signed=command.signed))
+    """结对: start a watch with two neighbours.
+
+    Raises: Forbidden, EvidenceMissing, Invalid, TextTooShort, TextTooLong.
+    """
+    row = transition(None, Step.AGREE, GuardInput(by=by.role, kind=Kind.WATCH, signed=command.signed))
     if len({*command.neighbours} - {command.person_id}) != _PAIR:
         raise Invalid(field="neighbours")
     if not command.weekdays or not _WEEKDAYS.issuperset(command.weekdays):
         raise Invalid(field="weekdays")
     if command.hour not in _HOURS:
         raise Invalid(field="hour")
-    agreed = made(
+    agreed = new_commitment(
         command.commitment_id,
         home,
         row,
@@ -61,67 +64,69 @@ def agree(command: AgreeWatch, home: Home, *, kin: Collection[UUID], by: Carer, 
             neighbours=command.neighbours, weekdays=command.weekdays, hour=command.hour, expected_at=now
         ),
     )
-    return _expect(agreed, row.target, after=local_day(now))
+    return _schedule_next_sign(agreed, row.target, after=local_day(now))
 
 
-def see_well(kept: Commitment, *, by: Role, at: datetime) -> Commitment:
-    """报平安, which also ends an absence. Raises: Forbidden, IllegalTransition.
+def see_well(commitment: Commitment, *, by: Role, at: datetime) -> Commitment:
+    """报平安: record a sign of life, which also ends an absence.
 
-    A sign that has waited for a network says nothing about a later day.
+    A sign that was recorded offline counts for the day on which it was given, not for a later one.
+
+    Raises: Forbidden, IllegalTransition.
     """
-    row, day = row_for(kept, Step.SEE_WELL, by), _day_of_sign(kept, at)
-    if _is_outdated(kept, day):
-        return kept
-    return replace(_expect(kept, row.target, after=day), seen_on=day)
+    row, day = row_for(commitment, Step.SEE_WELL, by), _day_of_sign(commitment, at)
+    if _is_outdated(commitment, day):
+        return commitment
+    return replace(_schedule_next_sign(commitment, row.target, after=day), seen_on=day)
 
 
-def _day_of_sign(kept: Commitment, at: datetime) -> date:
-    """Return the day that a sign counts for. One that ends an earlier day's alarm does not skip today."""
+def _day_of_sign(commitment: Commitment, at: datetime) -> date:
+    """Return the day that a sign counts for; one that ends an earlier day's alarm is not today's sign."""
     day = local_day(at)
-    is_earlier_alarm = kept.state is not State.OPEN and kept.due_on < day
-    if is_earlier_alarm and at < first_moment(day) + terms(kept).hour * _HOUR:
+    is_earlier_alarm = commitment.state is not State.OPEN and commitment.due_on < day
+    if is_earlier_alarm and at < first_moment(day) + terms(commitment).hour * _HOUR:
         return day - _DAY
     return local_day(at - _NIGHT)
 
 
-def away(kept: Commitment, *, until: date, by: Carer, at: datetime) -> Commitment:
-    """外出. Raises: Forbidden, IllegalTransition, Invalid."""
-    row, today = row_for(kept, Step.AWAY, by.role), local_day(at)
+def away(commitment: Commitment, *, until: date, by: Carer, at: datetime) -> Commitment:
+    """外出: pause a watch while the person is away. Raises: Forbidden, IllegalTransition, Invalid."""
+    row, today = row_for(commitment, Step.AWAY, by.role), local_day(at)
     if not today <= until <= today + _LONGEST_AWAY:
         raise Invalid(field="until")
-    if _is_outdated(kept, today):
-        return kept
-    paused = _expect(kept, row.target, after=until)
-    watch = replace(terms(paused), away_until=until, away_reported_by=role_in(kept, by.account_id))
+    if _is_outdated(commitment, today):
+        return commitment
+    paused = _schedule_next_sign(commitment, row.target, after=until)
+    watch = replace(terms(paused), away_until=until, away_reported_by=role_in(commitment, by.account_id))
     return replace(paused, watch=watch, seen_on=local_day(at - _NIGHT))
 
 
 def short_absence_until(at: datetime) -> date:
-    """Return the last day of an absence that needs no proof, and of which no message is sent."""
+    """Return the last day of an absence short enough to need no proof of identity and no notification."""
     return local_day(at) + _SHORT_ABSENCE
 
 
-def role_in(kept: Commitment, account: UUID | None) -> WatchRole:
-    """Return what somebody who may see a watch is to it."""
-    if account == kept.person_id:
+def role_in(commitment: Commitment, account: UUID | None) -> WatchRole:
+    """Return an account's role in a watch: the person, a neighbour, a relative or staff."""
+    if account == commitment.person_id:
         return WatchRole.PERSON
-    if account in terms(kept).neighbours:
+    if account in terms(commitment).neighbours:
         return WatchRole.NEIGHBOUR
-    return WatchRole.RELATIVE if account in kept.helpers else WatchRole.STAFF
+    return WatchRole.RELATIVE if account in commitment.helpers else WatchRole.STAFF
 
 
-def _is_outdated(kept: Commitment, said_on: date) -> bool:
-    """Return whether a sign was missed, or something newer was said, after this day."""
-    was_missed = kept.state is not State.OPEN and said_on < kept.due_on
-    return was_missed or (kept.seen_on is not None and said_on < kept.seen_on)
+def _is_outdated(commitment: Commitment, day: date) -> bool:
+    """Return whether a report for `day` is superseded by a later missed sign or a later report."""
+    was_missed = commitment.state is not State.OPEN and day < commitment.due_on
+    return was_missed or (commitment.seen_on is not None and day < commitment.seen_on)
 
 
 def take_over(agreed: Commitment, earlier: Commitment) -> Commitment:
-    """Return a new watch that goes on with the earlier one's sign of today, its alarm or its absence."""
+    """Return the new watch with the earlier watch's current sign, alarm or absence carried over."""
     new, old = terms(agreed), terms(earlier)
     today = local_day(agreed.made_at)
     if earlier.state is State.OPEN and earlier.due_on > today:
-        begun = _expect(agreed, agreed.state, after=max(today, old.away_until or today))
+        begun = _schedule_next_sign(agreed, agreed.state, after=max(today, old.away_until or today))
         watch = replace(terms(begun), away_until=old.away_until, away_reported_by=old.away_reported_by)
         return replace(begun, watch=watch)
     watch = replace(new, expected_at=old.expected_at, cases=old.cases)
@@ -135,20 +140,27 @@ def take_over(agreed: Commitment, earlier: Commitment) -> Commitment:
     )
 
 
-def leave(kept: Commitment, *, by: Carer, now: datetime) -> Commitment:
-    """退出. Raises: Forbidden, IllegalTransition."""
-    if by.account_id == kept.person_id:
-        state = row_for(kept, Step.WITHDRAW, by.role).target
-        return with_ending(replace(kept, state=state, ended_at=now, alarm_at=None), WatchEnding.WITHDRAWN)
-    row_for(kept, Step.LEAVE, by.role)
-    return without(kept, {by.account_id})
+def leave(commitment: Commitment, *, by: Carer, now: datetime) -> Commitment:
+    """退出: remove a helper from a watch, or end it if the watched person leaves.
+
+    Raises: Forbidden, IllegalTransition.
+    """
+    if by.account_id == commitment.person_id:
+        state = row_for(commitment, Step.WITHDRAW, by.role).target
+        return with_ending(
+            replace(commitment, state=state, ended_at=now, alarm_at=None), WatchEnding.WITHDRAWN
+        )
+    row_for(commitment, Step.LEAVE, by.role)
+    return remove_helpers(commitment, {by.account_id})
 
 
-def lapse(kept: Commitment, ending: WatchEnding, *, now: datetime) -> Commitment:
-    """自动结束: the person has died or moved."""
-    row = transition(kept.state, Step.LAPSE, Facts(by=By.SYSTEM, kind=kept.kind), kind=Trigger.TIMER)
+def lapse(commitment: Commitment, ending: WatchEnding, *, now: datetime) -> Commitment:
+    """自动结束: end a watch because the person has died or moved."""
+    row = transition(
+        commitment.state, Step.LAPSE, GuardInput(by=Actor.SYSTEM, kind=commitment.kind), kind=Trigger.TIMER
+    )
     assert row is not None, "only a watch that goes on can lapse"
-    return with_ending(replace(kept, state=row.target, ended_at=now, alarm_at=None), ending)
+    return with_ending(replace(commitment, state=row.target, ended_at=now, alarm_at=None), ending)
 
 
 def with_ending(ended: Commitment, ending: WatchEnding) -> Commitment:
@@ -156,51 +168,59 @@ def with_ending(ended: Commitment, ending: WatchEnding) -> Commitment:
     return replace(ended, watch=replace(terms(ended), ending=ending))
 
 
-def without(kept: Commitment, gone: Collection[UUID]) -> Commitment:
+def remove_helpers(commitment: Commitment, gone: Collection[UUID]) -> Commitment:
     """Return a watch without these neighbours or relatives."""
-    helpers = tuple(each for each in kept.helpers if each not in gone)
-    neighbours = tuple(each for each in terms(kept).neighbours if each in helpers)
-    return replace(kept, helpers=helpers, watch=replace(terms(kept), neighbours=neighbours))
+    helpers = tuple(each for each in commitment.helpers if each not in gone)
+    neighbours = tuple(each for each in terms(commitment).neighbours if each in helpers)
+    return replace(commitment, helpers=helpers, watch=replace(terms(commitment), neighbours=neighbours))
 
 
-def alarm(kept: Commitment, *, now: datetime, case_id: UUID) -> Commitment:
-    """Take the step that is due at `alarm_at`; `case_id` is for the case that it may become."""
-    step = _NEXT.get(kept.state, Step.MISS)
-    row = transition(kept.state, step, Facts(by=By.SYSTEM, kind=kept.kind), kind=Trigger.TIMER)
+def alarm(commitment: Commitment, *, now: datetime, case_id: UUID) -> Commitment:
+    """Take the escalation step that is due at `alarm_at`; `case_id` is used if it becomes a case."""
+    step = _NEXT.get(commitment.state, Step.MISS)
+    row = transition(
+        commitment.state, step, GuardInput(by=Actor.SYSTEM, kind=commitment.kind), kind=Trigger.TIMER
+    )
     assert row is not None, "only a watch that goes on has an alarm"
-    assert kept.alarm_at is not None, "it is due"
+    assert commitment.alarm_at is not None, "it is due"
     if step is Step.ESCALATE:
         # From now: days on which the system was down make no further cases, and today is not skipped.
-        after = local_day(now - terms(kept).hour * _HOUR)
-        watch = replace(terms(kept), cases=(*terms(kept).cases, case_id))
+        after = local_day(now - terms(commitment).hour * _HOUR)
+        watch = replace(terms(commitment), cases=(*terms(commitment).cases, case_id))
         return replace(
-            kept, state=row.target, watch=watch, case_id=case_id, alarm_at=_next(terms(kept), after)
-        )
-    if step is Step.MISS:
-        watch = replace(terms(kept), expected_at=kept.alarm_at, away_until=None, away_reported_by=None)
-        return replace(
-            kept,
+            commitment,
             state=row.target,
             watch=watch,
-            due_on=local_day(kept.alarm_at),
-            alarm_at=kept.alarm_at + _HOUR,
+            case_id=case_id,
+            alarm_at=_next_sign_time(terms(commitment), after),
         )
-    return replace(kept, state=row.target, alarm_at=kept.alarm_at + _HOUR)
+    if step is Step.MISS:
+        watch = replace(
+            terms(commitment), expected_at=commitment.alarm_at, away_until=None, away_reported_by=None
+        )
+        return replace(
+            commitment,
+            state=row.target,
+            watch=watch,
+            due_on=local_day(commitment.alarm_at),
+            alarm_at=commitment.alarm_at + _HOUR,
+        )
+    return replace(commitment, state=row.target, alarm_at=commitment.alarm_at + _HOUR)
 
 
-def terms(kept: Commitment) -> Watch:
-    """Return what was agreed."""
-    assert kept.watch is not None, "it is a watch"
-    return kept.watch
+def terms(commitment: Commitment) -> Watch:
+    """Return the watch terms of a commitment."""
+    assert commitment.watch is not None, "it is a watch"
+    return commitment.watch
 
 
-def _expect(kept: Commitment, state: State, *, after: date) -> Commitment:
-    at = _next(terms(kept), after)
-    watch = replace(terms(kept), expected_at=at, away_until=None, away_reported_by=None, cases=())
-    return replace(kept, state=state, watch=watch, due_on=local_day(at), alarm_at=at, case_id=None)
+def _schedule_next_sign(commitment: Commitment, state: State, *, after: date) -> Commitment:
+    at = _next_sign_time(terms(commitment), after)
+    watch = replace(terms(commitment), expected_at=at, away_until=None, away_reported_by=None, cases=())
+    return replace(commitment, state=state, watch=watch, due_on=local_day(at), alarm_at=at, case_id=None)
 
 
-def _next(watch: Watch, after: date) -> datetime:
+def _next_sign_time(watch: Watch, after: date) -> datetime:
     day = after + _DAY
     while day.isoweekday() not in watch.weekdays:
         day += _DAY

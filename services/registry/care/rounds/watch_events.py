@@ -1,4 +1,4 @@
-"""The events of a watch: its alarms, and every change that leaves somebody with less protection."""
+"""Publishes a watch's alarms, and every change that reduces the person's protection."""
 
 from typing import Any
 from uuid import UUID
@@ -26,24 +26,24 @@ from services.registry.care.rounds.watch_participants import neighbours_of, take
 _OF_PERSON = "WHERE person_id = %(person_id)s AND alarm_at IS NOT NULL"
 
 
-def report_alarm(kept: Commitment, uow: UnitOfWork) -> None:
-    """Publish the step that a watch without a sign has taken."""
-    if kept.state is State.MISSED:
-        _publish(WatchMissed, kept, uow, neighbours=neighbours_of(uow.connection, kept))
-    elif kept.state is State.WORKER_CALLED:
-        _publish(WatchWorkerCalled, kept, uow)
+def report_alarm(commitment: Commitment, uow: UnitOfWork) -> None:
+    """Publish the event for the escalation step that an overdue watch has reached."""
+    if commitment.state is State.MISSED:
+        _publish(WatchMissed, commitment, uow, neighbours=neighbours_of(uow.connection, commitment))
+    elif commitment.state is State.WORKER_CALLED:
+        _publish(WatchWorkerCalled, commitment, uow)
     else:
-        assert kept.case_id is not None, "it has become a case"
-        _publish(WatchEscalated, kept, uow, case_id=kept.case_id)
+        assert commitment.case_id is not None, "it has become a case"
+        _publish(WatchEscalated, commitment, uow, case_id=commitment.case_id)
 
 
 def report_change(
-    kept: Commitment, change: WatchChange, uow: UnitOfWork, *, helpers: tuple[UUID, ...] = ()
+    commitment: Commitment, change: WatchChange, uow: UnitOfWork, *, helpers: tuple[UUID, ...] = ()
 ) -> None:
-    """Publish a change for the grid worker. It names no resident as its author."""
+    """Publish a change for the grid worker; the author is named only if they are staff."""
     author = uow.context.principal
     by = author.account if author and author.has(Role.GRID_WORKER, Role.CLERK) else None
-    _publish(WatchChanged, kept, uow, change=change, by=by, helpers=helpers)
+    _publish(WatchChanged, commitment, uow, change=change, by=by, helpers=helpers)
 
 
 def report_end(ended: Commitment, uow: UnitOfWork) -> None:
@@ -53,20 +53,23 @@ def report_end(ended: Commitment, uow: UnitOfWork) -> None:
 
 
 def report_deletion(person_id: UUID, uow: UnitOfWork) -> None:
-    """Publish the end of the watch over somebody whose data is about to be deleted."""
-    for kept in Commitments.read(uow.connection, _OF_PERSON, {"person_id": person_id}):
-        report_change(kept, WatchChange.DELETED, uow, helpers=_helpers(kept, uow))
+    """Publish the end of the watch over a person whose data is about to be deleted."""
+    for commitment in Commitments.read(uow.connection, _OF_PERSON, {"person_id": person_id}):
+        report_change(commitment, WatchChange.DELETED, uow, helpers=_helpers(commitment, uow))
 
 
-def _helpers(kept: Commitment, uow: UnitOfWork) -> tuple[UUID, ...]:
+def _helpers(commitment: Commitment, uow: UnitOfWork) -> tuple[UUID, ...]:
     # A relative's phone may be the person's own too, which makes them a helper.
-    others = (each for each in kept.helpers if each != kept.person_id)
-    return tuple(each for each in others if takes_part(uow.connection, kept, each))
+    others = (each for each in commitment.helpers if each != commitment.person_id)
+    return tuple(each for each in others if takes_part(uow.connection, commitment, each))
 
 
-def _publish(kind: type[WatchEvent], kept: Commitment, uow: UnitOfWork, **fields: Any) -> None:
+def _publish(kind: type[WatchEvent], commitment: Commitment, uow: UnitOfWork, **fields: Any) -> None:
     common = WatchEvent(
-        commitment_id=kept.commitment_id, community=kept.community, grid=kept.grid, at=uow.now
+        commitment_id=commitment.commitment_id,
+        community=commitment.community,
+        grid=commitment.grid,
+        at=uow.now,
     )
     subject = f"watch:{uuid7()}"
     event = kind(**msgspec.structs.asdict(common), **fields)

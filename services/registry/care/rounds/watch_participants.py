@@ -1,4 +1,4 @@
-"""Who takes part in a watch today."""
+"""The current participants of a neighbour watch."""
 
 from uuid import UUID
 
@@ -10,13 +10,13 @@ from services.registry.care.rounds.residents import still_at_home
 from services.registry.care.rounds.watch import terms
 
 
-def neighbours_of(connection: Connection, kept: Commitment) -> tuple[UUID, ...]:
+def neighbours_of(connection: Connection, commitment: Commitment) -> tuple[UUID, ...]:
     """Return the neighbours who have not died or moved since they agreed."""
-    return still_at_home(connection, terms(kept).neighbours, since=local_day(kept.made_at))
+    return still_at_home(connection, terms(commitment).neighbours, since=local_day(commitment.made_at))
 
 
-def takes_part(connection: Connection, kept: Commitment, account: UUID | None) -> bool:
-    """Return whether somebody is the person, kin, or still a neighbour."""
-    if account in terms(kept).neighbours:
-        return account in neighbours_of(connection, kept)
-    return account in (kept.person_id, *kept.helpers)
+def takes_part(connection: Connection, commitment: Commitment, account: UUID | None) -> bool:
+    """Return whether an account is the watched person, a relative or a current neighbour."""
+    if account in terms(commitment).neighbours:
+        return account in neighbours_of(connection, commitment)
+    return account in (commitment.person_id, *commitment.helpers)

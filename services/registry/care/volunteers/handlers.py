@@ -1,4 +1,4 @@
-"""The commands of volunteers and of those who organise them."""
+"""Command handlers for volunteer teams, requests for help and hours served."""
 
 from uuid import UUID
 
@@ -29,13 +29,18 @@ from services.registry.care.rounds.commitment import (
     LONGEST_ABOUT,
     SHORTEST_ABOUT,
     Home,
-    coming_day,
-    made,
+    new_commitment,
     row_for,
+    validate_due_date,
 )
 from services.registry.care.rounds.errors import UnknownCommitment
-from services.registry.care.rounds.handlers import commitment_in_care, looked_after, place_in_care, save
-from services.registry.care.rounds.lifecycle import Facts, Step, transition
+from services.registry.care.rounds.handlers import (
+    load_commitment_for_carer,
+    load_home_for_carer,
+    load_place_for_carer,
+    save,
+)
+from services.registry.care.rounds.lifecycle import GuardInput, Step, transition
 from services.registry.care.rounds.repository import Commitments
 from services.registry.care.volunteers.repository import (
     Acceptance,
@@ -56,7 +61,7 @@ _LONGEST_NAME, _LONGEST_TASK = 40, 100
 
 
 def found_team(command: FoundTeam, uow: UnitOfWork) -> TeamReceipt:
-    """成立服务队. Raises: Forbidden, a text's length."""
+    """成立服务队: create a team. Raises: Forbidden, TextTooShort, TextTooLong."""
     community, name = (
         own_community(uow.principal),
         fit_text(command.name, "name", SHORTEST_ABOUT, _LONGEST_NAME),
@@ -66,8 +71,8 @@ def found_team(command: FoundTeam, uow: UnitOfWork) -> TeamReceipt:
 
 
 def join_team(command: JoinTeam, uow: UnitOfWork) -> TeamReceipt:
-    """加入 or 退出. Raises: Forbidden, UnknownPerson, NotFound."""
-    home, by = _resident(uow) if command.person_id is None else looked_after(command.person_id, uow)
+    """加入, 退出: join or leave a team. Raises: Forbidden, UnknownPerson, NotFound."""
+    home, by = _own_home(uow) if command.person_id is None else load_home_for_carer(command.person_id, uow)
     _check_team(command.team_id, home.community, uow)
     uow.store(Memberships).append(
         Membership(command.team_id, command.person_id or by.account_id, command.joins)
@@ -76,7 +81,10 @@ def join_team(command: JoinTeam, uow: UnitOfWork) -> TeamReceipt:
 
 
 def accept_member(command: AcceptMember, uow: UnitOfWork) -> TeamReceipt:
-    """接收队员, or take somebody off the team. Raises: Forbidden, ProofNeeded, NotFound, UnknownPerson."""
+    """接收队员: accept a member, or remove one from the team.
+
+    Raises: Forbidden, ProofNeeded, NotFound, UnknownPerson.
+    """
     principal, team = uow.principal, uow.store(Teams).get(command.team_id)
     if team is None:
         raise NotFound
@@ -96,7 +104,10 @@ def accept_member(command: AcceptMember, uow: UnitOfWork) -> TeamReceipt:
 
 
 def name_leader(command: NameLeader, uow: UnitOfWork) -> TeamReceipt:
-    """指定队长, who is accepted by that. Raises: Forbidden, UnknownPerson."""
+    """指定队长: appoint a team's leader, which also accepts them as a member.
+
+    Raises: Forbidden, UnknownPerson.
+    """
     if command.person_id not in _members(command.team_id, own_community(uow.principal), uow):
         raise UnknownPerson
     uow.store(Acceptances).append(
@@ -105,37 +116,46 @@ def name_leader(command: NameLeader, uow: UnitOfWork) -> TeamReceipt:
     return TeamReceipt(team_id=command.team_id)
 
 
-def ask(command: AskForHelp, uow: UnitOfWork) -> CommitmentReceipt:
-    """求助. Raises: Forbidden, UnknownPerson, UnknownHousehold, Invalid, a text's length."""
-    home, by = _resident(uow) if command.place is None else place_in_care(command.place, uow)
-    wanted = made(
+def ask_for_help(command: AskForHelp, uow: UnitOfWork) -> CommitmentReceipt:
+    """求助: create a request for volunteers.
+
+    Raises: Forbidden, UnknownPerson, UnknownHousehold, Invalid, TextTooShort, TextTooLong.
+    """
+    home, by = _own_home(uow) if command.place is None else load_place_for_carer(command.place, uow)
+    request = new_commitment(
         command.commitment_id,
         home,
-        transition(None, Step.ASK, Facts(by=by.role, kind=Kind.HELP)),
+        transition(None, Step.ASK, GuardInput(by=by.role, kind=Kind.HELP)),
         kind=Kind.HELP,
         about=fit_text(command.about, "about", SHORTEST_ABOUT, LONGEST_ABOUT),
-        due_on=coming_day(command.on, "on", now=uow.now),
+        due_on=validate_due_date(command.on, "on", now=uow.now),
         by=by,
         now=uow.now,
         person_id=by.account_id if command.place is None else None,
     )
-    return save(wanted, uow)
+    return save(request, uow)
 
 
-def offer(command: OfferTask, uow: UnitOfWork) -> CommitmentReceipt:
-    """招募. Raises: Forbidden, UnknownCommitment, NotFound, IllegalTransition, a text's length."""
-    wanted, by = commitment_in_care(command.commitment_id, uow)
-    row = row_for(wanted, Step.OFFER, by.role)
-    _check_team(command.team_id, wanted.community, uow)
+def offer_task(command: OfferTask, uow: UnitOfWork) -> CommitmentReceipt:
+    """招募: offer a request to a team as a task.
+
+    Raises: Forbidden, UnknownCommitment, NotFound, IllegalTransition, TextTooShort, TextTooLong.
+    """
+    request, by = load_commitment_for_carer(command.commitment_id, uow)
+    row = row_for(request, Step.OFFER, by.role)
+    _check_team(command.team_id, request.community, uow)
     task = fit_text(command.task, "task", SHORTEST_ABOUT, _LONGEST_TASK)
     return save(
-        replace(wanted, state=row.target, team_id=command.team_id, task=task, organiser=by.account_id), uow
+        replace(request, state=row.target, team_id=command.team_id, task=task, organiser=by.account_id), uow
     )
 
 
 def join_task(command: JoinTask, uow: UnitOfWork) -> CommitmentReceipt:
-    """报名, for members. Raises: Forbidden, UnknownPerson, UnknownCommitment, IllegalTransition."""
-    home, by = _resident(uow) if command.person_id is None else looked_after(command.person_id, uow)
+    """报名: sign a team member up for a task, or withdraw them.
+
+    Raises: Forbidden, UnknownPerson, UnknownCommitment, IllegalTransition.
+    """
+    home, by = _own_home(uow) if command.person_id is None else load_home_for_carer(command.person_id, uow)
     volunteer, task = command.person_id or by.account_id, uow.store(Commitments).get(command.commitment_id)
     joined = {
         each.team_id for each in members_of(uow.connection, home.community) if each.person_id == volunteer
@@ -147,9 +167,12 @@ def join_task(command: JoinTask, uow: UnitOfWork) -> CommitmentReceipt:
     return save(replace(task, helpers=(*others, volunteer) if command.joins else others), uow)
 
 
-def record(command: RecordHours, uow: UnitOfWork) -> CommitmentReceipt:
-    """记录时长. Raises: Forbidden, UnknownCommitment, IllegalTransition, Invalid."""
-    task, by = commitment_in_care(command.commitment_id, uow)
+def record_hours(command: RecordHours, uow: UnitOfWork) -> CommitmentReceipt:
+    """记录时长: record the time that volunteers spent on a task.
+
+    Raises: Forbidden, UnknownCommitment, IllegalTransition, Invalid.
+    """
+    task, by = load_commitment_for_carer(command.commitment_id, uow)
     row, done_at = row_for(task, Step.RECORD, by.role), task.ended_at or uow.now
     if by.role is not Role.CLERK and by.account_id != task.organiser:
         raise Forbidden
@@ -171,7 +194,7 @@ def record(command: RecordHours, uow: UnitOfWork) -> CommitmentReceipt:
     return save(replace(task, state=row.target, ended_at=done_at), uow)
 
 
-def _resident(uow: UnitOfWork) -> tuple[Home, Carer]:
+def _own_home(uow: UnitOfWork) -> tuple[Home, Carer]:
     """Return the caller's own home. Raises: UnknownPerson."""
     account = uow.principal.account
     home = residents.home_of(uow.connection, account)
@@ -195,8 +218,8 @@ COMMANDS: tuple[CommandRoute, ...] = (
     command(JoinTeam, join_team),
     command(AcceptMember, accept_member),
     command(NameLeader, name_leader),
-    command(AskForHelp, ask),
-    command(OfferTask, offer),
+    command(AskForHelp, ask_for_help),
+    command(OfferTask, offer_task),
     command(JoinTask, join_task),
-    command(RecordHours, record),
+    command(RecordHours, record_hours),
 )

@@ -1,4 +1,4 @@
-"""What volunteers and organisers see, and a volunteer's certificate."""
+"""Query handlers for volunteer teams, tasks and certificates."""
 
 from collections.abc import Iterable, Sequence
 from hashlib import sha256
@@ -24,7 +24,7 @@ from services.registry.care.rounds.repository import Commitments
 from services.registry.care.volunteers import repository
 from services.registry.care.volunteers.repository import Member, Team
 from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
-from services.registry.residents.people.repository import PersonStore, note_reveal
+from services.registry.residents.people.repository import PersonStore, log_reveal
 
 _TASKS = f"""
 WHERE kind = 'help' AND (ended_at IS NULL OR ended_at > cell_now() - interval '14 days') AND (
@@ -60,7 +60,7 @@ def volunteering(database: Database, principal: Principal, _query: GetVolunteeri
         )
         for each in found
     )
-    residents.note_reading(
+    residents.log_note_access(
         database, principal, (each for each, shown in zip(found, tasks, strict=True) if shown.address)
     )
     return Volunteering(
@@ -71,7 +71,7 @@ def volunteering(database: Database, principal: Principal, _query: GetVolunteeri
 def _team_view(
     team: Team, principal: Principal, members: Iterable[Member], people: Sequence[Dweller]
 ) -> TeamView:
-    """Return a team; `members` and `people` include those of other teams."""
+    """Build a team's view; `members` and `people` may include other teams and are filtered here."""
     ours = {each.person_id: each for each in members if each.team_id == team.team_id}
     own = None if principal.account is None else ours.get(principal.account)
     leads = own is not None and own.leads
@@ -102,7 +102,7 @@ def _task_view(
     people: Iterable[Dweller] | None,
     accepted: set[UUID],
 ) -> HelpView:
-    """Return a task; `people` are given for whoever looks after its place, `accepted` are of its team."""
+    """Build a task's view; `people` is given only for carers, `accepted` are the team's accepted members."""
     own, joined = task.person_id == principal.account, principal.account in task.helpers
     reads_all, goes_there = own or people is not None, joined and principal.account in accepted
     volunteers = tuple(each for each in people or () if each.person_id in task.helpers)
@@ -133,7 +133,7 @@ def certificate(database: Database, principal: Principal, query: GetCertificate)
             home = residents.home_of(connection, person_id)
             if own_community(principal) != (home and home.community):
                 raise UnknownPerson
-            note_reveal(
+            log_reveal(
                 connection,
                 person_id=person.person_id,
                 revealed_to=principal.subject,

@@ -64,7 +64,7 @@ class Team(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Membership(NamedTuple):
-    """Somebody joins a team, or leaves it."""
+    """A change of membership: a person joins or leaves a team."""
 
     team_id: UUID
     person_id: UUID
@@ -72,7 +72,7 @@ class Membership(NamedTuple):
 
 
 class Member(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody who has joined a team and lives in its community."""
+    """A person who has joined a team and lives in its community."""
 
     team_id: UUID
     person_id: UUID
@@ -107,21 +107,21 @@ class Teams(TableStore[UUID, Team], table=teams):
 
 
 class Memberships(Journal[Membership]):
-    """Who joins and leaves."""
+    """Changes of team membership."""
 
     def write_many(self, rows: list[Membership]) -> None:
-        """Of whoever leaves, nothing stays."""
+        """Insert the members who join, and delete those who leave."""
         for each in rows:
             direct.execute(self.connection, _JOIN if each.joins else _LEAVE, each._asdict())
 
 
 class Acceptances(Journal[Acceptance]):
-    """Who is accepted, written after who joins and leaves."""
+    """Acceptances of members, written after the changes of membership."""
 
     flush_order: ClassVar[int] = Memberships.flush_order + 1
 
     def write_many(self, rows: list[Acceptance]) -> None:
-        """The first acceptance stays on record."""
+        """Mark members as accepted, keeping the first acceptance, and set new leaders."""
         for each in rows:
             direct.execute(self.connection, _ACCEPT, each._asdict())
             if each.as_leader:
@@ -129,16 +129,16 @@ class Acceptances(Journal[Acceptance]):
 
 
 class Services(Journal[Service]):
-    """Recorded hours."""
+    """The hours that volunteers have served."""
 
     def write_many(self, rows: list[Service]) -> None:
-        """Of whoever did not come, nothing stays."""
+        """Store the hours; zero minutes deletes the volunteer's record for the task."""
         for each in rows:
             direct.execute(self.connection, _RECORD if each.minutes else _STRIKE, each._asdict())
 
 
 def teams_of(connection: Connection, community: str | None) -> list[Team]:
-    """Return the teams of a community by name."""
+    """Return a community's teams, ordered by name."""
     return Teams.read(connection, "WHERE community = %(community)s ORDER BY name", {"community": community})
 
 
@@ -148,5 +148,5 @@ def members_of(connection: Connection, community: str | None) -> list[Member]:
 
 
 def services_of(connection: Connection, person_id: UUID) -> tuple[ServiceLine, ...]:
-    """Return what a volunteer has done, the earliest first."""
+    """Return a volunteer's service records, earliest first."""
     return tuple(direct.values(connection, ServiceLine, _LINES, {"person_id": person_id}))

@@ -1,4 +1,4 @@
-"""The commands of a watch, and what happens when nobody gives a sign."""
+"""Command handlers and timers for neighbour watches."""
 
 from collections.abc import Collection
 from datetime import timedelta
@@ -26,14 +26,14 @@ from services.registry.care.rounds import repository, residents, watch
 from services.registry.care.rounds.authority import Carer, carer
 from services.registry.care.rounds.commitment import Commitment, row_for
 from services.registry.care.rounds.errors import UnknownCommitment
-from services.registry.care.rounds.handlers import looked_after, save
+from services.registry.care.rounds.handlers import load_home_for_carer, save
 from services.registry.care.rounds.lifecycle import Step
 from services.registry.care.rounds.repository import Commitments
 from services.registry.care.rounds.watch_events import report_alarm, report_change, report_end
 from services.registry.care.rounds.watch_participants import neighbours_of, takes_part
-from services.registry.residents.people.caller import typed_phone
+from services.registry.residents.people.caller import parse_phone
 from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
-from services.registry.residents.people.reads import holders
+from services.registry.residents.people.reads import phone_holders
 from services.registry.residents.people.settings import person_settings
 
 _DUE = f"""
@@ -55,11 +55,14 @@ _OF_PERSON = "WHERE person_id = %(person_id)s AND alarm_at IS NOT NULL FOR UPDAT
 
 
 def agree(command: AgreeWatch, uow: UnitOfWork) -> CommitmentReceipt:
-    """结对, instead of an earlier watch. Raises: Forbidden, UnknownPerson, Invalid, EvidenceMissing."""
-    home, by = looked_after(command.person_id, uow)
+    """结对: start a watch, replacing any earlier one for the person.
+
+    Raises: Forbidden, UnknownPerson, Invalid, EvidenceMissing.
+    """
+    home, by = load_home_for_carer(command.person_id, uow)
     if not all(residents.home_of(uow.connection, each) for each in command.neighbours):
         raise UnknownPerson
-    agreed = watch.agree(command, home, kin=_kin(command.kin_phone, uow), by=by, now=uow.now)
+    agreed = watch.agree(command, home, kin=_relatives_with_phone(command.kin_phone, uow), by=by, now=uow.now)
     for earlier in uow.store(Commitments).lock_where(_OF_PERSON, {"person_id": command.person_id}):
         agreed = watch.take_over(agreed, earlier)
         save(
@@ -71,47 +74,53 @@ def agree(command: AgreeWatch, uow: UnitOfWork) -> CommitmentReceipt:
     return save(agreed, uow)
 
 
-def _kin(phone: str | None, uow: UnitOfWork) -> Collection[UUID]:
+def _relatives_with_phone(phone: str | None, uow: UnitOfWork) -> Collection[UUID]:
     if not phone:
         return ()
-    indexes = person_settings().vault.person_indexes(typed_phone(phone, demo=True), column="phone")
-    found = holders(uow.connection, b"".join(indexes))
+    indexes = person_settings().vault.person_indexes(parse_phone(phone, demo=True), column="phone")
+    found = phone_holders(uow.connection, b"".join(indexes))
     if not found:
         raise Invalid(field="kin_phone")
     return found
 
 
 def see_well(command: SeeWell, uow: UnitOfWork) -> CommitmentReceipt:
-    """报平安. Raises: UnknownCommitment, IllegalTransition."""
-    kept, by = _watch(command.commitment_id, uow)
+    """报平安: record a sign of life. Raises: UnknownCommitment, IllegalTransition."""
+    commitment, by = _load_watch(command.commitment_id, uow)
     at = min(command.done_at or uow.now, uow.now)
-    seen = watch.see_well(kept, by=by.role, at=max(at, kept.made_at))
-    if seen.state is not kept.state and (late := at - watch.terms(kept).expected_at) > timedelta():
+    seen = watch.see_well(commitment, by=by.role, at=max(at, commitment.made_at))
+    if (
+        seen.state is not commitment.state
+        and (late := at - watch.terms(commitment).expected_at) > timedelta()
+    ):
         uow.store(Counts).append(
-            Count(kept.community, local_day(at), "minutes_to_door", late // timedelta(minutes=1))
+            Count(commitment.community, local_day(at), "minutes_to_door", late // timedelta(minutes=1))
         )
     return save(seen, uow)
 
 
 def away(command: ReportAway, uow: UnitOfWork) -> CommitmentReceipt:
-    """外出. Raises: UnknownCommitment, IllegalTransition, Invalid, ProofNeeded."""
-    kept, by = _watch(command.commitment_id, uow)
-    at = max(min(command.done_at or uow.now, uow.now), kept.made_at)
-    paused = watch.away(kept, until=command.until, by=by, at=at)
+    """外出: pause a watch while the person is away.
+
+    Raises: UnknownCommitment, IllegalTransition, Invalid, ProofNeeded.
+    """
+    commitment, by = _load_watch(command.commitment_id, uow)
+    at = max(min(command.done_at or uow.now, uow.now), commitment.made_at)
+    paused = watch.away(commitment, until=command.until, by=by, at=at)
     if command.until > watch.short_absence_until(at):
         if not uow.principal.is_proven:
             raise ProofNeeded
-        if watch.terms(paused).away_until != watch.terms(kept).away_until:
+        if watch.terms(paused).away_until != watch.terms(commitment).away_until:
             report_change(paused, WatchChange.LONG_ABSENCE, uow)
     return save(paused, uow)
 
 
 def leave(command: LeaveWatch, uow: UnitOfWork) -> CommitmentReceipt:
-    """退出. Raises: Forbidden, UnknownCommitment, IllegalTransition, ProofNeeded."""
-    kept, by = _watch(command.commitment_id, uow)
+    """退出: leave a watch. Raises: Forbidden, UnknownCommitment, IllegalTransition, ProofNeeded."""
+    commitment, by = _load_watch(command.commitment_id, uow)
     if not uow.principal.is_proven:
         raise ProofNeeded
-    left, role = watch.leave(kept, by=by, now=uow.now), watch.role_in(kept, by.account_id)
+    left, role = watch.leave(commitment, by=by, now=uow.now), watch.role_in(commitment, by.account_id)
     if role is WatchRole.PERSON:
         report_end(left, uow)
     elif role is WatchRole.NEIGHBOUR:
@@ -119,41 +128,41 @@ def leave(command: LeaveWatch, uow: UnitOfWork) -> CommitmentReceipt:
     return save(left, uow)
 
 
-def _watch(commitment_id: UUID, uow: UnitOfWork) -> tuple[Commitment, Carer]:
-    """Return a watch to those who take part in it or look after the household. Raises: UnknownCommitment."""
-    kept, account = uow.store(Commitments).get(commitment_id), uow.principal.account
-    if kept is None or kept.kind is not Kind.WATCH or account is None:
+def _load_watch(commitment_id: UUID, uow: UnitOfWork) -> tuple[Commitment, Carer]:
+    """Load a watch if the caller takes part in it or looks after the household. Raises: UnknownCommitment."""
+    commitment, account = uow.store(Commitments).get(commitment_id), uow.principal.account
+    if commitment is None or commitment.kind is not Kind.WATCH or account is None:
         raise UnknownCommitment
-    if takes_part(uow.connection, kept, account):
-        return kept, Carer(account, Role.RESIDENT)
-    by = carer(uow.principal, community=kept.community, grid=kept.grid)
+    if takes_part(uow.connection, commitment, account):
+        return commitment, Carer(account, Role.RESIDENT)
+    by = carer(uow.principal, community=commitment.community, grid=commitment.grid)
     if by is None:
         raise UnknownCommitment
-    return kept, by
+    return commitment, by
 
 
 def raise_alarms(database: Database) -> None:
-    """Take the next step of every watch whose time has come."""
+    """Escalate every watch whose alarm time has passed."""
     with database.writing(_context()) as uow:
-        for kept in uow.store(Commitments).lock_where(_DUE, {"now": uow.now}):
-            moved = watch.alarm(kept, now=uow.now, case_id=uuid4())
+        for commitment in uow.store(Commitments).lock_where(_DUE, {"now": uow.now}):
+            moved = watch.alarm(commitment, now=uow.now, case_id=uuid4())
             save(moved, uow)
             report_alarm(moved, uow)
 
 
-def follow_register(database: Database) -> None:
-    """End the watches over people who have died or moved, and take such neighbours out of the others."""
+def apply_deaths_and_moves(database: Database) -> None:
+    """End the watches over people who have died or moved, and remove such neighbours from watches."""
     with database.writing(_context()) as uow:
         store = uow.store(Commitments)
-        for kept in store.lock_where(_PERSON_GONE, {}):
-            has_died = uow.connection.scalar(_HAS_DIED, {"person_id": kept.person_id})
-            ended = watch.lapse(kept, WatchEnding.DIED if has_died else WatchEnding.MOVED, now=uow.now)
+        for commitment in store.lock_where(_PERSON_GONE, {}):
+            has_died = uow.connection.scalar(_HAS_DIED, {"person_id": commitment.person_id})
+            ended = watch.lapse(commitment, WatchEnding.DIED if has_died else WatchEnding.MOVED, now=uow.now)
             save(ended, uow)
             report_end(ended, uow)
-        for kept in store.lock_where(_HELPER_GONE, {}):
-            if gone := {*watch.terms(kept).neighbours} - {*neighbours_of(uow.connection, kept)}:
-                save(watch.without(kept, gone), uow)
-                report_change(kept, WatchChange.NEIGHBOUR_LEFT, uow)
+        for commitment in store.lock_where(_HELPER_GONE, {}):
+            if gone := {*watch.terms(commitment).neighbours} - {*neighbours_of(uow.connection, commitment)}:
+                save(watch.remove_helpers(commitment, gone), uow)
+                report_change(commitment, WatchChange.NEIGHBOUR_LEFT, uow)
 
 
 def _context() -> Context:

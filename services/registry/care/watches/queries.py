@@ -1,4 +1,4 @@
-"""The watches that concern somebody."""
+"""The query that lists the caller's neighbour watches."""
 
 from collections.abc import Collection
 from datetime import datetime
@@ -43,7 +43,7 @@ AND NOT EXISTS (
 
 
 def watches(database: Database, principal: Principal, query: ListWatches) -> Watches:
-    """Return the caller's watches. Whoever handles the case of one sees it until the person is found."""
+    """Return the caller's watches; staff handling a watch's case see it until the person is found."""
     handles = principal.has(Role.DISPATCHER) or (
         principal.has(Role.DEPARTMENT) and principal.scope.get("department") == _COMMUNITY
     )
@@ -61,38 +61,45 @@ def watches(database: Database, principal: Principal, query: ListWatches) -> Wat
         found = []
         for each in Commitments.read(connection, _CONCERNING, given):
             is_own = takes_part(connection, each, account)
-            if (is_own or any_case or each.grid in grids) and _is_wanted(
+            if (is_own or any_case or each.grid in grids) and _matches_query(
                 connection, each, query, is_own=is_own, now=now
             ):
                 found.append(each)
         recent = [] if query.case_id else Commitments.read(connection, _ENDED, given)
-        ended = [each for each in recent if _may_know_of_end(connection, each, account, grids)]
+        ended = [each for each in recent if _may_see_ended(connection, each, account, grids)]
         addresses = repository.addresses(connection, {each.household for each in (*found, *ended)})
         items = tuple(
             _view(connection, each, addresses[each.household], account=account, now=now) for each in found
         )
-    residents.note_looks(database, principal, addresses)
+    residents.log_access(database, principal, addresses)
     return Watches(
         items=items,
-        ended=tuple(_ended(each, addresses[each.household], is_carer=each.grid in grids) for each in ended),
+        ended=tuple(
+            _ended_view(each, addresses[each.household], is_carer=each.grid in grids) for each in ended
+        ),
     )
 
 
-def _is_wanted(
-    connection: Connection, kept: Commitment, query: ListWatches, *, is_own: bool, now: datetime
+def _matches_query(
+    connection: Connection, commitment: Commitment, query: ListWatches, *, is_own: bool, now: datetime
 ) -> bool:
     if query.case_id is not None:
-        return query.case_id in terms(kept).cases
+        return query.case_id in terms(commitment).cases
     if query.household is not None:
-        return kept.household == query.household
-    is_away = (until := terms(kept).away_until) is not None and local_day(now) <= until
-    return is_own or is_away or kept.state is not State.OPEN or len(neighbours_of(connection, kept)) < _PAIR
+        return commitment.household == query.household
+    is_away = (until := terms(commitment).away_until) is not None and local_day(now) <= until
+    return (
+        is_own
+        or is_away
+        or commitment.state is not State.OPEN
+        or len(neighbours_of(connection, commitment)) < _PAIR
+    )
 
 
-def _may_know_of_end(
+def _may_see_ended(
     connection: Connection, ended: Commitment, account: UUID | None, grids: Collection[str]
 ) -> bool:
-    """Return whether an end is shown. A watch that a new one has replaced has no `ending`."""
+    """Return whether the caller may see an ended watch; a replaced one has no `ending` and is hidden."""
     ending = terms(ended).ending
     return ending is not None and (
         ended.grid in grids or (ending is not WatchEnding.DIED and takes_part(connection, ended, account))
@@ -100,24 +107,24 @@ def _may_know_of_end(
 
 
 def _view(
-    connection: Connection, kept: Commitment, address: Name, *, account: UUID | None, now: datetime
+    connection: Connection, commitment: Commitment, address: Name, *, account: UUID | None, now: datetime
 ) -> WatchView:
     return WatchView(
-        commitment_id=kept.commitment_id,
-        state=kept.state,
+        commitment_id=commitment.commitment_id,
+        state=commitment.state,
         address=address,
-        about=kept.about,
-        expected_at=terms(kept).expected_at,
-        away_until=terms(kept).away_until,
-        neighbours=len(neighbours_of(connection, kept)),
-        case_id=kept.case_id,
-        role=role_in(kept, account),
-        away_reported_by=terms(kept).away_reported_by,
+        about=commitment.about,
+        expected_at=terms(commitment).expected_at,
+        away_until=terms(commitment).away_until,
+        neighbours=len(neighbours_of(connection, commitment)),
+        case_id=commitment.case_id,
+        role=role_in(commitment, account),
+        away_reported_by=terms(commitment).away_reported_by,
         short_absence_until=short_absence_until(now),
     )
 
 
-def _ended(ended: Commitment, address: Name, *, is_carer: bool) -> EndedWatch:
+def _ended_view(ended: Commitment, address: Name, *, is_carer: bool) -> EndedWatch:
     assert ended.ended_at is not None, "it has ended"
     return EndedWatch(
         commitment_id=ended.commitment_id,

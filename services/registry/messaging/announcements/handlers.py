@@ -1,4 +1,4 @@
-"""Makes and ends announcements."""
+"""Command handlers that make and end announcements."""
 
 from collections.abc import Sequence
 from uuid import UUID
@@ -21,23 +21,26 @@ from services.registry.messaging.announcements.repository import (
     Recipient,
     Recipients,
 )
-from services.registry.messaging.delivery.repository import Overtaken
+from services.registry.messaging.delivery.repository import EndedAnnouncements
 from services.wording import fit_text
 
 AT_ONCE = 1000
 
 
-def dispatcher(principal: Principal) -> UUID:
-    """Return the caller's account. Raises: Forbidden."""
+def require_dispatcher(principal: Principal) -> UUID:
+    """Return the caller's account id if they are a dispatcher. Raises: Forbidden."""
     if principal.account is None or not principal.has(Role.DISPATCHER):
         raise Forbidden
     return principal.account
 
 
 def announce(command: Announce, uow: UnitOfWork) -> AnnouncementReceipt:
-    """发通知. Raises: Forbidden, UnknownPlace, a text's length."""
-    by, today = dispatcher(uow.principal), local_day(uow.now)
-    places = repository.names(uow.connection, command.places, on=today)
+    """发通知: send an announcement to the residents of some places.
+
+    Raises: Forbidden, UnknownPlace, TextTooShort, TextTooLong.
+    """
+    by, today = require_dispatcher(uow.principal), local_day(uow.now)
+    places = repository.place_names(uow.connection, command.places, on=today)
     persons = repository.residents(uow.connection, command.places, on=today)
     made = Announcement(
         announcement_id=command.announcement_id,
@@ -50,37 +53,42 @@ def announce(command: Announce, uow: UnitOfWork) -> AnnouncementReceipt:
     )
     for each in persons:
         uow.store(Recipients).append(Recipient(made.announcement_id, each))
-    return _tell(made, persons, uow)
+    return _save_and_publish(made, persons, uow)
 
 
 def end(command: EndAnnouncement, uow: UnitOfWork) -> AnnouncementReceipt:
-    """解除. Raises: Forbidden, NotFound, IllegalTransition, a text's length."""
-    dispatcher(uow.principal)
+    """解除: end an announcement and notify its recipients.
+
+    Raises: Forbidden, NotFound, IllegalTransition, TextTooShort, TextTooLong.
+    """
+    require_dispatcher(uow.principal)
     found = uow.store(AnnouncementStore).get(command.announcement_id)
     if found is None:
         raise NotFound
     if found.ended_at is not None:
         raise IllegalTransition("ended", "end")
     ended = replace(found, ending=fit_text(command.text, "text", SHORTEST, LONGEST), ended_at=uow.now)
-    uow.store(Overtaken).append(ended.announcement_id)
-    return _tell(ended, repository.told(uow.connection, found.announcement_id), uow)
+    uow.store(EndedAnnouncements).append(ended.announcement_id)
+    return _save_and_publish(ended, repository.recipient_ids(uow.connection, found.announcement_id), uow)
 
 
-def _tell(said: Announcement, persons: Sequence[UUID], uow: UnitOfWork) -> AnnouncementReceipt:
-    uow.store(AnnouncementStore).put(said.announcement_id, said)
-    over = said.ended_at is not None
+def _save_and_publish(
+    announcement: Announcement, persons: Sequence[UUID], uow: UnitOfWork
+) -> AnnouncementReceipt:
+    uow.store(AnnouncementStore).put(announcement.announcement_id, announcement)
+    over = announcement.ended_at is not None
     for first in range(0, len(persons), AT_ONCE):
         event = AnnouncementTold(
-            announcement_id=said.announcement_id,
+            announcement_id=announcement.announcement_id,
             persons=tuple(persons[first : first + AT_ONCE]),
-            danger=said.danger,
+            danger=announcement.danger,
             over=over,
             at=uow.now,
         )
         # At the end there are no more people than at the beginning, so each part follows its first event.
-        subject = f"announcement:{said.announcement_id}:{first}"
+        subject = f"announcement:{announcement.announcement_id}:{first}"
         uow.outbox.event(event, subject=subject, sequence=2 if over else 1, ordering_key=subject)
-    return AnnouncementReceipt(announcement_id=said.announcement_id, persons=len(persons))
+    return AnnouncementReceipt(announcement_id=announcement.announcement_id, persons=len(persons))
 
 
 COMMANDS: tuple[CommandRoute, ...] = (command(Announce, announce), command(EndAnnouncement, end))

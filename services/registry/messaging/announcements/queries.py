@@ -1,4 +1,4 @@
-"""What was announced, and what an announcement would do."""
+"""Query handlers that list and preview announcements."""
 
 import msgspec
 
@@ -13,8 +13,8 @@ from contracts.registry.views.announcements import AnnouncementPreview, Announce
 from contracts.vocabulary import Role
 from services.quiet_hours import by_day, is_day
 from services.registry.messaging.announcements import repository
-from services.registry.messaging.announcements.handlers import dispatcher
-from services.registry.messaging.delivery.message import ANNOUNCED, WARNED, Channel, variable
+from services.registry.messaging.announcements.handlers import require_dispatcher
+from services.registry.messaging.delivery.message import ANNOUNCED, WARNED, Channel, fit_to_channel
 from services.registry.messaging.delivery.settings import delivery_settings
 
 
@@ -29,20 +29,23 @@ def announcements(database: Database, principal: Principal, _query: ListAnnounce
 
 
 def preview(database: Database, principal: Principal, query: PreviewAnnouncement) -> AnnouncementPreview:
-    """Return whom an announcement would reach, how and when. Raises: Forbidden, UnknownPlace."""
-    dispatcher(principal)
+    """Return how many people an announcement would reach, with which text, and when.
+
+    Raises: Forbidden, UnknownPlace.
+    """
+    require_dispatcher(principal)
     settings, template = delivery_settings(), WARNED if query.danger else ANNOUNCED
     channels = [each for each in settings.channels if template in settings.approved.get(each, (template,))]
     with database.reading() as connection:
         now = cell_now(connection)
-        repository.names(connection, query.places, on=local_day(now))
+        repository.place_names(connection, query.places, on=local_day(now))
         audience = repository.audience(connection, query.places, on=local_day(now), channels=channels)
     return AnnouncementPreview(
         households=audience.households,
         persons=audience.persons,
         unreached=audience.households - audience.reached,
-        sms=variable(query.text, Channel.SMS) if Channel.SMS in channels else None,
-        wechat=variable(query.text, Channel.WECHAT) if Channel.WECHAT in channels else None,
+        sms=fit_to_channel(query.text, Channel.SMS) if Channel.SMS in channels else None,
+        wechat=fit_to_channel(query.text, Channel.WECHAT) if Channel.WECHAT in channels else None,
         not_before=None if query.danger or is_day(now) else by_day(now),
     )
 

@@ -1,4 +1,4 @@
-"""Announcements in PostgreSQL, and who lives in their places."""
+"""Announcements and their recipients in PostgreSQL."""
 
 from collections.abc import Collection
 from datetime import date, datetime
@@ -67,7 +67,7 @@ _OF_PERSON = f"JOIN announced_to USING (announcement_id) WHERE person_id = %(per
 
 
 class Announcement(msgspec.Struct, frozen=True, kw_only=True):
-    """An announcement, with what its places were called then."""
+    """An announcement, with the names that its places had when it was made."""
 
     announcement_id: UUID
     places: tuple[Name, ...]
@@ -81,14 +81,14 @@ class Announcement(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Recipient(NamedTuple):
-    """Somebody who was told of an announcement."""
+    """A person to whom an announcement was sent."""
 
     announcement_id: UUID
     person_id: UUID
 
 
 class Audience(NamedTuple):
-    """Who lives in some places; in the `reached` households, a message gets to somebody."""
+    """The numbers of households and persons in some places, and of households that can be `reached`."""
 
     households: int
     persons: int
@@ -100,11 +100,11 @@ class AnnouncementStore(TableStore[UUID, Announcement], table=announcements, loc
 
 
 class Recipients(TableJournal[Recipient], table=recipients):
-    """Who was told."""
+    """The recipients of announcements."""
 
 
-def names(connection: Connection, places: Collection[str], *, on: date) -> tuple[Name, ...]:
-    """Return what places are called. Raises: UnknownPlace."""
+def place_names(connection: Connection, places: Collection[str], *, on: date) -> tuple[Name, ...]:
+    """Return the names of places. Raises: UnknownPlace."""
     rows = direct.rows(connection, _NAMES, {"places": list(places), "on": on})
     found = {code: Name(zh=zh, en=en) for code, zh, en in rows}
     if not places or found.keys() != set(places):
@@ -120,16 +120,16 @@ def residents(connection: Connection, places: Collection[str], *, on: date) -> l
 def audience(
     connection: Connection, places: Collection[str], *, on: date, channels: Collection[str]
 ) -> Audience:
-    """Return how many live in these places, and whom these channels reach."""
+    """Count the households and persons in these places, and the households that the channels reach."""
     given = {"places": list(places), "on": on, "channels": [str(each) for each in channels]}
     return Audience(*direct.rows(connection, _AUDIENCE, given)[0])
 
 
-def told(connection: Connection, announcement_id: UUID) -> list[UUID]:
-    """Return who was told of an announcement, as far as they live."""
+def recipient_ids(connection: Connection, announcement_id: UUID) -> list[UUID]:
+    """Return the ids of an announcement's recipients who are still alive."""
     return [row[0] for row in direct.rows(connection, _TOLD, {"id": announcement_id})]
 
 
 def latest(connection: Connection, *, told_to: UUID | None) -> list[Announcement]:
-    """Return the announcements to a person, or all; first those that are not over."""
+    """Return the latest announcements, ongoing ones first; only one person's if `told_to` is given."""
     return AnnouncementStore.read(connection, _OF_PERSON if told_to else _LATEST, {"person_id": told_to})

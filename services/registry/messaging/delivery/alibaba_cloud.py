@@ -35,13 +35,13 @@ _RECEIPTS = {1: State.ACCEPTED, 2: State.FAILED, 3: State.DELIVERED}
 
 
 class AlibabaCloud:
-    """Sends text messages, and asks what has become of them."""
+    """A client that sends text messages and fetches their delivery receipts."""
 
     def __init__(self, settings: SmsSettings) -> None:
         self._settings = settings
 
     def send(self, delivery_id: UUID, message: TextMessage) -> Outcome:
-        """Send a message. The id of its mailing or its own goes with it, so that `inquire` can find it."""
+        """Send a message, tagged with its mailing id or delivery id so that `inquire` can find it."""
         if message.template not in self._settings.templates:
             return NO_TEMPLATE
         parameters = {
@@ -65,7 +65,7 @@ class AlibabaCloud:
         return None if outcome.reason in OF_ONE_PHONE else outcome
 
     def problem(self) -> str:
-        """Ask for the templates without sending anything; return the code of a refusal, or nothing.
+        """Check the templates without sending anything; return an error code, or an empty string.
 
         A template with a variable that we do not fill in would fail with every message.
         """
@@ -82,7 +82,7 @@ class AlibabaCloud:
         return ""
 
     def inquire(self, delivery_id: UUID, message: TextMessage, *, on: date) -> Outcome | None:
-        """Return what the provider knows of a message sent on the day `on`, or None if it knows nothing."""
+        """Return the provider's status of a message sent on the day `on`, or None if it has none."""
         parameters = {
             "PhoneNumber": message.phone,
             "SendDate": f"{on:%Y%m%d}",
@@ -100,14 +100,14 @@ class AlibabaCloud:
         return None
 
     def _call(self, action: str, parameters: dict[str, str]) -> dict[str, Any] | Outcome:
-        """Return the provider's answer, or the outcome of a request without one."""
+        """Return the provider's response, or a failure outcome if there is no usable response."""
         host = urlsplit(self._settings.endpoint).netloc
         query = canonical_query(parameters)
         headers = signed_headers(
             self._settings, host=host, action=action, query=query, now=datetime.now(UTC), nonce=uuid4().hex
         )
         answer = https.request("POST", f"{self._settings.endpoint}/?{query}", headers=headers)
-        return https.document(answer, below=HTTPStatus.INTERNAL_SERVER_ERROR)
+        return https.parse_json(answer, below=HTTPStatus.INTERNAL_SERVER_ERROR)
 
 
 def canonical_query(parameters: dict[str, str]) -> str:

@@ -1,4 +1,4 @@
-"""Addresses that belong to an account, encrypted. The phones of residents are with the persons."""
+"""Encrypted contact addresses of accounts. Residents' phone numbers are stored with the persons."""
 
 from collections.abc import Collection, Iterator
 from typing import NamedTuple
@@ -44,19 +44,19 @@ class Contact(NamedTuple):
     address: str
 
 
-def keep(connection: Connection, contact: Contact) -> None:
-    """Store a contact in the place of an earlier one."""
+def save(connection: Connection, contact: Contact) -> None:
+    """Store a contact, replacing the account's earlier one on that channel."""
     contact_id = uuid5(contact.account_id, contact.channel.value)
     given = {
         "contact_id": contact_id,
         "account_id": contact.account_id,
         "channel": contact.channel.value,
-        "sealed": person_settings().vault.seal(contact.address, _spot(contact_id)),
+        "sealed": person_settings().vault.seal(contact.address, _column_ref(contact_id)),
     }
     connection.execute(_KEEP, given)
 
 
-def forget(connection: Connection, account_id: UUID, channel: Channel) -> None:
+def delete(connection: Connection, account_id: UUID, channel: Channel) -> None:
     """Delete a contact."""
     connection.execute(_FORGET, {"account_id": account_id, "channel": channel.value})
 
@@ -64,14 +64,14 @@ def forget(connection: Connection, account_id: UUID, channel: Channel) -> None:
 def contacts_in(connection: Connection, account_ids: Collection[UUID]) -> Iterator[Contact]:
     """Yield the contacts of these accounts."""
     for contact_id, account_id, channel, sealed in connection.execute(_OF, {"ids": list(account_ids)}):
-        address = person_settings().vault.open(bytes(sealed), _spot(contact_id))
+        address = person_settings().vault.open(bytes(sealed), _column_ref(contact_id))
         yield Contact(account_id, Channel(channel), address)
 
 
-def forget_closed(connection: Connection) -> None:
+def delete_for_closed_accounts(connection: Connection) -> None:
     """Delete the contacts of closed accounts."""
     connection.execute(_CLOSED)
 
 
-def _spot(contact_id: UUID) -> ColumnRef:
+def _column_ref(contact_id: UUID) -> ColumnRef:
     return ColumnRef("contact", contact_id, "sealed")

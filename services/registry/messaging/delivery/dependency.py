@@ -13,7 +13,7 @@ from services.registry.messaging.delivery.settings import (
 
 
 class DeliverySettingsDependency(DependencyProvider):  # type: ignore[misc]
-    """Checks the settings at the start: with invalid ones the process does not run."""
+    """Validates the delivery settings at start-up, so that invalid ones stop the process."""
 
     def setup(self) -> None:
         """Read the variables. Raises: WrongDeliverySettingsError."""

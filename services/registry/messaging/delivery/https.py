@@ -1,4 +1,4 @@
-"""One request to a vendor, and whether it may have arrived if there is no answer."""
+"""Sends one HTTP request to a vendor, distinguishing "not sent" from "may have arrived"."""
 
 import http.client
 import json
@@ -14,8 +14,8 @@ _TIMEOUT_S = 10.0
 _LONGEST_ANSWER = 2**20
 
 
-class Answer(NamedTuple):
-    """What a vendor has answered."""
+class Response(NamedTuple):
+    """A vendor's HTTP status and body."""
 
     status: int
     body: bytes
@@ -23,11 +23,11 @@ class Answer(NamedTuple):
 
 def request(
     method: str, url: str, *, body: bytes | None = None, headers: Mapping[str, str] | None = None
-) -> Answer | Outcome:
-    """Return the answer, or the outcome of a request without one.
+) -> Response | Outcome:
+    """Return the response, or a failure outcome if there is none.
 
-    Each request has a connection of its own: on one that the vendor has closed meanwhile, nobody could tell
-    whether it was read. Addresses contain phones and secrets, so no error that quotes one is raised.
+    Each request opens a new connection: on a reused one that the vendor has closed, we could not tell whether
+    the request was read. URLs contain phone numbers and secrets, so errors that quote them are never raised.
     """
     parts = urlsplit(url)
     connection = (
@@ -43,15 +43,15 @@ def request(
         target = (parts.path or "/") + (f"?{parts.query}" if parts.query else "")
         connection.request(method, target, body, headers or {})
         response = connection.getresponse()
-        return Answer(response.status, response.read(_LONGEST_ANSWER))
+        return Response(response.status, response.read(_LONGEST_ANSWER))
     except (OSError, http.client.HTTPException, ValueError):
         return Outcome(State.UNKNOWN, reason="no_answer")
     finally:
         connection.close()
 
 
-def document(answer: Answer | Outcome, *, below: int) -> dict[str, Any] | Outcome:
-    """Return the JSON object of an answer with a status `below` this; otherwise the outcome is unknown."""
+def parse_json(answer: Response | Outcome, *, below: int) -> dict[str, Any] | Outcome:
+    """Return a response's JSON object if its status is less than `below`, else an unknown outcome."""
     if isinstance(answer, Outcome):
         return answer
     try:
@@ -65,5 +65,5 @@ def document(answer: Answer | Outcome, *, below: int) -> dict[str, Any] | Outcom
 
 @cache
 def _tls() -> ssl.SSLContext:
-    """Read the authorities' certificates once: it takes longer than many requests."""
+    """Create the TLS context once, because loading the CA certificates is slow."""
     return ssl.create_default_context()

@@ -1,4 +1,4 @@
-"""Sends e-mails, and tells what has certainly not been sent."""
+"""Sends e-mails by SMTP, distinguishing "not sent" from "may have arrived"."""
 
 import smtplib
 from uuid import UUID
@@ -10,31 +10,31 @@ _REFUSED_FOR_NOW, _REFUSED = 400, 500
 
 
 class MailServer:
-    """Sends e-mails by the mail server of the district."""
+    """A client for the district's mail server."""
 
     def __init__(self, settings: MailSettings) -> None:
         self._settings = settings
 
     def send(self, delivery_id: UUID, email: Email) -> Outcome:
-        """Send an e-mail. What fails before its text is handed over has certainly not been sent."""
+        """Send an e-mail. A failure before the body is transmitted means that it was not sent."""
         try:
             client = connect_smtp(self._settings)
         except (OSError, smtplib.SMTPException) as error:
             return Outcome(State.WAITING, reason=failure_reason(error))
         try:
-            return self._hand_over(client, delivery_id, email)
+            return self._transmit(client, delivery_id, email)
         finally:
             client.close()
 
     def problem(self) -> str:
-        """Sign in without sending anything; return why that fails, or nothing."""
+        """Log in without sending anything; return the reason for a failure, or an empty string."""
         try:
             connect_smtp(self._settings).close()
         except (OSError, smtplib.SMTPException) as error:
             return failure_reason(error)
         return ""
 
-    def _hand_over(self, client: smtplib.SMTP, delivery_id: UUID, email: Email) -> Outcome:
+    def _transmit(self, client: smtplib.SMTP, delivery_id: UUID, email: Email) -> Outcome:
         content = compose_email(
             self._settings.sender, delivery_id, to=email.address, subject=email.subject, text=email.text
         )

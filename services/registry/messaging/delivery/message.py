@@ -1,4 +1,4 @@
-"""What is sent, and what becomes of it. Pure."""
+"""Outgoing messages, their delivery states and the retry rules. Pure."""
 
 from datetime import timedelta
 from enum import StrEnum
@@ -19,7 +19,7 @@ _LONGEST = {Channel.SMS: 35, Channel.WECHAT: 20, Channel.EMAIL: 60}
 
 
 class Template(StrEnum):
-    """The texts that registry sends of itself; the others are those of notify."""
+    """The templates that registry sends on its own behalf; all others come from notify."""
 
     CODE = "code"  # 验证码
 
@@ -61,8 +61,8 @@ class StaffMessage(msgspec.Struct, frozen=True, kw_only=True, tag="wecom"):
     link: str
 
 
-class Forwarded(msgspec.Struct, frozen=True, kw_only=True, tag="webhook"):
-    """A message that a program of the district passes on; `to` is a `tel:` or `mailto:` address."""
+class WebhookMessage(msgspec.Struct, frozen=True, kw_only=True, tag="webhook"):
+    """A message for the district's webhook; `to` is a `tel:` or `mailto:` address."""
 
     to: str
     template: str
@@ -72,13 +72,13 @@ class Forwarded(msgspec.Struct, frozen=True, kw_only=True, tag="webhook"):
     urgent: bool
 
 
-Content = TextMessage | Email | TemplateMessage | StaffMessage | Forwarded
+Content = TextMessage | Email | TemplateMessage | StaffMessage | WebhookMessage
 
 
 class Delivery(msgspec.Struct, frozen=True, kw_only=True):
-    """Something to send, unless `lifetime` has passed: nobody needs an expired code.
+    """A message to send, which is dropped once `lifetime` has passed.
 
-    What notify has asked for is kept with it as `notice`, without phone or address.
+    If notify requested it, `notice` holds that request, without phone number or address.
     """
 
     delivery_id: UUID
@@ -88,7 +88,7 @@ class Delivery(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def can_wait(self) -> bool:
-        """Whether it waits for the morning, and behind codes, invitations and warnings."""
+        """Whether it is held overnight and queued behind codes, invitations and warnings."""
         return self.notice is not None and not self.notice.urgent
 
     @property
@@ -103,7 +103,7 @@ class Delivery(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class State(StrEnum):
-    """What has become of a delivery."""
+    """The state of a delivery."""
 
     WAITING = "waiting"
     SENDING = "sending"
@@ -137,16 +137,16 @@ _DEDUPLICATING, _MOST_UNANSWERED = (Channel.WECHAT, Channel.WECOM), 5
 
 
 def urgent_outcome(outcome: Outcome, channel: Channel, *, attempts: int) -> Outcome:
-    """Return the outcome for an urgent message: it is retried without an answer if repeats are dropped."""
+    """Turn an urgent message's unknown outcome into a retry, if the channel drops duplicates."""
     if outcome.state is State.UNKNOWN and channel in _DEDUPLICATING and attempts < _MOST_UNANSWERED:
         return outcome._replace(state=State.WAITING)
     return outcome
 
 
-def pause_before(
+def retry_delay(
     outcome: Outcome, *, attempts: int, inquiries: int, confirmed: bool, urgent: bool = False
 ) -> timedelta | None:
-    """Return when to continue with a delivery, or None if nothing remains to be done.
+    """Return the delay until the next attempt or receipt inquiry, or None if the delivery is finished.
 
     `attempts` and `inquiries` count those already made; `confirmed` channels can be asked for a receipt.
     """
@@ -158,7 +158,7 @@ def pause_before(
     return None
 
 
-def variable(text: str, channel: Channel) -> str:
-    """Return as much of a text as fits into one line of a channel."""
+def fit_to_channel(text: str, channel: Channel) -> str:
+    """Return a text as one line, truncated to the channel's length limit."""
     line, longest = " ".join(text.split()), _LONGEST[channel]
     return line if len(line) <= longest else f"{line[: longest - 1]}…"

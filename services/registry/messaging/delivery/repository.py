@@ -1,4 +1,4 @@
-"""Deliveries in PostgreSQL. They go by real time, not by the cell clock."""
+"""Deliveries in PostgreSQL. They use real time, not the cell clock."""
 
 from collections.abc import Collection, Sequence
 from datetime import datetime, timedelta
@@ -158,8 +158,8 @@ FROM failing GROUP BY channel
 _FORGET = sa.text("DELETE FROM delivery WHERE next_at IS NULL AND changed_at <= clock_timestamp() - :window")
 
 
-class Taken(NamedTuple):
-    """A delivery that this process is working on; `state` is the one before."""
+class ClaimedDelivery(NamedTuple):
+    """A delivery that this process has claimed; `state` is its state before the claim."""
 
     delivery_id: UUID
     state: State
@@ -179,7 +179,7 @@ class Taken(NamedTuple):
 
 
 class Failures(NamedTuple):
-    """A channel's failures in the last half hour; `waiting` and `lost` since it last accepted a message."""
+    """A channel's failures in the last half hour; `waiting` and `lost` count from its last success."""
 
     waiting: int = 0
     lost: int = 0
@@ -187,18 +187,20 @@ class Failures(NamedTuple):
 
 
 class Deliveries(Journal[Delivery]):
-    """What to send after the commit."""
+    """Messages to send after the commit."""
 
     flush_order: ClassVar[int] = 11
 
     def write_many(self, rows: list[Delivery]) -> None:
-        """Store them, encrypted; known ids are skipped."""
+        """Insert the deliveries, encrypted; ids that already exist are skipped."""
         vault = person_settings().vault
         given = [
             {
                 "delivery_id": each.delivery_id,
                 "channel": each.channel.value,
-                "sealed": vault.seal(msgspec.json.encode(each.content).decode(), _spot(each.delivery_id)),
+                "sealed": vault.seal(
+                    msgspec.json.encode(each.content).decode(), _column_ref(each.delivery_id)
+                ),
                 "can_wait": each.can_wait,
                 "lifetime_s": each.lifetime.total_seconds(),
                 "notice": each.notice,
@@ -209,13 +211,13 @@ class Deliveries(Journal[Delivery]):
         direct.execute(self.connection, _ADD, {"rows": msgspec.json.encode(given).decode()})
 
 
-class Declined(Journal[NoticesChosen]):
-    """What people have chosen, applied to what waits."""
+class ChannelChoices(Journal[NoticesChosen]):
+    """People's new channel preferences, which also apply to their queued deliveries."""
 
     flush_order: ClassVar[int] = 12
 
     def write_many(self, rows: list[NoticesChosen]) -> None:
-        """Let what is not mandatory expire on the other channels."""
+        """Expire queued optional messages on the channels that were not chosen."""
         for each in rows:
             given = {
                 "person_id": str(each.person_id),
@@ -224,91 +226,94 @@ class Declined(Journal[NoticesChosen]):
             direct.execute(self.connection, _DECLINE, given)
 
 
-class Overtaken(Journal[UUID]):
-    """Announcements that are over: a warning that waits for its vendor must not follow the all-clear."""
+class EndedAnnouncements(Journal[UUID]):
+    """Announcements that have ended: a queued warning must not arrive after the all-clear."""
 
     def write_many(self, rows: list[UUID]) -> None:
-        """Let what waits of them expire."""
+        """Expire the queued deliveries of these announcements."""
         direct.execute(self.connection, _OVERTAKEN, {"ids": [str(each) for each in rows]})
 
 
 class Result(NamedTuple):
-    """What has become of a delivery, and after what time to continue with it."""
+    """The outcome of a claimed delivery, and the delay until its next attempt or inquiry."""
 
-    taken: Taken
+    taken: ClaimedDelivery
     outcome: Outcome
     pause: timedelta | None
 
 
-def take(
+def claim(
     connection: Connection, channel: Channel, *, unsent: bool, limit: int = 1, is_day: bool = True
-) -> list[Taken]:
-    """Reserve the next deliveries that are due, among those not sent yet or among the others."""
+) -> list[ClaimedDelivery]:
+    """Claim the next due deliveries: unsent ones, or else sent ones that await a receipt."""
     given = {"channel": channel.value, "limit": limit, "is_day": is_day}
-    return [_taken(row) for row in direct.records(connection, _TAKE_UNSENT if unsent else _TAKE_SENT, given)]
+    return [
+        _claimed_from_row(row)
+        for row in direct.records(connection, _TAKE_UNSENT if unsent else _TAKE_SENT, given)
+    ]
 
 
-def _taken(row: dict[str, Any]) -> Taken:
-    text = person_settings().vault.open(bytes(row.pop("sealed")), _spot(row["delivery_id"]))
+def _claimed_from_row(row: dict[str, Any]) -> ClaimedDelivery:
+    text = person_settings().vault.open(bytes(row.pop("sealed")), _column_ref(row["delivery_id"]))
     state, notice = State(row.pop("state")), msgspec.convert(row.pop("notice"), Notice | None)
-    return Taken(state=state, content=_CONTENT.decode(text), notice=notice, **row)
+    return ClaimedDelivery(state=state, content=_CONTENT.decode(text), notice=notice, **row)
 
 
 def record(connection: Connection, results: Sequence[Result]) -> None:
     """Store outcomes, unless another process has taken over since."""
     given = [
         {
-            "delivery_id": taken.delivery_id,
-            "attempts": taken.attempts,
-            "inquiries": taken.inquiries,
+            "delivery_id": delivery.delivery_id,
+            "attempts": delivery.attempts,
+            "inquiries": delivery.inquiries,
             "state": outcome.state,
             "reason": outcome.reason,
-            "receipt": outcome.receipt or taken.receipt,
+            "receipt": outcome.receipt or delivery.receipt,
             "pause_s": None if pause is None else pause.total_seconds(),
         }
-        for taken, outcome, pause in results
+        for delivery, outcome, pause in results
     ]
     direct.execute(connection, _RECORD, {"rows": msgspec.json.encode(given).decode()})
 
 
-def take_overdue(connection: Connection, *, limit: int) -> list[Notice | None]:
-    """Take the urgent deliveries whose time is up, each once: its notice, or None if it is settled."""
+def claim_overdue(connection: Connection, *, limit: int) -> list[Notice | None]:
+    """Claim each overdue urgent delivery once; return its notice, or None if it needs no fallback."""
     rows = direct.rows(connection, _TAKE_OVERDUE, {"limit": limit})
     return [msgspec.convert(notice, Notice) if is_overdue else None for is_overdue, notice in rows]
 
 
 def supersede(connection: Connection, delivery_ids: Collection[UUID]) -> None:
-    """Let these deliveries expire if they still wait."""
+    """Expire these deliveries if they are still queued."""
     direct.execute(connection, _SUPERSEDE, {"ids": [str(each) for each in delivery_ids]})
 
 
 def failures(connection: Connection, *, of_one_recipient: Collection[str]) -> dict[Channel, Failures]:
-    """Return what fails on each channel. Reasons `of_one_recipient` count only for urgent messages."""
+    """Return the failure counts by channel. Reasons in `of_one_recipient` count only for urgent messages."""
     rows = direct.rows(connection, _FAILING, {"of_one_recipient": list(of_one_recipient)})
     return {Channel(name): Failures(*counts) for name, *counts in rows}
 
 
 def channels_due(connection: Connection, *, is_day: bool, most: int) -> dict[Channel, int]:
-    """Return the channels on which anything is to be done, and how many could be sent now, up to `most`."""
+    """Return the channels with due work, and how many messages each could send now, up to `most`."""
     given = {"channels": [each.value for each in Channel], "is_day": is_day, "most": most}
     return {Channel(name): waiting for name, waiting in direct.rows(connection, _CHANNELS_DUE, given)}
 
 
 def states(connection: Connection, delivery_ids: Collection[UUID]) -> dict[UUID, State]:
-    """Return what has become of deliveries; those older than a month are forgotten."""
+    """Return the states of deliveries by id; those older than a month are no longer stored."""
     rows = connection.execute(_STATES, {"ids": list(delivery_ids)})
     return {row[0]: State(row[1]) for row in rows}
 
 
 def undelivered(connection: Connection) -> list[Undelivered]:
-    """Return what has not arrived in the last seven days."""
+    """Return a summary of the messages that were not delivered in the last seven days."""
     return direct.values(connection, Undelivered, _UNDELIVERED)
 
 
-def forget_old(connection: Connection, *, window: timedelta) -> None:
-    """Delete what was finished before `window`."""
+def delete_old(connection: Connection, *, window: timedelta) -> None:
+    """Delete the deliveries that finished longer ago than `window`."""
     connection.execute(_FORGET, {"window": window})
 
 
-def _spot(delivery_id: UUID) -> ColumnRef:
+def _column_ref(delivery_id: UUID) -> ColumnRef:
     return ColumnRef("delivery", delivery_id, "sealed")

@@ -1,4 +1,4 @@
-"""How text messages and e-mails are sent, read from the environment."""
+"""The settings of the delivery channels, read from the environment."""
 
 import base64
 import ipaddress
@@ -63,7 +63,7 @@ class SmsSettings(NamedTuple):
 
 
 class WebhookSettings(NamedTuple):
-    """Where messages for other channels go, and the key that signs them."""
+    """The URL of the district's webhook, and the key that signs its messages."""
 
     url: str
     key: bytes
@@ -87,7 +87,7 @@ class DeliverySettings(NamedTuple):
 
     @property
     def approved(self) -> dict[Channel, frozenset[str]]:
-        """The texts of notify that have a template, for the channels that need one."""
+        """The names of notify's texts with an approved template, by channel that requires one."""
         return {
             Channel.SMS: frozenset() if self.sms is None else frozenset(self.sms.templates) - {Template.CODE},
             Channel.WECHAT: frozenset() if self.wechat is None else frozenset(self.wechat.templates),
@@ -180,7 +180,7 @@ def _rates(environ: Mapping[str, str]) -> dict[Channel, int]:
 
 
 def _pairs(environ: Mapping[str, str], variable: str, *, like: str) -> dict[str, str]:
-    """Read values by their names, separated by commas or blanks."""
+    """Parse a variable of `name=value` pairs, separated by commas or spaces."""
     pairs = [each.partition("=") for each in environ.get(variable, "").replace(",", " ").split()]
     if not all(name and value for name, _, value in pairs):
         raise WrongDeliverySettingsError(f"{variable} must look like {like}")
@@ -188,7 +188,7 @@ def _pairs(environ: Mapping[str, str], variable: str, *, like: str) -> dict[str,
 
 
 def _is_safe(endpoint: str, *, with_path: bool = False) -> bool:
-    """Return whether this is a host reached by TLS, or a program on this machine."""
+    """Return whether an endpoint uses HTTPS, or plain HTTP on a loopback address."""
     try:
         parts = urlsplit(endpoint)
         local = parts.scheme == "http" and ipaddress.ip_address(parts.hostname or "").is_loopback

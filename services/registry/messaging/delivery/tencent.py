@@ -1,4 +1,4 @@
-"""Requests to the servers of WeChat and WeCom, which have the same form. Pure HTTPS, without their packages.
+"""An HTTPS client for the APIs of WeChat and WeCom, which share their conventions.
 
 An access token is valid for two hours, and ends earlier when another program asks for a new one. Sources:
 developers.weixin.qq.com, document api_getaccesstoken; developer.work.weixin.qq.com, documents 91039 (token)
@@ -26,7 +26,7 @@ _AGAIN = (-1, 45009, 45011, 45033)
 
 
 class Account(NamedTuple):
-    """An account with the vendor; `token_path` and `token_query` are how it gets its access token."""
+    """The vendor's endpoint, and the path and query that fetch an access token."""
 
     endpoint: str
     token_path: str
@@ -34,7 +34,7 @@ class Account(NamedTuple):
 
 
 class Tencent:
-    """Sends requests with an access token, and asks for a new one when it has ended."""
+    """Sends requests with an access token, which it renews on expiry."""
 
     def __init__(self, account: Account) -> None:
         self._account = account
@@ -42,12 +42,12 @@ class Tencent:
         self._renewing = threading.Lock()
 
     def call(self, path: str, body: dict[str, Any] | None = None, **query: str) -> dict[str, Any] | Outcome:
-        """Return the vendor's answer, or the outcome of a request that was refused or not answered.
+        """Return the vendor's response, or a failure outcome if it refused or did not respond.
 
-        The answer to an expired token says that nothing was done, so the request is repeated with a new one.
+        A request refused for an expired token had no effect, so it is repeated with a new token.
         """
         for is_last in (False, True):
-            token = self._token_now()
+            token = self._current_token()
             if isinstance(token, Outcome):
                 return token
             answer = self.ask(path, {"access_token": token, **query}, body)
@@ -64,28 +64,28 @@ class Tencent:
     def ask(
         self, path: str, query: dict[str, str], body: dict[str, Any] | None = None
     ) -> dict[str, Any] | Outcome:
-        """Send one request."""
+        """Send one request, without adding a token or retrying."""
         content = None if body is None else json.dumps(body, ensure_ascii=False).encode()
         url = f"{self._account.endpoint}{path}?{urlencode(query)}"
         answer = https.request("GET" if body is None else "POST", url, body=content)
-        return https.document(answer, below=HTTPStatus.MULTIPLE_CHOICES)
+        return https.parse_json(answer, below=HTTPStatus.MULTIPLE_CHOICES)
 
     def problem(self) -> str:
-        """Ask for an access token without sending anything; return why that fails, or nothing."""
+        """Fetch a new access token; return the reason for a failure, or an empty string."""
         self._valid_until = 0.0
-        token = self._token_now()
+        token = self._current_token()
         return token.reason if isinstance(token, Outcome) else ""
 
-    def _token_now(self) -> str | Outcome:
+    def _current_token(self) -> str | Outcome:
         # A new token ends the one before, so only one of the requests under way asks for it.
         if not self._renewing.acquire(timeout=_RENEWAL_S):
             return Outcome(State.WAITING, reason="no_token")
         try:
-            return self._token if time.monotonic() < self._valid_until else self._renewed()
+            return self._token if time.monotonic() < self._valid_until else self._renew_token()
         finally:
             self._renewing.release()
 
-    def _renewed(self) -> str | Outcome:
+    def _renew_token(self) -> str | Outcome:
         answer = self.ask(self._account.token_path, self._account.token_query)
         if isinstance(answer, Outcome):
             # Nothing has been sent yet, whatever has become of this request.

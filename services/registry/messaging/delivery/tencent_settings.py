@@ -1,4 +1,4 @@
-"""The accounts with WeChat and WeCom, read from the environment."""
+"""The settings for WeChat and WeCom, read from the environment."""
 
 from collections.abc import Callable, Mapping
 from typing import NamedTuple
@@ -18,7 +18,7 @@ class WechatTemplate(NamedTuple):
 
 
 class WechatSettings(NamedTuple):
-    """An official account 服务号 with its templates by text."""
+    """An official account 服务号, with its templates by the name of notify's text."""
 
     app_id: str
     secret: str
@@ -36,8 +36,8 @@ class WecomSettings(NamedTuple):
 
 
 def wechat_settings(environ: Mapping[str, str], refuse: Refuse) -> WechatSettings | None:
-    """Read the variables for WeChat, None without any; raise what `refuse` makes of a fault."""
-    given = _given(environ, _WECHAT, refuse)
+    """Read the WeChat settings, or None if unset; invalid ones raise `refuse(message)`."""
+    given = _read_all_or_none(environ, _WECHAT, refuse)
     if given is None:
         return None
     templates = {}
@@ -52,8 +52,8 @@ def wechat_settings(environ: Mapping[str, str], refuse: Refuse) -> WechatSetting
 
 
 def wecom_settings(environ: Mapping[str, str], refuse: Refuse) -> WecomSettings | None:
-    """Read the variables for WeCom, None without any; raise what `refuse` makes of a fault."""
-    given = _given(environ, _WECOM, refuse)
+    """Read the WeCom settings, or None if unset; invalid ones raise `refuse(message)`."""
+    given = _read_all_or_none(environ, _WECOM, refuse)
     if given is None:
         return None
     if not given[2].isdecimal():
@@ -62,8 +62,8 @@ def wecom_settings(environ: Mapping[str, str], refuse: Refuse) -> WecomSettings 
     return WecomSettings(given[0], given[1], int(given[2]), endpoint.rstrip("/"))
 
 
-def _given(environ: Mapping[str, str], names: tuple[str, ...], refuse: Refuse) -> list[str] | None:
-    """Return the values of variables that belong together, None if there is none."""
+def _read_all_or_none(environ: Mapping[str, str], names: tuple[str, ...], refuse: Refuse) -> list[str] | None:
+    """Return the values of variables that must be set together; None if none is set."""
     given = [environ.get(name, "").strip() for name in names]
     if any(given) and not all(given):
         missing = ", ".join(name for name, value in zip(names, given, strict=True) if not value)

@@ -1,4 +1,4 @@
-"""Messages for the district's own channels: CloudEvents, signed as Standard Webhooks has it."""
+"""Sends messages to the district's webhook as CloudEvents, signed according to Standard Webhooks."""
 
 import base64
 import hmac
@@ -9,7 +9,7 @@ from uuid import UUID
 import msgspec
 
 from services.registry.messaging.delivery import https
-from services.registry.messaging.delivery.message import Forwarded, Outcome, State
+from services.registry.messaging.delivery.message import Outcome, State, WebhookMessage
 from services.registry.messaging.delivery.settings import WebhookSettings
 
 TYPE = "notify.message.forwarded.v1"
@@ -18,12 +18,12 @@ _AGAIN = (HTTPStatus.TOO_MANY_REQUESTS, HTTPStatus.SERVICE_UNAVAILABLE)
 
 
 class Webhook:
-    """Sends each message to one address of the district."""
+    """A client that posts each message to the district's webhook URL."""
 
     def __init__(self, settings: WebhookSettings) -> None:
         self._settings = settings
 
-    def send(self, delivery_id: UUID, message: Forwarded) -> Outcome:
+    def send(self, delivery_id: UUID, message: WebhookMessage) -> Outcome:
         """Send a message. A redirection is not followed: it could lead anywhere."""
         now = datetime.now(UTC)
         event = {"specversion": "1.0", "id": delivery_id, "source": "notify", "type": TYPE, "time": now}
@@ -40,7 +40,7 @@ class Webhook:
         return answer if isinstance(answer, Outcome) else _outcome(answer.status)
 
     def problem(self) -> str:
-        """Return why the receiver cannot be reached, or nothing."""
+        """Return why the receiver cannot be reached, or an empty string."""
         answer = https.request("OPTIONS", self._settings.url)
         return answer.reason if isinstance(answer, Outcome) else ""
 

@@ -14,7 +14,7 @@ _SEND = "/cgi-bin/message/template/send"
 
 
 class Wechat:
-    """Sends template messages, and tells who is there."""
+    """A WeChat client that sends template messages and identifies users."""
 
     channel = Channel.WECHAT
 
@@ -42,7 +42,7 @@ class Wechat:
         return Outcome(State.ACCEPTED, receipt=str(answer.get("msgid", "")))
 
     def identify(self, code: str) -> str | Outcome:
-        """Return the id of the person whom a code of the web authorization 网页授权 belongs to, if any."""
+        """Exchange a web authorization 网页授权 code for the user's id; empty if there is none."""
         query = {
             "appid": self._settings.app_id,
             "secret": self._settings.secret,
@@ -53,5 +53,5 @@ class Wechat:
         return answer if isinstance(answer, Outcome) else str(answer.get("openid", ""))
 
     def problem(self) -> str:
-        """Return why the account cannot be used, or nothing."""
+        """Return why the account cannot be used, or an empty string."""
         return self._tencent.problem()

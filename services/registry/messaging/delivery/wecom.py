@@ -1,8 +1,8 @@
-"""Messages of an app in WeCom 企业微信, which staff have on their phones.
+"""Sends messages to staff through an app in WeCom 企业微信.
 
-Within the time of a duplicate check WeCom delivers the same content once, and reports success each time. So
-each text carries a reference to its delivery: a retry arrives once, and a second alarm in the same words
-arrives too. `invaliduser` names whom WeCom does not know. Source: developer.work.weixin.qq.com,
+Within its duplicate-check interval WeCom delivers identical content once, but reports success each time. Each
+text therefore includes a reference to its delivery, so that a retry arrives once while a second alarm with
+the same words still arrives. `invaliduser` lists unknown recipients. Source: developer.work.weixin.qq.com,
 document 90236.
 """
 
@@ -18,7 +18,7 @@ _REFERENCE_DIGITS = 8
 
 
 class Wecom:
-    """Sends messages to staff, and tells who is there."""
+    """A WeCom client that sends messages to staff and identifies users."""
 
     channel = Channel.WECOM
 
@@ -48,12 +48,12 @@ class Wecom:
         return Outcome(State.ACCEPTED, receipt=str(answer.get("msgid", "")))
 
     def identify(self, code: str) -> str | Outcome:
-        """Return the id of the member whom a code of the web authorization 网页授权 belongs to, if any."""
+        """Exchange a web authorization 网页授权 code for the member's id; empty if there is none."""
         answer = self._tencent.call("/cgi-bin/auth/getuserinfo", code=code)
         if isinstance(answer, Outcome):
             return "" if answer.state is State.FAILED else answer
         return str(answer.get("userid", ""))
 
     def problem(self) -> str:
-        """Return why the app cannot be used, or nothing."""
+        """Return why the app cannot be used, or an empty string."""
         return self._tencent.problem()

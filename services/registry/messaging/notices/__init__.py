@@ -1,1 +1,1 @@
-"""Messages that notify wants sent. Registry has the phones and addresses, and tells nobody."""
+"""Sends notify's messages, so that phone numbers and addresses never leave registry."""

@@ -1,4 +1,4 @@
-"""What a message looks like on each channel. Pure."""
+"""Formats a notice for each delivery channel. Pure."""
 
 from collections.abc import Collection, Mapping
 from typing import NamedTuple
@@ -11,20 +11,20 @@ from services.registry.messaging.delivery.message import (
     Channel,
     Content,
     Email,
-    Forwarded,
     StaffMessage,
     TemplateMessage,
     TextMessage,
-    variable,
+    WebhookMessage,
+    fit_to_channel,
 )
 
 Contacts = Mapping[Channel, str]
 
 
-class Composing(NamedTuple):
-    """What the channels of this cell can carry.
+class ChannelConfig(NamedTuple):
+    """The channels that this cell can use.
 
-    `approved` are the texts that have a template, for channels that need one. `site` is the client's address,
+    `approved` lists the texts with a template, for channels that need one. `site` is the web client's URL,
     for links.
     """
 
@@ -33,42 +33,44 @@ class Composing(NamedTuple):
     site: str = ""
 
 
-class Composed(NamedTuple):
-    """A message on one channel; `notice` has the channels that are left."""
+class ComposedMessage(NamedTuple):
+    """A message formatted for one channel; `notice` lists the remaining fallback channels."""
 
     notice: Notice
     channel: Channel
     content: Content
 
 
-def composed(notice: Notice, contacts: Contacts, can: Composing) -> Composed | None:
+def compose(notice: Notice, contacts: Contacts, config: ChannelConfig) -> ComposedMessage | None:
     """Return a message for the first channel that reaches its recipient, or None if there is none."""
     for position, channel in enumerate(notice.channels):
-        if channel not in contacts or channel not in can.channels:
+        if channel not in contacts or channel not in config.channels:
             continue
-        content = _content(notice, channel, contacts[channel], can)
+        content = _content(notice, channel, contacts[channel], config)
         if content is not None:
-            return Composed(replace(notice, channels=notice.channels[position + 1 :]), channel, content)
+            return ComposedMessage(
+                replace(notice, channels=notice.channels[position + 1 :]), channel, content
+            )
     return None
 
 
-def _content(notice: Notice, channel: Channel, contact: str, can: Composing) -> Content | None:
-    if notice.template not in can.approved.get(channel, (notice.template,)):
+def _content(notice: Notice, channel: Channel, contact: str, config: ChannelConfig) -> Content | None:
+    if notice.template not in config.approved.get(channel, (notice.template,)):
         return None
-    link = f"{can.site}{notice.path}" if can.site else ""
+    link = f"{config.site}{notice.path}" if config.site else ""
     match channel:
         case Channel.SMS:
             mailing = notice.announcement_id and uuid5(notice.announcement_id, notice.template)
             return TextMessage(
-                phone=contact, template=notice.template, values=_values(notice), mailing=mailing
+                phone=contact, template=notice.template, values=_template_values(notice), mailing=mailing
             )
         case Channel.WECHAT:
-            value = notice.number or variable(notice.text_zh, channel)
+            value = notice.number or fit_to_channel(notice.text_zh, channel)
             return TemplateMessage(open_id=contact, template=notice.template, number=value, link=link)
         case Channel.WECOM:
             return StaffMessage(user_id=contact, text=notice.text_zh, link=link)
         case Channel.WEBHOOK:
-            return Forwarded(
+            return WebhookMessage(
                 to=contact,
                 template=notice.template,
                 text_zh=notice.text_zh,
@@ -78,13 +80,13 @@ def _content(notice: Notice, channel: Channel, contact: str, can: Composing) -> 
             )
         case Channel.EMAIL:
             text = "\n\n".join(part for part in (notice.text_zh, notice.text_en, link) if part)
-            subject = variable(notice.text_zh.partition("\n")[0], channel)
+            subject = fit_to_channel(notice.text_zh.partition("\n")[0], channel)
             return Email(address=contact, subject=subject, text=f"{text}\n")
 
 
-def _values(notice: Notice) -> dict[str, str]:
-    """Return the variables of an approved text. They are short, so a number has no code of the district."""
+def _template_values(notice: Notice) -> dict[str, str]:
+    """Return the variables of an SMS template; case numbers drop the district prefix to fit."""
     if notice.announcement_id is not None:
-        return {"text": variable(notice.text_zh, Channel.SMS)}
+        return {"text": fit_to_channel(notice.text_zh, Channel.SMS)}
     district, _, rest = notice.number.partition("-")
     return {"number": rest or district} if notice.number else {}

@@ -1,4 +1,4 @@
-"""The phones and addresses of people, and by which channels they can be reached."""
+"""Looks up people's phone numbers and addresses, and the channels that reach them."""
 
 from collections import defaultdict
 from collections.abc import Collection
@@ -44,7 +44,7 @@ _LOCK_KEY = 0x51_71_A0_20
 
 
 def contacts_of(connection: Connection, person_ids: Collection[UUID]) -> dict[UUID, dict[Channel, str]]:
-    """Return the phones and addresses of these persons, as far as they live."""
+    """Return each person's address by channel, leaving out those who have died."""
     found: dict[UUID, dict[Channel, str]] = defaultdict(dict)
     for account_id, channel, address in contacts_in(connection, person_ids):
         found[account_id][channel] = address
@@ -58,10 +58,12 @@ def contacts_of(connection: Connection, person_ids: Collection[UUID]) -> dict[UU
     return found
 
 
-def changed(connection: Connection, channels: Collection[Channel], *, limit: int) -> tuple[Reach, ...]:
-    """Record by which of these channels people can be reached, and return up to `limit` changes.
+def record_reach_changes(
+    connection: Connection, channels: Collection[Channel], *, limit: int
+) -> tuple[Reach, ...]:
+    """Record and return up to `limit` changes in the channels on which people can be reached.
 
-    None if another process is doing this.
+    The result is empty while another process is doing the same.
     """
     if not connection.scalar(_ALONE, {"key": _LOCK_KEY}):
         return ()

@@ -1,4 +1,4 @@
-"""Sends what notify hands over, and tells it by which channels people can be reached."""
+"""Queues deliveries for notify's events, and publishes the channels on which people can be reached."""
 
 from collections.abc import Iterator, Sequence
 from datetime import timedelta
@@ -18,10 +18,10 @@ from contracts.registry.events import ReachChanged
 from services.registry import metrics
 from services.registry.messaging.announcements.repository import AnnouncementStore
 from services.registry.messaging.delivery.message import ANNOUNCED, WARNED, Channel, Delivery
-from services.registry.messaging.delivery.repository import Declined, Deliveries
+from services.registry.messaging.delivery.repository import ChannelChoices, Deliveries
 from services.registry.messaging.delivery.settings import delivery_settings
-from services.registry.messaging.notices.composing import Composing, composed
-from services.registry.messaging.notices.contacts import changed, contacts_of
+from services.registry.messaging.notices.composing import ChannelConfig, compose
+from services.registry.messaging.notices.contacts import contacts_of, record_reach_changes
 from services.registry.residents.people.settings import person_settings
 
 log = structlog.get_logger()
@@ -36,22 +36,22 @@ def send(event: NoticesDue, uow: UnitOfWork) -> None:
     _send(event.notices, uow)
 
 
-def send_otherwise(failed: Sequence[Notice], uow: UnitOfWork) -> None:
-    """Send those messages that are mandatory by the next of their channels."""
+def send_by_fallback(failed: Sequence[Notice], uow: UnitOfWork) -> None:
+    """Queue the mandatory ones among these failed notices on their next channel."""
     if again := [each for each in failed if each.mandatory and each.channels]:
         _send(again, uow)
 
 
 def _send(notices: Sequence[Notice], uow: UnitOfWork) -> None:
     contacts = contacts_of(uow.connection, {each.person_id for each in notices})
-    can, deliveries = _composing(), uow.store(Deliveries)
-    for notice in _worded(notices, uow):
-        found = composed(notice, contacts.get(notice.person_id, {}), can)
+    can, deliveries = _channel_config(), uow.store(Deliveries)
+    for notice in _with_announcement_texts(notices, uow):
+        found = compose(notice, contacts.get(notice.person_id, {}), can)
         if found is None:
             uow.after_commit(metrics.DELIVERIES.labels("none", "unreachable").inc)
             continue
         delivery = Delivery(
-            delivery_id=_key(notice, found.channel, contacts[notice.person_id][found.channel]),
+            delivery_id=_delivery_id(notice, found.channel, contacts[notice.person_id][found.channel]),
             content=found.content,
             lifetime=LIFETIME,
             notice=found.notice,
@@ -60,43 +60,43 @@ def _send(notices: Sequence[Notice], uow: UnitOfWork) -> None:
 
 
 def delivery_ids(notice: Notice) -> list[UUID]:
-    """Return the ids of a message on all channels; none for an announcement, which people may share."""
-    return [] if notice.announcement_id else [_key(notice, channel, "") for channel in Channel]
+    """Return a notice's delivery ids on all channels; none for announcements, whose ids are shared."""
+    return [] if notice.announcement_id else [_delivery_id(notice, channel, "") for channel in Channel]
 
 
-def _key(notice: Notice, channel: Channel, contact: str) -> UUID:
-    """Return the id of a delivery: the same for a repeat, and for an announcement to a shared phone."""
+def _delivery_id(notice: Notice, channel: Channel, contact: str) -> UUID:
+    """Derive a delivery id, so that repeats and announcements to a shared phone are sent once."""
     if notice.announcement_id is None:
         return uuid5(notice.notice_id, channel.value)
     unnamed = person_settings().vault.index(contact, column="delivery").hex()
     return uuid5(notice.announcement_id, f"{notice.template} {channel} {unnamed}")
 
 
-def _worded(notices: Sequence[Notice], uow: UnitOfWork) -> Iterator[Notice]:
-    """Yield messages with the texts of their announcements. Of one that is over, only the end is sent."""
-    wanted = {each.announcement_id for each in notices if each.announcement_id is not None}
-    found = AnnouncementStore.find(uow.connection, wanted) if wanted else {}
+def _with_announcement_texts(notices: Sequence[Notice], uow: UnitOfWork) -> Iterator[Notice]:
+    """Yield notices with their announcement's text; for an ended one, only the all-clear."""
+    ids = {each.announcement_id for each in notices if each.announcement_id is not None}
+    found = AnnouncementStore.find(uow.connection, ids) if ids else {}
     for each in notices:
         if each.announcement_id is None:
             yield each
-        elif (said := found.get(each.announcement_id)) and not (
-            said.ending and each.template in (ANNOUNCED, WARNED)
+        elif (announcement := found.get(each.announcement_id)) and not (
+            announcement.ending and each.template in (ANNOUNCED, WARNED)
         ):
-            yield replace(each, text_zh=said.ending or said.text)
+            yield replace(each, text_zh=announcement.ending or announcement.text)
 
 
-def chosen(event: NoticesChosen, uow: UnitOfWork) -> None:
-    """Send nothing that somebody has declined while it waited for its vendor."""
-    uow.store(Declined).append(event)
+def apply_channel_choice(event: NoticesChosen, uow: UnitOfWork) -> None:
+    """Expire a person's queued messages on the channels that they have just declined."""
+    uow.store(ChannelChoices).append(event)
 
 
-def tell_reach(database: Database) -> int:
-    """Tell notify who can be reached by other channels than before; return their number."""
+def publish_reach_changes(database: Database) -> int:
+    """Publish changes in the channels on which people can be reached; return how many people changed."""
     total = 0
     while True:
         context = Context(principal=the_system(), correlation_id=str(uuid7()))
         with database.writing(context) as uow:
-            persons = changed(uow.connection, _channels(), limit=PERSONS_AT_ONCE)
+            persons = record_reach_changes(uow.connection, _channels(), limit=PERSONS_AT_ONCE)
             if persons:
                 batch = str(uuid7())
                 event = ReachChanged(persons=persons)
@@ -106,15 +106,15 @@ def tell_reach(database: Database) -> int:
             return total
 
 
-def _composing() -> Composing:
+def _channel_config() -> ChannelConfig:
     settings = delivery_settings()
-    return Composing(_channels(), settings.approved, settings.site)
+    return ChannelConfig(_channels(), settings.approved, settings.site)
 
 
 def _channels() -> tuple[Channel, ...]:
-    """Return the channels that carry messages of notify."""
+    """Return the configured channels that can send notify's messages."""
     settings = delivery_settings()
     return tuple(each for each in settings.channels if settings.approved.get(each, True))
 
 
-EVENTS: tuple[EventRoute, ...] = (on(NoticesDue, send), on(NoticesChosen, chosen))
+EVENTS: tuple[EventRoute, ...] = (on(NoticesDue, send), on(NoticesChosen, apply_channel_choice))

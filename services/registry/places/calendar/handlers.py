@@ -1,4 +1,4 @@
-"""Publishing the working days of a year, and publishing them again after a change."""
+"""Publishes the working days of a year when they are new or have changed."""
 
 from collections.abc import Iterable
 
@@ -10,7 +10,7 @@ from chassis.working_calendar import Year
 from contracts.envelope import uuid7
 from contracts.registry.events import CalendarPublished
 from services.registry.places.calendar.repository import YearStore
-from services.registry.places.organisation.repository import define_alone
+from services.registry.places.organisation.repository import lock_definitions
 
 
 def publish_year(year: Year, uow: UnitOfWork) -> bool:
@@ -34,11 +34,11 @@ def fill_year(year: Year, uow: UnitOfWork) -> bool:
 
 
 def load_years(database: Database, years: Iterable[Year]) -> list[Year]:
-    """Publish years, but never a provisional one over a settled one; return the changed ones."""
+    """Publish years, never replacing an official one with a provisional one; return those that changed."""
     given = list(years)
     context = Context(principal=the_system(), correlation_id=str(uuid7()))
     with database.writing(context) as uow:
-        define_alone(uow.connection)
+        lock_definitions(uow.connection)
         uow.store(YearStore).prefetch(each.year for each in given)
         return [each for each in given if (fill_year if each.provisional else publish_year)(each, uow)]
 

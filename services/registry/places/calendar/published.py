@@ -43,7 +43,7 @@ def known_years() -> list[Year]:
     """Return every year in chinesecalendar, and the next ten as provisional ones."""
     known = sorted({day.year for day in chinese_calendar.holidays})
     ahead = (provisional_year(known[-1] + n) for n in range(1, YEARS_AHEAD + 1))
-    return [*map(_published, known), *ahead]
+    return [*map(_year_from_package, known), *ahead]
 
 
 def provisional_year(year: int) -> Year:
@@ -67,7 +67,7 @@ def published_year(year: int) -> Year:
         raise UnpublishedYearError(
             str(year), "is not in the installed chinesecalendar; name a file that has it"
         )
-    return _published(year)
+    return _year_from_package(year)
 
 
 def year_of_file(content: bytes) -> Year:
@@ -114,7 +114,7 @@ def _day(line: Line) -> date:
     return day
 
 
-def _published(year: int) -> Year:
+def _year_from_package(year: int) -> Year:
     return _year(
         year,
         off=(day for day in chinese_calendar.holidays if day.year == year),

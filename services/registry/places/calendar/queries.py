@@ -1,4 +1,4 @@
-"""What can be asked about the calendar and the clock: both are public."""
+"""Public query handlers for the calendar and the clock."""
 
 from datetime import date, datetime
 
@@ -18,7 +18,7 @@ _YEARS = range(1949, 2200)
 
 
 def calendar_year(database: Database, query: GetCalendarYear) -> CalendarView:
-    """Return how a year is worked; one that nobody has published is provisional. Raises: NotFound."""
+    """Return a year's working days; an unpublished year is returned as provisional. Raises: NotFound."""
     year = query.year
     if year not in _YEARS:
         raise NotFound
@@ -44,7 +44,7 @@ def view(found: Year, *, hours: str | None) -> CalendarView:
 
 
 def system_time(database: Database, _query: GetTime) -> datetime:
-    """Return the time that business rules go by."""
+    """Return the time on the cell clock, which all business rules use."""
     with database.reading() as connection:
         return cell_now(connection)
 

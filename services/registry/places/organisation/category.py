@@ -18,8 +18,8 @@ class Category(msgspec.Struct, frozen=True, kw_only=True):
     """A category, in force from `valid_from` up to, but not including, `valid_to`.
 
     A first-level category has only a name. A second-level category has a kind, a default department, an
-    urgency and a limit (`2h`, `3wd`, `30d`); `small` ones may be settled on the spot, which `photos` show if
-    something public was mended.
+    urgency and a time limit (`2h`, `3wd`, `30d`). A `small` one may be settled on the spot; `photos` requires
+    photos of the repair.
     """
 
     code: str
@@ -67,18 +67,18 @@ def check_categories(categories: Iterable[Category], *, departments: Collection[
     first = {code for code, category in by_code.items() if category.parent is None}
     for category in by_code.values():
         if category.parent is None:
-            _check_first(category)
+            _check_first_level(category)
         else:
-            _check_second(category, first=first, departments=departments)
+            _check_second_level(category, first=first, departments=departments)
 
 
-def _check_first(category: Category) -> None:
+def _check_first_level(category: Category) -> None:
     details = (category.kind, category.department, category.urgency, category.limit)
     if _FIRST.fullmatch(category.code) is None or any(detail is not None for detail in details):
         raise UnclassifiableError(category.code, "is of the first level and has a two-digit code and a name")
 
 
-def _check_second(category: Category, *, first: Collection[str], departments: Collection[str]) -> None:
+def _check_second_level(category: Category, *, first: Collection[str], departments: Collection[str]) -> None:
     category.event()
     if category.parent not in first or category.code[:2] != category.parent:
         raise UnclassifiableError(category.code, "does not stand below its first level")

@@ -6,7 +6,7 @@ from contracts.row_faults import row_fault
 
 
 class ReferenceDataError(ValueError):
-    """The root of all errors in data files; they are addressed to the maintainer of the files."""
+    """The base class of errors in data files; the message is for the maintainer of the files."""
 
     def __init__(self, code: str, reason: str) -> None:
         super().__init__(f"{code} {reason}")

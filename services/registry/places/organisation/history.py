@@ -1,4 +1,4 @@
-"""The tree of places on any day, and who was responsible for a place. Pure."""
+"""The tree of places on any past day, and the community and grid responsible for a place. Pure."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable
@@ -13,7 +13,7 @@ from services.registry.places.organisation.version import Version
 
 
 class History:
-    """Places by their versions in force; `present` returns one that has never changed."""
+    """Looks up places as of a day. The `present` callback loads places that have no versions."""
 
     def __init__(self, versions: Iterable[Version], present: Callable[[str], Place | None]) -> None:
         self._present = present
@@ -24,11 +24,11 @@ class History:
 
     @property
     def changed(self) -> set[str]:
-        """The places that have versions."""
+        """The codes of the places that have versions."""
         return set(self._versions)
 
     def place(self, code: str, day: date) -> Place | None:
-        """Return a place as it was on a day, also after its end; None before its beginning."""
+        """Return a place as it was on a day, even after it ended; None before it was created."""
         if code not in self._versions:
             found = self._present(code)
         else:
@@ -36,7 +36,7 @@ class History:
         return found if found is not None and found.valid_from <= day else None
 
     def responsible(self, code: str, day: date) -> Period | None:
-        """Return who was responsible for a place on a day. The heir answers for one that had ended."""
+        """Return the community and grid responsible for a place on a day; for an ended place, its heir's."""
         above: dict[Tier, Place] = {}
         place = self.place(code, day)
         while place is not None and Tier.COMMUNITY not in above:
@@ -57,9 +57,9 @@ class History:
         )
 
     def periods(self, code: str) -> list[Period]:
-        """Return who was responsible for a place, from its first day on."""
+        """Return the periods of responsibility for a place, from its first day."""
         found: list[Period] = []
-        for day in self._turning_days(code):
+        for day in self._change_dates(code):
             now = self.responsible(code, day)
             last = found[-1] if found and found[-1].until is None else None
             if last is not None and now is not None and replace(now, since=last.since) == last:
@@ -70,8 +70,8 @@ class History:
                 found.append(now)
         return found
 
-    def _turning_days(self, code: str) -> list[date]:
-        """Return the days on which anything can have changed for a place."""
+    def _change_dates(self, code: str) -> list[date]:
+        """Return the dates on which responsibility for a place may have changed."""
         dated = [each for versions in self._versions.values() for each in versions]
         places = [each for _, each in dated]
         above: str | None = code

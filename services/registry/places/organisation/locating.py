@@ -1,4 +1,4 @@
-"""The grid of a report that does not name one."""
+"""Finds the grid for a report that does not name one."""
 
 from collections.abc import Iterable
 
@@ -33,7 +33,7 @@ def nearest_grid(point: Point, places: Iterable[Place]) -> str | None:
 
 
 def find_grid(database: Database, principal: Principal, query: FindGrid) -> GridFound:
-    """Return the grid of a building, else that of a position, else that of the caller's home."""
+    """Find a grid by building, or else by position, or else by the caller's home."""
     with database.reading() as connection:
         if query.building is not None:
             return GridFound(grid=repository.grid_of(connection, query.building))

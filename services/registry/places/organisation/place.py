@@ -53,7 +53,7 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def name(self) -> Name:
-        """Its names."""
+        """The place's name in both languages."""
         return Name(zh=self.name_zh, en=self.name_en)
 
     def exists_on(self, day: date) -> bool:

@@ -1,4 +1,4 @@
-"""What can be asked about the organisation: public names and codes, so anybody may."""
+"""Public query handlers for places, categories and departments."""
 
 from collections.abc import Iterable, Mapping
 from datetime import date
@@ -34,7 +34,7 @@ V = TypeVar("V", PlaceView, CategoryView, DepartmentView)
 
 
 def places(database: Database, query: ListPlaces) -> tuple[PlaceView, ...]:
-    """Return the units that exist on a day, today by default. Raises: Invalid."""
+    """Return the places that exist on a day, today by default. Raises: Invalid."""
     if query.parent is not None and not is_code(query.parent):
         raise Invalid("not a valid code", field="parent")
     with database.reading() as connection:
@@ -43,12 +43,12 @@ def places(database: Database, query: ListPlaces) -> tuple[PlaceView, ...]:
         )
         versions = all_versions(connection)
     if query.on is not None:
-        found = _as_they_were(found, History(versions, lambda _: None), query, query.on)
+        found = _as_of_day(found, History(versions, lambda _: None), query, query.on)
     return _views(found, PlaceView, earlier_names(versions), ReferenceKind.PLACE)
 
 
-def _as_they_were(found: list[Place], history: History, query: ListPlaces, day: date) -> list[Place]:
-    """Return the places with those that have changed as they were on a day; names stay those of today."""
+def _as_of_day(found: list[Place], history: History, query: ListPlaces, day: date) -> list[Place]:
+    """Replace changed places with their versions of `day`, keeping today's names."""
     changed = history.changed
     then = [
         msgspec.structs.replace(each, name_zh=last.name_zh, name_en=last.name_en)
@@ -61,7 +61,7 @@ def _as_they_were(found: list[Place], history: History, query: ListPlaces, day: 
 
 
 def place_history(database: Database, query: GetPlaceHistory) -> PlaceHistory:
-    """Return who was responsible for a place. Raises: NotFound."""
+    """Return the communities and grids that have been responsible for a place. Raises: NotFound."""
     with database.snapshot() as connection:
 
         @cache
@@ -79,7 +79,7 @@ def place_history(database: Database, query: GetPlaceHistory) -> PlaceHistory:
 
 
 def categories(database: Database, _query: ListCategories) -> tuple[CategoryView, ...]:
-    """Return the categories of both levels, closed ones too: cases have them."""
+    """Return the categories of both levels, including closed ones, which old cases still use."""
     with database.reading() as connection:
         found = repository.all_categories(connection)
         names = earlier_names(all_versions(connection))

@@ -89,24 +89,24 @@ class Communities(Journal[Body | Group]):
             bulk.insert(self.connection, table, given, on_conflict="ON CONFLICT DO NOTHING")
 
 
-def define_alone(connection: Connection) -> None:
-    """Let one process at a time write definitions, until the transaction ends."""
+def lock_definitions(connection: Connection) -> None:
+    """Take the lock that serialises writes to definitions, until the transaction ends."""
     connection.execute(_ALONE)
 
 
 def places_on(
     connection: Connection, day: date | None, *, parent: str | None, tier: Tier | None, ended: bool
 ) -> list[Place]:
-    """Return the places that exist on `day`, by default today on the cell clock, by code.
+    """Return the places that exist on `day` (default: today on the cell clock), ordered by code.
 
-    With `ended`, those that have ended by then are among them.
+    With `ended`, places that have ended by then are included.
     """
     given = {"day": day, "parent": parent, "tier": None if tier is None else tier.value, "ended": ended}
     return [known.value for known in PlaceStore.read(connection, _PLACES_ON, given)]
 
 
 def places_near(connection: Connection, point: Point, metres: float) -> list[Place]:
-    """Return the places with a position in a square around a point that exist today."""
+    """Return the current places whose position is in a square around a point."""
     west, east, south, north = square(point, metres)
     given = {"west": west, "east": east, "south": south, "north": north}
     return [known.value for known in PlaceStore.read(connection, _PLACES_NEAR, given)]

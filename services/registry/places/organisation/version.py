@@ -31,9 +31,9 @@ _OF_REORGANISATIONS = ("parent_since", "successors", "street_office")
 
 
 class Version(msgspec.Struct, frozen=True, kw_only=True):
-    """A definition from the day `since` on.
+    """A definition that applies from the day `since`.
 
-    `number` is the version of all reference data that it made, None until then.
+    `number` is the version number of the reference data once it is in force, and None until then.
     """
 
     kind: ReferenceKind
@@ -45,11 +45,11 @@ class Version(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def key(self) -> tuple[str, str, date]:
-        """The key: there is one version a day, and the last one counts."""
+        """The primary key. There is one version per code and day; a later change replaces it."""
         return (self.kind.value, self.code, self.since)
 
     def view(self, before: Definition | None) -> ReferenceChange:
-        """Return it as the API shows it, compared with what was in force before."""
+        """Return the API view of this version, as a difference from `before`."""
         name_zh, name_en = _names(self.definition)
         return ReferenceChange(
             kind=self.kind,
@@ -63,33 +63,33 @@ class Version(msgspec.Struct, frozen=True, kw_only=True):
         )
 
 
-class Present(NamedTuple):
-    """What is in force today, by code."""
+class CurrentDefinitions(NamedTuple):
+    """The places, departments and categories in force today, by code."""
 
     places: Mapping[str, Place]
     departments: Mapping[str, Department]
     categories: Mapping[str, Category]
 
 
-def check(present: Present, versions: Iterable[Version], *, since: date) -> None:
-    """Check that everything fits together on each day from `since` on on which something changes.
+def check(present: CurrentDefinitions, versions: Iterable[Version], *, since: date) -> None:
+    """Check that the reference data is consistent on every day with a change, from `since` on.
 
     Raises: ReferenceDataError.
     """
     ordered = sorted(versions, key=lambda each: each.since)
     for day in sorted({max(each.since, since) for each in ordered}):
-        departments = standing(day, present.departments, Department, ordered)
-        check_tree(standing(day, present.places, Place, ordered).values())
+        departments = in_force_on(day, present.departments, Department, ordered)
+        check_tree(in_force_on(day, present.places, Place, ordered).values())
         check_departments(departments.values())
         check_categories(
-            standing(day, present.categories, Category, ordered).values(), departments=departments
+            in_force_on(day, present.categories, Category, ordered).values(), departments=departments
         )
 
 
-def standing(
+def in_force_on(
     day: date, present: Mapping[str, T], type_: type[T], versions: Iterable[Version]
 ) -> dict[str, T]:
-    """Return what is in force on a day, today or later, by code."""
+    """Return the definitions of one type that are in force on a day (today or later), by code."""
     changed = {
         each.code: each.definition
         for each in sorted(versions, key=lambda each: each.since)
@@ -110,7 +110,7 @@ def changes(versions: Iterable[Version]) -> list[ReferenceChange]:
 
 
 def earlier_names(versions: Iterable[Version]) -> dict[tuple[ReferenceKind, str], tuple[EarlierName, ...]]:
-    """Return the names that something had before it was renamed, the oldest first, by kind and code."""
+    """Return the former names of renamed items by kind and code, oldest first."""
     found = {}
     for history in _histories(each for each in versions if each.number is not None):
         names = [(each.since, *_names(each.definition)) for each in history]

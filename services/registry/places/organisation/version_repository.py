@@ -12,7 +12,7 @@ from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.registry.views.reference import ReferenceKind
 from services.registry.places.organisation.repository import CategoryStore, DepartmentStore, PlaceStore
-from services.registry.places.organisation.version import TYPES, Present, Version
+from services.registry.places.organisation.version import TYPES, CurrentDefinitions, Version
 
 metadata = sa.MetaData()
 
@@ -59,12 +59,12 @@ class Versions(TableStore[tuple[str, str, Any], Version], table=versions, upsert
         return msgspec.structs.asdict(value) | {"kind": value.kind.value}
 
     def all(self) -> list[Version]:
-        """Return every version, including those of the commands before this one."""
+        """Return every version, including unflushed changes in this transaction."""
         known = {each.key: each for each in all_versions(self.connection)}
         return list((known | self._kept | self._staged).values())
 
     def last_number(self) -> int:
-        """Return the present version of the reference data, 0 before the first change."""
+        """Return the current version number of the reference data, 0 before the first change."""
         return last_number(self.all())
 
 
@@ -79,18 +79,18 @@ def last_number(versions: Iterable[Version]) -> int:
 
 
 def changed_codes(connection: Connection) -> set[tuple[str, str]]:
-    """Return kind and code of everything that the district has changed itself."""
+    """Return the kind and code of every item that the district has edited itself."""
     return {(row.kind, row.code) for row in connection.execute(_CHANGED)}
 
 
 def is_due(connection: Connection) -> bool:
-    """Return whether a planned change holds from today or earlier and is not in force yet."""
+    """Return whether a scheduled change has reached its date but is not in force yet."""
     return bool(connection.scalar(_DUE))
 
 
-def present(uow: UnitOfWork) -> Present:
-    """Return what is in force, including what the commands before this one have changed."""
-    return Present(
+def current_definitions(uow: UnitOfWork) -> CurrentDefinitions:
+    """Return the definitions in force, including unflushed changes in this transaction."""
+    return CurrentDefinitions(
         places=uow.store(PlaceStore).all(),
         departments=uow.store(DepartmentStore).all(),
         categories=uow.store(CategoryStore).all(),

@@ -1,4 +1,4 @@
-"""GCJ-02, the coordinates of Chinese map services, as WGS-84. Pure.
+"""Converts GCJ-02, the coordinates of Chinese map services, to WGS-84. Pure.
 
 GCJ-02 shifts every position by some hundred metres, by a sum of waves over longitude and latitude.
 """
@@ -28,9 +28,11 @@ def to_wgs84(longitude_deg: float, latitude_deg: float) -> tuple[float, float]:
 def _shift(longitude_deg: float, latitude_deg: float) -> tuple[float, float]:
     """Return by how many degrees GCJ-02 moves a position in WGS-84 to the east and to the north."""
     x, y = longitude_deg - 105, latitude_deg - 35
-    either = _sum(_EITHER, x)
-    east_m = 300 + x + 2 * y + 0.1 * x * x + 0.1 * x * y + 0.1 * sqrt(abs(x)) + either + _sum(_EAST, x)
-    north_m = -100 + 2 * x + 3 * y + 0.2 * y * y + 0.1 * x * y + 0.2 * sqrt(abs(x)) + either + _sum(_NORTH, y)
+    either = _sum_waves(_EITHER, x)
+    east_m = 300 + x + 2 * y + 0.1 * x * x + 0.1 * x * y + 0.1 * sqrt(abs(x)) + either + _sum_waves(_EAST, x)
+    north_m = (
+        -100 + 2 * x + 3 * y + 0.2 * y * y + 0.1 * x * y + 0.2 * sqrt(abs(x)) + either + _sum_waves(_NORTH, y)
+    )
     latitude = radians(latitude_deg)
     flattened = 1 - _ECCENTRICITY_SQUARED * sin(latitude) ** 2
     across_m = _RADIUS_M / sqrt(flattened) * cos(latitude)
@@ -38,5 +40,5 @@ def _shift(longitude_deg: float, latitude_deg: float) -> tuple[float, float]:
     return east_m * 180 / (across_m * pi), north_m * 180 / (along_m * pi)
 
 
-def _sum(waves: Iterable[tuple[float, float]], degrees: float) -> float:
+def _sum_waves(waves: Iterable[tuple[float, float]], degrees: float) -> float:
     return sum(metres * sin(per_degree * degrees * pi) for metres, per_degree in waves) * 2 / 3

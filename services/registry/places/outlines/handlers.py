@@ -1,4 +1,4 @@
-"""Taking over outlines from a file, and those that a demo begins with."""
+"""Imports outlines from a GeoJSON file, and seeds those of the demo."""
 
 from importlib import resources
 
@@ -44,8 +44,8 @@ def load_outlines(
     return tuple(changes)
 
 
-def outline_demo(uow: UnitOfWork) -> None:
-    """Store the invented outlines of the invented grids, unless somebody has imported others."""
+def seed_demo_outlines(uow: UnitOfWork) -> None:
+    """Store the demo's fictional outlines for the places that have none."""
     content = resources.files("services.registry").joinpath("data", "outlines.geojson").read_bytes()
     found = outlines_of(content, Coordinates.WGS_84)
     store = uow.store(OutlineStore)

@@ -1,4 +1,4 @@
-"""What can be asked about outlines: anybody may see them."""
+"""The public query handler for outlines."""
 
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
@@ -9,7 +9,7 @@ from services.registry.places.outlines.repository import outlines_of_today
 
 
 def outlines(database: Database, _query: ListOutlines) -> Outlines:
-    """Return the outlines of the communities and grids of today."""
+    """Return the outlines of the current communities and grids."""
     with database.reading() as connection:
         found = outlines_of_today(connection)
         places = PlaceStore.find(connection, [each.code for each in found])

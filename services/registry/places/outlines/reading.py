@@ -9,7 +9,7 @@ from msgspec import Meta
 from contracts.registry.views.outlines import Coordinates, Polygons, Position, Ring
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.outlines.gcj02 import to_wgs84
-from services.registry.places.outlines.thinning import area_m2, thinned
+from services.registry.places.outlines.thinning import area_m2, simplify
 
 LARGEST_BYTES = 5 * 1024 * 1024
 _MOST_READ, _MOST_KEPT = 5_000, 150
@@ -44,7 +44,7 @@ class _Collection(msgspec.Struct):
 
 
 class Outline(msgspec.Struct, frozen=True, kw_only=True):
-    """The outline of a community or a grid in WGS-84, as exact as a map of the district needs it."""
+    """The outline of a community or a grid in WGS-84, simplified for a map of the district."""
 
     code: str
     polygons: Polygons
@@ -85,28 +85,28 @@ def _code(feature: _Feature, number: int) -> str:
 
 
 def _polygons(feature: _Feature, code: str, coordinates: Coordinates) -> Polygons:
-    """Return the polygons of a feature, as exact as they can be with few positions."""
+    """Return a feature's polygons, simplified just enough to stay within the limit on positions."""
     geometry = feature.geometry
     given = [geometry.coordinates] if isinstance(geometry, _OnePolygon) else geometry.coordinates
-    if _positions_in(given) > _MOST_READ:
+    if _count_positions(given) > _MOST_READ:
         raise ReferenceDataError(code, f"has an outline of more than {_MOST_READ} positions")
     exact = [[_ring(ring, code, coordinates) for ring in polygon] for polygon in given]
     within_m = _WITHIN_M
-    kept = _thinned(exact, within_m)
-    while _positions_in(kept) > _MOST_KEPT:
+    kept = _simplify(exact, within_m)
+    while _count_positions(kept) > _MOST_KEPT:
         within_m *= 2
-        kept = _thinned(exact, within_m)
+        kept = _simplify(exact, within_m)
     if not kept:
         raise ReferenceDataError(code, "has an outline without an area")
     return kept
 
 
-def _positions_in(polygons: Iterable[Iterable[Sized]]) -> int:
+def _count_positions(polygons: Iterable[Iterable[Sized]]) -> int:
     return sum(len(ring) for polygon in polygons for ring in polygon)
 
 
-def _thinned(polygons: list[list[Ring]], within_m: float) -> Polygons:
-    rings = ([thinned(ring, within_m=within_m) for ring in polygon] for polygon in polygons)
+def _simplify(polygons: list[list[Ring]], within_m: float) -> Polygons:
+    rings = ([simplify(ring, within_m=within_m) for ring in polygon] for polygon in polygons)
     return tuple(tuple(filter(None, each)) for each in rings if each and each[0])
 
 

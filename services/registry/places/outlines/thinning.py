@@ -1,4 +1,4 @@
-"""Rings on a plane, which a district nearly is: their area, and which positions a map needs. Pure."""
+"""Planar geometry of polygon rings: area and simplification. Pure."""
 
 from itertools import pairwise
 from math import cos, hypot, radians
@@ -11,12 +11,12 @@ PLACES = 5
 _SMALLEST_RING = 4
 
 
-def thinned(ring: Ring, *, within_m: float) -> Ring:
-    """Return a closed ring without the positions that lie within some metres of the line between others.
+def simplify(ring: Ring, *, within_m: float) -> Ring:
+    """Simplify a closed ring with the Douglas-Peucker algorithm (1973), to a tolerance in metres.
 
-    It is empty where nothing is left that has an area. (Douglas and Peucker, 1973.)
+    The result is empty if the simplified ring has no area.
     """
-    points = _flat(ring)
+    points = _project(ring)
     # Both halves of a ring need an end apart from its beginning.
     middle = max(range(len(points)), key=lambda each: _distance(points[each], points[0], points[0]))
     kept, spans = {0, middle, len(points) - 1}, [(0, middle), (middle, len(points) - 1)]
@@ -37,12 +37,12 @@ def thinned(ring: Ring, *, within_m: float) -> Ring:
 
 def area_m2(ring: Ring) -> float:
     """Return the area within a closed ring."""
-    points = _flat(ring)
+    points = _project(ring)
     return abs(sum(x * next_y - next_x * y for (x, y), (next_x, next_y) in pairwise(points))) / 2
 
 
-def _flat(ring: Ring) -> list[tuple[float, float]]:
-    """Return the positions in metres to the east and the north of the first."""
+def _project(ring: Ring) -> list[tuple[float, float]]:
+    """Project a ring to metres east and north of its first position."""
     longitude_deg, latitude_deg = ring[0]
     east = _M_PER_DEG * cos(radians(latitude_deg))
     return [((x - longitude_deg) * east, (y - latitude_deg) * _M_PER_DEG) for x, y in ring]

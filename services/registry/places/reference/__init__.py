@@ -1,1 +1,1 @@
-"""The district's own changes of its reference data, each in force from a day on."""
+"""The district's own edits to its reference data, each with an effective date."""

@@ -1,4 +1,4 @@
-"""What a change makes of a place, a category or a department. Pure."""
+"""Applies a command to a place, a category or a department. Pure."""
 
 from collections.abc import Iterable, Iterator
 from datetime import date
@@ -22,7 +22,7 @@ D = TypeVar("D", bound=Definition)
 
 def place(before: Place | None, command: DefinePlace) -> Place:
     """Return a new or changed place. Raises: Invalid."""
-    given = _given(command, "tier", "parent", "name_zh", "name_en", "successor")
+    given = _provided_fields(command, "tier", "parent", "name_zh", "name_en", "successor")
     if command.point is not None:
         given |= msgspec.structs.asdict(command.point)
     if before is None:
@@ -30,14 +30,14 @@ def place(before: Place | None, command: DefinePlace) -> Place:
         return Place(code=command.code, fictional=False, valid_from=command.on, **given)
     if command.closed is False:
         given["successor"] = None
-    return msgspec.structs.replace(before, **given, **_end(command.closed, command.on))
+    return msgspec.structs.replace(before, **given, **_valid_to_field(command.closed, command.on))
 
 
 def category(before: Category | None, command: DefineCategory) -> Category:
     """Return a new or changed category. Raises: Invalid."""
-    given = _given(command, "name_zh", "name_en", *_TASK, "small", "photos")
+    given = _provided_fields(command, "name_zh", "name_en", *_TASK, "small", "photos")
     if before is not None:
-        return msgspec.structs.replace(before, **given, **_end(command.closed, command.on))
+        return msgspec.structs.replace(before, **given, **_valid_to_field(command.closed, command.on))
     first = len(command.code) == _FIRST_LEVEL_DIGITS
     _require(given, "name_zh", "name_en", *(() if first else _TASK))
     empty = {"kind": None, "department": None, "urgency": None, "limit": None, "small": False}
@@ -47,17 +47,19 @@ def category(before: Category | None, command: DefineCategory) -> Category:
 
 def department(before: Department, command: DefineDepartment) -> Department:
     """Return a renamed department."""
-    return msgspec.structs.replace(before, **_given(command, "name_zh", "name_en"))
+    return msgspec.structs.replace(before, **_provided_fields(command, "name_zh", "name_en"))
 
 
-def following(new: D, old: D | None, *, on: date) -> D:
-    """Return `new` as what follows `old` on a day. Raises: Invalid.
+def as_next_version(new: D, old: D | None, *, on: date) -> D:
+    """Return `new` as the next version of `old`, effective `on` a day.
 
-    A place exists from its own first day on, a category from the day on which its task became what it is.
-    Former names of a department stay on record.
+    A place keeps its first day. A category's `valid_from` is reset if its kind, department, urgency or limit
+    changes. A department keeps its former names.
+
+    Raises: Invalid.
     """
     if isinstance(new, Place) and isinstance(old, Place):
-        _check_moved(new, old)
+        _check_place_change(new, old)
         # A file has no columns for what a reorganisation has set.
         return msgspec.structs.replace(
             new,
@@ -75,21 +77,21 @@ def following(new: D, old: D | None, *, on: date) -> D:
     return new
 
 
-def carried(later: D, old: D | None, new: D, *, on: date) -> D:
-    """Return what was planned for a later day, with what an earlier change has made of `old` since.
+def rebase(later: D, old: D | None, new: D, *, on: date) -> D:
+    """Return a change scheduled for later, rebased from `old` onto the new version.
 
-    What the plan itself changes stays as planned.
+    Fields that the scheduled change sets itself keep their scheduled values.
     """
     changed = {
         field: getattr(new, field)
         for field in new.__struct_fields__
         if old is not None and getattr(later, field) == getattr(old, field)
     }
-    return following(msgspec.structs.replace(later, **changed), new, on=on)
+    return as_next_version(msgspec.structs.replace(later, **changed), new, on=on)
 
 
-def moved(places: Iterable[Place], closed: Place) -> Iterator[Place]:
-    """Yield the buildings of a closed grid as parts of its successor."""
+def move_buildings(places: Iterable[Place], closed: Place) -> Iterator[Place]:
+    """Yield the buildings of a closed grid, reassigned to its successor."""
     if closed.tier is not Tier.GRID or closed.successor is None:
         return
     for each in places:
@@ -97,7 +99,7 @@ def moved(places: Iterable[Place], closed: Place) -> Iterator[Place]:
             yield msgspec.structs.replace(each, parent=closed.successor)
 
 
-def _check_moved(new: Place, old: Place) -> None:
+def _check_place_change(new: Place, old: Place) -> None:
     if old.successors and (new.valid_to, new.successor) != (old.valid_to, old.successor):
         raise Invalid("a reorganisation has ended it; only another one can undo that", field="closed")
     for field in ("tier", "parent"):
@@ -106,8 +108,8 @@ def _check_moved(new: Place, old: Place) -> None:
             raise Invalid("close this place and add another instead", field=field)
 
 
-def _given(asked: Any, *fields: str) -> dict[str, Any]:
-    return {field: value for field in fields if (value := getattr(asked, field)) is not None}
+def _provided_fields(command: Any, *fields: str) -> dict[str, Any]:
+    return {field: value for field in fields if (value := getattr(command, field)) is not None}
 
 
 def _require(given: dict[str, Any], *fields: str) -> None:
@@ -116,5 +118,5 @@ def _require(given: dict[str, Any], *fields: str) -> None:
             raise Invalid("a new one needs this", field=field)
 
 
-def _end(closed: bool | None, on: date) -> dict[str, date | None]:  # noqa: FBT001 - a field of a command
+def _valid_to_field(closed: bool | None, on: date) -> dict[str, date | None]:  # noqa: FBT001 - a field of a command
     return {} if closed is None else {"valid_to": on if closed else None}

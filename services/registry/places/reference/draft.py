@@ -1,4 +1,4 @@
-"""Changes of reference data that are to hold from a day on, checked together and stored."""
+"""A set of changes to reference data with one effective date, validated and stored together."""
 
 from collections.abc import Iterable, Iterator
 from datetime import date
@@ -14,8 +14,15 @@ from contracts.registry.views.reference import ReferenceChange, ReferenceKind
 from services.registry.places.calendar.repository import WorkingHoursStore
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.place import Place
-from services.registry.places.organisation.version import ALWAYS, KINDS, Definition, Version, check, standing
-from services.registry.places.organisation.version_repository import Versions, present
+from services.registry.places.organisation.version import (
+    ALWAYS,
+    KINDS,
+    Definition,
+    Version,
+    check,
+    in_force_on,
+)
+from services.registry.places.organisation.version_repository import Versions, current_definitions
 from services.registry.places.reference import change as changing
 from services.registry.places.reference.errors import UnfitReference
 from services.registry.places.reference.publishing import publish_versions
@@ -25,21 +32,21 @@ _LONGEST_NAME = 120
 
 
 class Draft:
-    """Changes from the day `on`."""
+    """Validates and stores changes that take effect on the day `on`."""
 
     def __init__(self, uow: UnitOfWork, on: date) -> None:
         self._uow, self._on, self._today = uow, on, local_day(uow.now)
-        self._present = present(uow)
+        self._present = current_definitions(uow)
         self._hours = uow.store(WorkingHoursStore).all()
         self._versions = {each.key: each for each in uow.store(Versions).all()}
 
     def before(self, kind: ReferenceKind, code: str) -> Any:
-        """Return what is in force when the changes begin, None where it is new."""
+        """Return the definition in force on the effective date before these changes; None for a new code."""
         begun = [each for each in self._history(kind, code) if each.since <= self._on]
-        return begun[-1].definition if begun else self._now(kind, code)
+        return begun[-1].definition if begun else self._current(kind, code)
 
     def change(self, definition: Definition) -> ReferenceChange:
-        """Store a single change, as `save` does; one that changes nothing names no fields."""
+        """Store a single change like `save`; if nothing differs, the result lists no fields."""
         saved = self.save([definition])
         if saved:
             return saved[0]
@@ -48,20 +55,23 @@ class Draft:
         return unchanged.view(definition)
 
     def save(self, given: Iterable[Definition]) -> list[ReferenceChange]:
-        """Store what changes anything, and publish what is in force already.
+        """Store the definitions that differ, and publish those that take effect today or earlier.
 
         Raises: Invalid, UnfitReference.
         """
-        return self._store(list(self._changed(given)))
+        return self._store(list(self._new_versions(given)))
 
     def save_reorganised(self, places: Iterable[Place]) -> None:
-        """Store the places that a reorganisation has changed; only it moves grids. Raises: UnfitReference."""
+        """Store the places changed by a reorganisation, which alone may move grids.
+
+        Raises: UnfitReference.
+        """
         self._store([self._version(each, self._on) for each in places])
 
     def _store(self, new: list[Version]) -> list[ReferenceChange]:
         befores = {each.key: self._before(each) for each in new}
         first = [each for version in new for each in self._first_version(version)]
-        later = [each for version in new for each in self._planned_later(version)]
+        later = [each for version in new for each in self._rebase_later_versions(version)]
         stored = {each.key: each for each in (*first, *later, *new)}
         try:
             check(self._present, (self._versions | stored).values(), since=self._today)
@@ -75,24 +85,24 @@ class Draft:
         published = publish_versions(due, self._uow, last=last)
         return [published.get(each.key, each).view(befores[each.key]) for each in new]
 
-    def _changed(self, given: Iterable[Definition]) -> Iterator[Version]:
+    def _new_versions(self, given: Iterable[Definition]) -> Iterator[Version]:
         for each in given:
             old = self.before(KINDS[type(each)], each.code)
-            new = changing.following(each, old, on=self._on)
+            new = changing.as_next_version(each, old, on=self._on)
             if new != old:
                 self._check_names(new)
                 self._check_day(new, old)
                 yield self._version(new, self._on)
                 if isinstance(new, Place) and new.valid_to is not None:
-                    yield from self._moved(new, new.valid_to)
+                    yield from self._moved_buildings(new, new.valid_to)
 
-    def _moved(self, closed: Place, on: date) -> Iterator[Version]:
-        places = standing(on, self._present.places, Place, self._versions.values())
-        for building in changing.moved(places.values(), closed):
+    def _moved_buildings(self, closed: Place, on: date) -> Iterator[Version]:
+        places = in_force_on(on, self._present.places, Place, self._versions.values())
+        for building in changing.move_buildings(places.values(), closed):
             yield self._version(building, on)
 
     def _check_names(self, new: Definition) -> None:
-        """Check the names that everybody will read. Raises: UnfitReference."""
+        """Check that both names are printable and of valid length. Raises: UnfitReference."""
         names = [getattr(new, name, "-") for name in ("name_zh", "name_en")]
         if not all(is_words(each, _LONGEST_NAME) for each in names):
             raise UnfitReference(
@@ -117,29 +127,29 @@ class Draft:
         return Version(kind=kind, code=definition.code, since=since, definition=definition, by=by)
 
     def _first_version(self, new: Version) -> Iterator[Version]:
-        """Yield what was in force before the first change of a code, so that earlier days keep it."""
-        held = self._now(new.kind, new.code)
+        """Yield a baseline version before a code's first change, so that earlier days keep the old value."""
+        held = self._current(new.kind, new.code)
         if held is not None and not self._history(new.kind, new.code):
             yield msgspec.structs.replace(new, since=ALWAYS, definition=held, by=SYSTEM, number=0)
 
-    def _planned_later(self, new: Version) -> Iterator[Version]:
-        """Yield what is planned for later days, with the change: it would be taken back then."""
+    def _rebase_later_versions(self, new: Version) -> Iterator[Version]:
+        """Yield the versions scheduled for later days, rebased so that they do not undo this change."""
         old, latest = self._before(new), new.definition
         for each in self._history(new.kind, new.code):
             if each.since > new.since:
-                definition: Any = changing.carried(each.definition, old, latest, on=each.since)
+                definition: Any = changing.rebase(each.definition, old, latest, on=each.since)
                 old, latest = each.definition, definition
                 yield msgspec.structs.replace(each, definition=definition)
 
     def _before(self, new: Version) -> Any:
         begun = [each for each in self._history(new.kind, new.code) if each.since <= new.since]
-        return begun[-1].definition if begun else self._now(new.kind, new.code)
+        return begun[-1].definition if begun else self._current(new.kind, new.code)
 
     def _history(self, kind: ReferenceKind, code: str) -> list[Version]:
         found = [each for each in self._versions.values() if (each.kind, each.code) == (kind, code)]
         return sorted(found, key=lambda each: each.since)
 
-    def _now(self, kind: ReferenceKind, code: str) -> Any:
+    def _current(self, kind: ReferenceKind, code: str) -> Any:
         held: dict[ReferenceKind, Any] = {
             ReferenceKind.PLACE: self._present.places,
             ReferenceKind.DEPARTMENT: self._present.departments,

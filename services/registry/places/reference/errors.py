@@ -14,5 +14,5 @@ class UnfitReference(Refusal):
 
     @classmethod
     def because(cls, error: ReferenceDataError) -> "UnfitReference":
-        """Return the refusal of data with an error."""
+        """Build the refusal for an error in reference data."""
         return cls(str(error), item=error.code, **error.faults)

@@ -1,4 +1,4 @@
-"""Changing reference data from a day on, and publishing what has come into force."""
+"""Command handlers for reference data, and the timer that publishes scheduled changes."""
 
 from datetime import date
 
@@ -21,7 +21,7 @@ from services.registry.places.calendar.queries import view
 from services.registry.places.calendar.repository import YearStore, district_hours
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.hours import WorkingHours, is_hours
-from services.registry.places.organisation.repository import define_alone
+from services.registry.places.organisation.repository import lock_definitions
 from services.registry.places.organisation.version_repository import Versions, is_due, last_number
 from services.registry.places.outlines.handlers import is_geojson, load_outlines
 from services.registry.places.reference import change
@@ -83,7 +83,7 @@ def load_year(command: asks.LoadYear, uow: UnitOfWork) -> CalendarView:
 
 
 def load(command: asks.LoadReference, uow: UnitOfWork) -> ReferenceChanges:
-    """Add and change what a file contains. Raises: Forbidden, Invalid, UnfitReference."""
+    """Add and update the reference data in an uploaded file. Raises: Forbidden, Invalid, UnfitReference."""
     on = command.on or local_day(uow.now)
     if is_geojson(command.content):
         return _load_outlines(command, uow, on=on)
@@ -114,7 +114,7 @@ def apply_due(database: Database) -> int:
         if not is_due(connection):
             return 0
     with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
-        define_alone(uow.connection)
+        lock_definitions(uow.connection)
         today = local_day(uow.now)
         versions = uow.store(Versions).all()
         due = [each for each in versions if each.number is None and each.since <= today]
@@ -122,16 +122,19 @@ def apply_due(database: Database) -> int:
 
 
 def _draft(uow: UnitOfWork, on: date) -> Draft:
-    """Return a draft of changes by somebody who may make them. Raises: Forbidden."""
+    """Authorize the caller and return a new draft. Raises: Forbidden."""
     _authorize(uow)
     return Draft(uow, on)
 
 
 def _authorize(uow: UnitOfWork) -> None:
-    """Let one operator at a time change reference data. Raises: Forbidden."""
+    """Check that the caller may change reference data, and take the lock on definitions.
+
+    Raises: Forbidden.
+    """
     if not (uow.principal.has(Role.OPERATOR) or uow.principal.subject == SYSTEM):
         raise Forbidden
-    define_alone(uow.connection)
+    lock_definitions(uow.connection)
 
 
 COMMANDS = (

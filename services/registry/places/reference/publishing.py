@@ -1,4 +1,4 @@
-"""Publishing the reference data that have come into force."""
+"""Publishes the versions of reference data that have come into force."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -34,7 +34,7 @@ _STORES: dict[ReferenceKind, tuple[type[DefinitionStore[str, Any]], str]] = {
 def publish_versions(
     due: Iterable[Version], uow: UnitOfWork, *, last: int
 ) -> dict[tuple[str, str, Any], Version]:
-    """Define and publish what is in force from now on; return it by key, numbered from `last` on."""
+    """Apply and publish due versions; return them by key, numbered after `last`."""
     number, published = last, {}
     for each in sorted(due, key=lambda each: (each.since, _rank(each.definition), each.code)):
         store, subject = _STORES[each.kind]

@@ -1,4 +1,4 @@
-"""What can be asked about changes of reference data."""
+"""Query handlers that list, preview and export changes to reference data."""
 
 from collections.abc import Sequence
 
@@ -31,7 +31,7 @@ _NOT_LISTED = (Tier.DOORWAY, Tier.HOUSEHOLD)
 
 
 def list_changes(database: Database, principal: Principal, _query: ListReferenceChanges) -> ReferenceChanges:
-    """Return every change. Raises: Forbidden."""
+    """Return all changes to the reference data. Raises: Forbidden."""
     if not principal.has(Role.OPERATOR):
         raise Forbidden
     with database.reading() as connection:
@@ -40,7 +40,10 @@ def list_changes(database: Database, principal: Principal, _query: ListReference
 
 
 def check_reference(database: Database, context: Context, query: CheckReference) -> ReferenceChanges:
-    """Return what a table would change. Raises: Forbidden, Invalid, UnfitReference."""
+    """Return the changes that a table would make, without saving them.
+
+    Raises: Forbidden, Invalid, UnfitReference.
+    """
     command = LoadReference(
         command_id=uuid7(), on=query.on, content=query.content, coordinates=query.coordinates
     )
@@ -57,14 +60,14 @@ def check_year(database: Database, context: Context, query: CheckYear) -> Calend
 
 
 def export_reference(database: Database, principal: Principal, query: ExportReference) -> ReferenceTable:
-    """Return the present items of a kind as CSV. Raises: Forbidden, NotFound."""
+    """Return the current items of a kind as CSV. Raises: Forbidden, NotFound."""
     if not principal.has(Role.OPERATOR):
         raise Forbidden
     with database.reading() as connection:
-        return ReferenceTable(content=text_of(query.kind, _present(connection, query.kind)))
+        return ReferenceTable(content=text_of(query.kind, _current_items(connection, query.kind)))
 
 
-def _present(connection: Connection, kind: ReferenceKind) -> Sequence[Definition]:
+def _current_items(connection: Connection, kind: ReferenceKind) -> Sequence[Definition]:
     match kind:
         case ReferenceKind.CATEGORY:
             return all_categories(connection)

@@ -1,6 +1,6 @@
 """Reads reference data from a table, and writes it in the same columns.
 
-The code of a row says what it defines: a category has digits, a department capitals, a place the rest.
+A row's code determines its kind: digits for a category, capitals for a department, otherwise a place.
 """
 
 import csv
@@ -94,11 +94,11 @@ _WORDS: Mapping[str, Mapping[str, str]] = {
 def definitions_of(
     content: bytes, *, on: date, known: Callable[[ReferenceKind, str], Definition | None]
 ) -> list[Definition]:
-    """Return what the rows of a file define.
+    """Parse the rows of a file into definitions.
 
-    Columns that the file lacks stay as they are in the definition that `known` returns for a kind and a
-    code. What is new begins `on` that day, unless its row names another one.
-    Raises: UnfitFile; ReferenceDataError, which names the row.
+    Missing columns keep the values of the existing definition, which `known(kind, code)` returns. New items
+    start `on` that day, unless their row gives another. Raises: UnfitFile; ReferenceDataError, which names
+    the row.
     """
     table = read(content, LAYOUT, most_rows=_MOST_ROWS, largest_bytes=_LARGEST_BYTES)
     columns = [column.name for column in table.columns if column.name is not None]
@@ -128,12 +128,12 @@ def text_of(kind: ReferenceKind, definitions: Iterable[Definition]) -> str:
 def _definition(
     line: Line, columns: Iterable[str], *, on: date, known: Callable[[ReferenceKind, str], Definition | None]
 ) -> Definition:
-    kind, code = _named(line.text("code") or "")
+    kind, code = _parse_code(line.text("code") or "")
     before = known(kind, code)
     row = dict.fromkeys(COLUMNS[kind], "") | {"valid_from": on.isoformat()}
     if before is not None:
         row |= {column: _cell(before, column) for column in COLUMNS[kind]}
-    given = {column: _given(line, column) for column in columns if column in row}
+    given = {column: _read_cell(line, column) for column in columns if column in row}
     if not given.get("valid_from", "x"):
         del given["valid_from"]
     if kind is ReferenceKind.PLACE and not (row | given)["tier"]:
@@ -141,8 +141,8 @@ def _definition(
     return _READ[kind](row | given | {"code": code})
 
 
-def _named(text: str) -> tuple[ReferenceKind, str]:
-    """Return the kind of a code, and the code; spreadsheets drop the first zero of `0101`."""
+def _parse_code(text: str) -> tuple[ReferenceKind, str]:
+    """Return a code's kind and the code, restoring the leading zero that spreadsheets drop from `0101`."""
     plain = compact(text).lstrip("'")
     if _CATEGORY_CODE.fullmatch(plain):
         return ReferenceKind.CATEGORY, plain.zfill(len(plain) + len(plain) % 2)
@@ -153,7 +153,7 @@ def _named(text: str) -> tuple[ReferenceKind, str]:
     return ReferenceKind.PLACE, code_of(plain)
 
 
-def _given(line: Line, column: str) -> str:
+def _read_cell(line: Line, column: str) -> str:
     try:
         return _value(column, line.text(column) or "")
     except Unreadable as error:
@@ -161,7 +161,7 @@ def _given(line: Line, column: str) -> str:
 
 
 def _value(column: str, text: str) -> str:
-    """Return a cell as the data files of the repository have it. Raises: ValueError, Unreadable."""
+    """Normalise a cell to the format of the bundled data files. Raises: ValueError, Unreadable."""
     if column in _DAYS:
         return _day(text) if text else ""
     if column in _FLAGS:
@@ -169,7 +169,7 @@ def _value(column: str, text: str) -> str:
     if column in _WORDS:
         text = _WORDS[column].get(text, text)
     if column in ("parent", "successor"):
-        return _named(text)[1] if text else ""
+        return _parse_code(text)[1] if text else ""
     if column in ("zh", "en", "former"):
         return name_of(text)
     if column in _POSITION:

@@ -1,7 +1,7 @@
-"""Imports in the background: taken in, carried out one after the other, and what is told of them.
+"""Background imports: accepts them, runs them one at a time and reports their progress.
 
-The changes of an import and its end are one transaction. A process that stops meanwhile leaves nothing of it,
-and the next one begins again.
+An import's changes and its final state are written in one transaction. If the process stops midway, nothing
+is saved and the next process starts the import again.
 """
 
 from collections.abc import Callable, Iterable, Iterator
@@ -30,9 +30,15 @@ from services.registry.residents.imports.handlers import write
 from services.registry.residents.imports.job import LARGEST_BYTES, MOST_ROWS, MOST_TRIES, Job
 from services.registry.residents.imports.jobs import Jobs
 from services.registry.residents.imports.layouts import LAYOUTS
-from services.registry.residents.imports.plan import Plan, Terms, compared, lines_of, right_part
+from services.registry.residents.imports.plan import (
+    ImportOptions,
+    Plan,
+    compare_rows,
+    compare_valid_rows,
+    lines_of,
+)
 from services.registry.residents.imports.result_file import result_file
-from services.registry.residents.people.authority import kept_community
+from services.registry.residents.people.authority import managed_community
 from services.registry.residents.people.settings import person_settings
 from services.registry.tables.reader import Table, read
 
@@ -42,11 +48,11 @@ _STEP = 1_000
 
 
 def start(command: StartImport, uow: UnitOfWork) -> ImportReceipt:
-    """导入. Raises: Forbidden, UnfitFile, TooManyImports."""
-    kept_community(uow.principal)
+    """导入: validate a file and queue its import. Raises: Forbidden, UnfitFile, TooManyImports."""
+    managed_community(uow.principal)
     rows = len(_read(command.content, command.kind).lines)
-    under_way = jobs.under_way(uow.connection, uow.principal.subject)
-    job = imports.begun(command, uow.principal, rows=rows, under_way=under_way, now=uow.now)
+    under_way = jobs.count_unfinished(uow.connection, uow.principal.subject)
+    job = imports.new_job(command, uow.principal, rows=rows, under_way=under_way, now=uow.now)
     uow.store(Jobs).put(job.import_id, job)
     return job.receipt()
 
@@ -60,28 +66,28 @@ def _read(content: bytes, kind: ImportKind) -> Table:
     return read(found, LAYOUTS[kind], most_rows=MOST_ROWS, largest_bytes=LARGEST_BYTES)
 
 
-def work(database: Database) -> None:
-    """Carry out the imports that wait. One that is interrupted is begun again the next time."""
+def run_queued(database: Database) -> None:
+    """Run all queued imports. An interrupted one is restarted on the next call."""
     try:
-        while work_once(database):
+        while run_next(database):
             pass
     except Exception as error:  # noqa: BLE001 - its text may quote the file
         log.warning("import.interrupted", error=type(error).__name__)
 
 
-def work_once(database: Database) -> bool:
-    """Carry out the import that has waited longest; return whether there was any."""
+def run_next(database: Database) -> bool:
+    """Run the oldest queued import; return whether there was one."""
     with database.transaction(Context(principal=the_system(), correlation_id="")) as uow:
-        if not repository.is_alone(uow.connection):
+        if not repository.try_lock_imports(uow.connection):
             return False
-        job = jobs.take(uow.connection)
+        job = jobs.claim_next(uow.connection)
         if job is None:
             return False
         uow.context = Context(principal=job.principal, correlation_id=str(job.import_id))
-        if jobs.begin(database, job.import_id) > MOST_TRIES:
-            ended = imports.failed(job)
+        if jobs.count_attempt(database, job.import_id) > MOST_TRIES:
+            ended = imports.fail(job)
         else:
-            ended = _carry_out(job, uow, database)
+            ended = _run(job, uow, database)
         uow.store(Jobs).put(job.import_id, ended)
         uow.keep()
         uow.flush()
@@ -89,49 +95,52 @@ def work_once(database: Database) -> bool:
     return True
 
 
-def _carry_out(job: Job, uow: UnitOfWork, database: Database) -> Job:
+def _run(job: Job, uow: UnitOfWork, database: Database) -> Job:
     def tell(state: ImportState) -> Callable[[Iterable[T]], Iterator[T]]:
         def told(done: int) -> None:
             # What has been decided is written in parts: a statement for all would take too long.
             uow.keep()
             uow.flush()
-            jobs.tell(database, job.import_id, state, done)
+            jobs.save_progress(database, job.import_id, state, done)
 
-        return lambda each: _paced(each, told)
+        return lambda each: _with_progress(each, told)
 
     assert job.content is not None, "a finished import is not taken"
     table = _read(job.content, job.kind)
     lines = lines_of(table, job.kind)
-    terms = Terms(job.kind, job.correct, kept_community(job.principal), local_day(uow.now))
-    compare = right_part if job.skip_faulty else compared
+    terms = ImportOptions(job.kind, job.correct, managed_community(job.principal), local_day(uow.now))
+    compare = compare_valid_rows if job.skip_faulty else compare_rows
     plan: Plan = compare(uow.connection, table, lines, terms, tell(ImportState.CHECKING))
     if not job.dry_run and (job.skip_faulty or not plan.report.faults):
         write(plan, uow, tell(ImportState.WRITING))
-    result = seal_for(_own().public, result_file(table, lines, plan.report, job))
-    return imports.finished(job, plan.report, result, now=uow.now)
+    result = seal_for(_own_key().public, result_file(table, lines, plan.report, job))
+    return imports.finish(job, plan.report, result, now=uow.now)
 
 
-def _paced(each: Iterable[T], tell: Callable[[int], None]) -> Iterator[T]:
-    """Pass things on, and tell how many."""
-    for done, one in enumerate(iter_yielding(each)):
+def _with_progress(items: Iterable[T], report: Callable[[int], None]) -> Iterator[T]:
+    """Yield the items, reporting the number done at intervals."""
+    for done, one in enumerate(iter_yielding(items)):
         if done % _STEP == 0:
-            tell(done)
+            report(done)
         yield one
 
 
 def drop_expired(database: Database) -> None:
-    """Delete the results of more than a day ago."""
+    """Delete the import results that are more than a day old."""
     with database.engine.begin() as connection:
         jobs.drop_expired(connection)
 
 
 def import_key(_database: Database, _principal: Principal, _query: GetImportKey) -> ImportKey:
-    """Return the public key for files."""
-    return ImportKey(public=_own().public)
+    """Return the public key with which uploaded files are encrypted."""
+    return ImportKey(public=_own_key().public)
 
 
 def get_import(database: Database, principal: Principal, query: GetImport) -> ImportView:
-    """Return how far an import is. Raises: NotFound for another account's, and for an expired one."""
+    """Return an import's progress and report.
+
+    Raises: NotFound for another account's, and for an expired one.
+    """
     with database.reading() as connection:
         job = jobs.job_of(connection, query.import_id, principal.subject)
         if job is None:
@@ -151,7 +160,7 @@ def import_file(database: Database, principal: Principal, query: GetImportFile) 
     return ImportFile(content=seal_for(query.reader, content))
 
 
-def _own() -> Recipient:
+def _own_key() -> Recipient:
     return person_settings().vault.recipient()
 
 

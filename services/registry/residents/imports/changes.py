@@ -1,4 +1,4 @@
-"""Corrections of persons on record by a file. Pure."""
+"""Corrections that an imported file makes to persons on record. Pure."""
 
 from typing import NamedTuple
 
@@ -6,13 +6,13 @@ import msgspec
 
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.newcomer import Newcomer
-from services.registry.residents.people.correction import Earlier, ended_by_death, replaced
-from services.registry.residents.people.identity import Known
-from services.registry.residents.people.person import Person, Residence, faults_of, renewed
+from services.registry.residents.people.correction import Earlier, ended_by_death, replaced_values
+from services.registry.residents.people.identity import RegisteredPerson
+from services.registry.residents.people.person import Person, Residence, faults_of, merge_details
 
 
 class Change(NamedTuple):
-    """A person and their residence as they should have been written down, and what that replaces."""
+    """A corrected person and residence, with the values that they replace."""
 
     person: Person
     before: Residence
@@ -20,20 +20,20 @@ class Change(NamedTuple):
     earlier: Earlier
 
 
-def change_of(each: Newcomer, found: Known, faults: Faults) -> Change | None:
-    """Return what a row corrects about somebody on record, or None. Faults are recorded.
+def change_of(each: Newcomer, found: RegisteredPerson, faults: Faults) -> Change | None:
+    """Return the correction that a row makes to a person on record, or None; record any faults.
 
-    What the row leaves out stays.
+    Values that the row omits are left unchanged.
     """
     assert found.latest is not None, "whoever lives somewhere has a residence"
-    person = renewed(found.person, each.person)
+    person = merge_details(found.person, each.person)
     residence = ended_by_death(
         msgspec.structs.replace(found.latest, household=each.household, relation=each.relation),
         found.latest,
         died=found.person.died_on,
         dies=person.died_on,
     )
-    earlier = replaced(found.person, person) | replaced(found.latest, residence)
+    earlier = replaced_values(found.person, person) | replaced_values(found.latest, residence)
     if not earlier:
         return None
     # Each cell is valid by itself; the number on record and another birthday are not.

@@ -1,4 +1,4 @@
-"""Reads the cells of persons and units, and records what is wrong with them. Pure."""
+"""Parses the cells of imported rows and collects their faults. Pure."""
 
 import re
 from collections.abc import Callable
@@ -34,18 +34,18 @@ class Faults:
         self._rows, self._cells = set[int](), set[tuple[int, str]]()
 
     def add(self, row: int, column: str, code: str) -> None:
-        """Record a fault; of several in one cell the first is told."""
+        """Record a fault; only the first one in each cell is kept."""
         if (row, column) not in self._cells:
             self.found.append(RowFault(row=row, column=column, code=code))
             self._rows.add(row)
             self._cells.add((row, column))
 
     def of(self, row: int, *columns: str) -> bool:
-        """Return whether a row has faults, or one of its cells in `columns`."""
+        """Return whether a row has any fault, or one in `columns` if these are given."""
         return any((row, column) in self._cells for column in columns) if columns else row in self._rows
 
     def check(self, line: Line) -> None:
-        """Record columns that disagree, and cells whose formula failed."""
+        """Record a fault for duplicate columns that disagree, and for cells whose formula failed."""
         for column in sorted(line.differing):
             self.add(line.number, column, "columns_differ")
         for column, cell in line.cells.items():
@@ -60,7 +60,7 @@ class Faults:
         return read(text or "")
 
     def read(self, line: Line, column: str, read: Callable[[str], T | None], code: str) -> T | None:
-        """Return the value of a column, or None if it is empty or, which is a fault, unreadable."""
+        """Parse a cell; return None if it is empty or unreadable, recording a fault for the latter."""
         text = line.text(column)
         try:
             value = None if text is None else read(text)
@@ -85,5 +85,5 @@ class Faults:
 
 
 def use_of(text: str) -> UnitUse | None:
-    """Return the use that a word means."""
+    """Return the use of a unit that a word stands for, or None."""
     return USES.get(compact(text).lower())

@@ -1,4 +1,4 @@
-"""Whether a row that differs is a mistake on record, a mistake in the file, or somebody else. Pure."""
+"""Decides whether a partly matching row is a correction, an error in the file or another person. Pure."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
@@ -6,13 +6,13 @@ from datetime import date
 from uuid import UUID
 
 from services.registry.residents.imports.newcomer import Newcomer
-from services.registry.residents.people.identity import DoubtfulPerson, Known, Register
+from services.registry.residents.people.identity import DoubtfulPerson, Register, RegisteredPerson
 from services.registry.residents.people.person import Household
 from services.registry.tables.values import name_of
 
 
-class Doubts:
-    """Settles doubts by all rows of a file; with `correct`, the file may put right what is on record."""
+class AmbiguityResolver:
+    """Resolves ambiguous matches using the whole file; with `correct`, rows may correct the register."""
 
     def __init__(
         self,
@@ -33,10 +33,10 @@ class Doubts:
         self._register, self._households, self._community = register, households, community
 
     def is_meant(self, each: Newcomer, doubt: DoubtfulPerson) -> bool:
-        """Return whether a row means somebody whose number, birthday or name is wrong on record.
+        """Return whether a row corrects the identity number, birthday or name of a person on record.
 
-        Under another name it must agree in all else, and neither name may belong to somebody else at home:
-        the number may stand in the wrong row.
+        If the name differs, everything else must match and neither name may belong to another member of the
+        household: the number may simply be in the wrong row.
         """
         known = doubt.namesake
         if not self.correct or known is None or known.latest is None or known.household != each.household:
@@ -53,14 +53,14 @@ class Doubts:
         )
 
     def are_two(self, each: Newcomer, doubt: DoubtfulPerson) -> bool:
-        """Return whether a namesake at home with another birthday has a row of their own."""
+        """Return whether the namesake in the household, with a different birthday, has a separate row."""
         known = doubt.namesake
         return doubt.column == "birthday" and known is not None and self._is_listed(known, each.household)
 
-    def lives_there(self, each: Newcomer, known: Known) -> bool:
-        """Return whether the household on record is wrong: of this community, and since the same day.
+    def lives_there(self, each: Newcomer, known: RegisteredPerson) -> bool:
+        """Return whether a row corrects the household on record: same community and same start date.
 
-        Another day means that the person has moved.
+        A different date means that the person has moved.
         """
         if not self.correct or known.latest is None or known.household is None:
             return False
@@ -74,7 +74,7 @@ class Doubts:
         )
 
     def may_be_renamed(self, each: Newcomer, done: set[UUID]) -> bool:
-        """Return whether a new person may be somebody at home whom the file does not name any more."""
+        """Return whether a new row may be a household member on record under a different name."""
         return any(
             known.person.person_id not in done
             and known.latest is not None
@@ -84,8 +84,8 @@ class Doubts:
             for known in self._register.of_age(each.household, each.person.birthday)
         )
 
-    def _is_listed(self, known: Known, household: str) -> bool:
-        """Return whether somebody has a row of their own in a household."""
+    def _is_listed(self, known: RegisteredPerson, household: str) -> bool:
+        """Return whether the file has a row for this person in a household."""
         person = known.person
         numbers = self._numbers.get((household, name_of(person.name), person.birthday), set())
         return bool(numbers) and (

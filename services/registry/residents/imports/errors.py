@@ -22,6 +22,6 @@ class BrokenRows(Refusal):
 
 
 class NotFinished(Refusal):
-    """The import has no result yet, or will have none."""
+    """The import has no result file, because it is unfinished or has failed."""
 
     code = "import_not_finished"

@@ -1,4 +1,4 @@
-"""Importing a file, completely or not at all."""
+"""Handlers that check and import a file: either every row or none."""
 
 from collections.abc import Callable, Iterable
 from datetime import date
@@ -22,12 +22,12 @@ from services.registry.residents.imports import repository
 from services.registry.residents.imports.changes import Change
 from services.registry.residents.imports.errors import BrokenRows
 from services.registry.residents.imports.plan import Plan, plan
-from services.registry.residents.imports.units import Deed, Estate, Owner, owner_id_of
-from services.registry.residents.people.authority import kept_community
+from services.registry.residents.imports.units import Deed, ExistingProperty, Owner, owner_id_of
+from services.registry.residents.people.authority import managed_community
 from services.registry.residents.people.correction import Correction
 from services.registry.residents.people.id_number import birthday_of
-from services.registry.residents.people.identity import Known
-from services.registry.residents.people.persistence import note_change, save_person
+from services.registry.residents.people.identity import RegisteredPerson
+from services.registry.residents.people.persistence import queue_account_review, save_person
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.repository import (
     Corrections,
@@ -43,17 +43,17 @@ _PERSONS_AT_ONCE = 1000
 
 
 def check_rows(database: Database, context: Context, query: CheckRows) -> ImportReport:
-    """试导入: return what a file would change, and all of its faults. Raises: Forbidden, UnfitFile."""
-    community = kept_community(context.required())
+    """试导入: return the changes that a file would make, and all its faults. Raises: Forbidden, UnfitFile."""
+    community = managed_community(context.required())
     with database.transaction(context) as uow:
         today = local_day(uow.now)
         return plan(uow.connection, query, community=community, today=today).report
 
 
 def import_rows(message: ImportRows, uow: UnitOfWork) -> ImportReport:
-    """导入. Raises: Forbidden, UnfitFile, BrokenRows, Unavailable."""
-    community = kept_community(uow.principal)
-    if not repository.is_alone(uow.connection):
+    """导入: import a file within the command. Raises: Forbidden, UnfitFile, BrokenRows, Unavailable."""
+    community = managed_community(uow.principal)
+    if not repository.try_lock_imports(uow.connection):
         # Waiting would keep every other command waiting too.
         raise Unavailable("another file is being imported; try again in a minute")
     today = local_day(uow.now)
@@ -65,25 +65,25 @@ def import_rows(message: ImportRows, uow: UnitOfWork) -> ImportReport:
 
 
 def write(plan: Plan, uow: UnitOfWork, pace: Callable[[Iterable[Any]], Iterable[Any]] = iter) -> None:
-    """Make the changes of a plan."""
+    """Apply the changes of an import plan."""
     _load([each.person.person_id for each in plan.changes], uow)
     _load([each.person.person_id for each in plan.newcomers], uow)
-    _make_room(plan.changes, uow)
-    _correct(pace(plan.changes), uow)
-    _settle(pace(plan.newcomers), uow)
+    _demote_changed_heads(plan.changes, uow)
+    _save_corrections(pace(plan.changes), uow)
+    _save_newcomers(pace(plan.newcomers), uow)
     if plan.deeds:
-        _convey(plan.deeds, uow)
+        _save_deeds(plan.deeds, uow)
     uow.after_commit(lambda: metrics.IMPORTED.labels(plan.report.kind).inc(plan.report.new))
 
 
 def _load(person_ids: list[UUID], uow: UnitOfWork) -> None:
-    """Read and lock those who are on record, in parts: other work goes on between two statements."""
+    """Load and lock the existing persons in batches, so that other work can run between statements."""
     for start in range(0, len(person_ids), _PERSONS_AT_ONCE):
         uow.store(PersonStore).prefetch(person_ids[start : start + _PERSONS_AT_ONCE])
 
 
-def _make_room(changes: Iterable[Change], uow: UnitOfWork) -> None:
-    """Let households be without a head for a moment, so that two heads can take each other's place."""
+def _demote_changed_heads(changes: Iterable[Change], uow: UnitOfWork) -> None:
+    """Temporarily demote the heads of household being corrected, so that two heads can swap."""
     for _, before, residence, _ in changes:
         if before.relation is Relation.HEAD and residence != before:
             correct_residence(
@@ -91,8 +91,8 @@ def _make_room(changes: Iterable[Change], uow: UnitOfWork) -> None:
             )
 
 
-def _correct(changes: Iterable[Change], uow: UnitOfWork) -> None:
-    """Put persons right, and keep on record what that replaces."""
+def _save_corrections(changes: Iterable[Change], uow: UnitOfWork) -> None:
+    """Save corrected persons, and record the values that were replaced."""
     for person, before, residence, earlier in changes:
         save_person(person, uow)
         if residence != before:
@@ -107,21 +107,21 @@ def _correct(changes: Iterable[Change], uow: UnitOfWork) -> None:
         uow.store(Corrections).append(correction)
 
 
-def _settle(newcomers: Iterable[Known], uow: UnitOfWork) -> None:
-    """Put on record who moves in."""
+def _save_newcomers(newcomers: Iterable[RegisteredPerson], uow: UnitOfWork) -> None:
+    """Save the new residents and their residences."""
     for person, residence, _ in newcomers:
         save_person(person, uow)
         if residence is not None:
             uow.store(ResidenceStore).put(person.person_id, residence)
 
 
-def _convey(deeds: list[Deed], uow: UnitOfWork) -> None:
+def _save_deeds(deeds: list[Deed], uow: UnitOfWork) -> None:
     """Add new units, and transfer the ownership of existing ones."""
     known = repository.property_of(uow.connection, deeds)
     persons = dict(known.persons)
     for deed in deeds:
         for owner in deed.owners:
-            _know(owner, persons, uow)
+            _ensure_owner(owner, persons, uow)
         unit = known.units.get(deed.code)
         since = deed.since or known.began[deed.place]
         if unit is None:
@@ -137,10 +137,10 @@ def _convey(deeds: list[Deed], uow: UnitOfWork) -> None:
             persons.get(each.id_number or "") for each in deed.owners
         }
         for person_id in filter(None, owners):
-            note_change(person_id, uow)
+            queue_account_review(person_id, uow)
 
 
-def _know(owner: Owner, persons: dict[str, UUID], uow: UnitOfWork) -> None:
+def _ensure_owner(owner: Owner, persons: dict[str, UUID], uow: UnitOfWork) -> None:
     """Add an owner who is not on record yet; owners who live elsewhere have no household here."""
     if owner.id_number is None:
         uow.store(OrganisationStore).put(organisation_id_of(owner.name), owner.name)
@@ -155,7 +155,7 @@ def _know(owner: Owner, persons: dict[str, UUID], uow: UnitOfWork) -> None:
         persons[owner.id_number] = person.person_id
 
 
-def _unit(deed: Deed, known: Estate) -> Unit:
+def _unit(deed: Deed, known: ExistingProperty) -> Unit:
     return Unit(
         unit_id=unit_id_of(deed.code),
         code=deed.code,

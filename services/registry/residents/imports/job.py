@@ -1,4 +1,4 @@
-"""An import in the background as a value, and how it ends. Pure."""
+"""A background import job and its state changes. Pure."""
 
 from datetime import datetime
 from typing import ClassVar
@@ -23,13 +23,13 @@ _MOST_TOLD = 100
 
 
 class TooManyImports(Refusal):
-    """As many of the account's imports are under way as may be at a time."""
+    """The account already has the maximum number of unfinished imports."""
 
     code: ClassVar[str] = "too_many_imports"
 
 
 class Job(msgspec.Struct, frozen=True, kw_only=True):
-    """One import. `content` is the encrypted file until it is imported, `result` that of its result.
+    """An import. `content` is the encrypted file until it has run, `result` the encrypted result file.
 
     `report` has the first faults only.
     """
@@ -56,15 +56,15 @@ class Job(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Progress(msgspec.Struct, frozen=True, kw_only=True):
-    """How far an unfinished import is, and how often it was begun."""
+    """The progress of an unfinished import, and how many times it was started."""
 
     tries: int = 0
     state: ImportState = ImportState.QUEUED
     handled: int = 0
 
 
-def begun(command: StartImport, principal: Principal, *, rows: int, under_way: int, now: datetime) -> Job:
-    """Return a new import. Raises: TooManyImports."""
+def new_job(command: StartImport, principal: Principal, *, rows: int, under_way: int, now: datetime) -> Job:
+    """Return a new queued import. Raises: TooManyImports."""
     if under_way >= AT_A_TIME:
         raise TooManyImports(at_a_time=AT_A_TIME)
     return Job(
@@ -83,8 +83,8 @@ def begun(command: StartImport, principal: Principal, *, rows: int, under_way: i
     )
 
 
-def finished(job: Job, report: ImportReport, result: bytes, *, now: datetime) -> Job:
-    """Return an import that has ended. Its file is forgotten."""
+def finish(job: Job, report: ImportReport, result: bytes, *, now: datetime) -> Job:
+    """Return the import as finished, without its input file."""
     faulty = len({each.row for each in report.faults})
     return msgspec.structs.replace(
         job,
@@ -97,13 +97,13 @@ def finished(job: Job, report: ImportReport, result: bytes, *, now: datetime) ->
     )
 
 
-def failed(job: Job) -> Job:
-    """Return an import that was begun too often. Nothing was imported, and its file is forgotten."""
+def fail(job: Job) -> Job:
+    """Return the import as failed after too many tries, without its input file. Nothing was imported."""
     return msgspec.structs.replace(job, state=ImportState.FAILED, content=None)
 
 
 def view(job: Job, progress: Progress) -> ImportView:
-    """Return how far an import is."""
+    """Return the API view of an import and its progress."""
     is_over = job.content is None
     report = job.report or ImportReport(kind=job.kind, rows=job.rows, new=0, known=0, faults=())
     return ImportView(

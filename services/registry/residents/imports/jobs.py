@@ -67,15 +67,15 @@ class Jobs(TableStore[UUID, Job], table=jobs, upsert=True):
         return msgspec.convert(row, Job)
 
 
-def under_way(connection: Connection, account: str) -> int:
-    """Return how many imports of an account are not finished, and keep others from adding one meanwhile."""
+def count_unfinished(connection: Connection, account: str) -> int:
+    """Count an account's unfinished imports, locking it against adding another concurrently."""
     direct.execute(connection, _LOCK, {"account": account})
     ((found,),) = direct.rows(connection, _UNDER_WAY, {"account": account})
     return int(found)
 
 
-def take(connection: Connection) -> Job | None:
-    """Lock and return the import that has waited longest, or None."""
+def claim_next(connection: Connection) -> Job | None:
+    """Lock and return the oldest queued import, or None."""
     return next(iter(Jobs.read(connection, _NEXT, {})), None)
 
 
@@ -85,24 +85,24 @@ def job_of(connection: Connection, import_id: UUID, account: str) -> Job | None:
 
 
 def progress_of(connection: Connection, import_id: UUID) -> Progress:
-    """Return how far an import is."""
+    """Return the progress of an import."""
     found = direct.values(connection, Progress, _PROGRESS, {"import_id": import_id})
     return found[0] if found else Progress()
 
 
-def begin(database: Database, import_id: UUID) -> int:
-    """Note that an import begins, whatever becomes of it; return how often it did."""
+def count_attempt(database: Database, import_id: UUID) -> int:
+    """Count a new attempt at an import in a separate transaction; return the number of attempts."""
     with database.autocommitting() as connection:
         return int(connection.execute(_BEGIN, {"import_id": import_id}).scalar_one())
 
 
-def tell(database: Database, import_id: UUID, state: ImportState, handled: int) -> None:
-    """Note how far an import is."""
+def save_progress(database: Database, import_id: UUID, state: ImportState, handled: int) -> None:
+    """Save an import's progress in a separate transaction."""
     given = {"import_id": import_id, "state": state.value, "handled": handled}
     with database.autocommitting() as connection:
         connection.execute(_TELL, given)
 
 
 def drop_expired(connection: Connection) -> None:
-    """Delete what nobody has fetched in time."""
+    """Delete the expired imports."""
     connection.execute(_DROP_EXPIRED)

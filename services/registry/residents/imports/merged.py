@@ -1,4 +1,4 @@
-"""Household cells that were merged in a workbook and are empty in its text file. Pure."""
+"""Restores household codes that were lost when a workbook with merged cells was saved as text. Pure."""
 
 from collections.abc import Sequence
 
@@ -12,9 +12,9 @@ _HOUSEHOLD = "household"
 
 
 def fill_households(lines: Sequence[Line]) -> list[Line]:
-    """Give the code of a household to the rows below its head, if the whole file leaves it out there.
+    """Copy each head's household code to the rows below, if the whole file gives codes only for heads.
 
-    In every other file an empty cell may be a mistake, and stays empty.
+    In any other file an empty cell may be a mistake, and stays empty.
     """
     if not _is_merged(lines):
         return list(lines)
@@ -26,7 +26,7 @@ def fill_households(lines: Sequence[Line]) -> list[Line]:
 
 
 def _is_merged(lines: Sequence[Line]) -> bool:
-    """Return whether each code stands once, beside a head, and no head is without one."""
+    """Return whether every code appears once, in a head's row, and every head has a code."""
     codes = [line.text(_HOUSEHOLD) for line in lines]
     given = [code for code in codes if code is not None]
     return (

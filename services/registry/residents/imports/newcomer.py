@@ -27,12 +27,12 @@ class Newcomer(NamedTuple):
 
     @property
     def known_by(self) -> str:
-        """The column by which the person is known."""
+        """The column that identifies the person."""
         return "name" if self.person.id_number is None else "id_number"
 
 
-def newcomer(line: Line, faults: Faults, *, demo: bool, today: date) -> Newcomer:
-    """Read a row; its faults are recorded."""
+def parse_newcomer(line: Line, faults: Faults, *, demo: bool, today: date) -> Newcomer:
+    """Parse a row into a person and their household, recording any faults."""
     faults.check(line)
     household, name = faults.required(line, "household", code_of), faults.required(line, "name", name_of)
     faults.required(line, "relation")
@@ -67,7 +67,7 @@ def newcomer(line: Line, faults: Faults, *, demo: bool, today: date) -> Newcomer
 
 
 def _birthday(line: Line, faults: Faults, number: str | None) -> date | None:
-    """Return a birthday, which a valid identity number contains even if its own column is not clear."""
+    """Return the birthday from its column, falling back to the one in a valid identity number."""
     if number is None:
         return faults.read(line, "birthday", day_of, "not_a_date")
     try:

@@ -10,14 +10,14 @@ import msgspec
 from contracts.registry.views.people import Relation
 from services.registry.residents.imports.changes import Change, change_of
 from services.registry.residents.imports.columns import Faults
-from services.registry.residents.imports.doubts import Doubts
+from services.registry.residents.imports.doubts import AmbiguityResolver
 from services.registry.residents.imports.newcomer import Newcomer
-from services.registry.residents.people.identity import DoubtfulPerson, Known, Register
-from services.registry.residents.people.person import Household, Residence, renewed
+from services.registry.residents.people.identity import DoubtfulPerson, Register, RegisteredPerson
+from services.registry.residents.people.person import Household, Residence, merge_details
 
 
-class OnRecord(NamedTuple):
-    """Existing data: households with their heads, and the persons that a file may mean."""
+class ExistingRecords(NamedTuple):
+    """The households, their heads and the persons on record that a file may refer to."""
 
     households: Mapping[str, Household]
     heads: Mapping[str, UUID]
@@ -25,37 +25,37 @@ class OnRecord(NamedTuple):
 
 
 class Outcome(NamedTuple):
-    """Who moves in, and who is corrected."""
+    """The persons that a file adds, and those that it corrects."""
 
-    newcomers: list[Known]
+    newcomers: list[RegisteredPerson]
     changes: list[Change]
 
 
 def check(
     newcomers: Sequence[Newcomer],
-    known: OnRecord,
+    known: ExistingRecords,
     faults: Faults,
     *,
     community: str,
     today: date,
     correct: bool = False,
 ) -> Outcome:
-    """Return who moves in, and with `correct` who is put right of those on record; record the faults.
+    """Return the persons to add and, with `correct`, to correct; record any faults.
 
-    Somebody on record who lives nowhere here comes back, and keeps their id.
+    A former resident who returns keeps their id.
     """
-    fresh: dict[int, Known] = {}
+    fresh: dict[int, RegisteredPerson] = {}
     changes: dict[int, Change] = {}
     done = set[UUID]()
-    doubts = Doubts(newcomers, known.register, known.households, community, correct=correct)
+    doubts = AmbiguityResolver(newcomers, known.register, known.households, community, correct=correct)
     for each in newcomers:
         if faults.of(each.row):
             continue
         _check_household(each, known, faults, community=community, today=today)
-        found = _who(each, known.register, done, faults, doubts)
+        found = _find_match(each, known.register, done, faults, doubts)
         if faults.of(each.row):
             continue
-        if fault := _refused(each, found, done, doubts):
+        if fault := _match_fault(each, found, done, doubts):
             faults.add(each.row, *fault)
         elif found is not None and (found.household is not None or found.person.died_on is not None):
             change = change_of(each, found, faults) if correct else None
@@ -71,10 +71,12 @@ def check(
     return Outcome([*fresh.values()], [*changes.values()])
 
 
-def _refused(each: Newcomer, found: Known | None, done: set[UUID], doubts: Doubts) -> tuple[str, str] | None:
-    """Return the column and a code word if a row cannot be about this person.
+def _match_fault(
+    each: Newcomer, found: RegisteredPerson | None, done: set[UUID], doubts: AmbiguityResolver
+) -> tuple[str, str] | None:
+    """Return the column and fault code if a row conflicts with its match on record, else None.
 
-    `done` are those of the rows before.
+    `done` holds the ids of the persons in earlier rows.
     """
     if found is not None and found.person.person_id in done:
         return each.known_by, "twice_in_the_file"
@@ -90,9 +92,9 @@ def _refused(each: Newcomer, found: Known | None, done: set[UUID], doubts: Doubt
 
 
 def _check_heads(
-    fresh: Mapping[int, Known], changes: Mapping[int, Change], heads: set[str], faults: Faults
+    fresh: Mapping[int, RegisteredPerson], changes: Mapping[int, Change], heads: set[str], faults: Faults
 ) -> None:
-    """Record who would be a second head of a household; `heads` are the households that have one."""
+    """Record a fault for each second head of a household; `heads` are the households that have one."""
     heads -= {each.before.household for each in changes.values() if each.before.relation is Relation.HEAD}
     after = {row: each.latest for row, each in fresh.items()} | {
         row: each.residence for row, each in changes.items()
@@ -105,7 +107,9 @@ def _check_heads(
         heads.add(residence.household)
 
 
-def _who(each: Newcomer, register: Register, done: set[UUID], faults: Faults, doubts: Doubts) -> Known | None:
+def _find_match(
+    each: Newcomer, register: Register, done: set[UUID], faults: Faults, doubts: AmbiguityResolver
+) -> RegisteredPerson | None:
     try:
         return register.find(each.person, each.household)
     except DoubtfulPerson as doubt:
@@ -125,26 +129,28 @@ def _who(each: Newcomer, register: Register, done: set[UUID], faults: Faults, do
 
 
 def _arrival(
-    each: Newcomer, found: Known | None, household: Household, faults: Faults, *, today: date
-) -> Known:
-    """Return a person with the residence that begins.
+    each: Newcomer, found: RegisteredPerson | None, household: Household, faults: Faults, *, today: date
+) -> RegisteredPerson:
+    """Return a person with their new residence.
 
-    Without a date it begins at birth, or with the household; for somebody who comes back, today.
+    Without a date, it starts at birth or when the household was created; for a returning resident, today.
     """
     if found is None:
         person = msgspec.structs.replace(each.person, person_id=uuid4())
         since = each.since or max(household.valid_from, person.birthday)
     else:
-        person, since = renewed(found.person, each.person), each.since or today
+        person, since = merge_details(found.person, each.person), each.since or today
         if found.latest is not None and since < (found.latest.valid_to or today):
             faults.add(each.row, "since", "before_leaving")
     residence = Residence(
         person_id=person.person_id, household=each.household, relation=each.relation, valid_from=since
     )
-    return Known(person, residence, frozenset([each.household]))
+    return RegisteredPerson(person, residence, frozenset([each.household]))
 
 
-def _check_household(each: Newcomer, known: OnRecord, faults: Faults, *, community: str, today: date) -> None:
+def _check_household(
+    each: Newcomer, known: ExistingRecords, faults: Faults, *, community: str, today: date
+) -> None:
     household = known.households.get(each.household)
     if household is None or household.community != community:
         faults.add(each.row, "household", "unknown_household")

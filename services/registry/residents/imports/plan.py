@@ -1,4 +1,4 @@
-"""Compares a file with the data on record: what it would add, and all of its faults. Writes nothing."""
+"""Compares a file with the data on record to find its changes and faults. Writes nothing."""
 
 from collections.abc import Callable, Iterable, Sequence
 from datetime import date
@@ -16,11 +16,11 @@ from services.registry.residents.imports.changes import Change
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.layouts import LAYOUTS
 from services.registry.residents.imports.merged import fill_households
-from services.registry.residents.imports.newcomer import Newcomer, newcomer
-from services.registry.residents.imports.persons import OnRecord
+from services.registry.residents.imports.newcomer import Newcomer, parse_newcomer
+from services.registry.residents.imports.persons import ExistingRecords
 from services.registry.residents.imports.units import Deed
 from services.registry.residents.people import repository as people
-from services.registry.residents.people.identity import Known
+from services.registry.residents.people.identity import RegisteredPerson
 from services.registry.residents.people.settings import person_settings
 from services.registry.tables.reader import Line, Table, read
 from services.registry.tables.values import code_of
@@ -31,8 +31,8 @@ T = TypeVar("T")
 Pace = Callable[[Iterable[T]], Iterable[T]]
 
 
-class Terms(NamedTuple):
-    """What a file is compared for: whether it corrects, whose persons it names, and on which day."""
+class ImportOptions(NamedTuple):
+    """The options of a comparison: the kind of file, whether to correct, the community and the date."""
 
     kind: ImportKind
     correct: bool
@@ -44,16 +44,16 @@ class Plan(NamedTuple):
     """The changes that a file would make."""
 
     report: ImportReport
-    newcomers: list[Known]
+    newcomers: list[RegisteredPerson]
     changes: list[Change]
     deeds: list[Deed]
 
 
 def plan(connection: Connection, asked: ImportRows | CheckRows, *, community: str, today: date) -> Plan:
-    """Read a file for a community. Raises: UnfitFile."""
+    """Read a file and return the changes that it would make in a community. Raises: UnfitFile."""
     table = read(asked.content, LAYOUTS[asked.kind], most_rows=MOST_ROWS, largest_bytes=LARGEST_BYTES)
-    terms = Terms(asked.kind, asked.correct, community, today)
-    return compared(connection, table, lines_of(table, asked.kind), terms)
+    terms = ImportOptions(asked.kind, asked.correct, community, today)
+    return compare_rows(connection, table, lines_of(table, asked.kind), terms)
 
 
 def lines_of(table: Table, kind: ImportKind) -> list[Line]:
@@ -61,19 +61,19 @@ def lines_of(table: Table, kind: ImportKind) -> list[Line]:
     return fill_households(table.lines) if kind is ImportKind.PERSONS else table.lines
 
 
-def compared(
-    connection: Connection, table: Table, lines: Sequence[Line], terms: Terms, pace: Pace[Line] = iter
+def compare_rows(
+    connection: Connection, table: Table, lines: Sequence[Line], terms: ImportOptions, pace: Pace[Line] = iter
 ) -> Plan:
-    """Compare rows of a file."""
+    """Compare rows with the data on record and return the plan."""
     faults, today, demo = Faults(), terms.today, person_settings().demo
     if terms.kind is ImportKind.UNITS:
-        deeds = units.deeds(pace(lines), faults, demo=demo, today=today)
+        deeds = units.parse_deeds(pace(lines), faults, demo=demo, today=today)
         fresh = units.check(
             deeds, repository.property_of(connection, deeds), faults, community=terms.community
         )
         return Plan(_report(table, len(fresh), len(deeds), faults, terms), [], [], fresh)
-    newcomers = YieldingList(newcomer(line, faults, demo=demo, today=today) for line in pace(lines))
-    known = _on_record(connection, newcomers)
+    newcomers = YieldingList(parse_newcomer(line, faults, demo=demo, today=today) for line in pace(lines))
+    known = _load_existing(connection, newcomers)
     new, changes = persons.check(
         newcomers, known, faults, community=terms.community, today=today, correct=terms.correct
     )
@@ -81,13 +81,13 @@ def compared(
     return Plan(report, new, changes, [])
 
 
-def right_part(
-    connection: Connection, table: Table, lines: Sequence[Line], terms: Terms, pace: Pace[Line] = iter
+def compare_valid_rows(
+    connection: Connection, table: Table, lines: Sequence[Line], terms: ImportOptions, pace: Pace[Line] = iter
 ) -> Plan:
-    """Compare the rows that could be imported without the others; the report has the faults of those."""
+    """Return the plan for the valid rows only; its report lists the faults of the skipped rows."""
     found: list[RowFault] = []
     while True:
-        part = compared(connection, table, lines, terms, pace)
+        part = compare_rows(connection, table, lines, terms, pace)
         if not part.report.faults:
             break
         faulty = {each.row for each in part.report.faults}
@@ -108,7 +108,7 @@ def _rest_of_units(lines: Sequence[Line], faulty: set[int]) -> set[int]:
 
 
 def _report(
-    table: Table, new: int, read_: int, faults: Faults, terms: Terms, *, corrected: int = 0
+    table: Table, new: int, read_: int, faults: Faults, terms: ImportOptions, *, corrected: int = 0
 ) -> ImportReport:
     found = faults.ordered()
     return ImportReport(
@@ -128,10 +128,10 @@ def columns_of(table: Table) -> tuple[ColumnRead, ...]:
     return tuple(ColumnRead(heading=each.heading[:60], read_as=each.name) for each in table.columns)
 
 
-def _on_record(connection: Connection, newcomers: list[Newcomer]) -> OnRecord:
+def _load_existing(connection: Connection, newcomers: list[Newcomer]) -> ExistingRecords:
     households = {each.household for each in newcomers}
     register = people.register_of(connection, [each.person for each in newcomers], households)
-    return OnRecord(
+    return ExistingRecords(
         households=people.households(connection, households | register.households()),
         heads=people.heads(connection, [code for code in households if "\0" not in code]),
         register=register,

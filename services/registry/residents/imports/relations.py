@@ -15,9 +15,9 @@ _CODE = re.compile(r"(\d{1,2})?[-.、:]?(\D*)", re.ASCII)
 
 
 def relation_of(text: str) -> Relation | None:
-    """Return the relation that a word or a code of the registers means, or None if it is unknown.
+    """Return the relation for a word or code used in household registers, or None if it is unknown.
 
-    Raises: Unreadable for a word that means several.
+    Raises: Unreadable for an ambiguous word.
     """
     found = _CODE.fullmatch(compact(text).lower().replace("其它", "其他"))
     if found is None:

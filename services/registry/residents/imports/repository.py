@@ -10,7 +10,7 @@ import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from services.registry.residents.imports.units import Deed, Estate
+from services.registry.residents.imports.units import Deed, ExistingProperty
 from services.registry.residents.people import repository as people
 from services.registry.residents.people.settings import person_settings
 from services.registry.residents.property.unit import Ownership, Unit
@@ -30,27 +30,27 @@ _OWNERSHIPS = sa.text(
 )
 
 
-class _Standing(NamedTuple):
+class _PlaceInfo(NamedTuple):
     community: str
     began: date
 
 
-def is_alone(connection: Connection) -> bool:
-    """Return whether no other file is being imported. Then none will be until the transaction ends."""
+def try_lock_imports(connection: Connection) -> bool:
+    """Try to take the import lock until the transaction ends; return False if another import holds it."""
     return bool(connection.execute(_IS_ALONE).scalar_one())
 
 
-def property_of(connection: Connection, deeds: Sequence[Deed]) -> Estate:
+def property_of(connection: Connection, deeds: Sequence[Deed]) -> ExistingProperty:
     """Return the units and owners on record that a file refers to."""
-    rows = connection.execute(_PLACES, {"codes": _possible(each.place for each in deeds)})
-    places = {row[0]: _Standing(row[1], row[2]) for row in rows}
-    codes = _possible(each.code for each in deeds)
+    rows = connection.execute(_PLACES, {"codes": _well_formed_codes(each.place for each in deeds)})
+    places = {row[0]: _PlaceInfo(row[1], row[2]) for row in rows}
+    codes = _well_formed_codes(each.code for each in deeds)
     found = [msgspec.convert(row, Unit) for row in connection.execute(_UNITS, {"codes": codes}).mappings()]
     owned: dict[UUID, list[Ownership]] = defaultdict(list)
     ids = {"ids": [each.unit_id for each in found]}
     for row in connection.execute(_OWNERSHIPS, ids).mappings():
         owned[row["unit_id"]].append(msgspec.convert(row, Ownership))
-    return Estate(
+    return ExistingProperty(
         communities={code: standing.community for code, standing in places.items()},
         units={each.code: each for each in found},
         ownerships={each.unit_id: owned[each.unit_id] for each in found},
@@ -68,11 +68,11 @@ def persons_of(connection: Connection, deeds: Sequence[Deed]) -> dict[str, UUID]
     }
     return {
         indexes[index]: person_id
-        for index, person_id in people.holders(connection, indexes.keys()).items()
+        for index, person_id in people.persons_by_id_number(connection, indexes.keys()).items()
         if index in indexes
     }
 
 
-def _possible(codes: Iterable[str]) -> list[str]:
-    """PostgreSQL rejects null characters even in comparisons."""
+def _well_formed_codes(codes: Iterable[str]) -> list[str]:
+    """Return the codes without null characters, which PostgreSQL rejects even in comparisons."""
     return sorted({code for code in codes if "\0" not in code})

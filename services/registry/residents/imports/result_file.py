@@ -1,6 +1,6 @@
-"""The result of an import as a table: how each column was read, and the rows that were not imported.
+"""Builds an import's result file: how each column was read, and the rows that were not imported.
 
-They stand there as in the file, with their number and what is wrong, so that they can be put right and
+Those rows appear as in the original, with their number and their faults, so that they can be corrected and
 imported again. Pure.
 """
 
@@ -70,8 +70,8 @@ def _read_as(column: Column, *, chinese: bool) -> str:
 
 
 def _content(line: Line, column: Column) -> str:
-    """Return a cell as it stood there, and in an empty one what was read from a merged cell."""
-    found = _at(line.row, column.position)
+    """Return a cell's original text or, if it was empty, the value taken from a merged cell."""
+    found = _cell_at(line.row, column.position)
     if not found.text and column.name is not None:
         found = line.cells.get(column.name, found)
     if found.numeric and found.text.isdigit() and len(found.text) > _DIGITS:
@@ -80,5 +80,5 @@ def _content(line: Line, column: Column) -> str:
     return cell(found.text)
 
 
-def _at(row: Sequence[Cell], position: int) -> Cell:
+def _cell_at(row: Sequence[Cell], position: int) -> Cell:
     return row[position] if position < len(row) else Cell("")

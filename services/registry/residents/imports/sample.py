@@ -1,4 +1,4 @@
-"""A workbook to begin with: an empty table with the headings of an import, and a sheet that explains them."""
+"""The template workbook for an import: an empty table with headings, and a sheet that explains them."""
 
 import csv
 import io
@@ -27,7 +27,7 @@ _TEXT = "@"
 
 
 def sample(kind: ImportKind) -> bytes:
-    """Return the workbook (.xlsx) of a kind of import.
+    """Return the template workbook (.xlsx) for a kind of import.
 
     The examples stand in columns on the second sheet, so that nobody imports them by mistake.
     """
@@ -71,7 +71,7 @@ def _fill(sheet: "Worksheet", rows: Sequence[Sequence[str]], widths: Sequence[in
 
 
 def import_sample(_database: Database, _principal: Principal, query: GetImportSample) -> ImportSample:
-    """Return the workbook with which an import begins."""
+    """Handle the query for an import's template workbook."""
     return ImportSample(content=sample(query.kind))
 
 

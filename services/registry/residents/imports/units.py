@@ -26,7 +26,7 @@ class Owner(NamedTuple):
 
 
 class Deed(NamedTuple):
-    """What a file says about one unit, in the rows `rows`."""
+    """One property unit and its owners as a file describes them; `rows` are its row numbers."""
 
     rows: tuple[int, ...]
     code: str
@@ -37,7 +37,7 @@ class Deed(NamedTuple):
     since: date | None
 
 
-class Estate(NamedTuple):
+class ExistingProperty(NamedTuple):
     """Existing data: the communities of places, units by code, their owners, persons by identity number."""
 
     communities: Mapping[str, str]
@@ -47,7 +47,7 @@ class Estate(NamedTuple):
     began: Mapping[str, date]
 
 
-def deeds(lines: Iterable[Line], faults: Faults, *, demo: bool, today: date) -> list[Deed]:
+def parse_deeds(lines: Iterable[Line], faults: Faults, *, demo: bool, today: date) -> list[Deed]:
     """Return the units in a file; faults are recorded."""
     found: dict[str, Deed] = {}
     for line in lines:
@@ -117,7 +117,7 @@ def _check_name(line: Line, column: str, name: str, faults: Faults) -> None:
         faults.add(line.number, column, "length")
 
 
-def check(found: Sequence[Deed], known: Estate, faults: Faults, *, community: str) -> list[Deed]:
+def check(found: Sequence[Deed], known: ExistingProperty, faults: Faults, *, community: str) -> list[Deed]:
     """Return the new units and those with new owners; faults are recorded."""
     fresh = []
     for deed in found:
@@ -129,9 +129,9 @@ def check(found: Sequence[Deed], known: Estate, faults: Faults, *, community: st
             if deed.since is not None and deed.since < known.began[deed.place]:
                 faults.add(row, "since", "out_of_range")
             fresh.append(deed)
-        elif not _is(unit, deed):
+        elif not _same_unit(unit, deed):
             faults.add(row, "code", "on_record_otherwise")
-        elif not _owned_alike(unit, deed, known):
+        elif not _same_owners(unit, deed, known):
             began = max(each.valid_from for each in known.ownerships[unit.unit_id])
             if deed.since is None or deed.since <= began:
                 faults.add(row, "since", "not_after_the_owners_before")
@@ -139,12 +139,12 @@ def check(found: Sequence[Deed], known: Estate, faults: Faults, *, community: st
     return fresh
 
 
-def _is(unit: Unit, deed: Deed) -> bool:
+def _same_unit(unit: Unit, deed: Deed) -> bool:
     said = (deed.place, deed.use, deed.area_hundredths_m2)
     return (unit.place, unit.use, unit.area_hundredths_m2) == said
 
 
-def _owned_alike(unit: Unit, deed: Deed, known: Estate) -> bool:
+def _same_owners(unit: Unit, deed: Deed, known: ExistingProperty) -> bool:
     return {each.owner_id for each in known.ownerships[unit.unit_id]} == {
         owner_id_of(owner, known.persons) for owner in deed.owners
     }

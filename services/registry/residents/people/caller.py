@@ -1,4 +1,4 @@
-"""A caller who is not on record. Pure."""
+"""A noted caller 来电人: a person who reports by phone and is not on the register. Pure."""
 
 from datetime import datetime
 from uuid import UUID
@@ -16,7 +16,7 @@ KEPT_FOR = period_of("registry", "noted_caller")
 
 
 class Caller(msgspec.Struct, frozen=True, kw_only=True):
-    """Whom to call about a report."""
+    """The phone number and name to call back about a report."""
 
     caller_id: UUID
     phone: str
@@ -25,7 +25,7 @@ class Caller(msgspec.Struct, frozen=True, kw_only=True):
     expires_at: datetime
 
 
-def typed_phone(text: str, *, demo: bool) -> str:
+def parse_phone(text: str, *, demo: bool) -> str:
     """Return a phone number as digits, however it was typed. Raises: Invalid."""
     try:
         digits = phone_of(text)
@@ -36,9 +36,11 @@ def typed_phone(text: str, *, demo: bool) -> str:
     return digits
 
 
-def noted(caller_id: UUID, *, phone: str, name: str | None, by: str, demo: bool, now: datetime) -> Caller:
-    """Return a new caller. Raises: Invalid for what is no phone, and no name."""
-    digits = typed_phone(phone, demo=demo)
+def new_caller(
+    caller_id: UUID, *, phone: str, name: str | None, by: str, demo: bool, now: datetime
+) -> Caller:
+    """Return a new caller. Raises: Invalid for a malformed phone number or name."""
+    digits = parse_phone(phone, demo=demo)
     given = None if name is None else name_of(name)
     if given is not None and not is_words(given, LONGEST_NAME):
         raise Invalid(field="name", reason="length")

@@ -1,4 +1,4 @@
-"""Noting callers, telling whom the return visit calls, and forgetting them."""
+"""Handlers that record callers, reveal them for return visits and delete them on expiry."""
 
 import structlog
 
@@ -12,7 +12,7 @@ from contracts.registry.views.people import CallerNoted, PersonRevealed, Reveala
 from contracts.vocabulary import Role
 from services.registry import metrics
 from services.registry.residents.people import caller_repository
-from services.registry.residents.people.caller import noted
+from services.registry.residents.people.caller import new_caller
 from services.registry.residents.people.caller_repository import Callers
 from services.registry.residents.people.errors import UnknownPerson
 from services.registry.residents.people.settings import person_settings
@@ -22,10 +22,10 @@ _KEPT = (Revealable.NAME, Revealable.PHONE)
 
 
 def note_caller(command: NoteCaller, uow: UnitOfWork) -> CallerNoted:
-    """登记来电人. Raises: Forbidden, Invalid."""
+    """登记来电人: record a caller's phone number and name. Raises: Forbidden, Invalid."""
     if not uow.principal.has(Role.HOTLINE, Role.CLERK):
         raise Forbidden
-    caller = noted(
+    caller = new_caller(
         command.caller_id,
         phone=command.phone,
         name=command.name,
@@ -38,9 +38,9 @@ def note_caller(command: NoteCaller, uow: UnitOfWork) -> CallerNoted:
 
 
 def reveal(uow: UnitOfWork, query: RevealPerson, reason: str) -> PersonRevealed:
-    """Return a caller's name and phone, and put on record who was told, and why.
+    """Return a caller's name and phone number, and log the disclosure with its reason.
 
-    Raises: Forbidden for others than a clerk or a dispatcher, UnknownPerson.
+    Raises: Forbidden unless the user is a clerk or a dispatcher; UnknownPerson.
     """
     if not uow.principal.has(Role.CLERK, Role.DISPATCHER):
         raise Forbidden
@@ -48,7 +48,7 @@ def reveal(uow: UnitOfWork, query: RevealPerson, reason: str) -> PersonRevealed:
     if caller is None or caller.expires_at <= uow.now:
         raise UnknownPerson
     fields = sorted({*query.fields} & {*_KEPT})
-    caller_repository.note_reveal(
+    caller_repository.log_reveal(
         uow.connection,
         caller_id=caller.caller_id,
         revealed_to=uow.principal.subject,
@@ -62,7 +62,7 @@ def reveal(uow: UnitOfWork, query: RevealPerson, reason: str) -> PersonRevealed:
 
 
 def forget_old_callers(database: Database) -> None:
-    """Delete the callers who have been kept long enough."""
+    """Delete the callers who are past their retention period."""
     with database.engine.begin() as connection:
         number = caller_repository.drop_expired(connection)
     if number:

@@ -36,16 +36,16 @@ class Callers(SealedStore[UUID, Caller], table=callers, upsert=True):
     sealed = ("phone", "name")
 
 
-def note_reveal(
+def log_reveal(
     connection: Connection, *, caller_id: UUID, revealed_to: str, fields: Sequence[str], reason: str
 ) -> None:
-    """Record that a caller's data was shown to somebody."""
+    """Log that a caller's data was revealed to an account."""
     given = {"caller_id": caller_id, "revealed_to": revealed_to, "fields": list(fields), "reason": reason}
     connection.execute(_REVEAL, given)
 
 
 def callers_with(connection: Connection, *, phone: str | None, name: str) -> tuple[UUID, ...]:
-    """Return the callers with a phone who gave this name or none. Phones have no index here."""
+    """Return the ids of callers with this phone and this name or none. It scans: phones have no index."""
     return tuple(
         each.caller_id
         for each in Callers.read(connection, "", {})
@@ -54,5 +54,5 @@ def callers_with(connection: Connection, *, phone: str | None, name: str) -> tup
 
 
 def drop_expired(connection: Connection) -> int:
-    """Delete those who have been kept long enough; return how many."""
+    """Delete the callers who are past their retention period; return how many."""
     return connection.execute(_DROP_EXPIRED).rowcount

@@ -1,4 +1,4 @@
-"""Putting right what was written down wrongly about a person. Pure."""
+"""Corrections of mistakes in a person's record. Pure."""
 
 from datetime import date, timedelta
 from typing import Any
@@ -23,7 +23,7 @@ Earlier = dict[str, str | None]
 
 
 class Correction(msgspec.Struct, frozen=True, kw_only=True):
-    """The values that a correction replaced, by whom and why."""
+    """A record of a correction: the values that it replaced, its author and its reason."""
 
     correction_id: UUID
     person_id: UUID
@@ -33,7 +33,7 @@ class Correction(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def corrected_person(person: Person, command: CorrectPerson) -> Person:
-    """Return a person as they should have been written down."""
+    """Return a person with a command's corrections applied."""
     said = {name: getattr(command, name) for name in _OF_PERSON if getattr(command, name) is not None}
     return msgspec.structs.replace(person, **said | dict.fromkeys(map(str, command.remove)))
 
@@ -41,9 +41,10 @@ def corrected_person(person: Person, command: CorrectPerson) -> Person:
 def corrected_residence(
     latest: Residence, command: CorrectPerson, *, died: date | None, dies: date | None
 ) -> Residence:
-    """Return the latest residence as it should have been written down.
+    """Return the latest residence with a command's corrections applied.
 
-    It ends where somebody has died: on `dies`, by mistake written down as `died`.
+    `died` is the date of death before the correction, `dies` the one after it; the residence ends
+    accordingly.
     """
     said = {name: getattr(command, given) for given, name in _OF_RESIDENCE.items()}
     after = msgspec.structs.replace(latest, **{name: each for name, each in said.items() if each is not None})
@@ -51,22 +52,22 @@ def corrected_residence(
 
 
 def ended_by_death(after: Residence, latest: Residence, *, died: date | None, dies: date | None) -> Residence:
-    """Return a corrected residence with the end that a corrected date of death gives it."""
+    """Return a corrected residence with its end adjusted to a corrected date of death."""
     had_ended_so = died is not None and latest.valid_to == _last_day(latest, died)
     if died == dies or (latest.valid_to is not None and not had_ended_so):
         return after
     return msgspec.structs.replace(after, valid_to=None if dies is None else _last_day(after, dies))
 
 
-def replaced(before: Person | Residence, after: Person | Residence) -> Earlier:
-    """Return the values that differ, as they were before."""
+def replaced_values(before: Person | Residence, after: Person | Residence) -> Earlier:
+    """Return the old values of the fields that differ."""
     names = _OF_PERSON if isinstance(before, Person) else _OF_RESIDENCE.values()
     found = {name: getattr(before, name) for name in names if getattr(before, name) != getattr(after, name)}
     return {name: None if value is None else str(value) for name, value in found.items()}
 
 
-def masked(field: str, value: str | None) -> str | None:
-    """Return an earlier value behind its mask; of a birthday the year."""
+def mask_value(field: str, value: str | None) -> str | None:
+    """Mask a replaced value; a birthday is reduced to its year."""
     if value is None or field == "birthday":
         return value and value[:4]
     mask: Any = _MASKS.get(field, str)
@@ -74,5 +75,5 @@ def masked(field: str, value: str | None) -> str | None:
 
 
 def _last_day(residence: Residence, died_on: date) -> date:
-    """Return the first day on which somebody who died no longer lives there."""
+    """Return the `valid_to` of a residence that is ended by death."""
     return max(died_on, residence.valid_from + timedelta(days=1))

@@ -1,4 +1,4 @@
-"""Corrections of persons, and the record of what they replaced."""
+"""Handlers that correct a person's record and list its past corrections."""
 
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
@@ -15,19 +15,19 @@ from contracts.registry.views.people import (
     Relation,
 )
 from services.registry.residents.people import reads, repository
-from services.registry.residents.people.authority import kept_community, sees
+from services.registry.residents.people.authority import managed_community, may_view
 from services.registry.residents.people.correction import (
     Correction,
     Earlier,
     corrected_person,
     corrected_residence,
-    masked,
-    replaced,
+    mask_value,
+    replaced_values,
 )
 from services.registry.residents.people.errors import HeadKnown, MovedBefore, PersonKnown, UnknownPerson
 from services.registry.residents.people.handlers import check_household, today
 from services.registry.residents.people.persistence import save_person
-from services.registry.residents.people.person import Person, Residence, check, fit_reason
+from services.registry.residents.people.person import Person, Residence, check, validate_reason
 from services.registry.residents.people.repository import Corrections, PersonStore
 from services.registry.residents.people.sealed import indexes
 from services.registry.residents.people.settings import person_settings
@@ -36,25 +36,25 @@ MOST = 100
 
 
 def correct_person(message: CorrectPerson, uow: UnitOfWork) -> PersonReceipt:
-    """更正.
+    """更正: correct a person's record.
 
     Raises: Forbidden, UnknownPerson, UnfitPerson, PersonKnown, UnknownHousehold, HeadKnown, MovedBefore.
     """
-    community, reason = kept_community(uow.principal), fit_reason(message.reason)
+    community, reason = managed_community(uow.principal), validate_reason(message.reason)
     before = uow.store(PersonStore).get(message.person_id)
     if before is None or reads.community_of(uow.connection, message.person_id) != community:
         raise UnknownPerson
     person = corrected_person(before, message)
     check(person, demo=person_settings().demo, today=today(uow))
     _check_number(person, uow)
-    earlier, lives_in = replaced(before, person), None
+    earlier, lives_in = replaced_values(before, person), None
     residences = repository.residences_of(uow.connection, person.person_id)
     if residences:
         latest = corrected_residence(residences[0], message, died=before.died_on, dies=person.died_on)
         if latest != residences[0]:
             _check_residence(latest, residences[1:], person, community, uow)
             repository.correct_residence(uow.connection, residences[0], latest)
-            earlier |= replaced(residences[0], latest)
+            earlier |= replaced_values(residences[0], latest)
         lives_in = latest.household if latest.valid_to is None else None
     save_person(person, uow)
     _record(message, earlier, reason, uow)
@@ -63,7 +63,7 @@ def correct_person(message: CorrectPerson, uow: UnitOfWork) -> PersonReceipt:
 
 def _check_number(person: Person, uow: UnitOfWork) -> None:
     """Check that nobody else has the identity number. Raises: PersonKnown."""
-    holders = repository.holders(
+    holders = repository.persons_by_id_number(
         uow.connection, indexes(person, person_settings().vault).get("id_number", ())
     )
     if set(holders.values()) - {person.person_id}:
@@ -100,9 +100,12 @@ def _record(message: CorrectPerson, earlier: Earlier, reason: str, uow: UnitOfWo
 
 
 def list_corrections(database: Database, principal: Principal, query: ListCorrections) -> CorrectionPage:
-    """Return what was put right about a person. Raises: Forbidden, UnknownPerson."""
+    """Return the corrections of a person, with the replaced values masked.
+
+    Raises: Forbidden, UnknownPerson.
+    """
     with database.reading() as connection:
-        if not sees(principal, reads.community_of(connection, query.person_id)):
+        if not may_view(principal, reads.community_of(connection, query.person_id)):
             raise UnknownPerson
         found = repository.corrections_of(connection, query.person_id, limit=MOST)
     return CorrectionPage(
@@ -112,7 +115,8 @@ def list_corrections(database: Database, principal: Principal, query: ListCorrec
                 corrected_by=row.corrected_by,
                 reason=row.reason,
                 earlier=tuple(
-                    EarlierValue(field=field, value=masked(field, value)) for field, value in earlier.items()
+                    EarlierValue(field=field, value=mask_value(field, value))
+                    for field, value in earlier.items()
                 ),
             )
             for row, earlier in found

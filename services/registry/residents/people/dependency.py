@@ -8,7 +8,7 @@ from services.registry.residents.people.settings import PersonSettings, person_s
 
 
 class PersonSettingsDependency(DependencyProvider):  # type: ignore[misc]
-    """Checks the keys at the start: without them the process does not run."""
+    """Validates the encryption keys at start-up, so that missing keys stop the process."""
 
     def setup(self) -> None:
         """Read the keys. Raises: NoSealingKeysError."""

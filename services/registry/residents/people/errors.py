@@ -52,6 +52,6 @@ class SeveralPersons(Refusal):
 
 
 class ProofNeeded(Refusal):
-    """The phone belongs to people of several households, so the code alone does not tell who signs in."""
+    """The phone is shared, so the code alone does not identify the user."""
 
     code = "proof_needed"

@@ -1,4 +1,4 @@
-"""Registering persons and moving them. No event is published about persons."""
+"""Command handlers that register and move persons. They publish no events about persons."""
 
 from datetime import date
 
@@ -9,7 +9,7 @@ from contracts.registry.commands.people import MovePerson, RegisterPerson
 from contracts.registry.views.people import PersonReceipt, Relation
 from contracts.registry.views.sessions import SignOutCause
 from services.registry.residents.people import reads, repository
-from services.registry.residents.people.authority import kept_community
+from services.registry.residents.people.authority import managed_community
 from services.registry.residents.people.errors import (
     HeadKnown,
     MovedBefore,
@@ -17,9 +17,9 @@ from services.registry.residents.people.errors import (
     UnknownHousehold,
     UnknownPerson,
 )
-from services.registry.residents.people.identity import DoubtfulPerson, Known
-from services.registry.residents.people.persistence import note_change, save_person
-from services.registry.residents.people.person import Person, Residence, Resident, check, move, renewed
+from services.registry.residents.people.identity import DoubtfulPerson, RegisteredPerson
+from services.registry.residents.people.persistence import queue_account_review, save_person
+from services.registry.residents.people.person import Person, Residence, Resident, check, merge_details, move
 from services.registry.residents.people.repository import EndedResidences, PersonStore, ResidenceStore
 from services.registry.residents.people.settings import person_settings
 
@@ -30,11 +30,11 @@ def today(uow: UnitOfWork) -> date:
 
 
 def register_person(message: RegisterPerson, uow: UnitOfWork) -> PersonReceipt:
-    """登记居民, also of somebody who comes back and keeps their id.
+    """登记居民: register a resident; a returning one keeps their id.
 
     Raises: Forbidden, UnfitPerson, UnknownHousehold, HeadKnown, PersonKnown, MovedBefore.
     """
-    community = kept_community(uow.principal)
+    community = managed_community(uow.principal)
     person = Person(
         person_id=message.person_id,
         name=message.name,
@@ -46,9 +46,9 @@ def register_person(message: RegisterPerson, uow: UnitOfWork) -> PersonReceipt:
     check(person, demo=person_settings().demo, today=today(uow))
     check_household(uow, message.household, community, message.since)
     _check_head(uow, message.household, message.relation)
-    known = _who(person, message.household, uow)
+    known = _find_former_resident(person, message.household, uow)
     if known is not None:
-        person = renewed(known.person, person)
+        person = merge_details(known.person, person)
         if known.latest is not None and message.since < (known.latest.valid_to or date.max):
             raise MovedBefore
     residence = Residence(
@@ -62,8 +62,8 @@ def register_person(message: RegisterPerson, uow: UnitOfWork) -> PersonReceipt:
     return PersonReceipt(person_id=person.person_id, household=residence.household)
 
 
-def _who(person: Person, household: str, uow: UnitOfWork) -> Known | None:
-    """Return somebody on record who lives nowhere here and is meant, or None for a new person.
+def _find_former_resident(person: Person, household: str, uow: UnitOfWork) -> RegisteredPerson | None:
+    """Return the matching former resident, or None for a new person.
 
     Raises: PersonKnown.
     """
@@ -79,8 +79,11 @@ def _who(person: Person, household: str, uow: UnitOfWork) -> Known | None:
 
 
 def move_person(message: MovePerson, uow: UnitOfWork) -> PersonReceipt:
-    """搬家. Raises: Forbidden, UnknownPerson, UnknownHousehold, HeadKnown, MovedBefore."""
-    community = kept_community(uow.principal)
+    """搬家: record that a person has moved.
+
+    Raises: Forbidden, UnknownPerson, UnknownHousehold, HeadKnown, MovedBefore.
+    """
+    community = managed_community(uow.principal)
     person = uow.store(PersonStore).get(message.person_id)
     if person is None or reads.community_of(uow.connection, message.person_id) != community:
         raise UnknownPerson
@@ -102,7 +105,7 @@ def move_person(message: MovePerson, uow: UnitOfWork) -> PersonReceipt:
         else:
             uow.store(EndedResidences).append(residence)
     leaves = message.household is None and resident.residence is not None
-    note_change(message.person_id, uow, cause=SignOutCause.LEFT if leaves else None)
+    queue_account_review(message.person_id, uow, cause=SignOutCause.LEFT if leaves else None)
     return PersonReceipt(person_id=message.person_id, household=message.household)
 
 

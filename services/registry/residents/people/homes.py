@@ -1,4 +1,4 @@
-"""Finding homes of a community by their address, in the words in which people write it."""
+"""Query handlers that find a community's homes by address, as people usually write it."""
 
 import re
 import unicodedata
@@ -11,7 +11,7 @@ from chassis.processing.queries import answer
 from chassis.refusal import Invalid, NotFound
 from contracts.registry.queries.people import FindHomes, ListHomes
 from contracts.registry.views.people import Homes, HomeView
-from services.registry.residents.people.authority import kept_community, sees
+from services.registry.residents.people.authority import managed_community, may_view
 from services.registry.residents.people.reads import community_of_place
 
 MOST_FOUND, MOST_WITHIN = 50, 1_000
@@ -38,15 +38,15 @@ ORDER BY array_position(ARRAY['building', 'doorway', 'household'], p.tier), p.co
 
 
 def find_homes(database: Database, principal: Principal, query: FindHomes) -> Homes:
-    """Return the homes of the caller's community with an address. Raises: Forbidden, Invalid."""
-    return _homes(database, kept_community(principal), pattern_of(query.address), limit=MOST_FOUND)
+    """Return the homes in the caller's community that match an address. Raises: Forbidden, Invalid."""
+    return _homes(database, managed_community(principal), pattern_of(query.address), limit=MOST_FOUND)
 
 
 def list_homes(database: Database, principal: Principal, query: ListHomes) -> Homes:
-    """Return a home and those within it. Raises: Forbidden, NotFound."""
+    """Return a home with the doorways and households inside it. Raises: Forbidden, NotFound."""
     with database.reading() as connection:
         community = community_of_place(connection, query.place)
-    if not sees(principal, community) or community is None:
+    if not may_view(principal, community) or community is None:
         raise NotFound
     return _homes(database, query.place, "", limit=MOST_WITHIN)
 

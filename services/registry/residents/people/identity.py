@@ -1,7 +1,7 @@
-"""Finds whom a row or a form means among the persons on record. Pure.
+"""Matches a row or a form against the persons on record. Pure.
 
-People are known by their identity number, or by name and birthday within a household. A phone alone says
-nothing: families share one, and numbers are passed on.
+People are identified by their identity number, or by name and birthday within a household. A phone number
+alone is not enough: families share one, and numbers are reassigned.
 """
 
 from collections import defaultdict
@@ -13,8 +13,8 @@ from services.registry.residents.people.person import Person, Residence
 from services.registry.tables.values import name_of
 
 
-class Known(NamedTuple):
-    """A person on record with their latest residence and all households; owners need not have one."""
+class RegisteredPerson(NamedTuple):
+    """A person on record, with their latest residence (owners may have none) and all their households."""
 
     person: Person
     latest: Residence | None = None
@@ -27,28 +27,28 @@ class Known(NamedTuple):
 
 
 class DoubtfulPerson(ValueError):  # noqa: N818 - a question to whoever wrote it down
-    """It may be somebody on record or not; `column` is what does not fit, `code` says why.
+    """An ambiguous match; `column` is the field that differs and `code` the reason.
 
-    A `namesake` is meant if the number, the birthday or the name on record is wrong.
+    `namesake` is the person who would match if their number, birthday or name on record were wrong.
     """
 
-    def __init__(self, column: str, code: str, namesake: Known | None = None) -> None:
+    def __init__(self, column: str, code: str, namesake: RegisteredPerson | None = None) -> None:
         super().__init__(code)
         self.column, self.code, self.namesake = column, code, namesake
 
 
 class Register:
-    """The persons on record, by what they are known by."""
+    """An in-memory index of persons by identity number, household, phone and birthday."""
 
-    def __init__(self, known: Iterable[Known]) -> None:
-        self._by_number: dict[str, Known] = {}
-        self._by_home: dict[tuple[str, str], list[Known]] = defaultdict(list)
-        self._by_phone: dict[tuple[str, str], list[Known]] = defaultdict(list)
-        self._by_age: dict[tuple[str, date], list[Known]] = defaultdict(list)
+    def __init__(self, known: Iterable[RegisteredPerson]) -> None:
+        self._by_number: dict[str, RegisteredPerson] = {}
+        self._by_home: dict[tuple[str, str], list[RegisteredPerson]] = defaultdict(list)
+        self._by_phone: dict[tuple[str, str], list[RegisteredPerson]] = defaultdict(list)
+        self._by_age: dict[tuple[str, date], list[RegisteredPerson]] = defaultdict(list)
         for each in known:
             self.add(each)
 
-    def add(self, known: Known) -> None:
+    def add(self, known: RegisteredPerson) -> None:
         """Add a person."""
         person, name = known.person, name_of(known.person.name)
         if person.id_number is not None:
@@ -60,20 +60,20 @@ class Register:
         if known.household is not None:
             self._by_age[known.household, person.birthday].append(known)
 
-    def at_home(self, household: str, name: str) -> Sequence[Known]:
-        """Return who has ever lived in a household under a name."""
+    def at_home(self, household: str, name: str) -> Sequence[RegisteredPerson]:
+        """Return the persons with this name who have ever lived in a household."""
         return self._by_home.get((household, name_of(name)), ())
 
-    def of_age(self, household: str, birthday: date) -> Sequence[Known]:
-        """Return who lives in a household and was born on a day."""
+    def of_age(self, household: str, birthday: date) -> Sequence[RegisteredPerson]:
+        """Return a household's current residents with this birthday."""
         return self._by_age.get((household, birthday), ())
 
     def households(self) -> set[str]:
-        """Return where these persons live."""
+        """Return the current households of the indexed persons."""
         return {household for household, _ in self._by_age}
 
-    def find(self, person: Person, household: str) -> Known | None:
-        """Return who this is, or None for somebody new. Raises: DoubtfulPerson."""
+    def find(self, person: Person, household: str) -> RegisteredPerson | None:
+        """Return the matching person on record, or None for a new person. Raises: DoubtfulPerson."""
         name = name_of(person.name)
         if person.id_number is not None and person.id_number in self._by_number:
             found = self._by_number[person.id_number]
@@ -83,15 +83,18 @@ class Register:
         at_home = self._by_home.get((household, name), [])
         for each in (*at_home, *self._by_phone.get((person.phone or "", name), ())):
             if each.person.birthday == person.birthday:
-                return _of_one_number(person, each)
+                return _check_same_number(person, each)
         for each in at_home:
             if each.household == household and None in (person.id_number, each.person.id_number):
                 raise DoubtfulPerson("birthday", "on_record_otherwise", each)
         return None
 
 
-def _of_one_number(person: Person, known: Known) -> Known:
-    """Return a namesake of the same age, who cannot have another identity number. Raises: DoubtfulPerson."""
+def _check_same_number(person: Person, known: RegisteredPerson) -> RegisteredPerson:
+    """Return a match by name and birthday, unless the two have different identity numbers.
+
+    Raises: DoubtfulPerson.
+    """
     if None not in (person.id_number, known.person.id_number):
         raise DoubtfulPerson("id_number", "on_record_otherwise", known)
     return known

@@ -1,4 +1,4 @@
-"""Saves persons, and records the changes that their accounts must follow."""
+"""Saves persons, and queues the changes for their accounts."""
 
 from uuid import UUID
 
@@ -10,14 +10,14 @@ from services.registry.residents.people.repository import PersonStore, RegisterC
 
 
 def save_person(person: Person, uow: UnitOfWork) -> None:
-    """Store a person. Another phone or a death signs them out."""
+    """Store a person; a changed phone number or a death signs them out."""
     persons = uow.store(PersonStore)
     before = persons.get(person.person_id)
     persons.put(person.person_id, person)
     if before is not None:
-        note_change(person.person_id, uow, cause=cause_of(before, person))
+        queue_account_review(person.person_id, uow, cause=cause_of(before, person))
 
 
-def note_change(person_id: UUID, uow: UnitOfWork, *, cause: SignOutCause | None = None) -> None:
-    """Let a person's account follow the register; with a `cause`, end their sessions and WeChat link."""
+def queue_account_review(person_id: UUID, uow: UnitOfWork, *, cause: SignOutCause | None = None) -> None:
+    """Queue a review of a person's account; with a `cause`, also end their sessions and WeChat link."""
     uow.store(RegisterChanges).append(RegisterChange(person_id, cause, uow.principal.subject))

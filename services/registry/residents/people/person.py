@@ -43,9 +43,9 @@ class Residence(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Resident(msgspec.Struct, frozen=True, kw_only=True):
-    """A person and their present residence, if any.
+    """A person and their current residence, if any.
 
-    `left` is the last day on which one of their residences ended.
+    `left` is the latest date on which one of their residences ended.
     """
 
     person: Person
@@ -66,9 +66,9 @@ class Household(NamedTuple):
         return self.valid_from <= day and (self.valid_to is None or day < self.valid_to)
 
 
-def renewed(person: Person, said: Person) -> Person:
-    """Return a person on record with what is said of them now; what is left out stays."""
-    said_now = {name: value for name, value in msgspec.structs.asdict(said).items() if value is not None}
+def merge_details(person: Person, update: Person) -> Person:
+    """Return a person on record with the fields that `update` sets; the others are unchanged."""
+    said_now = {name: value for name, value in msgspec.structs.asdict(update).items() if value is not None}
     return msgspec.structs.replace(person, **said_now | {"person_id": person.person_id})
 
 
@@ -107,7 +107,7 @@ def _birthday_fault(person: Person, *, today: date) -> str | None:
 
 
 def move(resident: Resident, *, to: str | None, relation: Relation, on: date, today: date) -> list[Residence]:
-    """搬家: return the residence that ends and the one that begins, as far as there are any.
+    """搬家: return the residence that ends and the one that begins, where each exists.
 
     `to` is None for a person who leaves the district. Raises: MovedBefore.
     """
@@ -127,8 +127,8 @@ def is_phone(text: str, *, demo: bool) -> bool:
     return _PHONE.fullmatch(text) is not None or (demo and _DEMO_PHONE.fullmatch(text) is not None)
 
 
-def fit_reason(text: str) -> str:
-    """Return the reason for seeing personal data. Raises: ReasonMissing."""
+def validate_reason(text: str) -> str:
+    """Validate and return the stated reason for seeing personal data. Raises: ReasonMissing."""
     reason = text.strip()
     if len(reason) < SHORTEST_REASON or not is_words(reason, LONGEST_REASON):
         raise ReasonMissing

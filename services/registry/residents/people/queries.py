@@ -1,4 +1,4 @@
-"""What is told of persons: behind masks, or revealed with a reason that is put on record."""
+"""Query handlers for persons: masked by default, or revealed with a logged reason."""
 
 import re
 from typing import Any
@@ -23,11 +23,11 @@ from services.registry import metrics
 from services.registry.places.organisation.repository import home_grid_of
 from services.registry.residents.people import caller_handlers as callers
 from services.registry.residents.people import masking, reads, repository
-from services.registry.residents.people.authority import kept_community, sees
-from services.registry.residents.people.caller import typed_phone
+from services.registry.residents.people.authority import managed_community, may_view
+from services.registry.residents.people.caller import parse_phone
 from services.registry.residents.people.errors import SeveralPersons, UnknownPerson
-from services.registry.residents.people.person import fit_reason
-from services.registry.residents.people.reads import holders
+from services.registry.residents.people.person import validate_reason
+from services.registry.residents.people.reads import phone_holders
 from services.registry.residents.people.sealed import person_of
 from services.registry.residents.people.settings import person_settings
 from services.registry.tables.values import name_of
@@ -38,9 +38,9 @@ _FIRST = ("", UUID(int=0))
 
 
 def person(database: Database, principal: Principal, query: GetPerson) -> PersonView:
-    """Return a person behind masks. Raises: Forbidden, UnknownPerson."""
+    """Return a person's masked data. Raises: Forbidden, UnknownPerson."""
     with database.reading() as connection:
-        if not sees(principal, reads.community_of(connection, query.person_id)):
+        if not may_view(principal, reads.community_of(connection, query.person_id)):
             raise UnknownPerson
         row = reads.person(connection, query.person_id)
     if row is None:
@@ -49,14 +49,17 @@ def person(database: Database, principal: Principal, query: GetPerson) -> Person
 
 
 def list_persons(database: Database, principal: Principal, query: ListPersons) -> PersonPage:
-    """Return the persons who live at a place, behind masks. Raises: Forbidden, NotFound, MalformedCursor."""
+    """Return a page of the persons who live at a place, masked.
+
+    Raises: Forbidden, NotFound, MalformedCursor.
+    """
     place, limit = query.place, query.limit
     if not 1 <= limit <= MOST_PERSONS:
         raise Invalid(f"1 to {MOST_PERSONS}", field="limit")
-    after = _FIRST if query.cursor is None else _after(query.cursor)
+    after = _FIRST if query.cursor is None else _parse_cursor(query.cursor)
     with database.reading() as connection:
         community = reads.community_of_place(connection, place)
-        if not sees(principal, community) or community is None:
+        if not may_view(principal, community) or community is None:
             raise NotFound
         rows = reads.page(connection, place, after=after, limit=limit + 1)
     items = tuple(view_of(row) for row in rows[:limit])
@@ -67,24 +70,24 @@ def list_persons(database: Database, principal: Principal, query: ListPersons) -
 
 
 def reveal(database: Database, context: Context, query: RevealPerson) -> PersonRevealed:
-    """Return what a mask hides, and put on record who was told, and why.
+    """Return a person's unmasked fields, and log the disclosure with its reason.
 
     Raises: Forbidden, UnknownPerson, ReasonMissing, Invalid.
     """
     principal, person_id = context.required(), query.person_id
-    is_for_confidential = _calls_confidential_reporter(principal, query)
-    community = None if is_for_confidential else kept_community(principal)
+    is_for_confidential = _is_for_confidential_case(principal, query)
+    community = None if is_for_confidential else managed_community(principal)
     wanted = sorted(set(query.fields))
     if not wanted:
         raise Invalid("at least one", field="fields")
-    why = fit_reason(query.reason)
+    why = validate_reason(query.reason)
     with database.writing(context) as uow:
         row = reads.person(uow.connection, person_id)
         if row is None:
             return callers.reveal(uow, query, why)
         if not is_for_confidential and reads.community_of(uow.connection, person_id) != community:
             raise UnknownPerson
-        repository.note_reveal(
+        repository.log_reveal(
             uow.connection,
             person_id=person_id,
             revealed_to=principal.subject,
@@ -98,8 +101,8 @@ def reveal(database: Database, context: Context, query: RevealPerson) -> PersonR
     return PersonRevealed(person_id=person_id, **{field: getattr(found, field) for field in wanted})
 
 
-def _calls_confidential_reporter(principal: Principal, query: RevealPerson) -> bool:
-    """Return whether a dispatcher asks whom to call about a confidential case; intake has named them."""
+def _is_for_confidential_case(principal: Principal, query: RevealPerson) -> bool:
+    """Return whether a dispatcher asks only for the name and phone of a confidential case's reporter."""
     return (
         query.confidential
         and principal.has(Role.DISPATCHER)
@@ -108,18 +111,19 @@ def _calls_confidential_reporter(principal: Principal, query: RevealPerson) -> b
 
 
 def find_caller(database: Database, principal: Principal, query: FindCaller) -> CallerFound:
-    """Return the resident or owner with a phone number to whoever reports for callers.
+    """Find a resident or owner by phone number, for hotline staff and clerks.
 
-    Where several people share it, their name says who calls. Raises: Forbidden, Invalid, UnknownPerson,
-    SeveralPersons.
+    If several people share the number, the query must also give the name.
+
+    Raises: Forbidden, Invalid, UnknownPerson, SeveralPersons.
     """
     if not principal.has(Role.HOTLINE, Role.CLERK):
         raise Forbidden
-    phone, vault = typed_phone(query.phone, demo=True), person_settings().vault
+    phone, vault = parse_phone(query.phone, demo=True), person_settings().vault
     with database.reading() as connection:
         found = [
             person_of(reads.person(connection, each), vault)
-            for each in holders(connection, b"".join(vault.person_indexes(phone, column="phone")))
+            for each in phone_holders(connection, b"".join(vault.person_indexes(phone, column="phone")))
         ]
         if len(found) > 1 and query.name is None:
             raise SeveralPersons
@@ -131,9 +135,9 @@ def find_caller(database: Database, principal: Principal, query: FindCaller) -> 
 
 
 def reveals(database: Database, principal: Principal, query: ListReveals) -> RevealPage:
-    """Return who was told what of a person. Raises: Forbidden, UnknownPerson."""
+    """Return the log of disclosures of a person's data. Raises: Forbidden, UnknownPerson."""
     with database.reading() as connection:
-        if not sees(principal, reads.community_of(connection, query.person_id)):
+        if not may_view(principal, reads.community_of(connection, query.person_id)):
             raise UnknownPerson
         audits = principal.has(Role.INSPECTOR)
         return RevealPage(
@@ -141,7 +145,7 @@ def reveals(database: Database, principal: Principal, query: ListReveals) -> Rev
         )
 
 
-def _after(cursor: str) -> tuple[str, UUID]:
+def _parse_cursor(cursor: str) -> tuple[str, UUID]:
     found = _CURSOR.fullmatch(cursor)
     try:
         if found is None:
@@ -152,7 +156,7 @@ def _after(cursor: str) -> tuple[str, UUID]:
 
 
 def view_of(row: Any) -> PersonView:
-    """Return a person behind masks."""
+    """Convert a row to a person's masked view."""
     found = person_of(row, person_settings().vault)
     return PersonView(
         person_id=found.person_id,

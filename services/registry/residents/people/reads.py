@@ -85,19 +85,19 @@ def person(connection: Connection, person_id: UUID) -> Any | None:
 def page(
     connection: Connection, place: str, *, after: tuple[str, UUID], limit: int
 ) -> Sequence[sa.RowMapping]:
-    """Return the persons who live below a place, ordered by household and starting after `after`."""
+    """Return the persons who live within a place, ordered by household and starting after `after`."""
     given = {"place": place, "household": after[0], "person_id": after[1], "limit": limit}
     return connection.execute(_PAGE, given).mappings().all()
 
 
 def names(connection: Connection, place: str) -> Iterator[tuple[UUID, bytes]]:
-    """Yield the encrypted names of everybody who has lived or owned something below a place."""
+    """Yield the encrypted names of everyone who has lived or owned property within a place."""
     for person_id, name in connection.execute(_NAMES, {"place": place}):
         yield person_id, bytes(name)
 
 
 def with_number(connection: Connection, indexes: Iterable[bytes]) -> Sequence[UUID]:
-    """Return who has the phone or the identity number that one of these keyed hashes stands for."""
+    """Return the ids of the persons whose phone or identity number has one of these keyed hashes."""
     return connection.execute(_WITH_NUMBER, {"indexes": list(indexes)}).scalars().all()
 
 
@@ -116,16 +116,18 @@ def community_of_place(connection: Connection, code: str) -> str | None:
 def reveals(
     connection: Connection, person_id: UUID, *, limit: int, confidential: bool
 ) -> tuple[RevealView, ...]:
-    """Return who was shown a person's data, newest first; with `confidential`, also for such a report."""
+    """Return a person's disclosure log, newest first; `confidential` includes confidential cases."""
     given = {"person_id": person_id, "limit": limit, "confidential": confidential}
     rows = connection.execute(_REVEALS, given).mappings()
     return tuple(msgspec.convert(row, RevealView) for row in rows)
 
 
-def holders(connection: Connection, phone_index: bytes, *, on: date = date.max) -> dict[UUID, str | None]:
-    """Return who has this phone, and their households, the oldest first.
+def phone_holders(
+    connection: Connection, phone_index: bytes, *, on: date = date.max
+) -> dict[UUID, str | None]:
+    """Return the household by person id for everyone with this phone, oldest person first.
 
-    With `on` also those who have left, as long as they can take part in a vote on that day.
+    With `on`, former residents are included while they can still take part in a vote on that day.
     """
     indexes = [phone_index[start : start + HASH_BYTES] for start in range(0, len(phone_index), HASH_BYTES)]
     given = {"indexes": indexes, "voted_after": on - VOTE_LASTS}

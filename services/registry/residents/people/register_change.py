@@ -9,7 +9,7 @@ from services.registry.residents.people.person import Person
 
 
 class RegisterChange(msgspec.Struct, frozen=True):
-    """A change of what is on record of a person. With a `cause` it signs them out."""
+    """A change to a person's record; with a `cause`, it signs them out."""
 
     person_id: UUID
     cause: SignOutCause | None = None
@@ -17,7 +17,7 @@ class RegisterChange(msgspec.Struct, frozen=True):
 
 
 def cause_of(before: Person, after: Person) -> SignOutCause | None:
-    """Return why a correction signs somebody out, None if it does not."""
+    """Return the reason why a change signs a person out, or None if it does not."""
     if before.died_on is None and after.died_on is not None:
         return SignOutCause.DIED
     if before.phone is not None and after.phone != before.phone:

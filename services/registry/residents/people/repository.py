@@ -15,7 +15,7 @@ from chassis.data.store import Change, Journal, Store
 from chassis.data.table_store import TableJournal, TableStore
 from chassis.yielding import iter_yielding
 from services.registry.residents.people.correction import Correction, Earlier
-from services.registry.residents.people.identity import Known, Register
+from services.registry.residents.people.identity import Register, RegisteredPerson
 from services.registry.residents.people.models import corrections, persons, residences
 from services.registry.residents.people.person import Household, Person, Residence
 from services.registry.residents.people.register_change import RegisterChange
@@ -96,7 +96,7 @@ _SIGN_OUT = (
 
 
 class Corrections(TableJournal[Correction], table=corrections):
-    """Corrections of persons, with what they replaced encrypted."""
+    """Corrections of persons; the replaced values are encrypted."""
 
     flush_order: ClassVar[int] = 7
 
@@ -125,7 +125,7 @@ class PersonStore(TableStore[UUID, Person], table=persons, lock="UPDATE", upsert
 
 
 class ResidenceStore(Store[UUID, Residence]):
-    """Present residences by person."""
+    """Current residences by person."""
 
     flush_order: ClassVar[int] = 6
 
@@ -145,7 +145,7 @@ class EndedResidences(Journal[Residence]):
     flush_order: ClassVar[int] = 5
 
     def write_many(self, rows: list[Residence]) -> None:
-        """Store their last days."""
+        """Store the end dates of the residences."""
         _write(self.connection, rows)
 
 
@@ -160,14 +160,14 @@ def households(connection: Connection, codes: Collection[str]) -> dict[str, Hous
     return {row.code: Household(*row) for row in rows}
 
 
-def holders(connection: Connection, numbers: Collection[bytes]) -> dict[bytes, UUID]:
-    """Return the persons with these identity numbers."""
+def persons_by_id_number(connection: Connection, numbers: Collection[bytes]) -> dict[bytes, UUID]:
+    """Return the person id for each of these keyed hashes of identity numbers."""
     rows = connection.execute(_HOLDERS, {"indexes": list(numbers)})
     return {bytes(index): person_id for index, person_id in rows}
 
 
 def register_of(connection: Connection, persons: Iterable[Person], households: Collection[str]) -> Register:
-    """Return who is on record of these households, or under the numbers and phones of these persons."""
+    """Load the persons of these households, and those with the same numbers or phones as `persons`."""
     vault = person_settings().vault
     found = {
         index
@@ -177,13 +177,13 @@ def register_of(connection: Connection, persons: Iterable[Person], households: C
     }
     given = {"indexes": list(found), "households": [code for code in households if "\0" not in code]}
     rows = connection.execute(_KNOWN_BY, given).mappings()
-    return Register(_known(row) for row in iter_yielding(rows))
+    return Register(_registered_person(row) for row in iter_yielding(rows))
 
 
-def _known(row: sa.RowMapping) -> Known:
+def _registered_person(row: sa.RowMapping) -> RegisteredPerson:
     person = person_of(row, person_settings().vault)
     latest = None if row["household"] is None else msgspec.convert(dict(row), Residence)
-    return Known(person, latest, frozenset(row["homes"]))
+    return RegisteredPerson(person, latest, frozenset(row["homes"]))
 
 
 def heads(connection: Connection, codes: Collection[str]) -> dict[str, UUID]:
@@ -198,7 +198,7 @@ def residences_of(connection: Connection, person_id: UUID) -> list[Residence]:
 
 
 def correct_residence(connection: Connection, before: Residence, after: Residence) -> None:
-    """Write a residence as it should have been."""
+    """Overwrite a residence with its corrected values."""
     connection.execute(_CORRECT_RESIDENCE, msgspec.structs.asdict(after) | {"before": before.valid_from})
 
 
@@ -225,7 +225,7 @@ def are_known(connection: Connection, person_ids: Collection[UUID]) -> bool:
     return int(found) == len(person_ids)
 
 
-def note_reveal(
+def log_reveal(
     connection: Connection,
     *,
     person_id: UUID,
@@ -234,7 +234,7 @@ def note_reveal(
     reason: str,
     confidential: bool = False,
 ) -> None:
-    """Record that personal data was shown to somebody, perhaps for a `confidential` report."""
+    """Log that a person's data was revealed to an account; `confidential` if for such a case."""
     given = {"person_id": person_id, "revealed_to": revealed_to, "fields": list(fields), "reason": reason}
     connection.execute(_REVEAL, given | {"confidential": confidential or None})
 
@@ -256,7 +256,7 @@ class RegisterChanges(Journal[RegisterChange]):
     flush_order: ClassVar[int] = 20
 
     def write_many(self, rows: list[RegisterChange]) -> None:
-        """Have their accounts reviewed, and sign out those with a cause."""
+        """Queue reviews of the persons' accounts, and sign out those whose change has a cause."""
         direct.execute(self.connection, _REVIEW, {"rows": msgspec.json.encode(rows).decode()})
         if signed_out := [each for each in rows if each.cause is not None]:
             given = {"rows": msgspec.json.encode(signed_out).decode()}

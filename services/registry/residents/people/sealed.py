@@ -33,11 +33,11 @@ def person_of(row: Any, vault: Vault) -> Person:
         person_id=row["person_id"],
         birthday=row["birthday"],
         died_on=row["died_on"],
-        **{column: opened(row[column], row["person_id"], column, vault) for column in SEALED},
+        **{column: decrypt_column(row[column], row["person_id"], column, vault) for column in SEALED},
     )
 
 
-def opened(sealed: bytes | None, person_id: UUID, column: str, vault: Vault) -> Any:
+def decrypt_column(sealed: bytes | None, person_id: UUID, column: str, vault: Vault) -> Any:
     """Decrypt one column. Raises: UnsealableError."""
     return None if sealed is None else vault.open(bytes(sealed), ColumnRef(TABLE, person_id, column))
 

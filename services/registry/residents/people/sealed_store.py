@@ -14,9 +14,9 @@ V = TypeVar("V")
 
 
 class SealedStore(TableStore[K, V], Generic[K, V]):
-    """Values whose columns `sealed` are encrypted in the database; such a store needs `upsert`.
+    """A store that encrypts the columns listed in `sealed`; it must be declared with `upsert`.
 
-    Those that are no text are among `as_json`.
+    Encrypted columns that are not text must also be listed in `as_json`.
     """
 
     sealed: ClassVar[tuple[str, ...]]
@@ -29,7 +29,7 @@ class SealedStore(TableStore[K, V], Generic[K, V]):
         opened = {}
         for column in cls.sealed:
             sealed = row[column]
-            text = None if sealed is None else vault.open(bytes(sealed), cls._spot(row, column))
+            text = None if sealed is None else vault.open(bytes(sealed), cls._column_ref(row, column))
             opened[column] = msgspec.json.decode(text) if text and column in cls.as_json else text
         return super().from_row({**row, **opened})
 
@@ -41,9 +41,9 @@ class SealedStore(TableStore[K, V], Generic[K, V]):
         for column in cls.sealed:
             if row[column] is not None:
                 text = msgspec.json.encode(row[column]).decode() if column in cls.as_json else row[column]
-                row[column] = vault.seal(text, cls._spot(row, column))
+                row[column] = vault.seal(text, cls._column_ref(row, column))
         return row
 
     @classmethod
-    def _spot(cls, row: Mapping[str, Any], column: str) -> ColumnRef:
+    def _column_ref(cls, row: Mapping[str, Any], column: str) -> ColumnRef:
         return ColumnRef(cls.table.name, row[next(iter(cls.table.primary_key)).name], column)

@@ -1,4 +1,4 @@
-"""Finding persons of a community by what is known of them."""
+"""Searches a community's persons by name, phone or identity number."""
 
 from collections.abc import Iterable, Iterator
 from uuid import UUID
@@ -12,9 +12,9 @@ from chassis.refusal import Invalid
 from contracts.registry.queries.people import FindPersons
 from contracts.registry.views.people import PersonPage
 from services.registry.residents.people import reads
-from services.registry.residents.people.authority import kept_community
+from services.registry.residents.people.authority import managed_community
 from services.registry.residents.people.queries import view_of
-from services.registry.residents.people.sealed import opened
+from services.registry.residents.people.sealed import decrypt_column
 from services.registry.residents.people.settings import person_settings
 from services.registry.tables.errors import Unreadable
 from services.registry.tables.values import id_number_of, name_of, phone_of
@@ -24,21 +24,23 @@ _SHORTEST_NAME = 2
 
 
 def find_persons(database: Database, principal: Principal, query: FindPersons) -> PersonPage:
-    """Return the persons with a name, a phone or an identity number. Raises: Forbidden, Invalid."""
-    community = kept_community(principal)
+    """Return the persons who match a name, a phone or an identity number. Raises: Forbidden, Invalid."""
+    community = managed_community(principal)
     given = {name: text for name in ("name", "phone", "id_number") if (text := getattr(query, name))}
     if len(given) != 1:
         raise Invalid("a name, a phone or an identity number", field="name")
     ((column, text),) = given.items()
     with database.reading() as connection:
         found = (
-            _named(connection, community, text) if column == "name" else _numbered(connection, column, text)
+            _find_by_name(connection, community, text)
+            if column == "name"
+            else _find_by_number(connection, column, text)
         )
         rows = [reads.person(connection, each) for each in _of_community(connection, found, community)]
     return PersonPage(items=tuple(view_of(row) for row in rows if row is not None), next_cursor=None)
 
 
-def _numbered(connection: Connection, column: str, text: str) -> Iterable[UUID]:
+def _find_by_number(connection: Connection, column: str, text: str) -> Iterable[UUID]:
     try:
         number = phone_of(text) if column == "phone" else id_number_of(text)
     except Unreadable as error:
@@ -46,18 +48,18 @@ def _numbered(connection: Connection, column: str, text: str) -> Iterable[UUID]:
     return reads.with_number(connection, person_settings().vault.person_indexes(number, column=column))
 
 
-def _named(connection: Connection, community: str, text: str) -> Iterator[UUID]:
-    """Yield who has a part in their name. Names have no index, so those of the community are decrypted."""
+def _find_by_name(connection: Connection, community: str, text: str) -> Iterator[UUID]:
+    """Yield the persons whose name contains `text`, decrypting each name since there is no index."""
     wanted, vault = name_of(text), person_settings().vault
     if len(wanted) < _SHORTEST_NAME:
         raise Invalid(f"at least {_SHORTEST_NAME} characters", field="name")
     for person_id, sealed in reads.names(connection, community):
-        if wanted in name_of(opened(sealed, person_id, "name", vault)):
+        if wanted in name_of(decrypt_column(sealed, person_id, "name", vault)):
             yield person_id
 
 
 def _of_community(connection: Connection, found: Iterable[UUID], community: str) -> list[UUID]:
-    """Return the first fifty who still belong to the community."""
+    """Return the first fifty of these persons who belong to the community."""
     own: list[UUID] = []
     for person_id in found:
         if len(own) < MOST and reads.community_of(connection, person_id) == community:

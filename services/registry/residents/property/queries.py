@@ -1,4 +1,4 @@
-"""What is told of units and of who owns them: organisations by name, persons behind masks."""
+"""The query for property units and their owners; persons' names are masked."""
 
 from collections import defaultdict
 from typing import Any
@@ -12,9 +12,9 @@ from contracts.registry.queries.people import ListUnits
 from contracts.registry.views.people import OwnerView, UnitPage, UnitView
 from services.registry.places.organisation.place import is_code
 from services.registry.residents.people import masking
-from services.registry.residents.people.authority import sees
+from services.registry.residents.people.authority import may_view
 from services.registry.residents.people.reads import community_of_place
-from services.registry.residents.people.sealed import opened
+from services.registry.residents.people.sealed import decrypt_column
 from services.registry.residents.people.settings import person_settings
 from services.registry.residents.property import repository
 
@@ -33,7 +33,7 @@ def list_units(database: Database, principal: Principal, query: ListUnits) -> Un
         raise MalformedCursor
     with database.reading() as connection:
         community = community_of_place(connection, place)
-        if not sees(principal, community) or community is None:
+        if not may_view(principal, community) or community is None:
             raise NotFound
         rows = repository.page(connection, place, after=cursor or "", limit=limit + 1)
         owners = repository.owners(connection, [row["unit_id"] for row in rows])
@@ -47,7 +47,7 @@ def list_units(database: Database, principal: Principal, query: ListUnits) -> Un
 def _owner(row: Any) -> OwnerView:
     organisation = row["organisation"]
     name = organisation or masking.name(
-        opened(row["person"], row["owner_id"], "name", person_settings().vault)
+        decrypt_column(row["person"], row["owner_id"], "name", person_settings().vault)
     )
     return OwnerView(
         owner_id=row["owner_id"], name=name, organisation=organisation is not None, since=row["valid_from"]

@@ -97,20 +97,20 @@ class Ownerships(Journal[Ownership]):
     flush_order: ClassVar[int] = 8
 
     def write_many(self, rows: list[Ownership]) -> None:
-        """Insert and update them."""
+        """Insert new ownerships and end old ones."""
         ordered = sorted(rows, key=lambda each: each.valid_to is None)
         given = [{**msgspec.structs.asdict(each), "owner_id": each.owner_id} for each in ordered]
         bulk.insert(self.connection, ownerships, given, on_conflict=_END)
 
 
 def places_of_units(connection: Connection, codes: Collection[str]) -> dict[str, str]:
-    """Return the community of each of these codes that can have a unit."""
+    """Return the community for each of these places that can contain a property unit."""
     rows = connection.execute(_PLACES, {"codes": [code for code in codes if "\0" not in code]})
     return {row.code: row.community for row in rows}
 
 
 def page(connection: Connection, place: str, *, after: str, limit: int) -> Sequence[sa.RowMapping]:
-    """Return the units below a place, ordered by code and starting after `after`."""
+    """Return the units within a place, ordered by code and starting after `after`."""
     return connection.execute(_PAGE, {"place": place, "after": after, "limit": limit}).mappings().all()
 
 

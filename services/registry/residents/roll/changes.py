@@ -1,4 +1,4 @@
-"""Says what changed between two rolls of a place, and why. Pure."""
+"""Explains why a person joined or left the roll of a place. Pure."""
 
 from datetime import date
 from typing import NamedTuple
@@ -10,7 +10,7 @@ _OF_AGE = 18
 
 
 class Elector(NamedTuple):
-    """Somebody who is on one of two rolls; `since` and `until` are those of the latest residence."""
+    """A person on only one of two rolls; `since` and `until` bound their latest residence."""
 
     person_id: UUID
     name: str
@@ -22,7 +22,7 @@ class Elector(NamedTuple):
 
 
 def reason_of(elector: Elector, before: date, *, made_on: date, owners: bool) -> RollReason:
-    """Return why somebody is on one of two rolls alone.
+    """Return why a person is on only one of two rolls.
 
     The earlier one was made on `made_on` as of the day `before`.
     """
@@ -30,12 +30,12 @@ def reason_of(elector: Elector, before: date, *, made_on: date, owners: bool) ->
         return RollReason.DIED
     if owners:
         return RollReason.PROPERTY
-    if elector.joined and _is_younger(elector.birthday, before):
+    if elector.joined and _is_minor(elector.birthday, before):
         return RollReason.CAME_OF_AGE
     moved = elector.since if elector.joined else elector.until or elector.since
     return RollReason.MOVED if moved is not None and moved >= made_on else RollReason.CORRECTED
 
 
-def _is_younger(birthday: date, day: date) -> bool:
-    """Return whether somebody was not of age on a day."""
+def _is_minor(birthday: date, day: date) -> bool:
+    """Return whether a person born on `birthday` was under eighteen on a day."""
     return (birthday.year + _OF_AGE, birthday.month, birthday.day) > (day.year, day.month, day.day)

@@ -1,4 +1,4 @@
-"""Answers requests for rolls, in chunks."""
+"""Handles requests for rolls, and publishes each roll in chunks."""
 
 from uuid import uuid4
 
@@ -8,8 +8,21 @@ from contracts.governance.events import RollRequested
 from contracts.vocabulary import RollKind
 from services.registry import metrics
 from services.registry.residents.roll import repository
-from services.registry.residents.roll.repository import Electors, Listed, Listings, OnRoll, RollStore
-from services.registry.residents.roll.roll import Line, adults, chunked, households, owners, summed
+from services.registry.residents.roll.repository import (
+    Electors,
+    RollEntries,
+    RollMembership,
+    RollStore,
+    StoredRollEntry,
+)
+from services.registry.residents.roll.roll import (
+    Line,
+    adults,
+    households,
+    owners,
+    split_into_chunks,
+    summarise,
+)
 
 
 def roll_requested(event: RollRequested, uow: UnitOfWork) -> None:
@@ -19,14 +32,14 @@ def roll_requested(event: RollRequested, uow: UnitOfWork) -> None:
         return
     lines = _lines(event, uow)
     entries = [line.entry for line in lines]
-    roll = summed(event, entries, now=uow.now)
+    roll = summarise(event, entries, now=uow.now)
     rolls.put(roll.roll_id, roll)
     for person_id in {elector for entry in entries for elector in entry.electors}:
-        uow.store(Electors).append(OnRoll(person_id, roll.roll_id))
+        uow.store(Electors).append(RollMembership(person_id, roll.roll_id))
     for line in lines:
-        uow.store(Listings).append(Listed.of(roll.roll_id, line))
+        uow.store(RollEntries).append(StoredRollEntry.of(roll.roll_id, line))
     subject = str(roll.roll_id)
-    for chunk in chunked(roll, entries):
+    for chunk in split_into_chunks(roll, entries):
         uow.outbox.event(chunk, subject=subject, sequence=chunk.chunk, ordering_key=subject)
     uow.after_commit(metrics.ROLLS.labels(event.kind.value).inc)
 

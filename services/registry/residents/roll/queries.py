@@ -1,4 +1,4 @@
-"""Answers who is on a roll, and what changed since the last one of its place."""
+"""Query handlers for a roll's entries, and its changes since the previous roll of the place."""
 
 from uuid import UUID
 
@@ -11,7 +11,7 @@ from contracts.registry.views.people import RollChange, RollChanges, RollEntryPa
 from contracts.vocabulary import Role, RollKind
 from services.registry.places.organisation.place import is_code
 from services.registry.residents.people import masking, reads
-from services.registry.residents.people.authority import sees
+from services.registry.residents.people.authority import may_view
 from services.registry.residents.roll import repository
 from services.registry.residents.roll.changes import reason_of
 
@@ -25,8 +25,8 @@ _STAFF = (Role.COMMITTEE, Role.CLERK, Role.DISPATCHER, Role.INSPECTOR)
 def roll_changes(database: Database, principal: Principal, query: ListRollChanges) -> RollChanges:
     """Return who joined and who left since the last roll, and why. Raises: Forbidden, NotFound."""
     with database.reading() as connection:
-        pair = repository.compared(connection, query.roll_id)
-        if pair is None or not _sees(principal, reads.community_of_place(connection, pair.place)):
+        pair = repository.find_comparison(connection, query.roll_id)
+        if pair is None or not _may_view(principal, reads.community_of_place(connection, pair.place)):
             raise NotFound
         if pair.before is None or pair.as_of is None or pair.made_on is None:
             return RollChanges(before=None, joined=0, left=0, items=())
@@ -45,22 +45,22 @@ def roll_changes(database: Database, principal: Principal, query: ListRollChange
 
 
 def roll_entries(database: Database, principal: Principal, query: ListRollEntries) -> RollEntryPage:
-    """Return a page of a roll: to electors what is theirs, to staff everything.
+    """Return a page of a roll: electors see their own entries, staff see all.
 
     Raises: NotFound, Invalid, MalformedCursor.
     """
     if not 1 <= query.limit <= MOST_ENTRIES:
         raise Invalid(f"1 to {MOST_ENTRIES}", field="limit")
-    after = _FIRST if query.cursor is None else _after(query.cursor)
+    after = _FIRST if query.cursor is None else _parse_cursor(query.cursor)
     with database.reading() as connection:
         place = repository.place_of(connection, query.roll_id)
         if place is None:
             raise NotFound
         community = reads.community_of_place(connection, place)
-        found = repository.listed(
+        found = repository.entries_page(
             connection,
             query.roll_id,
-            elector=None if _keeps(principal, community) else UUID(principal.subject),
+            elector=None if _may_view_all(principal, community) else UUID(principal.subject),
             place=query.place,
             after=after,
             limit=query.limit + 1,
@@ -73,16 +73,16 @@ def roll_entries(database: Database, principal: Principal, query: ListRollEntrie
     )
 
 
-def _keeps(principal: Principal, community: str | None) -> bool:
-    return principal.has(*_STAFF) and _sees(principal, community)
+def _may_view_all(principal: Principal, community: str | None) -> bool:
+    return principal.has(*_STAFF) and _may_view(principal, community)
 
 
-def _sees(principal: Principal, community: str | None) -> bool:
-    """Return whether somebody sees the rolls of a community, as its heir does too. Raises: Forbidden."""
-    return sees(principal, community) or community in principal.communities
+def _may_view(principal: Principal, community: str | None) -> bool:
+    """Return whether the caller may see a community's rolls, which its heir inherits. Raises: Forbidden."""
+    return may_view(principal, community) or community in principal.communities
 
 
-def _after(cursor: str) -> tuple[str, UUID]:
+def _parse_cursor(cursor: str) -> tuple[str, UUID]:
     place, _, entitlement = cursor.partition("~")
     try:
         after = (place, UUID(entitlement))
@@ -93,7 +93,7 @@ def _after(cursor: str) -> tuple[str, UUID]:
     return after
 
 
-def _view(entry: repository.Listed, names: dict[UUID, str]) -> RollEntryView:
+def _view(entry: repository.StoredRollEntry, names: dict[UUID, str]) -> RollEntryView:
     return RollEntryView(
         entitlement_id=entry.entitlement_id,
         places=entry.places,

@@ -1,4 +1,4 @@
-"""The persons and owners of a roll, read in a single statement, and the rolls that were answered."""
+"""Rolls in PostgreSQL, and the queries that select their electors in a single statement."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -12,7 +12,7 @@ from sqlalchemy.dialects.postgresql import ARRAY, TIMESTAMP
 
 from chassis.data.table_store import TableJournal, TableStore
 from services.registry.residents.people import masking
-from services.registry.residents.people.sealed import opened
+from services.registry.residents.people.sealed import decrypt_column
 from services.registry.residents.people.settings import person_settings
 from services.registry.residents.roll.changes import Elector
 from services.registry.residents.roll.roll import Adult, Line, Roll, Share
@@ -110,19 +110,19 @@ _ORGANISATIONS = sa.text(
 )
 
 
-class OnRoll(msgspec.Struct, frozen=True):
+class RollMembership(msgspec.Struct, frozen=True):
     """A person on a roll."""
 
     person_id: UUID
     roll_id: UUID
 
 
-class Electors(TableJournal[OnRoll], table=electors):
-    """Who is on the rolls."""
+class Electors(TableJournal[RollMembership], table=electors):
+    """The persons on each roll."""
 
 
-class Listed(msgspec.Struct, frozen=True, kw_only=True):
-    """An entry of a roll as it can be read: whose it is, and where they live or own."""
+class StoredRollEntry(msgspec.Struct, frozen=True, kw_only=True):
+    """A stored entry of a roll: its electors, and the places where they live or own property."""
 
     roll_id: UUID
     entitlement_id: UUID
@@ -132,8 +132,8 @@ class Listed(msgspec.Struct, frozen=True, kw_only=True):
     area_hundredths_m2: int
 
     @classmethod
-    def of(cls, roll_id: UUID, line: Line) -> "Listed":
-        """Return a line of a roll as it is stored."""
+    def of(cls, roll_id: UUID, line: Line) -> "StoredRollEntry":
+        """Convert a line of a roll to its stored form."""
         return cls(
             roll_id=roll_id,
             entitlement_id=line.entry.entitlement_id,
@@ -144,12 +144,12 @@ class Listed(msgspec.Struct, frozen=True, kw_only=True):
         )
 
 
-class Listings(TableJournal[Listed], table=listings):
+class RollEntries(TableJournal[StoredRollEntry], table=listings):
     """The entries of rolls; they never change."""
 
 
-class Compared(NamedTuple):
-    """The place and kind of a roll, and the last one before it."""
+class RollComparison(NamedTuple):
+    """A roll's place and kind, and the id and dates of the previous such roll."""
 
     place: str
     kind: str
@@ -159,21 +159,21 @@ class Compared(NamedTuple):
 
 
 class RollStore(TableStore[UUID, Roll], table=rolls):
-    """The answered rolls by id. Each is answered once."""
+    """Compiled rolls by id; each is compiled only once."""
 
 
-def compared(connection: Connection, roll_id: UUID) -> Compared | None:
-    """Return with which earlier roll a roll can be compared."""
+def find_comparison(connection: Connection, roll_id: UUID) -> RollComparison | None:
+    """Return a roll's place and kind with its previous roll; None if the roll is unknown."""
     row = connection.execute(_COMPARED, {"roll_id": roll_id}).one_or_none()
-    return None if row is None else Compared(*row)
+    return None if row is None else RollComparison(*row)
 
 
 def changed_electors(connection: Connection, roll_id: UUID, before: UUID) -> list[Elector]:
-    """Return who is on one of two rolls alone, those who joined first."""
+    """Return the persons who are on only one of two rolls, those who joined first."""
     given = {"roll_id": str(roll_id), "roll_ids": [roll_id, before]}
     vault = person_settings().vault
     return [
-        Elector(row[0], opened(row[1], row[0], "name", vault), *row[2:])
+        Elector(row[0], decrypt_column(row[1], row[0], "name", vault), *row[2:])
         for row in connection.execute(_CHANGED, given)
     ]
 
@@ -184,7 +184,7 @@ def place_of(connection: Connection, roll_id: UUID) -> str | None:
     return found
 
 
-def listed(
+def entries_page(
     connection: Connection,
     roll_id: UUID,
     *,
@@ -192,8 +192,8 @@ def listed(
     place: str | None,
     after: tuple[str, UUID],
     limit: int,
-) -> list[Listed]:
-    """Return entries in the order of their first places, of one `elector` or below one `place` if given."""
+) -> list[StoredRollEntry]:
+    """Return a page of entries ordered by place, optionally only one `elector`'s or within one `place`."""
     given = {
         "roll_id": roll_id,
         "elector": elector,
@@ -202,25 +202,25 @@ def listed(
         "after": after[1],
         "limit": limit,
     }
-    return Listings.read(connection, _LISTED, given)
+    return RollEntries.read(connection, _LISTED, given)
 
 
-def names(connection: Connection, found: Iterable[Listed]) -> dict[UUID, str]:
+def names(connection: Connection, found: Iterable[StoredRollEntry]) -> dict[UUID, str]:
     """Return the masked names of persons, and the names of organisations, by id."""
     entries, vault = list(found), person_settings().vault
     people = [each for entry in entries for each in entry.electors]
     others = [each for entry in entries for each in entry.organisations]
     persons = connection.execute(_PERSONS, {"ids": people})
-    return {row[0]: masking.name(opened(row[1], row[0], "name", vault)) for row in persons} | {
+    return {row[0]: masking.name(decrypt_column(row[1], row[0], "name", vault)) for row in persons} | {
         row[0]: row[1] for row in connection.execute(_ORGANISATIONS, {"ids": others})
     }
 
 
 def adults(connection: Connection, place: str, *, as_of: date) -> list[Adult]:
-    """Return the adults who lived below a place on a day."""
+    """Return the adults who lived within a place on a day."""
     return [Adult(*row) for row in connection.execute(_ADULTS, {"place": place, "as_of": as_of})]
 
 
 def shares(connection: Connection, place: str, *, as_of: date) -> list[Share]:
-    """Return the ownerships below a place on a day, without parking spaces."""
+    """Return the ownerships within a place on a day, excluding parking spaces."""
     return [Share(*row) for row in connection.execute(_SHARES, {"place": place, "as_of": as_of})]

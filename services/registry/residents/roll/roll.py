@@ -18,7 +18,7 @@ NewId = Callable[[], UUID]
 
 
 class Roll(msgspec.Struct, frozen=True, kw_only=True):
-    """An answered roll, without its entries."""
+    """The summary of a compiled roll, without its entries."""
 
     roll_id: UUID
     vote_id: UUID
@@ -102,17 +102,17 @@ def owners(found: Iterable[Share], new_id: NewId) -> list[Line]:
     ]
 
 
-def summed(asked: RollRequested, entries: Sequence[RollEntry], *, now: datetime) -> Roll:
+def summarise(request: RollRequested, entries: Sequence[RollEntry], *, now: datetime) -> Roll:
     """Return the summary of a complete roll: count, area and Merkle root."""
     tree = Frontier()
     for leaf in contract.leaves(entries):
         tree = tree.grown(leaf_hash(leaf))
     return Roll(
-        roll_id=asked.roll_id,
-        vote_id=asked.vote_id,
-        place=asked.place,
-        kind=asked.kind,
-        as_of=asked.as_of,
+        roll_id=request.roll_id,
+        vote_id=request.vote_id,
+        place=request.place,
+        kind=request.kind,
+        as_of=request.as_of,
         count=len(entries),
         area_hundredths_m2=contract.area_of(entries),
         root=tree.root.hex(),
@@ -120,7 +120,7 @@ def summed(asked: RollRequested, entries: Sequence[RollEntry], *, now: datetime)
     )
 
 
-def chunked(roll: Roll, entries: Sequence[RollEntry]) -> Iterator[RollAnswered]:
+def split_into_chunks(roll: Roll, entries: Sequence[RollEntry]) -> Iterator[RollAnswered]:
     """Yield the answer in chunks, with entries ordered by id; an empty roll has one chunk."""
     ordered = contract.in_order(entries)
     size = contract.MOST_ENTRIES
