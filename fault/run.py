@@ -20,7 +20,7 @@ from fault.traffic import Traffic, percentile
 from ops.cell import PROCESSES
 from ops.errors import OperatorError
 from ops.runtime.draining import monitored_traffic
-from ops.runtime.status import OK, components
+from ops.runtime.status import OK, components, is_healthy
 from ops.waiting import wait_until
 
 _HEALTHY_S, _DELIVERED_S, _BACKLOG_S, _DRAINED_S = 90.0, 60.0, 300.0, 180.0
@@ -257,7 +257,11 @@ class Run:
 
     def _wait_until_healthy(self, after: str) -> None:
         def healthy() -> bool:
-            return all(each.state == OK for each in components(self.target.cell))
+            # Our own processes first: asking the servers takes much more CPU.
+            cell = self.target.cell
+            return all(is_healthy(cell, name) for name in PROCESSES) and all(
+                each.state == OK for each in components(cell)
+            )
 
         self._wait(healthy, _HEALTHY_S, f"every component is healthy after {after}")
 

@@ -17,7 +17,6 @@ from demo.plans.plan import half_year
 from demo.plans.slots import BEGIN, END
 from demo.plans.volumes import REFORMED
 from ops.cell import Cell
-from ops.errors import OperatorError
 from ops.runtime.supervision import Supervisor
 from services.registry.places import reference_data
 from tests.support.cells import RunningCell, own_cell
@@ -51,26 +50,32 @@ class Killer(threading.Thread):
         return Cell(self._folder)
 
     def run(self) -> None:
+        # The last process to start is the gateway. Whoever looks earlier may disturb the start.
+        while not self._has_gateway():
+            time.sleep(1)
+        running = RunningCell(self._cell)
         begin = datetime(BEGIN.year, BEGIN.month, BEGIN.day, tzinfo=UTC)
         pause = (END - BEGIN) / (len(KILLED) + 1)
         for number, name in enumerate(KILLED, start=1):
-            while self._now() < begin + number * pause:
+            while _now(running) < begin + number * pause:
                 time.sleep(1)
-            RunningCell(self._cell).kill(name)
+            running.kill(name)
             self.killed.append(name)
 
-    def _now(self) -> datetime:
-        """Return the time of the demo; a time before it while there is none, or no database to ask."""
-        before = datetime.min.replace(tzinfo=UTC)
-        try:
-            # The last process to start is the gateway. Whoever looks earlier may disturb the start.
-            if not Supervisor(self._cell).is_running() or not RunningCell(self._cell).pid("gateway"):
-                return before
-            with psycopg.connect(RunningCell(self._cell).database("intake")) as connection:
-                (now,) = connection.execute("SELECT cell_now()").fetchone()
-        except (OperatorError, psycopg.Error, OSError, KeyError):
-            return before
-        return now if now.year == BEGIN.year else before
+    def _has_gateway(self) -> bool:
+        gateway = Supervisor(self._cell).processes().get("gateway")
+        return gateway is not None and gateway.pid != 0
+
+
+def _now(cell: RunningCell) -> datetime:
+    """Return the time of the demo; a time before it while there is none, or no database to ask."""
+    before = datetime.min.replace(tzinfo=UTC)
+    try:
+        with psycopg.connect(cell.database("intake")) as connection:
+            (now,) = connection.execute("SELECT cell_now()").fetchone()
+    except psycopg.Error:
+        return before
+    return now if now.year == BEGIN.year else before
 
 
 @pytest.fixture

@@ -1,6 +1,7 @@
 """A complete running cell: the one that `./qiaotou test` has started, or a new one."""
 
 import os
+import signal
 import time
 import warnings
 from collections.abc import Iterator
@@ -17,12 +18,13 @@ from fault.startup import target_of, wiring_through
 from fault.target import Target
 from ops.cell import Cell
 from ops.errors import OperatorError
+from ops.program import is_alive
 from ops.runtime.department_settings import api_url, settings
 from ops.runtime.display import Display
 from ops.runtime.mode import PRODUCTION
 from ops.runtime.processes import DIRECT, Wiring
 from ops.runtime.startup import Startup
-from ops.runtime.status import OK, components
+from ops.runtime.status import OK, components, is_healthy
 from ops.runtime.supervision import Supervisor
 from ops.servers.servers import Servers, servers_from_environment
 from ops.waiting import wait_until
@@ -76,7 +78,9 @@ class RunningCell:
             assert time.monotonic() < until, f"{process} does not run"
             time.sleep(0.1)
         with suppress(ProcessLookupError):
-            os.kill(pid, 9)
+            # RabbitMQ's node is a child of its start script, and would survive it.
+            (os.killpg if process == "rabbitmq" else os.kill)(pid, signal.SIGKILL)
+        assert wait_until(lambda: not is_alive(pid), seconds=120, pause_s=0.02)
 
     @contextmanager
     def without(self, process: str) -> Iterator[None]:
@@ -90,11 +94,14 @@ class RunningCell:
 
     def is_healthy(self) -> bool:
         """Return whether every component is healthy."""
-        return all(each.state == OK for each in components(self.cell))
+        # Our own processes first: asking the servers takes much more CPU.
+        return all(is_healthy(self.cell, name) for name in self.cell.processes) and all(
+            each.state == OK for each in components(self.cell)
+        )
 
     def wait_until_healthy(self, *, within_s: float = 180) -> None:
         """Wait until every component is healthy."""
-        assert wait_until(self.is_healthy, seconds=within_s), components(self.cell)
+        assert wait_until(self.is_healthy, seconds=within_s, pause_s=0.25), components(self.cell)
 
     def count(self, service: str, table: str) -> int:
         """Return how many rows a table of a service has."""
