@@ -1,4 +1,7 @@
-"""Seven communities and a street office become five, and people go on at their desks."""
+"""Seven communities and a street office become five, and people go on at their desks.
+
+Every process is killed meanwhile; each service in the middle of following the reform.
+"""
 
 import json
 import re
@@ -47,9 +50,10 @@ def browsers(browser):
 def merger(browsers):
     """The dispatcher takes the steps in the browser, but for four of the five elections."""
     merger = browsers.merger
-    merger.prepare(cases_a_grid=2)
+    # More than intake moves in one transaction.
+    merger.prepare(cases_a_grid=3)
     page = browsers.desk("dispatcher", merger.reform.path[1:])
-    expect(page.locator(".figures b")).to_have_text(["100", "100", "105", "18"])
+    expect(page.locator(".figures b")).to_have_text(["150", "150", "105", "18"])
     looked_at(page, "reorganisation")
     press(page, "修改方案")
     page.get_by_label("桥头第九网格的去向").wait_for()
@@ -70,7 +74,8 @@ def merger(browsers):
     submit(page, None, {"依据（文件或凭证）": "选举结果报告单"})
     merger.reform.elect("committee", merger.today, NEW[1:-1])
     merger.reform.elect("representatives", merger.today, NEW[1:])
-    merger.live_through()
+    page.goto("about:blank")
+    merger.live_through_kills()
     return merger
 
 
@@ -223,7 +228,7 @@ def test_the_public_site_shows_the_chart_and_the_money(merger, browser, language
         "reorganisation": (merger.reform.path, "3,600"),
         "money": ("/money", "110,000.00"),
         "accounts": ("/communities/c02", "西门五金店"),
-        "cut": (f"/figures?cut_on={merger.today - timedelta(days=1)}", "17"),
+        "cut": (f"/figures?cut_on={merger.today - timedelta(days=1)}", "25"),
     }
     for name, (path, text) in shown.items():
         page.goto(f"{merger.cell.base}/public{path}{'&' if '?' in path else '?'}lang={language}")

@@ -4,7 +4,7 @@ import threading
 from collections import Counter
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing, contextmanager
+from contextlib import ExitStack, closing, contextmanager
 from datetime import UTC, datetime, timedelta
 from itertools import count
 
@@ -28,6 +28,14 @@ GRIDS = [f"{code}-g{number:02}" for code in NEW for number in range(1, 11)]
 THREADS, PATIENCE_S = 16, 240.0
 SESSION_FOLLOWS_S = 15.0
 OFFICER = "officer-cgj"
+# A table that each service writes late in the transaction by which it follows the reform.
+HELD = {
+    "registry": "team",
+    "governance": "committee_task",
+    "intake": "case_words",
+    "dispatch": "work_order_case",
+}
+WAITS = "SELECT count(*) FROM pg_locks WHERE NOT granted AND relation = to_regclass('{}')"
 
 
 @contextmanager
@@ -66,7 +74,37 @@ class Merger:
         clock.drain(self.cell)
         self.reform.draft(self.today)
 
-    def live_through(self, meanwhile: Callable[[], None] = lambda: None) -> None:
+    def live_through_kills(self) -> None:
+        """Live through the reform while every process is killed."""
+        with ExitStack() as stack:
+            locks: dict[str, psycopg.Connection] = {}
+
+            def hold(service: str) -> None:
+                locks[service] = stack.enter_context(psycopg.connect(self.cell.database(service)))
+                locks[service].execute(f"LOCK {HELD[service]} IN SHARE MODE")
+
+            def kill_in_the_middle(service: str) -> None:
+                waits = WAITS.format(HELD[service])
+                assert wait_until(lambda: self.rows(service, waits) != [(0,)], seconds=PATIENCE_S)
+                self.cell.kill(service)
+                locks[service].close()
+
+            def kills() -> None:
+                kill_in_the_middle("registry")
+                self.cell.kill("relay")
+                kill_in_the_middle("governance")
+                hold("dispatch")
+                kill_in_the_middle("intake")
+                kill_in_the_middle("dispatch")
+                for process in ("notify", "gateway", "live", "rabbitmq", "postgres"):
+                    self.cell.kill(process)
+                self.cell.wait_until_healthy()
+
+            for service in ("registry", "governance", "intake"):
+                hold(service)
+            self._live_through(kills)
+
+    def _live_through(self, meanwhile: Callable[[], None]) -> None:
         """Let the last committee be elected while the work is under way, then close every case."""
         with ThreadPoolExecutor(THREADS) as pool:
             working = [pool.submit(self._work, each) for each in self.cases.values()]
