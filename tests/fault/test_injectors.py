@@ -2,7 +2,6 @@
 
 import time
 from collections.abc import Iterator
-from random import Random
 
 import psycopg
 import pytest
@@ -14,27 +13,24 @@ from fault.faults.fault import Facts, Fault
 from fault.faults.links import LINK_FAILURES, BrokenLink
 from fault.faults.messages import PARKED_WITHIN_S, message_kinds
 from fault.faults.processes import gateway_kinds, relay_kinds, service_kinds
-from fault.faults.servers import broker_kinds, postgres_kinds
+from fault.faults.servers import postgres_kinds
 from fault.inconsistencies import Inconsistencies, find_inconsistencies
 from fault.links import SERVERS
-from fault.startup import running_target
 from fault.target import Target
 from ops.parked.repository import ParkingLot
 from ops.ports import LOOPBACK
 from ops.runtime.department_settings import settings
-from ops.runtime.display import Display
-from ops.runtime.status import OK, components
 from ops.waiting import wait_until
 from services.registry.demo import PASSWORD
-from tests.support.cells import own_cell
+from tests.support.cells import RunningCell, fault_target
 
 LASTS_S = 1.0
-# One service is enough here: its faults are the same for all of them.
+# One service is enough here: its faults are the same for all of them. Those of the broker are injected in
+# `test_faults_of_the_broker.py`.
 PROCESSES_AND_SERVERS = [
     *gateway_kinds(),
     *(fault for fault in service_kinds() if "intake" in fault.name),
     *relay_kinds(),
-    *broker_kinds(),
     *postgres_kinds(),
 ]
 LINKS = [BrokenLink(failure, "dispatch", server) for failure in LINK_FAILURES for server in SERVERS]
@@ -53,12 +49,8 @@ ADD_WAITING = (
 
 @pytest.fixture(scope="module")
 def target() -> Iterator[Target]:
-    with own_cell("injected") as cell, running_target(cell, Display(quiet=True), random=Random(6)) as target:
+    with fault_target("injected") as target:
         yield target
-
-
-def problems(target: Target) -> list[str]:
-    return [f"{each.name}: {each.detail}" for each in components(target.cell) if each.state != OK]
 
 
 def inject_and_heal(target: Target, fault: Fault) -> Facts:
@@ -68,7 +60,7 @@ def inject_and_heal(target: Target, fault: Fault) -> Facts:
     facts = fault.heal(target)
     print(fault.name, dict(facts))
     # A connection pool notices a restart of the database only when it is used next.
-    assert wait_until(lambda: problems(target) == [], seconds=60), problems(target)
+    RunningCell(target.cell).wait_until_healthy(within_s=60)
     return facts
 
 
@@ -77,7 +69,7 @@ def test_every_component_is_healthy_after_a_fault(target: Target, fault: Fault) 
     pids = {name: process.pid for name, process in target.supervisor.processes().items()}
     inject_and_heal(target, fault)
     if fault.name.startswith(("kill -9", "SIGTERM")) and "of one" not in fault.name:
-        process = {"broker": "rabbitmq"}.get(fault.component, fault.name.split()[-1])
+        process = fault.name.split()[-1]
         assert target.pid(process) != pids[process]
 
 

@@ -24,7 +24,11 @@ from tests.integration.gateway.running import Gateway
 from tests.support.toy.process import eventually
 
 PASSWORD = "qiaotou-demo-2012"
-CREATED = 201
+CREATED, UNKNOWN_OUTCOME = 201, 504
+# A call's own deadline is five seconds; nobody may wait longer than this.
+LONGEST_S = 10.0
+# The threads of a gateway.
+EVERY_THREAD = 32
 _TIMEOUT_S = 60
 _AT_A_TIME = 16
 
@@ -192,6 +196,12 @@ class ReportLoad:
             [key] = new_keys(1)
             answer = self.answers[key] = self._front.report(key, to=self._to)
             self._stopped.wait(0.05 if answer.status == CREATED else 0.5)
+
+
+def check_answers(answers: dict[str, Answer]) -> None:
+    """Check that every request was answered within the deadline."""
+    assert {answer.status for answer in answers.values()} <= {CREATED, 503, UNKNOWN_OUTCOME}
+    assert max(answer.took_s for answer in answers.values()) < LONGEST_S
 
 
 def new_keys(number: int) -> list[str]:
