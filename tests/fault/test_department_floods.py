@@ -20,15 +20,9 @@ OWN, REPLIES_QUEUE = naming.department_queue(MISBEHAVING), naming.reply_queue(MI
 SIGNED_WITHIN_S, ASKED_WITHIN_S = 6.0, 3.0
 # 4.5 s: dispatch reads 16 messages of 8 MiB before it comes to another department's.
 BEHIND_HUGE_MESSAGES_S = 45.0
-MISBEHAVIOURS = (
-    "flood",
-    "flood_without_a_name",
-    "flood_of_garbage",
-    "huge_messages",
-    "connections",
-    "channels",
-    "never_acks",
-)
+HEAD_START_S, ROUNDS = 1.5, 4
+
+pytestmark = pytest.mark.timed
 
 
 @pytest.fixture(autouse=True)
@@ -37,36 +31,39 @@ def _quiet(dispatch: DispatchService) -> Iterator[None]:
     dispatch.empty(OWN, REPLIES_QUEUE)
 
 
-@pytest.mark.parametrize("misbehaviour", MISBEHAVIOURS)
-def test_other_departments_are_served_while_one_misbehaves(
-    dispatch: DispatchService, misbehaviour: str, capsys: pytest.CaptureFixture[str]
+@pytest.fixture(scope="module", autouse=True)
+def _warm(dispatch: DispatchService) -> None:
+    dispatch.measure(rounds=2)
+
+
+def check_that_others_are_served(dispatch: DispatchService, *, within_s: float = SIGNED_WITHIN_S) -> None:
+    times = dispatch.measure(rounds=ROUNDS)
+    print(times)
+    assert times.slowest < within_s
+    assert times.asked < ASKED_WITHIN_S
+
+
+def test_a_flood_is_capped_holds_up_no_other_department_and_is_over_afterwards(
+    dispatch: DispatchService,
 ) -> None:
-    """Protection against the other misbehaviours is in the broker's limits.
-
-    Seen failing: with one reply queue for all departments, where nobody was answered within two minutes.
-    """
-    for _ in range(20):
-        dispatch.offer(MISBEHAVING)
-    before = dispatch.measure()
-    with dispatch.during(misbehaviour):
-        during = dispatch.measure(rounds=8)
-    ratio = during.signed / before.signed
-    with capsys.disabled():
-        print(f"\n{misbehaviour}: {during}; before {before}; {ratio:.1f} times as long")
-    assert during.slowest < (BEHIND_HUGE_MESSAGES_S if misbehaviour == "huge_messages" else SIGNED_WITHIN_S)
-    assert during.asked < ASKED_WITHIN_S
-
-
-def test_a_flood_is_refused_by_the_broker_once_enough_of_it_waits(dispatch: DispatchService) -> None:
     """Seen failing without `x-max-length` on the reply queue, which held 1.7 million in eight minutes."""
-    with dispatch.during("flood", head_start_s=12.0):
+    with dispatch.during("flood"):
+        began = time.monotonic()
+        eventually(lambda: dispatch.depth(REPLIES_QUEUE) >= 0.9 * topology.REPLIES_HELD, every_s=0.2)
+        # At the rate at which it was filled, a queue without a limit would double meanwhile.
+        until = time.monotonic() + (time.monotonic() - began)
+        check_that_others_are_served(dispatch)
+        time.sleep(max(0.0, until - time.monotonic()))
         assert dispatch.depth(REPLIES_QUEUE) <= 1.5 * topology.REPLIES_HELD
+    eventually(lambda: dispatch.depth(REPLIES_QUEUE) == 0, within_s=120, every_s=0.2)
+    check_that_others_are_served(dispatch)
 
 
-def test_only_samples_of_garbage_are_kept(dispatch: DispatchService) -> None:
+def test_garbage_holds_up_no_other_department_and_only_samples_are_kept(dispatch: DispatchService) -> None:
     """Seen failing without `Samples` in the processor of replies: each of thousands was parked."""
     with dispatch.during("flood_of_garbage"):
-        time.sleep(2)
+        eventually(lambda: dispatch.depth(REPLIES_QUEUE) >= 0.9 * topology.REPLIES_HELD, every_s=0.2)
+        check_that_others_are_served(dispatch)
     waiting = dispatch.depth(REPLIES_QUEUE)
     eventually(lambda: dispatch.depth(REPLIES_QUEUE) <= max(0, waiting - 4 * MOST), within_s=120)
     ((kept,),) = rows(
@@ -75,8 +72,17 @@ def test_only_samples_of_garbage_are_kept(dispatch: DispatchService) -> None:
     assert 0 < kept <= 2 * MOST
 
 
-def test_a_department_is_served_again_after_its_flood(dispatch: DispatchService) -> None:
-    with dispatch.during("flood", head_start_s=1.0):
-        pass
-    eventually(lambda: dispatch.depth(REPLIES_QUEUE) == 0, within_s=120)
-    assert dispatch.measure(rounds=3).slowest < SIGNED_WITHIN_S
+@pytest.mark.parametrize(
+    "misbehaviour", ["flood_without_a_name", "connections", "channels", "never_acks", "huge_messages"]
+)
+def test_other_departments_are_served_while_one_misbehaves(
+    dispatch: DispatchService, misbehaviour: str
+) -> None:
+    """The broker's limits protect against most of these."""
+    if misbehaviour == "never_acks":
+        for _ in range(20):
+            dispatch.offer(MISBEHAVING)
+    with dispatch.during(misbehaviour):
+        time.sleep(HEAD_START_S)
+        within_s = BEHIND_HUGE_MESSAGES_S if misbehaviour == "huge_messages" else SIGNED_WITHIN_S
+        check_that_others_are_served(dispatch, within_s=within_s)

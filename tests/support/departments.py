@@ -88,7 +88,7 @@ class DispatchService:
         return ResponseTimes(median(signed), max(signed), median(asked))
 
     @contextmanager
-    def during(self, misbehaviour: str, *, head_start_s: float = 3.0) -> Iterator[None]:
+    def during(self, misbehaviour: str) -> Iterator[None]:
         """Run the block while department MISBEHAVING does this."""
         command = (sys.executable, "-W", "ignore", "-m", "tests.support.misbehaving_department", misbehaviour)
         url = self.node.url(department_user(MISBEHAVING))
@@ -98,7 +98,6 @@ class DispatchService:
             try:
                 assert process.stdout is not None
                 assert process.stdout.readline() == b"started\n"
-                time.sleep(head_start_s)
                 yield
                 assert process.poll() is None
             finally:
