@@ -26,6 +26,7 @@ from tests.support.servers import remove, temporary_cell
 from tests.support.toy.cell import ToyCell, a_thing, to
 from tests.support.toy.process import Process, eventually
 from tests.support.toy.service import Bump, GetThing
+from tests.support.waiting import looks
 
 DISK = "256M"
 CLIENTS, COMMANDS, EVENTS = 6, 12, 60
@@ -157,7 +158,7 @@ class Load:
 def test_an_immediate_stop_of_postgresql_loses_nothing_that_was_answered(
     toy: ToyCell, server: Server, running: Process
 ) -> None:
-    """Three times, with a second between.
+    """Three times, each until a command has been refused.
 
     Seen failing: with `is_infrastructure_error` always false and `synchronous_commit = off`.
     """
@@ -166,7 +167,9 @@ def test_an_immediate_stop_of_postgresql_loses_nothing_that_was_answered(
     def fault() -> None:
         for _ in range(3):
             time.sleep(0.3)
+            refused = load.answers["unavailable"]
             server.stop_immediately()
+            eventually(lambda refused=refused: load.answers["unavailable"] > refused)
             server.start()
 
     load.run_during(fault)
@@ -183,7 +186,7 @@ def test_a_restart_of_postgresql_loses_nothing_that_was_answered(
     def fault() -> None:
         time.sleep(0.3)
         server.stop(signal.SIGINT)
-        time.sleep(1)
+        eventually(lambda: load.answers["unavailable"] >= CLIENTS)
         server.start()
 
     load.run_during(fault)
@@ -203,10 +206,11 @@ def test_when_every_connection_of_postgresql_is_taken_nothing_is_lost(
     with ExitStack() as taken, psycopg.connect(server.url, autocommit=True) as chief:
 
         def fault() -> None:
-            until = time.monotonic() + 4
-            while time.monotonic() < until:
+            for _ in looks(60, every_s=0.02):
                 chief.execute(_END, [toy.name])
                 _take_all(taker, taken)
+                if load.answers["unavailable"] >= 2 * CLIENTS:
+                    break
             taken.close()
 
         _take_all(taker, taken)
@@ -237,8 +241,8 @@ def test_when_every_connection_of_the_pool_is_taken_nothing_is_lost(toy: ToyCell
             looking = [threading.Thread(target=look) for _ in range(24)]
             for each in looking:
                 each.start()
-            # Longer than the time limit for a connection, shorter than that for a statement.
-            time.sleep(6)
+            # The time limit for a connection is shorter than that for a statement.
+            eventually(lambda: "unavailable" in refused)
         for each in looking:
             each.join()
 
@@ -266,7 +270,7 @@ def test_a_full_disk_under_postgresql_loses_nothing_that_was_answered(
         filling.start()
         try:
             _fill_what_is_left(toy)
-            time.sleep(3)
+            eventually(lambda: load.answers["unavailable"] >= 2 * CLIENTS)
         finally:
             over.set()
             filling.join()
