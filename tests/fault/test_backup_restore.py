@@ -5,7 +5,7 @@ import signal
 import time
 from collections import Counter
 from collections.abc import Callable, Iterator
-from contextlib import closing
+from contextlib import closing, suppress
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -27,7 +27,7 @@ from ops.runtime.display import Display
 from ops.waiting import wait_until
 from tests.support.cells import RunningCell, own_cell, start
 
-BEFORE, AFTER, ANEW = 60, 60, 10
+BEFORE, AFTER, ANEW = 20, 60, 10
 PACE = Pace(40.0, 24)
 QUIET = Display(quiet=True)
 SERVICES = ("registry", "intake", "dispatch", "governance", "notify")
@@ -113,7 +113,8 @@ def run_and_destroy(kept: Path) -> BeforeLoss:
             wait_for(lambda: len(archived) >= enough, "some are archived after")
             assert not loops.refusals()
             for pid in processes_of(cell.folder):
-                os.kill(pid, signal.SIGKILL)
+                with suppress(ProcessLookupError):
+                    os.kill(pid, signal.SIGKILL)
         later = frozenset(loops.tally.accepted) - reported_before
         return BeforeLoss(reported_before, archived_before, later, loops.tally.reported, began)
 

@@ -83,6 +83,16 @@ BINDINGS: dict[str, Operation] = {
 
 
 @pytest.fixture
+def rabbitmq(rabbitmq_node: RabbitNode) -> RabbitNode:
+    """The broker, with those queues empty that these tests look at; emptying all takes longer than a test."""
+    with connect(rabbitmq_node.url("operator")) as connection:
+        channel = connection.channel()
+        for queue in (OWN, *QUEUES_OF_OTHERS):
+            channel.queue_purge(queue)
+    return rabbitmq_node
+
+
+@pytest.fixture
 def channel(rabbitmq: RabbitNode) -> Iterator[Any]:
     """The department's channel in confirm mode; a refusal closes it."""
     with connect(rabbitmq.url(USER)) as connection:

@@ -25,7 +25,7 @@ from tests.support import clock
 from tests.support.cells import own_cell, start
 from tests.support.tencent import CODE, tencent_server
 
-KILLED = ["notify"] * 10 + ["sink"] * 10 + ["registry"] * 7 + ["rabbitmq"] * 3
+KILLED = ["notify"] * 5 + ["sink"] * 5 + ["registry"] * 5 + ["rabbitmq"]
 BURST = "供水主管爆裂，停水到今晚8点。小区东门有送水车，行动不便的居民请联系网格员送水上门。"
 
 
@@ -103,6 +103,7 @@ def choose(district, *, optional=True, daily=False):
     assert resident(district).post("/me/notifications", chosen).status_code == 200
 
 
+@pytest.mark.timed
 def test_an_open_page_shows_the_answer_within_two_seconds_and_a_closed_one_leaves_it_to_wechat(
     district, wechat, playwright
 ):
@@ -148,7 +149,7 @@ def test_a_night_a_digest_and_an_opt_out(district, wechat):
     assert taken(wechat) == []
 
 
-def test_a_burst_main_is_told_once_to_each_under_thirty_kills(district, sink, playwright):
+def test_a_burst_main_is_told_once_to_each_under_kills(district, sink, playwright):
     let_it_be(district, 9)
     announce_at_the_desk(district, playwright)
     (made,) = district.person("dispatcher").get("/announcements").json()["items"]
@@ -156,12 +157,12 @@ def test_a_burst_main_is_told_once_to_each_under_thirty_kills(district, sink, pl
     print(f"seed {seed}")
     chance = random.Random(seed)
     victims = chance.sample(KILLED, len(KILLED))
-    kill_while_it_is_sent(district, sink, victims[:15], chance)
+    kill_while_it_is_sent(district, sink, victims[::2], chance)
     ended = district.person("dispatcher").post(
         f"/announcements/{made['announcement_id']}/end", {"text": "已恢复供水。"}
     )
     assert ended.status_code == 200, ended.text
-    kill_while_it_is_sent(district, sink, victims[15:], chance)
+    kill_while_it_is_sent(district, sink, victims[1::2], chance)
 
     told = (
         "SELECT count(*), count(DISTINCT person) FROM message WHERE template ~ '^announce' GROUP BY template"

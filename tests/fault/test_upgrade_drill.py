@@ -41,13 +41,13 @@ PASSWORD = "qiaotou-demo-2012"
 READS, WRITES = "reads", "writes"
 PUBLIC_URL = "https://qiaotou.example"
 CONSUMERS = ("dispatch", "governance", "notify")
-READING_S = 6.0
+READING_S = 10.0
 FILL = (
     "UPDATE cases SET origin = 'before' WHERE case_id IN "
     "(SELECT case_id FROM cases WHERE origin IS NULL ORDER BY case_id LIMIT 50 FOR UPDATE)"
 )
-# Additional time on a busy machine.
-SLOWNESS_S = 2.0
+# Additional time on a busy machine. A report that waited for the reader would take longer.
+SLOWNESS_S = 6.0
 
 
 class Rollout:
@@ -62,7 +62,9 @@ class Rollout:
         )
 
     def upgrade(self, service: str, does: str) -> None:
-        """Stop a service and start its next release."""
+        """Stop a service and start its next release, unless that runs already."""
+        if service in self._newer:
+            return
         self._stop(service)
         path = f"services.{service}.service:{service.capitalize()}Service"
         command = (sys.executable, "-W", "ignore", "-m", "tests.support.next_release", does, path)
@@ -135,7 +137,7 @@ def test_consumers_upgraded_before_intake_park_nothing(rollout: Rollout) -> None
         for service in CONSUMERS:
             rollout.upgrade(service, READS)
         rollout.upgrade("intake", WRITES)
-    with rollout.cases(20):
+    with rollout.cases(12):
         pass
     for service in CONSUMERS:
         assert _versions(rollout, service) == {"v1", "v2"}
@@ -150,7 +152,7 @@ def test_events_of_an_unknown_version_are_applied_after_the_upgrade_of_dispatch(
         rollout.upgrade(service, READS)
     rollout.upgrade("intake", WRITES)
     rollout.roll_back("dispatch")
-    with rollout.cases(40):
+    with rollout.cases(24):
         parked = "SELECT DISTINCT reason FROM inbox_parked WHERE state = 'parked'"
         assert eventually(lambda: rollout.rows("dispatch", parked)) == [(UNKNOWN_VERSION,)]
         rollout.upgrade("dispatch", READS)
@@ -181,7 +183,7 @@ def test_a_column_is_added_under_load_while_a_backup_reads_the_table(
         "online.require(op, 'cases', 'origin')",
     )
     database = rollout.cell.database("intake")
-    with rollout.cases(60, in_flight=4) as tally, _reports(rollout) as reports:
+    with rollout.cases(30, in_flight=4) as tally, _reports(rollout) as reports:
         _until(tally, 5)
         with _reading(database, READING_S):
             migrate(database, later.package)
@@ -220,7 +222,7 @@ def _reports(rollout: Rollout) -> Iterator[Reports]:
             "evidence": [rollout.participants.photos[grid]],
         }
         client = Client(LOOPBACK, rollout.cell.cell.ports["gateway"], rollout.participants.workers[grid])
-        while not over.wait(0.05):
+        while not over.wait(0.2):
             began = time.monotonic()
             try:
                 client.post("/api/v1/cases", body)

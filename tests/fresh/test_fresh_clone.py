@@ -19,6 +19,8 @@ RESIDENT = {"login": "resident", "password": "qiaotou-demo-2012"}
 # A package client's own settings stay: they say where this machine's packages come from.
 KEPT = ("PATH", "LANG", "TMPDIR")
 
+pytestmark = pytest.mark.timed
+
 
 @pytest.fixture(scope="module")
 def clone(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:

@@ -26,12 +26,13 @@ from tests.support import clock
 from tests.support.cells import own_cell, start
 from tests.support.released import verify
 
+RELEASES = baselines()
 VOTERS = 3
 NEW_CATEGORIES = {WATCH_CATEGORY, "0490", "0491", "0590"}
 QUIET = Display(quiet=True)
 
 
-@pytest.fixture(scope="module", params=baselines(), ids=lambda each: each.version)
+@pytest.fixture(scope="module", params=RELEASES, ids=lambda each: each.version)
 def released(request: pytest.FixtureRequest) -> Baseline:
     return request.param  # type: ignore[no-any-return]
 
@@ -183,7 +184,12 @@ def test_the_archive_is_published_and_recomputed_by_the_verifier_of_then(
     verify(released, "publication", tmp_path / "published", "--key", key)
 
 
+@pytest.mark.parametrize(
+    "released", RELEASES[:1], ids=lambda each: each.version, indirect=True, scope="module"
+)
 def test_the_cell_goes_on_elsewhere_from_a_backup(district: District, tmp_path: Path) -> None:
+    """The oldest release is enough: every cell has today's schema by now, and that one the fewest keys."""
+
     def cases(where: District) -> list[tuple[str, str]]:
         found = where.person("inspector").get("/cases", limit=100).json()["items"]
         return [(case["number"], case["state"]) for case in found]

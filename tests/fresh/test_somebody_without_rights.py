@@ -8,6 +8,7 @@ import signal
 import subprocess
 import tempfile
 from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
@@ -121,7 +122,8 @@ def test_secrets_are_for_their_owner_alone(clone: Clone) -> None:
 def test_it_comes_back_after_everything_was_killed_and_ctrl_c_stops_all_of_it(clone: Clone) -> None:
     before = _own_ports(clone)
     for pid in processes_of(clone.cell):
-        os.kill(pid, signal.SIGKILL)
+        with suppress(ProcessLookupError):
+            os.kill(pid, signal.SIGKILL)
     clone.run("status", expect=1)
     assert "Stopping the cell" in clone.run("down")
     assert not processes_of(clone.cell)

@@ -5,6 +5,7 @@ import os
 import shutil
 import signal
 import tempfile
+import time
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from pathlib import Path
@@ -54,6 +55,7 @@ def _kill_processes(cell: Path) -> None:
             with suppress(ProcessLookupError):
                 # On SIGQUIT, PostgreSQL still frees its shared memory.
                 os.kill(pid, signal.SIGQUIT if is_postgres(pid) else signal.SIGKILL)
+        time.sleep(0.05)
 
 
 def temporary_cell(name: str = "cell") -> tuple[Path, Cell]:
