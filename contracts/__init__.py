@@ -1,1 +1,1 @@
-"""The published language: messages, topology of the bus, error codes. Imports nothing of ours."""
+"""The shared contracts: messages, the topology of the bus and error codes. Imports nothing of ours."""

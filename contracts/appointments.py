@@ -1,4 +1,4 @@
-"""Appointments 任职: which roles somebody has, where, and from which day to which. Pure."""
+"""Appointments 任职: an account's roles at a place for a period. Pure."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -13,9 +13,9 @@ _PLACES = ("community", "grid", "department")
 
 
 class Standing(msgspec.Struct, frozen=True, kw_only=True):
-    """The roles that somebody has on a day, and their place. Without a role, nothing may be done.
+    """An account's effective roles and place on one day. Without a role, it has no permissions.
 
-    `further_grids` are those that a grid worker looks after besides `grid`, for a colleague who is away.
+    `further_grids` are the grids that a grid worker covers besides `grid`, standing in for a colleague.
     """
 
     roles: tuple[Role, ...] = ()
@@ -25,7 +25,7 @@ class Standing(msgspec.Struct, frozen=True, kw_only=True):
     further_grids: tuple[str, ...] = ()
 
     def holds(self, appointment: "Appointment") -> bool:
-        """Return whether the roles of an appointment count at its place."""
+        """Return whether an appointment's roles are in effect at its place."""
         if appointment.grid in self.further_grids:
             return appointment.roles == (Role.GRID_WORKER,)
         return set(appointment.roles) <= set(self.roles) and all(
@@ -34,7 +34,7 @@ class Standing(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Appointment(msgspec.Struct, frozen=True, kw_only=True):
-    """Roles at one place. Both days are included; without them, it has always counted or has no end."""
+    """Roles at one place for a period. Both days are inclusive; a missing one leaves that end open."""
 
     roles: Annotated[tuple[Role, ...], limited(minItems=1, maxItems=len(Role))]
     community: Code | None = None
@@ -44,7 +44,7 @@ class Appointment(msgspec.Struct, frozen=True, kw_only=True):
     last_day: Annotated[date | None, described("The last day on which it counts.")] = None
 
     def counts_on(self, day: date) -> bool:
-        """Return whether it counts on a day."""
+        """Return whether it is in force on a day."""
         return (self.first_day is None or self.first_day <= day) and not self.is_over(day)
 
     def is_over(self, day: date) -> bool:
@@ -52,7 +52,7 @@ class Appointment(msgspec.Struct, frozen=True, kw_only=True):
         return self.last_day is not None and self.last_day < day
 
     def fits(self, other: Standing) -> bool:
-        """Return whether it can be added to a standing: where both name a place, it is the same one."""
+        """Return whether it is compatible with a standing: any place that both name is the same."""
         return all(
             mine is None or theirs is None or mine == theirs
             for mine, theirs in (
@@ -64,10 +64,10 @@ class Appointment(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def standing_on(appointments: Iterable[Appointment], day: date) -> Standing:
-    """Return what somebody is on a day: by the first appointment that counts, and by all that fit it.
+    """Return the effective roles and place on a day: the first appointment in force plus compatible ones.
 
-    Somebody works at one place at a time. Those who are appointed at several choose another by putting its
-    appointment first. Only grid workers look after every grid for which they are appointed.
+    An account works at one place at a time; one that is appointed at several switches by putting that
+    appointment first. Only grid workers cover every grid to which they are appointed.
     """
     standing = Standing()
     for each in appointments:

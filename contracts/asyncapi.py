@@ -48,7 +48,7 @@ def build() -> Document:
 
 
 def render() -> str:
-    """Return the document as text, which is the same for the same contracts."""
+    """Return the document as deterministic text."""
     return msgspec.json.format(msgspec.json.encode(build(), order="deterministic"), indent=2).decode() + "\n"
 
 

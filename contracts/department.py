@@ -15,7 +15,7 @@ from contracts.vocabulary import Kind, SuspensionReason, Urgency
 
 
 class Part(StrEnum):
-    """The part of a department in an order."""
+    """A department's role in an order."""
 
     LEAD = "lead"  # 主办
     CO_HANDLER = "co_handler"  # 协办
@@ -169,7 +169,7 @@ class Reconcile(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
 
 
 class CompleteOrder(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """办结: the order is done. The result was handed in over HTTP, which answered its SHA-256 (hex)."""
+    """办结: the order is done. The result was submitted over HTTP, which returned its SHA-256 (hex)."""
 
     type: ClassVar[str] = "department.order.complete.v1"
     order_id: UUID

@@ -1,4 +1,4 @@
-"""The counts of work that waits at the staff's desks."""
+"""Counts of the work waiting in staff members' work lists (desks)."""
 
 from datetime import datetime
 from enum import StrEnum
@@ -7,7 +7,7 @@ import msgspec
 
 
 class Desk(StrEnum):
-    """A work list, by the role that it is for."""
+    """A work list for one role."""
 
     TRIAGE = "triage"  # 分类
     APPROVALS = "approvals"  # 审批, 改派
@@ -20,7 +20,7 @@ class Desk(StrEnum):
 
 
 class DeskCount(msgspec.Struct, frozen=True, kw_only=True):
-    """How many cases or orders wait at a desk, since when the first does, and how many are overdue."""
+    """The number of cases or orders waiting at a desk, when the oldest arrived, and how many are overdue."""
 
     desk: Desk
     waiting: int
@@ -29,9 +29,9 @@ class DeskCount(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DeskCounts(msgspec.Struct, frozen=True, kw_only=True):
-    """The desks of the caller. One is missing while its service does not answer.
+    """The caller's desks. A desk is omitted while its service is unavailable.
 
-    `handed_over` is there only if a colleague has handed a case over.
+    `handed_over` is present only if a colleague has handed a case over.
     """
 
     items: tuple[DeskCount, ...]

@@ -1,7 +1,7 @@
-"""What a problem document says beyond its title, in the reader's language. Pure.
+"""The `detail` text of a problem document, in the reader's language. Pure.
 
-Services and gateway refuse in English. A Chinese answer has their sentence where `SENTENCES` translates it,
-else what the refusal's fields tell, else nothing: title and fields say it.
+Services and the gateway word their refusals in English. A Chinese response uses the translation in
+`SENTENCES` if there is one, or else a sentence built from the refusal's fields, or else no detail.
 """
 
 import re
@@ -273,14 +273,16 @@ SENTENCES = {
 
 
 def detail_of(code: str, sentence: str, fields: Mapping[str, Field], *, chinese: bool) -> str:
-    """Return what a refusal tells its reader beyond the title; nothing where title and fields say it."""
+    """Return a refusal's detail text; empty if its title and fields already say everything."""
     if code in ("broken_rows", "unfit_reference") and (rows := row_faults(fields, chinese=chinese)):
         return rows
     own = SENTENCES.get(sentence, "") if chinese else sentence
-    return own or (_faults(fields, chinese) if code == "invalid" else _told(code, fields, chinese))
+    return own or (
+        _faults(fields, chinese) if code == "invalid" else _sentence_from_fields(code, fields, chinese)
+    )
 
 
-def _told(code: str, fields: Mapping[str, Field], language: int) -> str:
+def _sentence_from_fields(code: str, fields: Mapping[str, Field], language: int) -> str:
     known = {name: VALUES[said][language] if said in VALUES else said for name, said in fields.items()}
     known |= _rounded(fields)
     known |= _moments(fields, language)
@@ -301,7 +303,7 @@ def _moments(fields: Mapping[str, Field], language: int) -> Iterator[tuple[str, 
 
 
 def _steps(fields: Mapping[str, Field], language: int) -> Iterator[tuple[str, str]]:
-    """Name the steps that are possible as people know them."""
+    """Yield the possible steps under their display names."""
     cycle, possible = TERMS.life_cycles.get(str(fields.get("life_cycle"))), fields.get("possible")
     if cycle is not None and isinstance(possible, str):
         steps = [cycle.steps[each] for each in possible.split(", ")]
@@ -319,7 +321,7 @@ def _rounded(fields: Mapping[str, Field]) -> Iterator[tuple[str, int]]:
 
 
 def _faults(fields: Mapping[str, Field], language: int) -> str:
-    """Name the fields that are not right. They come as `phone: required`, or one as `field: phone`."""
+    """List the invalid fields, which arrive as `phone: required` or, for a single one, `field: phone`."""
     reasons = {fields["field"]: fields.get("reason")} if "field" in fields else fields
     colon, semicolon = ("：", "；") if language else (": ", "; ")
     faults = []

@@ -35,9 +35,9 @@ class Payload(Protocol):
 
 
 class LaterPayload(Payload, Protocol):
-    """A later version of a message, from v2 on, which can be made from the version before it.
+    """Version 2 or later of a message, which can be converted from the previous version.
 
-    A handler of the later version gets both. If `lift` raises an error, the message is parked.
+    Its handler receives both versions. If `lift` raises an error, the message is parked.
     """
 
     earlier: ClassVar[type[Payload]]
@@ -137,12 +137,15 @@ def decode(body: bytes) -> CloudEvent:
 
 
 def join(events: Sequence[bytes]) -> bytes:
-    """Return the body of a message with several encoded events, the batch of CloudEvents."""
+    """Return one message body for several encoded events, as a CloudEvents batch."""
     return b"[" + b",".join(events) + b"]"
 
 
 def split(body: bytes) -> list[bytes]:
-    """Return the encoded events of a message. What is not a batch stays whole, readable or not."""
+    """Return the encoded events of a message.
+
+    A body that is not a batch is returned whole, even if invalid.
+    """
     if not body.startswith(b"[{"):
         return [body]
     try:

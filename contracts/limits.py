@@ -22,9 +22,10 @@ def described(description: str) -> Meta:
 
 
 def words(least: int, most: int, *, more: str = "") -> Meta:
-    """Publish the length of a text that its service checks, in words and as `x-minLength` and `x-maxLength`.
+    """Document a text's length limits, which its service checks, as prose, `x-minLength` and `x-maxLength`.
 
-    The keywords of JSON Schema would have the gateway refuse it as `invalid`, not with the service's code.
+    With JSON Schema's own keywords, the gateway would refuse the text as `invalid` instead of with the
+    service's code.
     """
     description = f"{least:,} to {most:,} characters" if least else f"Up to {most:,} characters"
     return Meta(extra_json_schema={"description": f"{description}{more}.", **length(least, most)})

@@ -41,7 +41,7 @@ def is_queue_of(queue: str, process: int, processes: int) -> bool:
 
 
 def query_queue(service: str) -> str:
-    """Return the queue of a service's queries, which nameko names."""
+    """Return the queue of a service's queries, following nameko's naming."""
     return f"rpc-{service}"
 
 
@@ -51,7 +51,7 @@ def command_key(service: str, method: str) -> str:
 
 
 def query_key(service: str, method: str) -> str:
-    """Return the routing key of a query, which nameko defines."""
+    """Return the routing key of a query, following nameko's naming."""
     return f"{service}.{method}"
 
 

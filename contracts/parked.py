@@ -1,4 +1,4 @@
-"""Messages that a service could not handle: operators see them and have them handled again.
+"""Requests to list and replay the messages that a service could not handle.
 
 Every service with an inbox takes these requests.
 """
@@ -17,10 +17,10 @@ M = TypeVar("M", bound=Request[Any])
 
 
 class ParkedMessage(msgspec.Struct, frozen=True, kw_only=True):
-    """A parked message 搁置的消息, for which `waiting` others of its case wait.
+    """A parked message 搁置的消息; `waiting` counts the later messages of its case that it blocks.
 
-    `reason` is why it was parked, for programmers. `obstacle` is why nobody can have it handled again:
-    `sender`, `fork` or `unknown`, or `asked` while that happens; null if one can.
+    `reason` is the technical cause. `obstacle` is why it cannot be replayed: `sender`, `fork` or `unknown`,
+    or `asked` while a replay is pending; null if it can be.
     """
 
     key: str
@@ -38,20 +38,20 @@ class ParkedMessages(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ListParked(Query[ParkedMessages]):
-    """What a service has parked."""
+    """List a service's parked messages."""
 
     service: ClassVar[str] = ""
     method: ClassVar[str] = "parked_messages"
 
 
 class ReplayReceipt(msgspec.Struct, frozen=True, kw_only=True):
-    """A message that its service handles again within seconds; it is parked again if that fails."""
+    """Confirms that a message will be replayed within seconds; it is parked again if that fails."""
 
     key: str
 
 
 class ReplayParked(Command[ReplayReceipt]):
-    """Have a parked message handled again, once its cause is repaired. Who asked and why stays on record."""
+    """Replay a parked message after its cause is fixed. The caller and the reason are recorded."""
 
     service: ClassVar[str] = ""
     method: ClassVar[str] = "replay_parked"
@@ -62,6 +62,6 @@ class ReplayParked(Command[ReplayReceipt]):
 
 @cache
 def to(service: str, message: type[M]) -> type[M]:
-    """Return the class of the same request for one service."""
+    """Return a variant of a request class that is addressed to one service."""
     made: Any = type(message)
     return cast("type[M]", made(message.__name__, (message,), {"service": service}))

@@ -1,7 +1,7 @@
-"""How long personal data is kept, table by table, and why: docs/reference/retention.md is made from this.
+"""The retention period of personal data in each table, from which docs/reference/retention.md is generated.
 
-With `since`, the service deletes by it every night: that column says from when on the period counts. The
-other periods are applied where the table is written, more often than every night.
+A rule with `since` is applied by the nightly clean-up, counting from the time in that column. The other rules
+are applied more often, by the code that writes the table.
 """
 
 from datetime import timedelta
@@ -12,7 +12,7 @@ _DAY = timedelta(days=1)
 
 
 class Kept(msgspec.Struct, frozen=True, kw_only=True):
-    """The rows of a table are kept for a time, or for good if `period` is None."""
+    """A table's retention rule; its rows are kept permanently if `period` is None."""
 
     database: str
     table: str
@@ -235,7 +235,7 @@ RETENTION = (
 
 
 def period_of(database: str, table: str) -> timedelta:
-    """Return how long the rows of a table are kept. Raises: KeyError if it is for good."""
+    """Return a table's retention period. Raises: KeyError if its rows are kept permanently."""
     for each in RETENTION:
         if (each.database, each.table) == (database, table) and each.period is not None:
             return each.period

@@ -1,4 +1,4 @@
-"""What is wrong with the rows of a file, in the words of whoever keeps it. Pure."""
+"""User-facing messages for the faults in an imported file's rows. Pure."""
 
 from collections.abc import Mapping
 
@@ -120,7 +120,7 @@ _WRONG = Text("is not right", "有误")
 
 
 def row_fault(column: str, code: str, *, chinese: bool) -> str:
-    """Return what is wrong with a cell: `身份证号：有一位输错了，请对照证件核对`."""
+    """Return the message for a faulty cell: `身份证号：有一位输错了，请对照证件核对`."""
     name = COLUMNS.get(column, Text(column, column))[chinese]
     reason = REASONS.get(code, _WRONG)[chinese]
     return f"{name}：{reason}" if chinese else f"{name}: {reason}"

@@ -31,7 +31,7 @@ class Request(msgspec.Struct, Generic[A], metaclass=_RequestMeta, frozen=True, k
 
 
 class RequestType(Protocol[R_co, A_co]):
-    """The class of a request `R` with an answer `A`, for comparing both with the types of a handler."""
+    """The class of a request `R` with an answer `A`, so that a handler's types can be checked against it."""
 
     def __call__(self, *args: Any, **kwargs: Any) -> R_co:
         """Return a request."""
@@ -41,11 +41,11 @@ class RequestType(Protocol[R_co, A_co]):
 
 
 class Command(Request[A]):
-    """A request that changes something.
+    """A request that changes data.
 
-    The order of its fields must not change: repeats are recognised by the hash of the JSON, also after an
-    upgrade. The fields in `worked_out` are optional, and are no part of that hash: the gateway works them out
-    from the others and from data that may have changed since the first request.
+    The order of its fields must not change: repeats are recognised by the hash of the JSON, even after an
+    upgrade. The optional fields in `worked_out` are excluded from that hash, because the gateway derives them
+    from data that may have changed since the first request.
     """
 
     worked_out: ClassVar[tuple[str, ...]] = ()
@@ -62,7 +62,7 @@ class Query(Request[A], omit_defaults=True):
 class WritingQuery(Query[A]):
     """A request that changes data, but is sent as a query to keep it out of the command log.
 
-    The log stores the hash and the answer of every command permanently, which is not acceptable for
-    passwords, tokens, one-time codes and unmasked personal data. The routing key and the encoding are those
-    of any query. Repeats are not recognised: each one runs the handler again.
+    The log stores every command's hash and answer permanently, and returns that answer to a repeat. That is
+    wrong for sign-ins, tokens, one-time codes and unmasked personal data. The routing key and the encoding
+    are those of any query, and each repeat runs the handler again.
     """

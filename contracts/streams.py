@@ -1,4 +1,4 @@
-"""Which service follows which events."""
+"""The event types to which each service subscribes."""
 
 import re
 from functools import cache

@@ -1,4 +1,4 @@
-"""The words for the states and steps of every life cycle, and for roles, for people to read.
+"""The display names of every life cycle's states and steps, and of roles.
 
 The Chinese is that of the enumerations; a test compares them.
 """

@@ -1,4 +1,4 @@
-"""Words that the product says in two languages. Pure."""
+"""User-facing text in both languages. Pure."""
 
 from typing import NamedTuple
 

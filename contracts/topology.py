@@ -142,7 +142,7 @@ def department_bindings(code: str) -> list[Binding]:
 
 
 def reply_queues(departments: tuple[str, ...]) -> list[Queue]:
-    """Return a queue for the messages of each department, so that one that sends too many delays no other."""
+    """Return one reply queue per department, so that a busy department cannot delay the others."""
     bounds = _quorum(
         x_max_length=REPLIES_HELD, x_max_length_bytes=REPLIES_HELD_BYTES, x_overflow="reject-publish"
     )

@@ -1,7 +1,7 @@
-"""The messages about one case: what each service has sent, and what became of it in the others.
+"""Queries that trace one case's messages: those each service has sent, and how the others handled them.
 
-Every service takes these questions. They are answered from its outbox and its inbox, which keep a message for
-a day after everybody has handled it.
+Every service answers these queries from its outbox and inbox, which keep a message for a day after all
+consumers have handled it.
 """
 
 from datetime import datetime
@@ -15,9 +15,9 @@ from contracts.rpc import Query
 
 
 class SentMessage(msgspec.Struct, frozen=True, kw_only=True):
-    """A message that a service has stored for sending. `sent_at` is null until the broker has taken it.
+    """A message in a service's outbox. `sent_at` is null until the broker has confirmed it.
 
-    `sequence` numbers those of its service about `subject`.
+    `sequence` numbers the service's messages about `subject`.
     """
 
     id: UUID
@@ -36,7 +36,7 @@ class SentMessages(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ListSent(Query[SentMessages]):
-    """What a service has sent about a case."""
+    """List the messages that a service has sent about a case."""
 
     service: ClassVar[str] = ""
     method: ClassVar[str] = "sent_messages"
@@ -44,7 +44,7 @@ class ListSent(Query[SentMessages]):
 
 
 class Reception(StrEnum):
-    """What a service has done with a message."""
+    """The processing state of a received message."""
 
     APPLIED = "applied"
     WAITING = "waiting"  # For an earlier one.
@@ -53,7 +53,7 @@ class Reception(StrEnum):
 
 
 class ReceivedMessage(msgspec.Struct, frozen=True, kw_only=True):
-    """What a service has done with a message, and since when.
+    """A received message, its processing state and the time when it reached that state.
 
     `tries` counts the first one and each replay; `reason` is why it was parked.
     """
@@ -66,13 +66,13 @@ class ReceivedMessage(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ReceivedMessages(msgspec.Struct, frozen=True, kw_only=True):
-    """What a service has received, in no particular order."""
+    """The messages that a service has received, in no particular order."""
 
     items: tuple[ReceivedMessage, ...]
 
 
 class ListReceived(Query[ReceivedMessages]):
-    """What a service has done with the messages of `source` about these subjects."""
+    """List the messages that a service has received from `source` about these subjects."""
 
     service: ClassVar[str] = ""
     method: ClassVar[str] = "received_messages"

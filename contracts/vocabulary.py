@@ -41,7 +41,7 @@ class Role(StrEnum):
 
 
 class RollKind(StrEnum):
-    """What the entries of a roll are."""
+    """The kind of a roll's entries: adults, households or owners."""
 
     ADULTS = "adults"  # 成年居民
     HOUSEHOLDS = "households"  # 户
@@ -49,7 +49,7 @@ class RollKind(StrEnum):
 
 
 class DeliveryChannel(StrEnum):
-    """A way to reach somebody outside of the system."""
+    """An external channel for messages to people."""
 
     WECOM = "wecom"  # 企业微信
     WECHAT = "wechat"  # 微信公众号
@@ -116,7 +116,7 @@ class DeadlineReason(StrEnum):
 
 
 class Name(msgspec.Struct, frozen=True, kw_only=True):
-    """What something is called, in both languages."""
+    """A name in both languages."""
 
     zh: str
     en: str
@@ -131,7 +131,7 @@ class Evidence(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Point(msgspec.Struct, frozen=True, kw_only=True):
-    """A position in WGS-84 degrees; events have none."""
+    """A position in WGS-84 degrees. Events never contain one."""
 
     longitude_deg: float
     latitude_deg: float

@@ -17,7 +17,7 @@ _Reason = Annotated[str, words(1, 5_000)]
 
 
 class StatementKind(StrEnum):
-    """What a department's statement is for."""
+    """The purpose of a department's statement."""
 
     RETURN = "return"  # 退回理由
     EXTENSION = "extension"  # 延期理由
@@ -25,7 +25,7 @@ class StatementKind(StrEnum):
 
 
 class DispatchCommand(Command[A]):
-    """A command that dispatch carries out."""
+    """A command that the dispatch service handles."""
 
     service: ClassVar[str] = "dispatch"
 
@@ -38,7 +38,7 @@ class OrderCommand(DispatchCommand[OrderReceipt]):
 
 
 class ContactRecord(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """When and how the department spoke to the reporter's side about the result."""
+    """When and how the department contacted the reporter about the result."""
 
     at: datetime
     channel: Code
@@ -94,7 +94,7 @@ class ReturnOrder(OrderCommand):
 
 
 class AskExtension(OrderCommand):
-    """申请延期: ask for more time, in days of the limit's own kind."""
+    """申请延期: request more time, in working or calendar days according to the order's limit."""
 
     method: ClassVar[str] = "ask_extension"
     days: Annotated[int, limited(minimum=1, maximum=365)]
@@ -104,7 +104,7 @@ class AskExtension(OrderCommand):
 
 
 class AskSuspension(OrderCommand):
-    """申请挂起: ask that the clock stops, for a reason of the closed list, until `review_on` at the latest.
+    """申请挂起: request that the clock stop, for one of the listed reasons, until `review_on` at the latest.
 
     A statement is optional.
     """
@@ -183,7 +183,7 @@ class GrantSuspension(OrderCommand):
 
 
 class DenySuspension(OrderCommand):
-    """不予挂起: deny a suspension; the clock goes on."""
+    """不予挂起: deny a suspension; the clock keeps running."""
 
     method: ClassVar[str] = "deny_suspension"
     reason: _Reason

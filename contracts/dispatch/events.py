@@ -53,7 +53,7 @@ class WorkOrderOfferedAgain(WorkOrderEvent, frozen=True, kw_only=True):
 class WorkOrderSigned(WorkOrderEvent, frozen=True, kw_only=True):
     """签收: the lead department has accepted the order.
 
-    `done_at` is when it did, if that was without a connection; `at` is then the time of arrival.
+    If it did so offline, `done_at` is the actual time and `at` the time when the message arrived.
     """
 
     type: ClassVar[str] = "dispatch.work_order.signed.v1"
@@ -74,14 +74,14 @@ class WorkOrderRecalled(WorkOrderEvent, frozen=True, kw_only=True):
 
 
 class WorkOrderExtensionAsked(WorkOrderEvent, frozen=True, kw_only=True):
-    """申请延期 by `days`, which are working days or calendar days, as in the limit."""
+    """申请延期: an extension by `days` was requested, in working or calendar days as in the limit."""
 
     type: ClassVar[str] = "dispatch.work_order.extension_asked.v1"
     days: int
 
 
 class WorkOrderExtended(WorkOrderEvent, frozen=True, kw_only=True):
-    """延期: a later due time."""
+    """延期: the due time was extended."""
 
     type: ClassVar[str] = "dispatch.work_order.extended.v1"
     due_at: datetime
@@ -95,14 +95,14 @@ class WorkOrderExtensionDenied(WorkOrderEvent, frozen=True, kw_only=True):
 
 
 class WorkOrderSuspensionAsked(WorkOrderEvent, frozen=True, kw_only=True):
-    """申请挂起, for a reason of the closed list."""
+    """申请挂起: a suspension was requested, for one of the listed reasons."""
 
     type: ClassVar[str] = "dispatch.work_order.suspension_asked.v1"
     reason: SuspensionReason
 
 
 class WorkOrderSuspended(WorkOrderEvent, frozen=True, kw_only=True):
-    """挂起: the clock stands until `review_on` at the latest."""
+    """挂起: the clock is stopped until `review_on` at the latest."""
 
     type: ClassVar[str] = "dispatch.work_order.suspended.v1"
     review_on: date

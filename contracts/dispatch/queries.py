@@ -36,9 +36,9 @@ class GetOrder(DispatchQuery[OrderView]):
 
 
 class ListOrders(DispatchQuery[OrderPage]):
-    """A page of a department's orders, led or co-handled; the guidance centre lists any or all.
+    """A page of the orders that a department leads or co-handles; the guidance centre may list all.
 
-    `case_ids` are the cases in which the gateway has found words.
+    `case_ids` restricts it to the cases that the gateway's text search has found.
     """
 
     method: ClassVar[str] = "list_orders"
@@ -65,14 +65,14 @@ class ListOrdersOfCase(DispatchQuery[OrderPage]):
 
 
 class GetAnswer(DispatchQuery[AnswerView]):
-    """What came of a message that the caller's department has sent over the bus."""
+    """The result of a message that the caller's department has sent over the bus."""
 
     method: ClassVar[str] = "answer_to_department"
     message_id: UUID
 
 
 class CountDesks(DispatchQuery[DeskCounts]):
-    """How much waits at the caller's desks."""
+    """The number of orders waiting at each of the caller's desks."""
 
     method: ClassVar[str] = "desk_counts"
 
@@ -100,7 +100,7 @@ class GetResponsibilityHistory(DispatchQuery[Responsibilities]):
 
 
 class ReferenceCounts(msgspec.Struct, frozen=True, kw_only=True):
-    """The numbers of mirrored records. A new cell is ready when none is zero."""
+    """The numbers of mirrored records. A new cell is ready once all are above zero."""
 
     categories: int
     departments: int
@@ -108,18 +108,18 @@ class ReferenceCounts(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CountReferences(DispatchQuery[ReferenceCounts]):
-    """How many categories, departments and years of the calendar are mirrored."""
+    """Count the mirrored categories, departments and calendar years."""
 
     method: ClassVar[str] = "reference_counts"
 
 
 class OpenOrders(msgspec.Struct, frozen=True, kw_only=True):
-    """The number of open orders of each grid that has some."""
+    """The number of open orders by grid; grids without any are omitted."""
 
     grids: dict[str, int]
 
 
 class CountOpenOrders(DispatchQuery[OpenOrders]):
-    """How many open orders a reorganisation would touch."""
+    """Count the open orders that a reorganisation would affect."""
 
     method: ClassVar[str] = "open_orders"

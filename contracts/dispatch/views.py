@@ -35,7 +35,7 @@ class OrderReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PartView(msgspec.Struct, frozen=True, kw_only=True):
-    """The part of one department in an order, also of the lead. `state` is `open`, `done` or `excused`.
+    """One department's part in an order, including the lead's. `state` is `open`, `done` or `excused`.
 
     `due_at` is None while the clock is stopped; `card` is the last warning 黄牌/红牌. `result_text` and
     `evidence` are there if the part has a result of its own.
@@ -53,7 +53,7 @@ class PartView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class AnswerView(msgspec.Struct, frozen=True, kw_only=True):
-    """What came of a department's message: the order's new `state`, or the `code` of the refusal.
+    """The result of a department's message: the order's new `state`, or the `code` of the refusal.
 
     Both are null until the message has been handled.
     """
@@ -88,7 +88,7 @@ class EndingView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DeadlineView(msgspec.Struct, frozen=True, kw_only=True):
-    """An entry of the ledger, which is never changed. `party` is a department, lead or co-handler.
+    """An immutable entry of the deadline ledger. `party` is the lead or a co-handler.
 
     It is `provisional` if a year had no published calendar; `calendar_version` is that of the calendar used.
     """
@@ -104,7 +104,7 @@ class DeadlineView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Ledger(msgspec.Struct, frozen=True, kw_only=True):
-    """Every deadline that a case has had, oldest first. The latest of a party is in force."""
+    """Every deadline that a case has had, oldest first. Each party's latest one is in force."""
 
     case_id: UUID
     items: tuple[DeadlineView, ...]
@@ -129,10 +129,10 @@ class Responsibilities(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OrderAction(msgspec.Struct, frozen=True, kw_only=True):
-    """A step that the caller may take now, as `/reference/terms` names it, and what it needs.
+    """A step that the caller may take now, named as in `/reference/terms`, and the input that it needs.
 
-    `needs` can have `text` (1 to 5,000 characters), `contact`, `photo`, `document`,
-    `legal_basis`, `department`, `days`, `reason` and `review_on`.
+    `needs` can have `text` (1 to 5,000 characters), `contact`, `photo`, `document`, `legal_basis`,
+    `department`, `days`, `reason` and `review_on`.
     """
 
     step: str

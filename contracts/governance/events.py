@@ -1,7 +1,7 @@
-"""The resolutions of governance, its requests for rolls, and what people are told about votes.
+"""Governance's events: resolutions, requests for rolls, and notifications about votes.
 
-The subject of a resolution is the id of the conference item, its ordering key the case id. Both are the id
-of the roll for a roll. The ordering key of everything about a vote is its id.
+For a resolution, the subject is the id of the conference item and the ordering key is the case id. For a
+roll, both are the roll's id. All events about a vote have the vote's id as their ordering key.
 """
 
 from datetime import date, datetime
@@ -89,7 +89,7 @@ class VoteNotCounted(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class VoterEvent(msgspec.Struct, frozen=True, kw_only=True):
-    """Something that everybody on the roll of a vote is told."""
+    """The base class of events of which everyone on a vote's roll is notified."""
 
     type: ClassVar[str]
     vote_id: UUID
@@ -98,13 +98,13 @@ class VoterEvent(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class VoteAnnounced(VoterEvent, frozen=True, kw_only=True):
-    """公告: it is known when the vote opens."""
+    """公告: the vote's opening time was announced."""
 
     type: ClassVar[str] = "governance.vote.announced.v1"
 
 
 class VoteNoticeCorrected(VoterEvent, frozen=True, kw_only=True):
-    """更正公告: the times or the words of a vote have changed."""
+    """更正公告: the times or the wording of a vote have changed."""
 
     type: ClassVar[str] = "governance.vote.notice_corrected.v1"
 
@@ -116,7 +116,7 @@ class VoteNoticeVoided(VoterEvent, frozen=True, kw_only=True):
 
 
 class VoteVoided(VoterEvent, frozen=True, kw_only=True):
-    """宣告无效: a vote that had been announced decides nothing."""
+    """宣告无效: an announced vote was declared void."""
 
     type: ClassVar[str] = "governance.vote.voided.v1"
 
@@ -128,7 +128,7 @@ class VoteResultPublished(VoterEvent, frozen=True, kw_only=True):
 
 
 class DecisionMoved(msgspec.Struct, frozen=True, kw_only=True):
-    """A topic, a hearing, an assembly or a vote of `community` has taken a step. Single ballots are none."""
+    """A topic, hearing, assembly or vote of `community` has taken a step. Not sent for single ballots."""
 
     type: ClassVar[str] = "governance.decision.moved.v1"
     decision_id: UUID

@@ -71,14 +71,14 @@ class GetTopic(GovernanceQuery[TopicView]):
 
 
 class ListTopicActions(GovernanceQuery[TopicActions]):
-    """What the caller may do with a topic."""
+    """The actions that the caller may take on a topic."""
 
     method: ClassVar[str] = "topic_actions"
     topic_id: UUID
 
 
 class ListTopicsOfCommunity(GovernanceQuery[TopicPage]):
-    """Every topic of the caller's own community, those that are not admitted included."""
+    """Every topic of the caller's community, including those not admitted."""
 
     method: ClassVar[str] = "topics_of_community"
     community: Code
@@ -87,13 +87,13 @@ class ListTopicsOfCommunity(GovernanceQuery[TopicPage]):
 
 
 class ListHearings(CommunityList[HearingPage]):
-    """The hearings that were noticed."""
+    """The hearings that have been announced."""
 
     method: ClassVar[str] = "hearings"
 
 
 class ListHearingDrafts(GovernanceQuery[HearingPage]):
-    """The hearings of the caller's community that are not noticed yet."""
+    """The hearings of the caller's community that have not been announced yet."""
 
     method: ClassVar[str] = "hearing_drafts"
     cursor: Cursor | None = None
@@ -101,14 +101,14 @@ class ListHearingDrafts(GovernanceQuery[HearingPage]):
 
 
 class GetHearing(GovernanceQuery[HearingView]):
-    """A hearing that was noticed."""
+    """A hearing that has been announced."""
 
     method: ClassVar[str] = "hearing"
     hearing_id: UUID
 
 
 class ListHearingActions(GovernanceQuery[HearingActions]):
-    """The steps that the caller may take with a hearing, and what each still lacks."""
+    """The steps that the caller may take on a hearing, with their unmet conditions."""
 
     method: ClassVar[str] = "hearing_actions"
     hearing_id: UUID
@@ -155,7 +155,7 @@ class ListTasks(CommunityList[TaskPage]):
 
 
 class ListDecidedWork(CommunityList[WorkPage]):
-    """The work that decisions have led to."""
+    """The work assigned as a result of decisions."""
 
     method: ClassVar[str] = "decided_work"
 
@@ -186,7 +186,7 @@ class ListVotes(GovernanceQuery[VotePage]):
 
 
 class ListVotesForCaller(GovernanceQuery[VotePage]):
-    """A page of the votes of your community and of those on whose roll you are, newest first."""
+    """A page of your community's votes and of any others whose roll lists you, newest first."""
 
     method: ClassVar[str] = "votes_for_caller"
     cursor: Cursor | None = None
@@ -194,7 +194,7 @@ class ListVotesForCaller(GovernanceQuery[VotePage]):
 
 
 class ListOwnVotes(GovernanceQuery[OwnVotes]):
-    """The votes that the caller is on the roll of."""
+    """The votes whose roll lists the caller."""
 
     method: ClassVar[str] = "own_votes"
 
@@ -213,7 +213,7 @@ class GetVote(GovernanceQuery[VoteView]):
 
 
 class ListVoteActions(GovernanceQuery[VoteActions]):
-    """The steps that the caller may take with a vote, and what each still lacks."""
+    """The steps that the caller may take on a vote, with their unmet conditions."""
 
     method: ClassVar[str] = "vote_actions"
     vote_id: UUID
@@ -265,7 +265,7 @@ class GetBundlePart(GovernanceQuery[BundlePart]):
 
 
 class ReferenceCounts(msgspec.Struct, frozen=True, kw_only=True):
-    """The numbers of mirrored records. A new cell is ready when none is zero."""
+    """The numbers of mirrored records. A new cell is ready once all are above zero."""
 
     departments: int
     grids: int
@@ -273,7 +273,7 @@ class ReferenceCounts(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CountReferences(GovernanceQuery[ReferenceCounts]):
-    """How many departments, grids and categories are mirrored."""
+    """Count the mirrored departments, grids and categories."""
 
     method: ClassVar[str] = "reference_counts"
 
@@ -298,7 +298,7 @@ class GetAccounts(GovernanceQuery[Accounts]):
 
 
 class GetBooks(GovernanceQuery[Accounts]):
-    """The same with the payments to persons, for the community's committee and for inspectors."""
+    """A community's accounts with details of payments to persons, for its committee and for inspectors."""
 
     method: ClassVar[str] = "books"
     code: Code
@@ -308,7 +308,7 @@ class GetBooks(GovernanceQuery[Accounts]):
 
 
 class GetCivicEffects(GovernanceQuery[CivicEffects]):
-    """What a reorganisation does, or has done, to money and decisions."""
+    """The effects of a reorganisation on community funds and on pending decisions."""
 
     method: ClassVar[str] = "civic_effects"
     event: ReorganisationInForce

@@ -14,7 +14,7 @@ from contracts.vocabulary import Card, Evidence, Kind, LawfulChannel, RefusalRea
 
 
 class Classifier(StrEnum):
-    """Who classified a case."""
+    """The party that classified a case."""
 
     RULE = "rule"
     DISPATCHER = "dispatcher"
@@ -74,7 +74,7 @@ class OpenCaseEvent(CaseEvent, frozen=True, kw_only=True):
 class CaseReported(OpenCaseEvent, frozen=True, kw_only=True):
     """上报: a case was reported, with or without a category.
 
-    If `suspected`, its danger was only recognised in the words, and a dispatcher has yet to confirm it.
+    If `suspected`, a danger was detected in its text only, and a dispatcher has yet to confirm it.
     """
 
     type: ClassVar[str] = "intake.case.reported.v1"
@@ -101,9 +101,9 @@ class CaseReporterAnswered(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseDangerConfirmed(OpenCaseEvent, frozen=True, kw_only=True):
-    """确认危险: by a dispatcher, or because none has answered in five minutes; the state does not change.
+    """确认危险: a dispatcher confirmed a danger, or none responded in five minutes. The state is unchanged.
 
-    If `alerted`, the grid worker and the `lead` have been told of the danger before.
+    If `alerted`, the grid worker and the `lead` have already been notified of the danger.
     """
 
     type: ClassVar[str] = "intake.case.danger_confirmed.v1"
@@ -112,7 +112,7 @@ class CaseDangerConfirmed(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseDangerDismissed(OpenCaseEvent, frozen=True, kw_only=True):
-    """排除危险: no life is in danger. If `alerted`, the grid worker and the `lead` were told that one is."""
+    """排除危险: no life is in danger. If `alerted`, the grid worker and the `lead` had been warned."""
 
     type: ClassVar[str] = "intake.case.danger_dismissed.v1"
     lead: str | None
@@ -185,7 +185,7 @@ class CaseMoved(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseSupported(OpenCaseEvent, frozen=True, kw_only=True):
-    """附议: somebody else has joined the case."""
+    """附议: another person has joined the case."""
 
     type: ClassVar[str] = "intake.case.supported.v1"
     supporter_id: UUID
@@ -201,7 +201,7 @@ class CaseConfidentialityChanged(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseRedacted(OpenCaseEvent, frozen=True, kw_only=True):
-    """转办稿: a dispatcher has written or corrected what departments read of a confidential report."""
+    """转办稿: a dispatcher has written or corrected the redacted version of a confidential report."""
 
     type: ClassVar[str] = "intake.case.redacted.v1"
     lead: str | None = None
@@ -209,7 +209,7 @@ class CaseRedacted(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseHandedOver(OpenCaseEvent, frozen=True, kw_only=True):
-    """交接: somebody of the staff has handed the case over to a colleague; the case does not change."""
+    """交接: a member of staff has handed the case over to a colleague; the case does not change."""
 
     type: ClassVar[str] = "intake.case.handed_over.v1"
     to: UUID
@@ -273,7 +273,7 @@ class CaseAnswered(AcceptedCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseChecked(AcceptedCaseEvent, frozen=True, kw_only=True):
-    """核查通过: the return visit 回访 is next; a dispatcher makes that of a `confidential` case."""
+    """核查通过: the check passed; the return visit 回访 is next, by a dispatcher if `confidential`."""
 
     type: ClassVar[str] = "intake.case.checked.v1"
     checked_by: UUID
@@ -281,7 +281,7 @@ class CaseChecked(AcceptedCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseReworked(AcceptedCaseEvent, frozen=True, kw_only=True):
-    """核查不通过: a new cycle for the same lead, with half the limit."""
+    """核查不通过: the check failed; a new cycle starts for the same lead, with half the limit."""
 
     type: ClassVar[str] = "intake.case.reworked.v1"
     lead: str
@@ -289,7 +289,7 @@ class CaseReworked(AcceptedCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseReopened(AcceptedCaseEvent, frozen=True, kw_only=True):
-    """A new cycle. Only the conference sets `lead` and `due_on`."""
+    """The case was reopened for a new cycle. Only the conference sets `lead` and `due_on`."""
 
     type: ClassVar[str] = "intake.case.reopened.v1"
     cause: ReopenCause
@@ -359,7 +359,7 @@ ALL = (
 
 
 class WeekSummed(msgspec.Struct, frozen=True, kw_only=True):
-    """The cases that were reported and closed in the week from `monday`, and those open and late `at`."""
+    """A weekly summary: cases reported and closed in the week from `monday`, and open and late at `at`."""
 
     type: ClassVar[str] = "intake.week.summed.v1"
     monday: date

@@ -86,16 +86,16 @@ class ListCases(IntakeQuery[CasePage]):
 
 
 class ListOwnReports(IntakeQuery[OwnReports]):
-    """A page of a hundred of the caller's reports, with their whole text."""
+    """A page of up to a hundred of the caller's reports, with their full text."""
 
     method: ClassVar[str] = "own_reports"
     cursor: Cursor | None = None
 
 
 class ListTriage(IntakeQuery[TriagePage]):
-    """The reports that wait to be classified, with suggestions and with cases like them.
+    """The reports that await classification, with suggested categories and similar cases.
 
-    Dangers to life come first, then the oldest, or with `order=due` what is due first.
+    Dangers to life come first, then the oldest or, with `order=due`, the earliest due.
     """
 
     method: ClassVar[str] = "list_triage"
@@ -109,7 +109,7 @@ class ListTriage(IntakeQuery[TriagePage]):
 
 
 class ListDangers(IntakeQuery[OpenDangers]):
-    """The dangers to life that no dispatcher has confirmed or dismissed, also those with a department."""
+    """The dangers to life that no dispatcher has confirmed or dismissed, including dispatched ones."""
 
     method: ClassVar[str] = "list_dangers"
 
@@ -122,7 +122,7 @@ class GetDangerRules(IntakeQuery[DangerRulesView]):
 
 
 class TryDangerRules(IntakeQuery[DangerTrial]):
-    """Whether a text counts as a danger; without `rules`, by those in force."""
+    """Test whether a text counts as a danger, using `rules` or else the rules in force."""
 
     method: ClassVar[str] = "try_danger_rules"
     text: Annotated[str, limited(minLength=1, maxLength=LONGEST_TEXT)]
@@ -130,23 +130,23 @@ class TryDangerRules(IntakeQuery[DangerTrial]):
 
 
 class CountDesks(IntakeQuery[DeskCounts]):
-    """How much waits at the caller's desks."""
+    """The number of cases waiting at each of the caller's desks."""
 
     method: ClassVar[str] = "desk_counts"
 
 
 class ListExcerpts(IntakeQuery[CaseExcerpts]):
-    """The beginnings of up to a hundred cases, for a list of something that belongs to them."""
+    """Excerpts of up to a hundred cases, for lists of related items such as work orders."""
 
     method: ClassVar[str] = "case_excerpts"
     case_ids: tuple[UUID, ...]
 
 
 class ListNearbyCases(IntakeQuery[NearbyCases]):
-    """Open cases of the last 30 days that may be the same as what you are about to report.
+    """Open cases of the last 30 days that may duplicate the one you are about to report.
 
-    They are events and components within 300 m, or in the same grid if either place is not known, with the
-    same category or one that the words suggest. Confidential ones of others are left out.
+    They are events and components within 300 m (in the same grid if either position is unknown), with the
+    same category or one that the text suggests. Other people's confidential cases are left out.
     """
 
     method: ClassVar[str] = "nearby_cases"
@@ -192,14 +192,14 @@ class ListReplies(IntakeQuery[ReadyReplies]):
 
 
 class ListEarlierCases(IntakeQuery[EarlierCases]):
-    """What was reported before at the same place, and by the same person if you may know who that is."""
+    """Earlier cases at the same place and, if you may know the reporter, by the same person."""
 
     method: ClassVar[str] = "earlier_cases"
     case_id: UUID
 
 
 class GetReporterToCall(IntakeQuery[ReporterToCall]):
-    """The reporter whom the clerk asks about the result."""
+    """The reporter to contact for a case's return visit."""
 
     method: ClassVar[str] = "reporter_to_call"
     case_id: UUID
@@ -213,7 +213,7 @@ class GetCaseForDepartment(IntakeQuery[CaseView]):
 
 
 class FindHandledCases(IntakeQuery[HandledCases]):
-    """The newest thousand cases that the caller's department handles and that contain the words.
+    """Search the cases that the caller's department handles; returns the newest thousand matches.
 
     If `unfinished`, they are neither closed nor set aside.
     """
@@ -254,7 +254,7 @@ class GetExportChunk(IntakeQuery[ExportChunk]):
 
 
 class GetFigures(IntakeQuery[Figures]):
-    """Every figure of each group of a scope, over the days from `since` up to, not including, `until`."""
+    """All figures for each group in a scope, from `since` up to, not including, `until`."""
 
     method: ClassVar[str] = "figures"
     scope: Annotated[str, one_of("district", "community", "department", "category")] = "district"
@@ -264,7 +264,7 @@ class GetFigures(IntakeQuery[Figures]):
 
 
 class RankCommunities(IntakeQuery[Ranking]):
-    """The communities by one rate; those with fewer cases than the minimum volume have no rank."""
+    """The communities ranked by one rate; those below the minimum volume have no rank."""
 
     method: ClassVar[str] = "ranking"
     figure: Annotated[str, one_of("completion", "reporting")] = "completion"
@@ -285,7 +285,7 @@ class GetWorkload(IntakeQuery[Workload]):
 
 
 class GetOverview(IntakeQuery[Overview]):
-    """What stands at each step now, what of it is late, and what has come of the last half-year's cases."""
+    """The current and late cases at each step, and the results of the last six months."""
 
     method: ClassVar[str] = "overview"
 
@@ -334,7 +334,7 @@ class ListLogLeaves(IntakeQuery[LogLeaves]):
 
 
 class ReferenceCounts(msgspec.Struct, frozen=True, kw_only=True):
-    """The numbers of mirrored records. A new cell is ready when none is zero."""
+    """The numbers of mirrored records. A new cell is ready once all are above zero."""
 
     places: int
     categories: int
@@ -343,13 +343,13 @@ class ReferenceCounts(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CountReferences(IntakeQuery[ReferenceCounts]):
-    """How many places, categories, departments and years of the calendar are mirrored."""
+    """Count the mirrored places, categories, departments and calendar years."""
 
     method: ClassVar[str] = "reference_counts"
 
 
 class OpenCases(msgspec.Struct, frozen=True, kw_only=True):
-    """The number of open cases, and that of each code that has some: categories, grids, lead departments."""
+    """The number of open cases, in total and by category, grid and lead department."""
 
     total: int
     categories: dict[str, int]
@@ -358,13 +358,13 @@ class OpenCases(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CountOpenCases(IntakeQuery[OpenCases]):
-    """How many open cases a change of reference data or a reorganisation would touch."""
+    """Count the open cases that a change of reference data or a reorganisation would affect."""
 
     method: ClassVar[str] = "open_cases"
 
 
 class ListPublishedCases(IntakeQuery[PublishedCases]):
-    """The published facts of cases, newest first: those with these numbers or ids, else those of a period."""
+    """The public data of cases, newest first, selected by numbers, by ids or by period."""
 
     method: ClassVar[str] = "published_cases"
     numbers: tuple[str, ...] = ()

@@ -18,7 +18,7 @@ class MarkRead(Command[ReadReceipt]):
 
 
 class ChangeNotifications(Command[NotificationSettings]):
-    """Choose how you are told outside of the system. It also applies to messages that wait to be sent."""
+    """Choose your notification channels. The choice also applies to messages that are already queued."""
 
     service: ClassVar[str] = "notify"
     method: ClassVar[str] = "change_notifications"

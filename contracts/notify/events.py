@@ -1,4 +1,4 @@
-"""What notify asks registry to send: registry has the phones and addresses.
+"""Notify's events, mainly requests to send messages; registry holds the phones and addresses.
 
 Subject and ordering key are the id of the batch, so that each event is the only one about its subject.
 """
@@ -12,11 +12,11 @@ from contracts.vocabulary import DeliveryChannel
 
 
 class Notice(msgspec.Struct, frozen=True, kw_only=True):
-    """A message to a person, to be sent by the first of `channels` that carries it.
+    """A message to a person, to be sent on the first of `channels` that can deliver it.
 
     `template` names the text, for channels that only send approved ones. `path` is its page in the client. If
-    it is `mandatory`, the next channel is tried after a failure. What is `urgent` is also sent at night.
-    Registry has the text of an announcement.
+    it is `mandatory`, the next channel is tried after a failure. An `urgent` one is also sent at night. For
+    an announcement, registry supplies the text.
     """
 
     notice_id: UUID
@@ -33,14 +33,14 @@ class Notice(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class NoticesDue(msgspec.Struct, frozen=True, kw_only=True):
-    """Messages that are to leave the system now."""
+    """Messages to send now on external channels."""
 
     type: ClassVar[str] = "notify.notices.due.v1"
     notices: tuple[Notice, ...]
 
 
 class NoticesChosen(msgspec.Struct, frozen=True, kw_only=True):
-    """By which channels somebody wants the messages that can be declined; it applies to those that wait."""
+    """A person's chosen channels for optional messages; the choice also applies to queued ones."""
 
     type: ClassVar[str] = "notify.notices.chosen.v1"
     person_id: UUID
@@ -48,7 +48,7 @@ class NoticesChosen(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class MessagesStored(msgspec.Struct, frozen=True, kw_only=True):
-    """These people have a new message that is not about a case, for their open pages."""
+    """These people have a new in-app message that is not about a case, so their open pages refresh."""
 
     type: ClassVar[str] = "notify.messages.stored.v1"
     recipients: tuple[UUID, ...]

@@ -27,25 +27,25 @@ class ListMessages(NotifyQuery[MessagePage]):
 
 
 class PreviewTexts(NotifyQuery[TextPreviews]):
-    """Every text as people get it, with the data of the latest message, and whether it leaves the system."""
+    """Every message text, filled with the latest message's data, and whether it is sent externally."""
 
     method: ClassVar[str] = "preview_texts"
 
 
 class GetNotifications(NotifyQuery[NotificationSettings]):
-    """How you are told outside of the system."""
+    """Your notification settings."""
 
     method: ClassVar[str] = "get_notifications"
 
 
 class ReferenceCounts(msgspec.Struct, frozen=True, kw_only=True):
-    """The numbers of mirrored records. A new cell is ready when none is zero."""
+    """The numbers of mirrored records. A new cell is ready once all are above zero."""
 
     accounts: int
     categories: int
 
 
 class CountReferences(NotifyQuery[ReferenceCounts]):
-    """How many accounts and categories are mirrored."""
+    """Count the mirrored accounts and categories."""
 
     method: ClassVar[str] = "reference_counts"

@@ -15,11 +15,11 @@ class ReadReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class NotificationSettings(msgspec.Struct, frozen=True, kw_only=True):
-    """How a person is told outside of the system.
+    """A person's settings for notifications on external channels.
 
-    `channels` are tried in this order. `reached_by` are those that reach the person now: the others need an
-    address, or are not set up here. Without `optional`, only what needs an answer or has legal effect is
-    sent. With `daily`, the rest comes as one message in the evening.
+    `channels` are tried in this order. `reached_by` are those that can reach the person now; the others lack
+    an address or are not set up here. Without `optional`, only messages that need an answer or have legal
+    effect are sent. With `daily`, the rest come as one message in the evening.
     """
 
     channels: tuple[DeliveryChannel, ...]
@@ -54,7 +54,7 @@ class MessagePage(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TextPreview(msgspec.Struct, frozen=True, kw_only=True):
-    """A text. Its `kind` is `urgent`, `mandatory` or `optional`; None if it does not leave the system."""
+    """A message text. Its `kind` is `urgent`, `mandatory` or `optional`; None if it is in-app only."""
 
     template: str
     kind: str | None

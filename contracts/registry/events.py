@@ -1,4 +1,4 @@
-"""The reference data that the other services mirror, accounts, and rolls.
+"""Registry's events: mirrored reference data, accounts, rolls, announcements and watches.
 
 Subject and ordering key are a code with a prefix (`place:c01`, `calendar:2026`, `deletion:` and the id of the
 person), the id of the account or of the roll, or `reorganisations` for all of these. The names are those of
@@ -27,7 +27,7 @@ class Tier(StrEnum):
 
 
 class PlaceDefined(msgspec.Struct, frozen=True, kw_only=True):
-    """A unit of the tree of places, which exists from `valid_from` up to, not including, `valid_to`."""
+    """A place was added or changed; it exists from `valid_from` up to, not including, `valid_to`."""
 
     type: ClassVar[str] = "registry.place.defined.v1"
     code: str
@@ -53,8 +53,8 @@ class DepartmentDefined(msgspec.Struct, frozen=True, kw_only=True):
 class CategoryDefined(msgspec.Struct, frozen=True, kw_only=True):
     """A second-level category with its default department and limit (`2h`, `3wd`, `30d`).
 
-    `small` ones may be settled on the spot; with `photos`, photos before and after show what was mended.
-    From `valid_to` on there are no new cases of it.
+    A `small` one may be settled on the spot; `photos` requires photos from before and after. No new cases can
+    use it from `valid_to` on.
     """
 
     type: ClassVar[str] = "registry.category.defined.v1"
@@ -95,7 +95,7 @@ class AccountSignedOut(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PersonDeleted(msgspec.Struct, frozen=True, kw_only=True):
-    """A person's data was deleted at their request. What refers to `person_id` stays, and names nobody."""
+    """A person's data was deleted at their request. Records with `person_id` remain, but are anonymous."""
 
     type: ClassVar[str] = "registry.person.deleted.v1"
     person_id: UUID
@@ -152,7 +152,7 @@ class RollAnswered(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Reach(msgspec.Struct, frozen=True, kw_only=True):
-    """The channels by which a person can be reached now; the highest `version` of a person counts."""
+    """The channels on which a person can be reached now; the highest `version` for a person wins."""
 
     person_id: UUID
     version: int
@@ -160,14 +160,14 @@ class Reach(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ReachChanged(msgspec.Struct, frozen=True, kw_only=True):
-    """Persons who can be reached by other channels than before. Phones and addresses stay in registry."""
+    """The channels that reach these persons have changed. Phones and addresses stay in registry."""
 
     type: ClassVar[str] = "registry.reach.changed.v1"
     persons: tuple[Reach, ...]
 
 
 class AnnouncementTold(msgspec.Struct, frozen=True, kw_only=True):
-    """People who are to hear of an announcement, or that it is `over`. Its text stays in registry."""
+    """People to notify of an announcement, or of its end if `over`. Its text stays in registry."""
 
     type: ClassVar[str] = "registry.announcement.told.v1"
     announcement_id: UUID
@@ -178,7 +178,7 @@ class AnnouncementTold(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class WatchEvent(msgspec.Struct, frozen=True, kw_only=True):
-    """Something has happened to a neighbour watch. Who it is for and where they live stays in registry."""
+    """The fields of every event of a neighbour watch. The person and their address stay in registry."""
 
     type: ClassVar[str]
     commitment_id: UUID
@@ -188,20 +188,20 @@ class WatchEvent(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class WatchMissed(WatchEvent, frozen=True, kw_only=True):
-    """The agreed hour has passed; these `neighbours` are to look."""
+    """The agreed hour has passed without a sign; these `neighbours` should check on the person."""
 
     type: ClassVar[str] = "registry.watch.missed.v1"
     neighbours: tuple[UUID, ...]
 
 
 class WatchWorkerCalled(WatchEvent, frozen=True, kw_only=True):
-    """One hour later, the grid worker is to go there."""
+    """There is still no sign one hour after the agreed time; the grid worker should visit."""
 
     type: ClassVar[str] = "registry.watch.worker_called.v1"
 
 
 class WatchEscalated(WatchEvent, frozen=True, kw_only=True):
-    """Two hours later, it becomes an urgent case."""
+    """There is still no sign two hours after the agreed time; the watch becomes an urgent case."""
 
     type: ClassVar[str] = "registry.watch.escalated.v1"
     case_id: UUID
@@ -220,7 +220,8 @@ class WatchChange(StrEnum):
 class WatchChanged(WatchEvent, frozen=True, kw_only=True):
     """A watch has changed.
 
-    Its grid worker is told, unless they made the change (`by`). The `helpers` are told that it has ended.
+    Its grid worker is notified, unless they made the change (`by`). The `helpers` are notified that it has
+    ended.
     """
 
     type: ClassVar[str] = "registry.watch.changed.v1"
@@ -230,9 +231,9 @@ class WatchChanged(WatchEvent, frozen=True, kw_only=True):
 
 
 class GridChange(msgspec.Struct, frozen=True, kw_only=True):
-    """A grid that begins, ends or moves. Its cases belong to `successor`, which is itself unless it ends.
+    """A grid that is created, ended or moved. Its cases go to `successor`: the grid itself unless it ends.
 
-    `community_before` of a new grid is that from which most of its buildings come.
+    For a new grid, `community_before` is the community from which most of its buildings come.
     """
 
     grid: str
@@ -242,14 +243,14 @@ class GridChange(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Succession(msgspec.Struct, frozen=True, kw_only=True):
-    """A community or a street office that ends, and the one that finishes its business."""
+    """A community or a street office that ends, and the heir that takes over its business."""
 
     community: str
     heir: str
 
 
 class FundShare(msgspec.Struct, frozen=True, kw_only=True):
-    """Of the work budget of `giver`, `taker` gets so many parts; a giver that goes on is among its takers."""
+    """`taker` gets `parts` shares of the work budget of `giver`. A giver that remains is also a taker."""
 
     giver: str
     taker: str

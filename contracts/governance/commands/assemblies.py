@@ -14,7 +14,7 @@ from contracts.limits import Code, described, limited, words
 
 
 class PlainAssemblyStep(StrEnum):
-    """A step without data of its own but, for some, a reason."""
+    """An assembly step that takes no data, except a reason for some."""
 
     OPEN = "open"  # 开会
     ADJOURN = "adjourn"  # 改期
@@ -25,7 +25,7 @@ class PlainAssemblyStep(StrEnum):
 
 
 class Action(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """Work that a decision asks for in a grid, of the department that is responsible for the category.
+    """Work that a decision assigns, in one grid, to the department responsible for the category.
 
     `due_on` is the date that was decided; the department's own limit depends on the category.
     """
@@ -40,7 +40,7 @@ Actions = Annotated[tuple[Action, ...], limited(minItems=1, maxItems=20)]
 
 
 class Point(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """A point of the agenda: a question, its topic if any, or else its subject of `GET /topics/subjects`."""
+    """An agenda point: a question with its topic, or else with a subject from `GET /topics/subjects`."""
 
     point_id: UUID
     question: str
@@ -56,9 +56,9 @@ class AssemblyCommand(GovernanceCommand[AssemblyReceipt]):
 
 
 class ConveneAssembly(AssemblyCommand):
-    """召集: convene residents or their representatives, by a rule that is in force.
+    """召集: convene residents or their representatives under a decision rule in force.
 
-    `counts` are the numbers that the rule needs before anybody attends: n eligible, or m members and reps.
+    `counts` are the numbers that the rule needs in advance: n eligible, or m members and reps.
     """
 
     method: ClassVar[str] = "convene_assembly"
@@ -86,7 +86,7 @@ class RecordAttendance(AssemblyCommand):
 
 
 class MoveAssembly(AssemblyCommand):
-    """Take the next stage of an assembly; none can be skipped. `adjourn` and `cancel` need a reason."""
+    """Advance an assembly to its next stage; none can be skipped. `adjourn` and `cancel` need a reason."""
 
     method: ClassVar[str] = "move_assembly"
     step: PlainAssemblyStep
@@ -94,7 +94,7 @@ class MoveAssembly(AssemblyCommand):
 
 
 class CountHands(AssemblyCommand):
-    """举手表决: record the result of one point, once. If it passes, it has an owner and a date."""
+    """举手表决: record the show of hands on one point, once. If it passes, it needs an owner and a date."""
 
     method: ClassVar[str] = "count_hands"
     point_id: UUID
@@ -107,11 +107,11 @@ class CountHands(AssemblyCommand):
 
 
 class CorrectHands(AssemblyCommand):
-    """更正票数: correct numbers of a point that were written down wrongly; the earlier ones are kept.
+    """更正票数: correct a point's wrongly recorded numbers; the earlier ones are kept.
 
-    Until the result is published the committee can do so itself. Afterwards it names the objection that
-    was upheld, and the result is published anew. `present` corrects the attendance, and with it every
-    other point.
+    Until the result is published the committee can do so itself. Afterwards it names the objection that was
+    upheld, and the result is published anew. `present` corrects the attendance, and with it every other
+    point.
     """
 
     method: ClassVar[str] = "correct_hands"

@@ -6,6 +6,6 @@ from contracts.rpc import A, Command
 
 
 class GovernanceCommand(Command[A]):
-    """A command that governance carries out."""
+    """A command that the governance service handles."""
 
     service: ClassVar[str] = "governance"

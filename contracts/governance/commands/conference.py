@@ -18,7 +18,7 @@ _Text = Annotated[str, words(2, 5_000)]
 
 
 class ConveneMeeting(GovernanceCommand[MeetingReceipt]):
-    """Convene a joint conference; the items that wait for one come on its agenda."""
+    """Convene a joint conference; the waiting items are put on its agenda."""
 
     method: ClassVar[str] = "convene_meeting"
     command_id: UUID

@@ -1,6 +1,6 @@
 """Commands on elections 选举.
 
-An election is a vote: here is only what a vote on a question does not have, candidates and seats.
+An election is a vote. This module adds only what is specific to it: candidates, seats and mandates.
 """
 
 from typing import Annotated, ClassVar
@@ -30,10 +30,10 @@ class Candidate(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
 
 
 class NameCandidates(VoteCommand):
-    """公布候选人: publish the candidates once the roll is frozen, more of them than there are seats.
+    """公布候选人: publish the candidates once the roll is frozen; there must be more candidates than seats.
 
-    Their codes are the options of a ballot. For a run-off the list is empty: the candidates are those whom
-    the election has left, as far as they are on the roll.
+    Their codes are the options of a ballot. For a run-off, send an empty list: the candidates are those
+    remaining from the election who are still on the roll.
     """
 
     method: ClassVar[str] = "name_candidates"
@@ -46,7 +46,7 @@ class NameCandidates(VoteCommand):
 
 
 class GiveMandate(VoteCommand):
-    """登记委托: record, before the vote opens, that an elector who is away has another elector vote 委托投票.
+    """登记委托: before the vote opens, record that an absent elector has appointed a proxy 委托投票.
 
     Nobody holds more than three mandates, and no candidate holds any. The names are published.
     """
@@ -60,7 +60,7 @@ class GiveMandate(VoteCommand):
 
 
 class RevokeMandate(VoteCommand):
-    """撤回委托: take a mandate back until it has been used, by the committee or whoever gave it."""
+    """撤回委托: revoke an unused mandate, as the committee or as the elector who gave it."""
 
     method: ClassVar[str] = "revoke_mandate"
     giver: Annotated[UUID, described("The account of the elector who gave the mandate.")]

@@ -16,7 +16,7 @@ _Document = Annotated[str, words(2, 200, more=": the title or number of the vouc
 
 
 class GrantBudget(GovernanceCommand[LedgerReceipt]):
-    """Give a community its work budget, of which a share is for Party-building alone."""
+    """Grant a community its work budget, a share of which is reserved for Party-building."""
 
     method: ClassVar[str] = "grant_budget"
     command_id: UUID
@@ -28,7 +28,7 @@ class GrantBudget(GovernanceCommand[LedgerReceipt]):
 
 
 class RecordArrival(GovernanceCommand[LedgerReceipt]):
-    """Record that money for a task has arrived. A paused task goes on once all of it has."""
+    """Record that money for a task has arrived. A paused task resumes once it is fully funded."""
 
     method: ClassVar[str] = "record_arrival"
     command_id: UUID
@@ -40,7 +40,7 @@ class RecordArrival(GovernanceCommand[LedgerReceipt]):
 
 
 class RecordSpending(GovernanceCommand[LedgerReceipt]):
-    """Record what your community has paid. Of a payment to a person only the amount is public."""
+    """Record a payment by your community. For a payment to a person, only the amount is public."""
 
     method: ClassVar[str] = "record_spending"
     command_id: UUID
@@ -55,7 +55,7 @@ class RecordSpending(GovernanceCommand[LedgerReceipt]):
 
 
 class ReturnMoney(GovernanceCommand[LedgerReceipt]):
-    """Give back to the department what a task did not need."""
+    """Return a task's unspent money to the department."""
 
     method: ClassVar[str] = "return_money"
     command_id: UUID

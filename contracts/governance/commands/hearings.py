@@ -14,7 +14,7 @@ from contracts.vocabulary import Evidence
 
 
 class PlainStep(StrEnum):
-    """A step without data of its own but, for some, a reason."""
+    """A hearing step that takes no data, except a reason for some."""
 
     OPEN_REGISTRATION = "open_registration"  # 开始报名
     BEGIN_CHECK_IN = "begin_check_in"  # 开始签到
@@ -36,7 +36,7 @@ _Words = Annotated[str, words(2, 20_000)]
 
 
 class HearingRequest(GovernanceCommand[A]):
-    """A command on one hearing, whatever its receipt."""
+    """The base class of commands on one hearing, with any type of receipt."""
 
     command_id: UUID
     hearing_id: UUID
@@ -86,7 +86,7 @@ class NoticeHearing(HearingCommand):
 
 
 class MoveHearing(HearingCommand):
-    """Take the next stage of a hearing; none can be skipped.
+    """Advance a hearing to its next stage; none can be skipped.
 
     `adjourn`, `cancel` and the outcomes need a reason.
     """
@@ -117,7 +117,7 @@ class WithdrawRegistration(HearingCommand):
 
 
 class LockSeats(HearingCommand):
-    """确定代表: draw the panel by the public value that the notice has named."""
+    """确定代表: draw the panel, seeded by the public value named in the notice."""
 
     method: ClassVar[str] = "lock_seats"
     public_value: Annotated[str, words(1, 200, more=" in one line, as it was published")]
@@ -155,7 +155,7 @@ class SubmitEvidence(HearingCommand):
 
 
 class RecordOpinion(HearingCommand):
-    """记录意见: record the opinion of a member of the panel, until the report; it will be answered."""
+    """记录意见: record a panel member's opinion, before the report is published; it must be answered."""
 
     method: ClassVar[str] = "record_opinion"
     opinion_id: UUID

@@ -14,9 +14,9 @@ from contracts.limits import described, limited, words
 
 
 class RecordHandOut(GovernanceCommand[HandOutReceipt]):
-    """发出选票: record how many paper ballots were handed out in all, until the count ends.
+    """发出选票: record the total number of paper ballots handed out, at any time before the count ends.
 
-    The number replaces an earlier one. Fewer than have come back are refused.
+    The number replaces an earlier one. It is refused if more ballots have already been handed in.
     """
 
     method: ClassVar[str] = "record_hand_out"
@@ -26,7 +26,7 @@ class RecordHandOut(GovernanceCommand[HandOutReceipt]):
 
 
 class HandInPaper(GovernanceCommand[HandInReceipt]):
-    """交票登记: register that an entitlement's envelope was handed in; it has taken part from then on."""
+    """交票登记: register that an entitlement's envelope was handed in, which counts as participation."""
 
     method: ClassVar[str] = "hand_in_paper"
     command_id: UUID

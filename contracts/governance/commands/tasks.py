@@ -14,7 +14,7 @@ _FundingOn = Annotated[date, described("By when the money arrives; by default wi
 
 
 class ProposeTask(GovernanceCommand[TaskReceipt]):
-    """Ask a residents' committee for help; what is not on the entry list is refused.
+    """Ask a residents' committee to take on a task; only kinds on the entry list are accepted.
 
     `funding_fen` is the money that goes with the task 费随事转, in fen.
     """

@@ -35,9 +35,9 @@ Confirmed = Annotated[bool, described("What looks like a mistake is meant: see `
 
 
 class VoteRequest(GovernanceCommand[A]):
-    """A command on one vote, whatever its receipt.
+    """The base class of commands on one vote, with any type of receipt.
 
-    `expected_version` is the version that the caller has seen, None where any will do.
+    `expected_version` is the version that the caller has seen; None skips the check.
     """
 
     command_id: UUID
@@ -50,7 +50,7 @@ class VoteCommand(VoteRequest[VoteReceipt]):
 
 
 class VoteContent(GovernanceCommand[VoteReceipt]):
-    """What a vote is about, and how it is decided."""
+    """The subject of a vote and the way it is decided."""
 
     command_id: UUID
     vote_id: UUID
@@ -96,9 +96,9 @@ class EditDraft(VoteContent):
 
 
 class TakeBack(VoteCommand):
-    """退回上一步: take back the last step before the notice: the study, the rule, the roll, or its freezing.
+    """退回上一步: undo the last step before the notice: the study, the rule, the roll or its freezing.
 
-    What it had brought about is dropped, and can be done again in another way.
+    The step's results are discarded, so that it can be repeated differently.
     """
 
     method: ClassVar[str] = "take_back"
@@ -123,11 +123,11 @@ class BindRule(VoteCommand):
 
 
 class RequestRoll(VoteCommand):
-    """编制名册: have the roll made as of the day of the vote, up to 90 days ahead.
+    """编制名册: request the roll as of the day of the vote, up to 90 days ahead.
 
-    Whoever is eighteen by then is on it, if they live there now. It is published as soon as it is complete.
+    It lists the current residents who will be eighteen by then, and is published as soon as it is complete.
 
-    It can be made again after an objection or a fault. A day that lies more than a month back has to be
+    It can be requested again after an objection or a fault. A day more than a month in the past has to be
     `confirmed`.
     """
 
@@ -156,9 +156,9 @@ class GiveNotice(VoteCommand):
 
 
 class CorrectNotice(GiveNotice):
-    """更正公告: correct the times or the words of a vote that has been announced and is not open yet.
+    """更正公告: correct the times or the wording of a vote that is announced but not yet open.
 
-    The correction is published, and the notice period begins anew. Words that are left out stay as they are.
+    The correction is published, and the notice period restarts. Omitted fields are left unchanged.
     """
 
     method: ClassVar[str] = "correct_notice"
@@ -174,7 +174,7 @@ class BeginCount(VoteCommand):
 
 
 class FinishCount(VoteCommand):
-    """完成计票: finish the count; the rule decides by the totals."""
+    """完成计票: finish the count and apply the decision rule to the totals."""
 
     method: ClassVar[str] = "finish_count"
 

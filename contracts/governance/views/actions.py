@@ -1,4 +1,4 @@
-"""Views of the next steps of a vote or a hearing, and what each still lacks."""
+"""Views of the next steps of a vote or a hearing, and their unmet conditions."""
 
 from datetime import datetime
 
@@ -6,7 +6,7 @@ import msgspec
 
 
 class DecisionLack(msgspec.Struct, frozen=True, kw_only=True):
-    """What a step still lacks, by the code of the refusal: `there` of `needed`, if it is counted."""
+    """An unmet condition of a step, by refusal code. For a count, `there` of `needed` are present."""
 
     code: str
     there: int | None = None
@@ -14,10 +14,10 @@ class DecisionLack(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DecisionAction(msgspec.Struct, frozen=True, kw_only=True):
-    """A step that the caller may take once it `lacks` nothing, as `/reference/terms` names it.
+    """A step, named as in `/reference/terms`, that the caller may take once `lacks` is empty.
 
-    `not_before` is when it becomes possible, or for a notice, when the vote can open at the earliest. `rules`
-    are the codes that fit the vote, if the step binds one.
+    `not_before` is when it becomes possible or, for a notice, the earliest time at which the vote can open.
+    If the step binds a rule, `rules` lists the codes that fit the vote.
     """
 
     step: str

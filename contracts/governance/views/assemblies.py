@@ -30,7 +30,7 @@ class AssemblyReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class EarlierHands(msgspec.Struct, frozen=True, kw_only=True):
-    """Numbers that were corrected: when, why, and after which objection."""
+    """A show of hands before its correction, with the time, the reason and the objection behind it."""
 
     present: int
     yes: int

@@ -29,7 +29,7 @@ class ResolutionReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CertifiedReceipt(msgspec.Struct, frozen=True, kw_only=True):
-    """The id of a certified resolution, and that of the case that it becomes."""
+    """The ids of a certified resolution and of the case created from it."""
 
     resolution_id: UUID
     case_id: UUID

@@ -11,7 +11,7 @@ ELECTING = frozenset({Subject.ELECTION, Subject.RUN_OFF})
 
 
 class NominatedBy(StrEnum):
-    """Who has nominated a candidate."""
+    """The source of a candidate's nomination."""
 
     PARTY = "party"  # 社区党组织
     ELECTORS = "electors"  # 十名以上选民联合
@@ -28,7 +28,7 @@ class CandidateView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class MandateView(msgspec.Struct, frozen=True, kw_only=True):
-    """A mandate as published: the names of the elector who is away and of the one who votes instead."""
+    """A published mandate: the names of the absent elector and of their proxy."""
 
     giver: str
     holder: str

@@ -8,7 +8,7 @@ import msgspec
 
 
 class Fund(StrEnum):
-    """What money may be spent on. The first two are the work budget."""
+    """The purpose for which money may be spent. The first two funds form the work budget."""
 
     WORK = "work"  # 日常工作
     PARTY = "party"  # 基层党建
@@ -16,7 +16,7 @@ class Fund(StrEnum):
 
 
 class EntryKind(StrEnum):
-    """Why money has moved."""
+    """The reason for a ledger entry."""
 
     BUDGET = "budget"  # 工作经费
     ARRIVAL = "arrival"  # 事项经费到账
@@ -42,7 +42,7 @@ class FundStatement(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TaskMoney(msgspec.Struct, frozen=True, kw_only=True):
-    """A task with the money that was promised by `funding_on`, what has arrived, and what is left of it."""
+    """A task's funding: the amount promised by `funding_on`, the amount received and the amount left."""
 
     task_id: UUID
     department: str
@@ -73,10 +73,10 @@ class LedgerLine(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Accounts(msgspec.Struct, frozen=True, kw_only=True):
-    """The accounts of a community in a year 居务公开, with a page of its lines, newest first.
+    """A community's accounts for a year 居务公开, with a page of ledger lines, newest first.
 
-    `budget_fen` is the year's work budget, with what a reorganisation has brought or taken. Of `due_fen`, the
-    money of tasks that was due in the year or has come early, `on_time_fen` arrived by its day.
+    `budget_fen` is the year's work budget, adjusted for reorganisations. `due_fen` is the task funding that
+    was due in the year or arrived early; `on_time_fen` is the part of it that arrived on time.
     """
 
     community: str
@@ -92,7 +92,7 @@ class Accounts(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Balance(msgspec.Struct, frozen=True, kw_only=True):
-    """A community's work budget of this year, and all that it holds."""
+    """A community's work budget for this year, and its total balance."""
 
     community: str
     budget_fen: int
@@ -100,7 +100,7 @@ class Balance(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Balances(msgspec.Struct, frozen=True, kw_only=True):
-    """Every community that has had money. Together they hold `received_fen` - `paid_fen`."""
+    """The balance of every community that has had money. They add up to `received_fen` - `paid_fen`."""
 
     year: int
     received_fen: int
@@ -109,7 +109,7 @@ class Balances(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class FundsChange(msgspec.Struct, frozen=True, kw_only=True):
-    """What a community holds before and after a reorganisation."""
+    """A community's balance before and after a reorganisation."""
 
     community: str
     before_fen: int
@@ -117,7 +117,7 @@ class FundsChange(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class UnderWay(msgspec.Struct, frozen=True, kw_only=True):
-    """A `topic`, `hearing`, `assembly` or `vote` that the committee of `heir` has to finish."""
+    """A pending `topic`, `hearing`, `assembly` or `vote` that the committee of `heir` has to finish."""
 
     kind: str
     about: UUID
@@ -127,7 +127,7 @@ class UnderWay(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CivicEffects(msgspec.Struct, frozen=True, kw_only=True):
-    """What a reorganisation does to money, and to the decisions under way if it is not in force yet."""
+    """A reorganisation's effects on funds and, until it is in force, on pending decisions."""
 
     funds: tuple[FundsChange, ...]
     under_way: tuple[UnderWay, ...]

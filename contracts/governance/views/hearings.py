@@ -50,7 +50,7 @@ class Side(StrEnum):
 
 
 class Answered(StrEnum):
-    """The answer to an opinion."""
+    """The verdict on an opinion: adopted, partly adopted or not adopted."""
 
     ADOPTED = "adopted"  # 采纳
     PARTLY = "partly"  # 部分采纳
@@ -74,9 +74,9 @@ class RegistrationReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class SpeechView(msgspec.Struct, frozen=True, kw_only=True):
-    """A speech from a seat: requested, then started, then ended.
+    """A panel member's speech, which is requested, then started, then ended.
 
-    `paused_at` is set while its clock stands still; `paused_s` counts the seconds of earlier pauses.
+    `paused_at` is set while its timer is paused; `paused_s` counts the seconds of earlier pauses.
     """
 
     seat: int
@@ -89,7 +89,7 @@ class SpeechView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OpinionView(msgspec.Struct, frozen=True, kw_only=True):
-    """An opinion from a seat, and its answer."""
+    """A panel member's opinion, and its answer."""
 
     opinion_id: UUID
     seat: int
@@ -168,7 +168,7 @@ class HearingStep(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class HearingDraft(msgspec.Struct, frozen=True, kw_only=True):
-    """What can be changed of a draft, beside its title."""
+    """The editable fields of a draft, other than its title."""
 
     seats: int
     speech_minutes: int
@@ -176,9 +176,9 @@ class HearingDraft(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class HearingActions(msgspec.Struct, frozen=True, kw_only=True):
-    """The steps that the caller may take with a hearing; what is done for one person is not among them.
+    """The steps that the caller may take on a hearing, excluding those for a single participant.
 
-    `next` leads on; it is null at the end. `draft` is there until the first notice.
+    `next` is the step that advances the hearing, null at its end. `draft` is present until the first notice.
     """
 
     hearing_id: UUID

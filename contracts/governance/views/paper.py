@@ -47,7 +47,7 @@ class HandOutReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Entered(msgspec.Struct, frozen=True, kw_only=True):
-    """The entry of one of two clerks, shown if they differ."""
+    """One clerk's entry of a slip, shown when the two entries differ."""
 
     choice: tuple[str, ...]
     scan_sha256: str

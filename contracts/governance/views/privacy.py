@@ -7,10 +7,10 @@ import msgspec
 
 
 class OwnVote(msgspec.Struct, frozen=True, kw_only=True):
-    """A vote that a person is on the roll of.
+    """A vote whose roll lists a person.
 
-    `used` says whether somebody has voted with this entitlement; several people may share one. `choice` is
-    the person's own open ballot once the votes are counted. Nobody can tell it of a secret vote.
+    `used` says whether anyone has voted with this entitlement; several people may share one. `choice` is the
+    person's own open ballot once the votes are counted. It cannot be known for a secret vote.
     """
 
     vote_id: UUID
@@ -26,7 +26,7 @@ class OwnVote(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OwnStatement(msgspec.Struct, frozen=True, kw_only=True):
-    """What a person has written: a `topic`, an `opinion` at a hearing, or an `objection`.
+    """A text that a person has written: a `topic`, an `opinion` at a hearing, or an `objection`.
 
     `about` is the topic, the hearing, the vote or the assembly, whose title is `title`.
     """
@@ -45,6 +45,6 @@ class OwnStatements(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OwnVotes(msgspec.Struct, frozen=True, kw_only=True):
-    """The votes that a person is on the roll of, newest first."""
+    """The votes whose roll lists a person, newest first."""
 
     items: tuple[OwnVote, ...]

@@ -16,7 +16,7 @@ Count = Annotated[int, Meta(ge=0, le=LARGEST)]
 
 
 class Electorate(StrEnum):
-    """Who votes. `adults`, `households` and `owners` are also kinds of rolls."""
+    """The group that votes. `adults`, `households` and `owners` are also kinds of rolls."""
 
     ADULTS = "adults"  # 成年居民
     HOUSEHOLDS = "households"  # 户的代表
@@ -87,7 +87,7 @@ class DecisionRule(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Counts(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, omit_defaults=True):
-    """Counts under the letters of the rules; None if a rule does not need it. Areas are in 0.01 m2."""
+    """The counts that rules refer to by letter; None where a rule does not need one. Areas are in 0.01 m2."""
 
     n: Count | None = None  # eligible
     m: Count | None = None  # members of the assembly
@@ -110,7 +110,7 @@ class Counts(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
 
 
 class Judged(msgspec.Struct, frozen=True, kw_only=True):
-    """An inequality with the numbers of its two sides, and whether it holds."""
+    """An evaluated inequality: the values of its two sides, and whether it holds."""
 
     inequality: str
     left: int
@@ -146,7 +146,7 @@ class RuleView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Verdict(msgspec.Struct, frozen=True, kw_only=True):
-    """The outcome of a rule for supposed counts; a part is None if its counts were not given.
+    """The outcome of a rule for hypothetical counts; a part is None if its counts were not given.
 
     Without a count of yes, `outcome.passed` is None, and the outcome says whether enough people take part.
     """

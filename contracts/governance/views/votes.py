@@ -13,14 +13,14 @@ from contracts.vocabulary import RollKind
 
 
 class BallotMode(StrEnum):
-    """Whether it is published who voted how. docs/user/ballot-secrecy.md has the limits of each mode."""
+    """Whether ballots are open or secret. docs/user/ballot-secrecy.md has the limits of each mode."""
 
     OPEN = "open"  # 记名
     SECRET = "secret"  # 无记名  # noqa: S105 - a mode, nobody's secret
 
 
 class Standing(StrEnum):
-    """How a ballot counts."""
+    """Whether a ballot is counted."""
 
     COUNTED = "counted"  # 已计入
     QUARANTINED = "quarantined"  # 存疑: co-owners disagree, and count as absent
@@ -28,14 +28,14 @@ class Standing(StrEnum):
 
 
 class CoOwner(StrEnum):
-    """What a co-owner has done with an entitlement of an open vote that the caller can still react to."""
+    """A co-owner's earlier use of a shared entitlement in an open vote, to which the caller can respond."""
 
     VOTED = "voted"  # 已投票: whoever chooses otherwise contradicts them
     DISAGREES = "disagrees"  # 意见不同: whoever chooses the same as the other agrees
 
 
 class About(StrEnum):
-    """The object of an objection."""
+    """The target of an objection: the roll or the result."""
 
     ROLL = "roll"  # 名册
     RESULT = "result"  # 结果
@@ -50,7 +50,7 @@ class VoteReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CertifiedVote(VoteReceipt, frozen=True, kw_only=True):
-    """The state of a certified vote, and the cases that it has become."""
+    """The state of a certified vote, and the cases created from it."""
 
     cases: tuple[UUID, ...]
 
@@ -132,11 +132,12 @@ class EarlierNotice(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class VoteCorrection(msgspec.Struct, frozen=True, kw_only=True):
-    """What was corrected in a vote, a `count` or its `notice`, when and by whose decision.
+    """A correction of a vote's `count` or `notice`, with its time and the decision behind it.
 
-    `objection_id` is the objection behind it.
+    `objection_id` is the objection that caused it.
 
-    `decided_at` and `decided_by` are null if nobody decided it: somebody has changed ballots in the database.
+    `decided_at` and `decided_by` are null if there was no decision, which means that ballots were changed
+    directly in the database.
     """
 
     decided_at: datetime | None = None
@@ -244,9 +245,9 @@ class VoteView(VoteSummary, frozen=True, kw_only=True):
 
 
 class VoteActions(msgspec.Struct, frozen=True, kw_only=True):
-    """The steps that the caller may take with a vote.
+    """The steps that the caller may take on a vote.
 
-    `next` leads on; it is null while the vote waits, and at its end.
+    `next` is the step that advances the vote; it is null while the vote is waiting and at its end.
     """
 
     vote_id: UUID
@@ -265,8 +266,7 @@ class VotePage(msgspec.Struct, frozen=True, kw_only=True):
 class EntitlementView(msgspec.Struct, frozen=True, kw_only=True):
     """An entitlement that the caller can use. `participated` says whether any elector has used it already.
 
-    `by_mandate` says whether it belongs to another elector, who is away. With a `co_owner` you can vote all
-    the same.
+    `by_mandate` says whether it belongs to an absent elector. If `co_owner` is set, you can still vote.
     """
 
     entitlement_id: UUID

@@ -30,7 +30,7 @@ _AfarReason = Annotated[
 
 
 class IntakeCommand(Command[A]):
-    """A command that intake carries out."""
+    """A command that the intake service handles."""
 
     service: ClassVar[str] = "intake"
 
@@ -45,8 +45,8 @@ class CaseCommand(IntakeCommand[CaseReceipt]):
 class ReportCase(CaseCommand):
     """上报: report a case. With a category it is classified at once, unless a life is in danger.
 
-    Without a `grid`, it is that of the `building` (`GET /reference/places`), else that of the `point`, else
-    that of the position in a photo, else that of your home.
+    Without a `grid`, the grid is taken from the first of these that is available: the `building` (`GET
+    /reference/places`), the `point`, the position in a photo, your home.
     """
 
     method: ClassVar[str] = "report_case"
@@ -103,14 +103,14 @@ class ReportCase(CaseCommand):
 
     @property
     def grid_code(self) -> str | None:
-        """The grid that the reporter names, else the one that was found."""
+        """The grid that the reporter named, or else the one that was looked up."""
         return self.grid or self.found_grid or None
 
 
 class SettleOnSpot(CaseCommand):
-    """当场解决: report a small matter and settle it at once; it is counted apart.
+    """当场解决: report a small matter and settle it at once; it is counted separately.
 
-    Photos show it before and after if its category has `photos`.
+    If its category has `photos`, photos from before and after are required.
     """
 
     method: ClassVar[str] = "settle_on_spot"
@@ -141,7 +141,7 @@ class AskReporter(CaseCommand):
 
 
 class AnswerQuestion(CaseCommand):
-    """Answer the question that you were asked, with words, photos or both."""
+    """Answer the question that you were asked, with text, photos or both."""
 
     method: ClassVar[str] = "answer_question"
     text: Annotated[str, words(0, LONGEST_TEXT, more="; with an attachment, none are needed")] = ""
@@ -162,7 +162,7 @@ class AddEvidence(CaseCommand):
 
 
 class CorrectPlace(CaseCommand):
-    """更正地点: correct the point, the address or the grid of an open case; what is left out stays."""
+    """更正地点: correct the point, address or grid of an open case; omitted fields are left unchanged."""
 
     method: ClassVar[str] = "correct_place"
     reason: _Words
@@ -175,7 +175,7 @@ class CorrectPlace(CaseCommand):
 class SupportCase(CaseCommand):
     """附议: join an open case about an event or a component instead of reporting it again.
 
-    You can follow the case and are told what becomes of it. Joining again changes nothing.
+    You can then follow the case and are notified of its progress. Joining again changes nothing.
     """
 
     method: ClassVar[str] = "support_case"
@@ -194,14 +194,18 @@ class MarkConfidential(CaseCommand):
 
 
 class LiftConfidentiality(CaseCommand):
-    """取消保密: for the reporter, and for a dispatcher if the staff have set the mark; never of 检举控告."""
+    """取消保密: remove the confidential mark.
+
+    The reporter may do so, and a dispatcher if staff set the mark. It is never removed from a report of
+    wrongdoing 检举控告.
+    """
 
     method: ClassVar[str] = "lift_confidentiality"
     expected_version: Version | None = None
 
 
 class RedactCase(CaseCommand):
-    """写转办稿: write or correct what departments and local staff read in place of a confidential report.
+    """写转办稿: write or correct the redacted version that departments and local staff read.
 
     Phone and identity numbers in it are masked.
     """
@@ -222,10 +226,10 @@ class MergeCase(CaseCommand):
 
 
 class SplitCase(CaseCommand):
-    """分件: make a second case of a report that names two matters.
+    """分件: split a report that covers two matters into two cases.
 
-    It has a number of its own and the reporter, the time and the evidence of the first, and waits to be
-    classified.
+    The new case has its own number, copies the reporter, time and evidence of the first, and awaits
+    classification.
     """
 
     method: ClassVar[str] = "split_case"
@@ -315,7 +319,7 @@ class RecordAttempt(CaseCommand):
 
 
 class RecordUnreachable(CaseCommand):
-    """三次未联系上: close a case after three attempts on two days; it counts for no satisfaction rate."""
+    """三次未联系上: close a case after three attempts on two days; it is left out of satisfaction rates."""
 
     method: ClassVar[str] = "record_unreachable"
     expected_version: Version | None = None

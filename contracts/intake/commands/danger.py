@@ -9,10 +9,10 @@ from contracts.limits import Version
 
 
 class ConfirmDanger(CaseCommand):
-    """确认危险: confirm that a life is in danger, also where neither the reporter nor a rule said so.
+    """确认危险: confirm that a life is in danger, even if neither the reporter nor a rule said so.
 
-    The grid worker and the department are woken. A case that waits to be classified goes to the department
-    of the rule that recognised it, else to that of the category that the reporter named.
+    The grid worker and the department are alerted, even at night. An unclassified case goes to the department
+    of the rule that matched, or else to that of the category that the reporter named.
     """
 
     method: ClassVar[str] = "confirm_danger"
@@ -20,7 +20,7 @@ class ConfirmDanger(CaseCommand):
 
 
 class DismissDanger(CaseCommand):
-    """排除危险: no life is in danger, and the case goes on as an ordinary one."""
+    """排除危险: record that no life is in danger; the case continues as an ordinary one."""
 
     method: ClassVar[str] = "dismiss_danger"
     expected_version: Version | None = None

@@ -24,7 +24,7 @@ class AddNote(IntakeCommand[NoteReceipt]):
 
 
 class WriteReply(IntakeCommand[ReplyReceipt]):
-    """常用语: keep a text that you write often; if `shared`, for the whole district, which operators may."""
+    """常用语: save a ready-made reply; operators can make it `shared` with the whole district."""
 
     method: ClassVar[str] = "write_reply"
     command_id: UUID
@@ -34,7 +34,7 @@ class WriteReply(IntakeCommand[ReplyReceipt]):
 
 
 class DropReply(IntakeCommand[ReplyReceipt]):
-    """Delete a ready-made reply: your own, or as an operator one of the district."""
+    """Delete one of your ready-made replies or, as an operator, a shared one."""
 
     method: ClassVar[str] = "drop_reply"
     command_id: UUID

@@ -23,9 +23,9 @@ class Channel(StrEnum):
 
 
 class PageOrder(StrEnum):
-    """What comes first in a list: what came in last, what came in first, or what is due first.
+    """The order of a list: newest first, oldest first or earliest due first.
 
-    `due` lists what is still open: dangers to life, then the rest by due time.
+    `due` lists only open items: dangers to life, then the rest by due time.
     """
 
     NEWEST = "newest"  # 最新在前
@@ -48,13 +48,14 @@ class CaseReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CaseBase(msgspec.Struct, frozen=True, kw_only=True):
-    """The fields that a case has in a list and by itself.
+    """The fields shared by a case's list entry and its full view.
 
-    `due_at` is when the next step is due: the lead's answer while departments handle the case, otherwise
-    the step of `waits_for`. It is `provisional` if it depends on a year without a published calendar.
-    With `danger`, the report says or sounds as if somebody's life was in danger.
-    `card` is the last warning 黄牌/红牌 for it. `attempts` counts the visits of this cycle that reached
-    nobody. Only its reporter, dispatchers and inspectors read a `confidential` report.
+    `due_at` is when the next step is due: the lead's answer while departments handle the case, otherwise the
+    step of `waits_for`. It is `provisional` if it depends on a year without a published calendar. With
+    `danger`, the report says or sounds as if somebody's life was in danger. `card` is the last
+    warning 黄牌/红牌
+    for it. `attempts` counts the visits of this cycle that reached nobody. Only its reporter, dispatchers and
+    inspectors read a `confidential` report.
     """
 
     case_id: UUID
@@ -95,7 +96,7 @@ class CaseSummary(CaseBase, frozen=True, kw_only=True):
 
 
 class CaseExcerpt(msgspec.Struct, frozen=True, kw_only=True):
-    """What a list of something else, such as work orders, shows of a case: see `CaseSummary`."""
+    """The part of a case shown in other lists, such as that of work orders; see `CaseSummary`."""
 
     case_id: UUID
     excerpt: str
@@ -116,11 +117,11 @@ class HandledCases(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class NearbyCase(msgspec.Struct, frozen=True, kw_only=True):
-    """An open case that may be the same as a new report, without anything about its reporter.
+    """An open case that may duplicate a new report, without any data about its reporter.
 
-    `excerpt` and `picture` are empty unless the caller may read the report. For others `distance_m` is
-    that to a point within about 70 m of the case; it is None if either place is not known. `mine` says
-    whether the caller reported or supports the case. The gateway adds the `preview`.
+    Unless the caller may read the report, `excerpt` and `picture` are empty and `distance_m` is measured to a
+    point within about 70 m of the case. It is None if either position is unknown. `mine` says whether the
+    caller reported or supports the case. The gateway adds the `preview`.
     """
 
     case_id: UUID
@@ -143,9 +144,9 @@ class NearbyCases(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Suggestion(msgspec.Struct, frozen=True, kw_only=True):
-    """A category that a report's words speak for, and the department that leads its cases.
+    """A category suggested by a report's text, and the department that leads its cases.
 
-    `share` is how probable it is, from 0 to 1. A person decides.
+    `share` is its probability, from 0 to 1. A person makes the decision.
     """
 
     category: str
@@ -154,7 +155,7 @@ class Suggestion(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class SimilarCase(msgspec.Struct, frozen=True, kw_only=True):
-    """An open case that may be the same. `distance_m` is None if either place is not known."""
+    """An open case that may be a duplicate. `distance_m` is None if either position is unknown."""
 
     case_id: UUID
     number: str
@@ -176,7 +177,7 @@ class TriageItem(CaseSummary, frozen=True, kw_only=True):
 
 
 class TriagePage(msgspec.Struct, frozen=True, kw_only=True):
-    """A page of reports that wait to be classified; `next_cursor` and `names` are those of a `CasePage`."""
+    """A page of reports that await classification; `next_cursor` and `names` are as in `CasePage`."""
 
     items: tuple[TriageItem, ...]
     next_cursor: str | None
@@ -191,9 +192,9 @@ class Attempt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Redaction(msgspec.Struct, frozen=True, kw_only=True):
-    """转办稿: what departments and local staff get in place of a confidential report.
+    """转办稿: the version of a confidential report that departments and local staff read.
 
-    With `place` they get its address and point too. `files` are those of the report that they may see.
+    With `place` they also get its address and point. `files` are the report's files that they may see.
     """
 
     text: str
@@ -202,7 +203,7 @@ class Redaction(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CaseAction(msgspec.Struct, frozen=True, kw_only=True):
-    """A step that the caller may take now, as `/reference/terms` names it, and what it needs.
+    """A step that the caller may take now, named as in `/reference/terms`, and the input that it needs.
 
     `needs` can have `text` (1 to 5,000 characters), `photo`, `file`, `point`, `place`, `category`, `score`,
     `master` and `at`. A reason can replace the `point`, and a file the `text` of an answer.
@@ -213,16 +214,15 @@ class CaseAction(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CaseView(CaseBase, frozen=True, kw_only=True):
-    """A case, with what the caller may see of it.
+    """A case, limited to the fields that the caller may see.
 
-    `address` and `point` are None if the caller may not know the exact place. `mine` says whether the
-    caller reported the case. `question` is the last question to the reporter, with its `answer`; both are
-    None for those who may not read them. `master_id` is the case into which this one was merged,
-    `split_with` are the other cases out of the same report,
-    `supporters` the number of reporters whose cases were merged into this one. `refusal` is the reason of
-    a refusal, `lawful_channel` the responsible office, `cancelled_for` the reason of a cancellation.
-    `tried` lists the attempts of a return visit. A closed case can be reopened until `reopen_until`.
-    `actions` are the steps that the caller may take now.
+    `address` and `point` are None if the caller may not know the exact place. `mine` says whether the caller
+    reported the case. `question` is the last question to the reporter, with its `answer`; both are None for
+    those who may not read them. `master_id` is the case into which this one was merged, `split_with` are the
+    other cases out of the same report, `supporters` the number of reporters whose cases were merged into this
+    one. `refusal` is the reason of a refusal, `lawful_channel` the responsible office, `cancelled_for` the
+    reason of a cancellation. `tried` lists the attempts of a return visit. A closed case can be reopened
+    until `reopen_until`. `actions` are the steps that the caller may take now.
 
     Departments get phone and identity numbers masked. If the report is `withheld`, `text` is empty for a
     supporter, and the dispatcher's redaction for departments and staff. Those who read a confidential report
@@ -361,7 +361,7 @@ class PublishedCases(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OwnReport(msgspec.Struct, frozen=True, kw_only=True):
-    """A report with everything that its reporter has said. `files` are the ids of photos and others."""
+    """A report with all of its reporter's texts. `files` are the ids of its photos and other files."""
 
     case_id: UUID
     number: str
@@ -384,7 +384,7 @@ class OwnReport(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class JoinedReport(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody else's report that a person has joined 附议, or into which their own was merged.
+    """Another person's report that this person has joined 附议, or into which their own was merged.
 
     It is `confidential` if their own report is.
     """
@@ -396,7 +396,7 @@ class JoinedReport(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OwnReports(msgspec.Struct, frozen=True, kw_only=True):
-    """A page of a person's reports, newest first. The first page has all that they have joined."""
+    """A page of a person's reports, newest first. The first page also lists all reports that they joined."""
 
     items: tuple[OwnReport, ...]
     joined: tuple[JoinedReport, ...]

@@ -16,7 +16,7 @@ _Words = Annotated[str, limited(maxLength=LONGEST_WORDS)]
 
 
 class DangerStatus(StrEnum):
-    """How far a danger has been looked at."""
+    """The review status of a danger."""
 
     SUSPECTED = "suspected"  # 疑似: recognised in the words; only the dispatchers have been woken
     ALERTED = "alerted"  # 已告警: the grid worker has been woken too; no dispatcher has answered yet
@@ -25,12 +25,12 @@ class DangerStatus(StrEnum):
 
 
 class OpenDanger(msgspec.Struct, frozen=True, kw_only=True):
-    """A danger that no dispatcher has answered.
+    """A danger that no dispatcher has confirmed or dismissed.
 
-    `words` are those by which it is recognised, None if only the reporter says so, and `rule` is the rule
-    that they meet, None if they only resemble the examples. At `confirms_at` it counts as confirmed. `lead`
-    is the department that has the case or, until it is classified, the one that would get it.
-    If `withheld`, the report is confidential, and the department reads nothing until it is redacted.
+    `words` are the words that triggered it, None if only the reporter declared it. `rule` is the rule that
+    they match, None if they only resemble the examples. At `confirms_at` it is confirmed automatically.
+    `lead` is the department that has the case or, until it is classified, the one that would get it. If
+    `withheld`, the report is confidential, and the department cannot read it until it is redacted.
     """
 
     case_id: UUID
@@ -58,7 +58,7 @@ class OpenDangers(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DangerRule(msgspec.Struct, frozen=True, kw_only=True):
-    """One kind of emergency. A text meets it if it meets one of its lines."""
+    """One kind of emergency. A text matches the rule if it matches any of its lines."""
 
     name: _Name
     category: Annotated[Code, described("Where a confirmed danger goes if nobody classifies it.")] | None
@@ -74,7 +74,7 @@ class DangerRule(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class WordList(msgspec.Struct, frozen=True, kw_only=True):
-    """Words under one name, separated by `、` or commas."""
+    """A named list of words, separated by `、` or commas."""
 
     name: _Name
     words: _Words
@@ -95,7 +95,7 @@ class ContextWords(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DangerRules(msgspec.Struct, frozen=True, kw_only=True):
-    """The rules of a district. Each of `misspellings` is a word with the ways in which it is mistyped."""
+    """A district's danger rules. Each of `misspellings` is a word with its common misspellings."""
 
     rules: Annotated[tuple[DangerRule, ...], limited(maxItems=MOST_RULES)]
     lists: Annotated[tuple[WordList, ...], limited(maxItems=MOST_LISTS)]
@@ -123,7 +123,10 @@ class DangerRulesReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DangerTrial(msgspec.Struct, frozen=True, kw_only=True):
-    """Whether a text counts as a danger, and by which words; without a `rule` they resemble the examples."""
+    """Whether a text counts as a danger, and the words that matched.
+
+    Without a `rule`, they only resemble the examples.
+    """
 
     danger: bool
     rule: str | None

@@ -60,7 +60,7 @@ class Ranking(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class FigureCase(msgspec.Struct, frozen=True, kw_only=True):
-    """A case behind a figure, and how often it counts in the numerator and in the denominator."""
+    """A case behind a figure, and its contribution to the numerator and the denominator."""
 
     case_id: UUID
     number: str
@@ -82,11 +82,11 @@ class FigureCases(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class GroupWork(msgspec.Struct, frozen=True, kw_only=True):
-    """The cases of a community or a department: two numbers for a period, and two for now.
+    """The workload of a community or a department: two counts for a period, and two current ones.
 
-    `reported` and `closed` count cases by when that happened, `open` those that are open now, and `late` how
-    many of these are past their due time. A department has the cases that it leads; of the open ones, those
-    that are with it now.
+    `reported` and `closed` count the cases reported or closed in the period, `open` those open now, and
+    `late` how many of these are overdue. A department's counts cover the cases that it leads; `open` only
+    those currently with it.
     """
 
     group: str
@@ -145,7 +145,7 @@ class StepCount(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class GroupCount(msgspec.Struct, frozen=True, kw_only=True):
-    """The open cases of a community or a grid, or those that are with a department now."""
+    """The number of open cases in a community or a grid, or currently with a department."""
 
     group: str
     open: int
@@ -178,7 +178,7 @@ class PeriodCount(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Movement(msgspec.Struct, frozen=True, kw_only=True):
-    """A case that came to a step; who moved it is not said."""
+    """A case's arrival at a step, without the person who moved it."""
 
     case_id: UUID
     at: datetime
@@ -203,14 +203,14 @@ class CurrentCase(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CurrentCases(msgspec.Struct, frozen=True, kw_only=True):
-    """A page of the cases behind a number, those reported first at the beginning."""
+    """A page of the cases behind a number, oldest first."""
 
     items: tuple[CurrentCase, ...]
     next_cursor: str | None
 
 
 class Overview(msgspec.Struct, frozen=True, kw_only=True):
-    """What stands where at one moment, and what has come of the cases of the last half-year.
+    """The current cases by step and group, and the results of the last six months.
 
     `communities` and `departments` have the groups with open cases, `grids` too. The completion rates of
     communities and the on-time rates of departments count the cases reported from `since` up to, not

@@ -16,7 +16,7 @@ class NoteReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Note(msgspec.Struct, frozen=True, kw_only=True):
-    """A note with its writer; `to` is the colleague whom the case was handed over to with it.
+    """A note and its author; `to` is the colleague to whom it handed the case over.
 
     The gateway adds the names, which are None for accounts that are not staff any more.
     """
@@ -38,7 +38,7 @@ class Notes(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Colleague(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody of the staff, with their roles of today."""
+    """A member of staff, with their current roles."""
 
     account_id: UUID
     name: str

@@ -36,7 +36,7 @@ _Appointments = Annotated[tuple[Appointment, ...], limited(minItems=1, maxItems=
 
 
 class InviteAccount(RegistryCommand[StaffAccount]):
-    """Open an account for somebody who will set its password."""
+    """Open an account whose owner sets the password through an invitation."""
 
     method: ClassVar[str] = "invite_account"
     command_id: UUID
@@ -47,7 +47,7 @@ class InviteAccount(RegistryCommand[StaffAccount]):
 
 
 class ChangeAccount(RegistryCommand[StaffAccount]):
-    """Change the name of an account, or replace its appointments. What is left out stays."""
+    """Rename an account or replace its appointments. Omitted fields are left unchanged."""
 
     method: ClassVar[str] = "change_account"
     command_id: UUID
@@ -57,10 +57,10 @@ class ChangeAccount(RegistryCommand[StaffAccount]):
 
 
 class CloseAccount(RegistryCommand[StaffAccount]):
-    """Close the account of somebody who has left. It cannot be opened again.
+    """Close the account of a member of staff who has left. It cannot be reopened.
 
-    The successor takes over its present and future appointments, except that of an operator. Without a
-    successor, this is refused if nobody else would have a role at its place.
+    The successor takes over its current and future appointments, except that of an operator. Without a
+    successor, this is refused if one of its roles would be left vacant at its place.
     """
 
     method: ClassVar[str] = "close_account"

@@ -14,7 +14,7 @@ MOST_PLEDGES = 50
 
 
 class Pledge(msgspec.Struct, frozen=True, kw_only=True):
-    """What a unit promises, and by when."""
+    """A local unit's promise and its due date."""
 
     about: Annotated[str, words(2, 200)]
     due_on: date
@@ -46,7 +46,7 @@ class SignAgreement(RegistryCommand[AgreementReceipt]):
 
 
 class EndAgreement(RegistryCommand[AgreementReceipt]):
-    """End an agreement with its open promises, at the wish of either side. The reason is public."""
+    """End an agreement and its open pledges, at the request of either side. The reason is public."""
 
     method: ClassVar[str] = "end_agreement"
     command_id: UUID
@@ -55,7 +55,7 @@ class EndAgreement(RegistryCommand[AgreementReceipt]):
 
 
 class SettlePledge(RegistryCommand[AgreementReceipt]):
-    """Record that a promise was kept, or with a `reason` that it has ended without that."""
+    """Record that a pledge was kept or, with a `reason`, that it ended unfulfilled."""
 
     method: ClassVar[str] = "settle_pledge"
     command_id: UUID

@@ -11,7 +11,7 @@ Text = Annotated[str, words(SHORTEST, LONGEST)]
 
 
 class Announce(RegistryCommand[AnnouncementReceipt]):
-    """发通知: tell everybody who lives in these places, each of them once."""
+    """发通知: send an announcement to everyone who lives in these places, once per person."""
 
     method: ClassVar[str] = "announce"
     command_id: UUID
@@ -22,7 +22,7 @@ class Announce(RegistryCommand[AnnouncementReceipt]):
 
 
 class EndAnnouncement(RegistryCommand[AnnouncementReceipt]):
-    """解除: tell the same people that it is over."""
+    """解除: end an announcement and notify its recipients."""
 
     method: ClassVar[str] = "end_announcement"
     command_id: UUID

@@ -6,6 +6,6 @@ from contracts.rpc import A, Command
 
 
 class RegistryCommand(Command[A]):
-    """A command that registry carries out."""
+    """A command that the registry service handles."""
 
     service: ClassVar[str] = "registry"

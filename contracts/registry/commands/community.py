@@ -11,7 +11,7 @@ _Name = Annotated[str, limited(minLength=2, maxLength=60)]
 
 
 class SaveListing(RegistryCommand[ListingReceipt]):
-    """Enter a facility, premises or a provider into the directory: one of the three, as checked today."""
+    """Add or correct a directory entry, marked as checked today: a facility, premises or a provider."""
 
     method: ClassVar[str] = "save_listing"
     command_id: UUID
@@ -24,7 +24,7 @@ class SaveListing(RegistryCommand[ListingReceipt]):
 
 
 class RemoveListing(RegistryCommand[ListingReceipt]):
-    """Take an entry out of the directory. Complaints about it go on."""
+    """Remove an entry from the directory. Complaints about it remain open."""
 
     method: ClassVar[str] = "remove_listing"
     command_id: UUID
@@ -33,7 +33,7 @@ class RemoveListing(RegistryCommand[ListingReceipt]):
 
 
 class CountContact(RegistryCommand[ContactCounted]):
-    """一口受理: count a matter at the window for the community, without who brought or took it."""
+    """一口受理: count an enquiry at the service window, without recording the resident or the clerk."""
 
     method: ClassVar[str] = "count_contact"
     command_id: UUID

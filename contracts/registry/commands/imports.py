@@ -15,7 +15,7 @@ from contracts.registry.views.people import ImportKind
 class StartImport(RegistryCommand[ImportReceipt]):
     """Import a file in the background. `content` is compressed and encrypted for registry.
 
-    With `skip_faulty` the right rows are imported although others have errors.
+    With `skip_faulty`, the valid rows are imported even if others have errors.
     """
 
     method: ClassVar[str] = "start_import"

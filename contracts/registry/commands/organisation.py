@@ -53,7 +53,7 @@ class ConsultOnReorganisation(RegistryCommand[ReorganisationReceipt]):
 
 
 class ApproveReorganisation(RegistryCommand[ReorganisationReceipt]):
-    """Record the district government's decision, and what the residents had said. Both are public."""
+    """Record the district government's decision and the residents' comments. Both are public."""
 
     method: ClassVar[str] = "approve_reorganisation"
     command_id: UUID
@@ -79,7 +79,7 @@ class RecordElection(RegistryCommand[ReorganisationReceipt]):
 
 
 class SignHandover(RegistryCommand[ReorganisationReceipt]):
-    """Record who has handed something over to whom, and when."""
+    """Record the handover of an item: its giver, its recipient and the date."""
 
     method: ClassVar[str] = "sign_handover"
     command_id: UUID
@@ -100,7 +100,7 @@ class SettleReorganisation(RegistryCommand[ReorganisationReceipt]):
 
 
 class WithdrawReorganisation(RegistryCommand[ReorganisationReceipt]):
-    """Give up a reorganisation that is not in force yet."""
+    """Withdraw a reorganisation that is not in force yet."""
 
     method: ClassVar[str] = "withdraw_reorganisation"
     command_id: UUID

@@ -10,7 +10,7 @@ from contracts.registry.views.party import PartyReceipt
 
 
 class NameSecretary(RegistryCommand[PartyReceipt]):
-    """Name the Party secretary of the community or the department where somebody works."""
+    """Appoint a member of staff as Party secretary of their community or department."""
 
     method: ClassVar[str] = "name_secretary"
     command_id: UUID
@@ -18,7 +18,7 @@ class NameSecretary(RegistryCommand[PartyReceipt]):
 
 
 class SavePartyUnit(RegistryCommand[PartyReceipt]):
-    """Put a branch on grids, or a group on buildings, from today on. Without places it is dissolved."""
+    """Assign a branch to grids, or a group to buildings, from today. Without places it is dissolved."""
 
     method: ClassVar[str] = "save_party_unit"
     command_id: UUID
@@ -42,7 +42,7 @@ class MakeOffer(RegistryCommand[PartyReceipt]):
 
 
 class AcceptOffer(RegistryCommand[PartyReceipt]):
-    """Take up an offer for the community."""
+    """Accept a member's offer on behalf of the community."""
 
     method: ClassVar[str] = "accept_offer"
     command_id: UUID
@@ -50,7 +50,7 @@ class AcceptOffer(RegistryCommand[PartyReceipt]):
 
 
 class EndOffer(RegistryCommand[PartyReceipt]):
-    """End an offer, without a reason. One that was never taken up is deleted."""
+    """End an offer; no reason is needed. An offer that was never accepted is deleted."""
 
     method: ClassVar[str] = "end_offer"
     command_id: UUID
@@ -58,7 +58,7 @@ class EndOffer(RegistryCommand[PartyReceipt]):
 
 
 class RecordPartyService(RegistryCommand[PartyReceipt]):
-    """Record what a member has done."""
+    """Record a service that a member has performed."""
 
     method: ClassVar[str] = "record_party_service"
     command_id: UUID

@@ -18,7 +18,7 @@ _Address = Annotated[_Data, limited(**length(1, 200))]
 
 
 class Removable(StrEnum):
-    """The data of a person that can be taken off the record, such as a phone that was passed on."""
+    """The fields that can be removed from a person's record, such as a reassigned phone number."""
 
     ID_NUMBER = "id_number"  # 身份证号
     PHONE = "phone"  # 电话
@@ -27,7 +27,7 @@ class Removable(StrEnum):
 
 
 class RegisterPerson(RegistryCommand[PersonReceipt]):
-    """Register a person of your community, with the household where they have lived since a day."""
+    """Register a resident of your community, with their household and the day when they moved in."""
 
     method: ClassVar[str] = "register_person"
     secrets: ClassVar[tuple[str, ...]] = ("name", "birthday", "id_number", "phone", "address")
@@ -44,9 +44,9 @@ class RegisterPerson(RegistryCommand[PersonReceipt]):
 
 
 class MovePerson(RegistryCommand[PersonReceipt]):
-    """Record where a person of your community lives from a day on. A frozen roll does not change.
+    """Record that a resident of your community has moved. A frozen roll does not change.
 
-    Somebody who has left the district has no household.
+    Omit the household for a person who has left the district.
     """
 
     method: ClassVar[str] = "move_person"
@@ -58,9 +58,9 @@ class MovePerson(RegistryCommand[PersonReceipt]):
 
 
 class CorrectPerson(RegistryCommand[PersonReceipt]):
-    """Put right what was written down wrongly about a person of your community. What is left out stays.
+    """Correct mistakes in the record of a resident of your community. Omitted fields are left unchanged.
 
-    Household, relation and `since` are those of the present residence; somebody who moves has a new one. The
+    Household, relation and `since` refer to the current residence; a move creates a new one instead. The
     earlier data stays on record.
     """
 
@@ -84,7 +84,7 @@ class CorrectPerson(RegistryCommand[PersonReceipt]):
 class ImportRows(RegistryCommand[ImportReport], omit_defaults=True):
     """Import every row of a file (Excel or CSV), or none.
 
-    With `correct`, persons who live there already are put right where the file differs.
+    With `correct`, existing residents are corrected where the file differs.
     """
 
     method: ClassVar[str] = "import_rows"

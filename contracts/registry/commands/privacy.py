@@ -14,9 +14,9 @@ _Text = Annotated[str, limited(maxLength=500)]
 
 
 class AskAboutOwnData(RegistryCommand[DataRequestReceipt]):
-    """Ask for a correction of your data, saying what is wrong, or for its deletion.
+    """Request the deletion of your data, or its correction with a description of the mistake.
 
-    `GET /me/data` shows what becomes of it.
+    `GET /me/data` shows the state of the request.
     """
 
     method: ClassVar[str] = "ask_about_own_data"
@@ -28,7 +28,7 @@ class AskAboutOwnData(RegistryCommand[DataRequestReceipt]):
 
 
 class NoteDataRequest(RegistryCommand[DataRequestReceipt]):
-    """Note what a person of your community asks about their data at the window."""
+    """Record a data request that a resident of your community makes at the service window."""
 
     method: ClassVar[str] = "note_data_request"
     secrets: ClassVar[tuple[str, ...]] = ("text",)

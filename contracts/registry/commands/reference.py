@@ -48,7 +48,7 @@ class DefinePlace(RegistryCommand[ReferenceChange]):
 
 
 class DefineCategory(RegistryCommand[ReferenceChange]):
-    """Add, change or close a category. A new one of the second level needs all but `small` and `photos`."""
+    """Add, change or close a category. A new second-level one needs every field but `small` and `photos`."""
 
     method: ClassVar[str] = "define_category"
     command_id: UUID
@@ -86,7 +86,7 @@ class DefineDepartment(RegistryCommand[ReferenceChange]):
 
 
 class SetWorkingHours(RegistryCommand[ReferenceChange]):
-    """Change the hours of every working day. What is due by then stays due."""
+    """Change the hours of every working day. Existing due dates do not change."""
 
     method: ClassVar[str] = "set_working_hours"
     command_id: UUID
@@ -95,7 +95,7 @@ class SetWorkingHours(RegistryCommand[ReferenceChange]):
 
 
 class PublishYear(RegistryCommand[CalendarView]):
-    """Publish how a year is worked, from the State Council's notice. What is due by then stays due."""
+    """Publish a year's working days from the State Council's notice. Existing due dates do not change."""
 
     method: ClassVar[str] = "publish_year"
     command_id: UUID
@@ -109,7 +109,7 @@ class PublishYear(RegistryCommand[CalendarView]):
 
 
 class LoadYear(RegistryCommand[CalendarView]):
-    """Publish how a year is worked, from a table with the columns `date` and `works`."""
+    """Publish a year's working days from a table with the columns `date` and `works`."""
 
     method: ClassVar[str] = "load_year"
     command_id: UUID
@@ -117,9 +117,9 @@ class LoadYear(RegistryCommand[CalendarView]):
 
 
 class LoadReference(RegistryCommand[ReferenceChanges]):
-    """Add and change what a table contains: all of its rows, or none. Other items stay as they are.
+    """Add and update the items in a table, either all rows or none. Other items are left unchanged.
 
-    Without `on`, it holds from today on. Outlines come as GeoJSON, in these `coordinates`.
+    Without `on`, the changes apply from today. Outlines are sent as GeoJSON, in these `coordinates`.
     """
 
     method: ClassVar[str] = "load_reference"

@@ -22,7 +22,7 @@ _Confidential = Annotated[
 
 
 class PlanVisits(RegistryCommand[CommitmentReceipt]):
-    """定期走访: visit a household regularly, with its consent."""
+    """定期走访: schedule regular visits to a household, with its consent."""
 
     method: ClassVar[str] = "plan_visits"
     command_id: UUID
@@ -34,7 +34,7 @@ class PlanVisits(RegistryCommand[CommitmentReceipt]):
 
 
 class TakeErrand(RegistryCommand[CommitmentReceipt]):
-    """接受委托: do an errand for somebody who cannot go, as they have authorised in writing.
+    """接受委托: accept an errand for a resident who cannot go in person, with their written authorisation.
 
     An authorisation names the agent, the matter, what the agent may do, and until when, and is signed (Civil
     Code, article 165). The deputy is named in it as well, since passing an errand on needs consent (169).
@@ -57,7 +57,7 @@ class TakeErrand(RegistryCommand[CommitmentReceipt]):
 
 
 class HandInErrand(RegistryCommand[CommitmentReceipt]):
-    """递交: the papers are with an office, whose time is not the agent's."""
+    """递交: record that the papers were submitted to an office; its processing time is not the agent's."""
 
     method: ClassVar[str] = "hand_in_errand"
     command_id: UUID
@@ -66,7 +66,7 @@ class HandInErrand(RegistryCommand[CommitmentReceipt]):
 
 
 class FinishErrand(RegistryCommand[CommitmentReceipt]):
-    """办结退还: the errand is done, and all papers are given back against signature."""
+    """办结退还: finish an errand; all papers are returned against a signature."""
 
     method: ClassVar[str] = "finish_errand"
     command_id: UUID
@@ -75,7 +75,7 @@ class FinishErrand(RegistryCommand[CommitmentReceipt]):
 
 
 class EndCommitment(RegistryCommand[CommitmentReceipt]):
-    """结束: visits are not needed any more, or a promise cannot be kept."""
+    """结束: end a commitment, because visits are no longer needed or a promise cannot be kept."""
 
     method: ClassVar[str] = "end_commitment"
     command_id: UUID
@@ -84,10 +84,10 @@ class EndCommitment(RegistryCommand[CommitmentReceipt]):
 
 
 class WriteEntry(RegistryCommand[DiaryReceipt]):
-    """记日志: write down what was heard and done, at a household or on the way.
+    """记日志: write a diary entry about a household or the grid.
 
-    With `met`, this was a visit, and the next one is planned by it. A promise comes back in the round on its
-    day; `keeps` names one that has been kept.
+    With `met`, it records a visit, whose result determines the date of the next. A promise appears in the
+    round on its due date; `keeps` names a promise that has been kept.
     """
 
     method: ClassVar[str] = "write_entry"
@@ -105,7 +105,7 @@ class WriteEntry(RegistryCommand[DiaryReceipt]):
 
 
 class WriteEntryOfCase(WriteEntry):
-    """记日志: the same about a case that was made of what was heard."""
+    """记日志: write a diary entry that is linked to the case reported from it."""
 
     method: ClassVar[str] = "write_entry_of_case"
     case_id: UUID
@@ -114,7 +114,7 @@ class WriteEntryOfCase(WriteEntry):
 class CorrectEntry(RegistryCommand[DiaryReceipt]):
     """更正日志: correct an entry of your own grid, or one that you wrote in a grid that you still look after.
 
-    What is left out stays as it is. The earlier version is kept.
+    Omitted fields are left unchanged. The earlier version is kept.
     """
 
     method: ClassVar[str] = "correct_entry"

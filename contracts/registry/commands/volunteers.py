@@ -15,7 +15,7 @@ _ForWhom = Annotated[UUID, described("At the window: who has asked for it.")]
 
 
 class FoundTeam(RegistryCommand[TeamReceipt]):
-    """成立服务队 in your community."""
+    """成立服务队: create a volunteer team in your community."""
 
     method: ClassVar[str] = "found_team"
     command_id: UUID
@@ -34,7 +34,7 @@ class JoinTeam(RegistryCommand[TeamReceipt]):
 
 
 class AcceptMember(RegistryCommand[TeamReceipt]):
-    """接收队员: as its leader or a clerk, accept somebody who has joined a team, or remove them."""
+    """接收队员: as a team's leader or a clerk, accept a new member or remove one."""
 
     method: ClassVar[str] = "accept_member"
     command_id: UUID
@@ -44,7 +44,7 @@ class AcceptMember(RegistryCommand[TeamReceipt]):
 
 
 class NameLeader(RegistryCommand[TeamReceipt]):
-    """指定队长: make a member the leader of a team of your community, in place of the one before."""
+    """指定队长: make a member the leader of a team in your community, replacing the previous leader."""
 
     method: ClassVar[str] = "name_leader"
     command_id: UUID
@@ -64,7 +64,7 @@ class AskForHelp(RegistryCommand[CommitmentReceipt]):
 
 
 class OfferTask(RegistryCommand[CommitmentReceipt]):
-    """招募: show a request to a team. Whoever does so organises it."""
+    """招募: offer a request for help to a team. The caller becomes the task's organiser."""
 
     method: ClassVar[str] = "offer_task"
     command_id: UUID
@@ -93,7 +93,7 @@ class TimeGiven(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RecordHours(RegistryCommand[CommitmentReceipt]):
-    """记录时长, by whoever has organised the task or by the service centre; again to correct it."""
+    """记录时长: record a task's hours, as its organiser or a clerk. Send it again to correct them."""
 
     method: ClassVar[str] = "record_hours"
     command_id: UUID

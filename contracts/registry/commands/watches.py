@@ -12,7 +12,7 @@ _DoneAt = Annotated[datetime, described("When, if that was without a connection.
 
 
 class AgreeWatch(RegistryCommand[CommitmentReceipt]):
-    """结对: begin a watch tomorrow, as the person and both neighbours have agreed."""
+    """结对: start a watch from tomorrow, with the consent of the person and both neighbours."""
 
     method: ClassVar[str] = "agree_watch"
     command_id: UUID
@@ -33,9 +33,10 @@ class AgreeWatch(RegistryCommand[CommitmentReceipt]):
 
 
 class SeeWell(RegistryCommand[CommitmentReceipt]):
-    """报平安: the person is well. It counts for the day on which they were seen.
+    """报平安: report that the person is well. The sign counts for the day on which they were seen.
 
-    Before 05:00 it counts for the day before. One that ends an earlier day's alarm does not replace today's.
+    Before 05:00 it counts for the day before. A sign that ends an earlier day's alarm does not replace
+    today's.
     """
 
     method: ClassVar[str] = "see_well"
@@ -45,9 +46,9 @@ class SeeWell(RegistryCommand[CommitmentReceipt]):
 
 
 class ReportAway(RegistryCommand[CommitmentReceipt]):
-    """外出: the person is not at home, up to and including a day within the next 90.
+    """外出: report that the person is away, up to and including a day within the next 90.
 
-    More than three days need a proven person, and the grid worker is told.
+    An absence of more than three days needs proof of the caller's identity, and the grid worker is notified.
     """
 
     method: ClassVar[str] = "report_away"
@@ -58,9 +59,10 @@ class ReportAway(RegistryCommand[CommitmentReceipt]):
 
 
 class LeaveWatch(RegistryCommand[CommitmentReceipt]):
-    """退出, without a reason. The grid worker stands in for a neighbour; for the person, the watch ends.
+    """退出: leave a watch; no reason is needed.
 
-    It needs a proven person, and the grid worker is told.
+    If a neighbour leaves, the grid worker stands in; if the watched person does, the watch ends. It needs
+    proof of the caller's identity, and the grid worker is notified.
     """
 
     method: ClassVar[str] = "leave_watch"

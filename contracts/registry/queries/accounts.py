@@ -1,8 +1,6 @@
 """Queries about staff accounts, passwords and contact channels.
 
-Passwords and personal data are only sent by RPC, which is not persistent, and are never logged.
-
-Passwords and tokens are only sent by RPC, which is not persistent, and are never logged or kept.
+Passwords, tokens and personal data are only sent by RPC, which is not persistent, and are never logged.
 """
 
 from typing import Annotated, ClassVar
@@ -32,7 +30,7 @@ from contracts.vocabulary import DeliveryChannel, Role
 
 
 class CheckPassword(RegistryWritingQuery[AccountView]):
-    """The account of the person who signs in. `code` is that of their second factor, if they have one."""
+    """Sign in with a password and return the account. `code` is the second-factor code, if one is set up."""
 
     method: ClassVar[str] = "check_password"
     login: str
@@ -41,7 +39,7 @@ class CheckPassword(RegistryWritingQuery[AccountView]):
 
 
 class ListDemoLogins(RegistryQuery[DemoLogins]):
-    """The accounts that a demo offers to whoever opens it: one for each role. A real district has none."""
+    """The public accounts of a demo, one for each role. A real district has none."""
 
     method: ClassVar[str] = "demo_logins"
 
@@ -54,7 +52,7 @@ class GetAccount(RegistryQuery[AccountView]):
 
 
 class ListAccounts(RegistryQuery[StaffPage]):
-    """A page of the accounts of staff, in the order of their logins."""
+    """A page of staff accounts, ordered by login."""
 
     method: ClassVar[str] = "list_accounts"
     role: Annotated[Role | None, described("Only those who have this role today or will have it.")] = None
@@ -73,35 +71,35 @@ class ListColleagues(RegistryQuery[Colleagues]):
 
 
 class NameColleagues(RegistryQuery[Colleagues]):
-    """The names of up to a hundred accounts of staff, also of those who have left."""
+    """The names of up to a hundred staff accounts, including closed ones."""
 
     method: ClassVar[str] = "name_colleagues"
     account_ids: tuple[UUID, ...]
 
 
 class ListGrids(RegistryQuery[Grids]):
-    """Every grid, with who is in charge of it, from when to when, and who stands in for them."""
+    """Every grid, with its grid workers, their periods and their stand-ins."""
 
     method: ClassVar[str] = "grids"
     community: Code | None = None
 
 
 class GetStaffAccount(RegistryQuery[StaffAccount]):
-    """An account of staff."""
+    """A staff account."""
 
     method: ClassVar[str] = "staff_account"
     account_id: UUID
 
 
 class GetAccountHistory(RegistryQuery[AccountHistory]):
-    """What was done to an account, when and by whom."""
+    """The history of changes to an account, with their times and authors."""
 
     method: ClassVar[str] = "account_history"
     account_id: UUID
 
 
 class IssueInvitation(RegistryWritingQuery[InvitationIssued]):
-    """Let somebody set a new password by a link that is valid once. The present password ends at once.
+    """Issue a one-time link for setting a new password. The current password is revoked at once.
 
     The link leads to the web client at `site`. It is sent to `email` if the cell has a mail server.
     """
@@ -122,7 +120,7 @@ class AcceptInvitation(RegistryWritingQuery[InvitationAccepted]):
 
 
 class OfferSecondFactor(RegistryWritingQuery[SecondFactorOffered]):
-    """A new secret for an authenticator app. `code` is that of the present second factor, if there is one."""
+    """Generate a secret for an authenticator app. `code` is from the current second factor, if any."""
 
     method: ClassVar[str] = "offer_second_factor"
     login: str
@@ -131,7 +129,7 @@ class OfferSecondFactor(RegistryWritingQuery[SecondFactorOffered]):
 
 
 class AcceptSecondFactor(RegistryWritingQuery[RecoveryCodes]):
-    """Let the secret that was offered last count from now on, by a code of it."""
+    """Activate the most recently offered secret by entering a code generated from it."""
 
     method: ClassVar[str] = "accept_second_factor"
     login: str
@@ -140,10 +138,10 @@ class AcceptSecondFactor(RegistryWritingQuery[RecoveryCodes]):
 
 
 class SignInByProvider(RegistryWritingQuery[AccountView]):
-    """The account of somebody whom the district's identity provider has verified.
+    """Sign in a user whom the district's identity provider has verified, and return the account.
 
-    `issuer` and `subject` identify the person for good. `login` counts at the first sign-in alone: it names
-    the account. With `second_factor`, the provider has checked one; otherwise `code` is that of ours.
+    `issuer` and `subject` identify the person permanently. `login` is used only at the first sign-in, to find
+    the account. With `second_factor`, the provider has checked one; otherwise `code` is the code of ours.
     """
 
     method: ClassVar[str] = "sign_in_by_provider"
@@ -166,7 +164,7 @@ Given = Annotated[str, msgspec.Meta(max_length=512)]
 
 
 class ListOwnContacts(RegistryQuery[OwnContacts]):
-    """How you are reached outside of the system. Only a part of each address is shown."""
+    """The external channels on which you can be reached. Addresses are partly masked."""
 
     method: ClassVar[str] = "list_own_contacts"
 
@@ -178,7 +176,7 @@ class ListUndelivered(RegistryQuery[UndeliveredList]):
 
 
 class BeginLink(RegistryQuery[LinkBegun]):
-    """Begin to link the caller's account with WeChat or WeCom; `site` is the address of the web client."""
+    """Start linking the caller's account with WeChat or WeCom; `site` is the URL of the web client."""
 
     method: ClassVar[str] = "begin_link"
     channel: DeliveryChannel
@@ -195,7 +193,7 @@ class AcceptLink(RegistryWritingQuery[OwnContacts]):
 
 
 class RemoveLink(RegistryWritingQuery[OwnContacts]):
-    """Remove what the caller has linked."""
+    """Remove the caller's link on a channel."""
 
     method: ClassVar[str] = "remove_link"
     channel: DeliveryChannel

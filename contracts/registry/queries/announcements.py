@@ -8,13 +8,13 @@ from contracts.registry.views.announcements import LONGEST, AnnouncementPreview,
 
 
 class ListAnnouncements(RegistryQuery[Announcements]):
-    """The announcements that you were told of; for staff, those of the whole district."""
+    """The announcements that were sent to you; for staff, those of the whole district."""
 
     method: ClassVar[str] = "announcements"
 
 
 class PreviewAnnouncement(RegistryQuery[AnnouncementPreview]):
-    """What an announcement would do."""
+    """Preview an announcement's audience, text and sending time."""
 
     method: ClassVar[str] = "preview_announcement"
     places: Places

@@ -9,20 +9,20 @@ from contracts.registry.views.people import ImportKind
 
 
 class GetImportKey(RegistryQuery[ImportKey]):
-    """The public key for which a file is encrypted."""
+    """The public key with which to encrypt a file for import."""
 
     method: ClassVar[str] = "import_key"
 
 
 class GetImportSample(RegistryQuery[ImportSample]):
-    """The workbook with which an import begins."""
+    """The template workbook for an import."""
 
     method: ClassVar[str] = "import_sample"
     kind: ImportKind
 
 
 class GetImport(RegistryQuery[ImportView]):
-    """How far one of your imports is, and what was wrong with its rows."""
+    """The progress of one of your imports, and the faults in its rows."""
 
     method: ClassVar[str] = "get_import"
     import_id: UUID

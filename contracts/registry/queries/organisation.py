@@ -1,4 +1,4 @@
-"""Queries about reorganisations 区划调整, the history of places and the organisation chart."""
+"""Queries about reorganisations 区划调整, the organisation chart, agreements and Party work."""
 
 from datetime import date
 from typing import Annotated, ClassVar
@@ -31,27 +31,27 @@ class ListReorganisationFiles(RegistryQuery[views.Reorganisations]):
 
 
 class GetReorganisationFile(RegistryQuery[views.ReorganisationFile]):
-    """A reorganisation with who moves where, its handover, and what you may do."""
+    """A reorganisation with its staff moves, its handover and the steps that you may take."""
 
     method: ClassVar[str] = "reorganisation_file"
     reorganisation_id: UUID
 
 
 class GetPlannedEvent(RegistryQuery[views.PlannedEvent]):
-    """What the other services are told of a reorganisation, for a preview."""
+    """The event that a reorganisation sends to the other services, for a preview."""
 
     method: ClassVar[str] = "planned_event"
     reorganisation_id: UUID
 
 
 class GetReorganised(RegistryQuery[views.Reorganised]):
-    """What sessions have to know of the reorganisations in force."""
+    """The summary of the reorganisations in force that the gateway needs for sessions."""
 
     method: ClassVar[str] = "reorganised"
 
 
 class ListStaffOfUnits(RegistryQuery[views.StaffList]):
-    """Who works for communities and departments, for planning."""
+    """The staff of communities and departments, for planning a reorganisation."""
 
     method: ClassVar[str] = "staff_of_units"
 
@@ -84,7 +84,7 @@ class ListOwnAgreements(RegistryQuery[Agreements]):
 
 
 class ListOwnOffers(RegistryQuery[Offers]):
-    """What you have offered as a Party member."""
+    """Your offers as a Party member."""
 
     method: ClassVar[str] = "own_offers"
 

@@ -36,7 +36,7 @@ class GetCommunity(RegistryQuery[CommunityView]):
 
 
 class GetPerson(RegistryQuery[PersonView]):
-    """A person behind masks."""
+    """A person's masked data."""
 
     method: ClassVar[str] = "person"
     person_id: UUID
@@ -51,7 +51,7 @@ class FindCaller(RegistryQuery[CallerFound]):
 
 
 class ListPersons(RegistryQuery[PersonPage]):
-    """A page of the persons who live at a place, behind masks."""
+    """A page of the persons who live at a place, masked."""
 
     method: ClassVar[str] = "list_persons"
     place: _Place
@@ -60,9 +60,9 @@ class ListPersons(RegistryQuery[PersonPage]):
 
 
 class FindPersons(RegistryQuery[PersonPage]):
-    """Up to fifty persons of your community with a name, a phone or an identity number, behind masks.
+    """Search your community by name, phone or identity number; returns up to fifty persons, masked.
 
-    A part of the name is enough. Those who have left or died are among them.
+    Part of a name is enough. Persons who have left or died are included.
     """
 
     method: ClassVar[str] = "find_persons"
@@ -86,24 +86,24 @@ class RevealPerson(RegistryWritingQuery[PersonRevealed]):
 
 
 class ListCorrections(RegistryQuery[CorrectionPage]):
-    """What was put right about a person, and why."""
+    """The corrections of a person's record, with their reasons."""
 
     method: ClassVar[str] = "corrections"
     person_id: UUID
 
 
 class ListRollChanges(RegistryQuery[RollChanges]):
-    """Who joined a roll since the last one of its place, who left, and why."""
+    """The persons who joined or left a roll since the previous one of its place, with the reasons."""
 
     method: ClassVar[str] = "roll_changes"
     roll_id: UUID
 
 
 class ListRollEntries(RegistryQuery[RollEntryPage]):
-    """名册内容: a page of a roll with masked names. Electors see what is theirs, staff see everything.
+    """名册内容: a page of a roll with masked names. Electors see their own entries, staff see all.
 
-    The window finds the entitlement of somebody who votes on paper by `place`: their household, or the flat
-    that an organisation owns.
+    Clerks find a paper voter's entitlement by `place`: their household, or the flat that an organisation
+    owns.
     """
 
     method: ClassVar[str] = "roll_entries"
@@ -139,7 +139,7 @@ class CheckRows(RegistryQuery[ImportReport]):
 
 
 class FindHomes(RegistryQuery[Homes]):
-    """Up to fifty homes of your community with an address like this."""
+    """Up to fifty homes in your community that match an address."""
 
     method: ClassVar[str] = "find_homes"
     address: Annotated[str, limited(minLength=1, maxLength=64)]

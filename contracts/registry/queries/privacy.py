@@ -8,13 +8,13 @@ from contracts.registry.views.privacy import DataRequestList, PersonRecord
 
 
 class GetOwnRecord(RegistryQuery[PersonRecord]):
-    """What the register knows of the caller, and who has seen it."""
+    """The caller's full record in the register, and the log of its disclosures."""
 
     method: ClassVar[str] = "own_record"
 
 
 class HandOutRecord(RegistryWritingQuery[PersonRecord]):
-    """What the register knows of a person, for that person at the window. It is recorded with its reason."""
+    """A person's full record, to hand to them at the window. The disclosure is logged with its reason."""
 
     method: ClassVar[str] = "hand_out_record"
     person_id: UUID
@@ -22,6 +22,6 @@ class HandOutRecord(RegistryWritingQuery[PersonRecord]):
 
 
 class ListDataRequests(RegistryQuery[DataRequestList]):
-    """What people of your community ask about their data, as far as it waits for staff; the oldest first."""
+    """Your community's pending data requests, oldest first."""
 
     method: ClassVar[str] = "list_data_requests"

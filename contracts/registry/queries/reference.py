@@ -26,7 +26,7 @@ _Place = Annotated[Code, described("A community, a grid, or anything below it.")
 
 
 class ListPlaces(RegistryQuery[tuple[PlaceView, ...]]):
-    """The units of the tree that exist on a day, today by default."""
+    """The places that exist on a day, today by default."""
 
     method: ClassVar[str] = "places"
     on: date | None = None
@@ -36,16 +36,16 @@ class ListPlaces(RegistryQuery[tuple[PlaceView, ...]]):
 
 
 class ListOutlines(RegistryQuery[Outlines]):
-    """The outlines of the communities and grids of today."""
+    """The outlines of the current communities and grids."""
 
     method: ClassVar[str] = "outlines"
 
 
 class FindGrid(RegistryQuery[GridFound]):
-    """The grid of a report that does not name one.
+    """Find the grid for a report that does not name one.
 
-    It is that of `building`; without one, that of the first of `points` which is within 300 m of a known
-    building or grid; otherwise that of the caller's home.
+    It is the grid of `building`; or else of the first of `points` within 300 m of a known building or grid;
+    or else of the caller's home.
     """
 
     method: ClassVar[str] = "find_grid"
@@ -54,7 +54,7 @@ class FindGrid(RegistryQuery[GridFound]):
 
 
 class GetTime(RegistryQuery[datetime]):
-    """The system's time, which business rules go by."""
+    """The system's time, which all business rules use."""
 
     method: ClassVar[str] = "time"
 
@@ -66,13 +66,13 @@ class ListCategories(RegistryQuery[tuple[CategoryView, ...]]):
 
 
 class ListReferenceChanges(RegistryQuery[ReferenceChanges]):
-    """The district's changes of its reference data, planned ones included, the latest first."""
+    """The district's changes to its reference data, including scheduled ones, latest first."""
 
     method: ClassVar[str] = "reference_changes"
 
 
 class CheckReference(RegistryQuery[ReferenceChanges]):
-    """What a table would change, without changing anything."""
+    """Preview the changes that a table would make."""
 
     method: ClassVar[str] = "check_reference"
     content: bytes
@@ -81,7 +81,7 @@ class CheckReference(RegistryQuery[ReferenceChanges]):
 
 
 class ExportReference(RegistryQuery[ReferenceTable]):
-    """The present places, categories or departments as a table, to change and load again."""
+    """The current places, categories or departments as a table, to edit and load again."""
 
     method: ClassVar[str] = "export_reference"
     kind: ReferenceKind

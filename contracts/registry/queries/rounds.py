@@ -21,13 +21,13 @@ from contracts.registry.views.watches import Watches
 
 
 class GetRound(RegistryQuery[Round]):
-    """What is due in your grids, and what you have written today."""
+    """The commitments due in your grids, and your totals for today."""
 
     method: ClassVar[str] = "round"
 
 
 class ListDoorsteps(RegistryQuery[Doorsteps]):
-    """Every household of your grids, for choosing one without a network."""
+    """Every household of your grids, for offline use."""
 
     method: ClassVar[str] = "doorsteps"
 
@@ -44,14 +44,14 @@ class ListEntries(RegistryQuery[DiaryPage]):
 
 
 class GetHomeLedger(RegistryQuery[HomeLedger]):
-    """Who lives in a household that you look after."""
+    """The residents of a household that you look after."""
 
     method: ClassVar[str] = "home_ledger"
     household: Code
 
 
 class GetGridLedger(RegistryQuery[GridLedger]):
-    """Who lives in the grids whose worker you are, for naming somebody without a network."""
+    """The residents of the grids that you cover as grid worker, for offline use."""
 
     method: ClassVar[str] = "grid_ledger"
 
@@ -63,16 +63,17 @@ class ListServiceCards(RegistryQuery[ServiceCards]):
 
 
 class GetServiceCard(RegistryQuery[ServiceCard]):
-    """Who looks after the doorway at which this card hangs."""
+    """A service card: its doorway and the grid workers who look after it."""
 
     method: ClassVar[str] = "service_card"
     code: Code
 
 
 class ListWatches(RegistryQuery[Watches]):
-    """The watches in which you take part, and those in your grids that need you or whose person is away.
+    """Your own watches, and those in your grids that need attention or whose person is away.
 
-    Staff can ask for those of one household, or for the one that has become a case. Nobody gets them all.
+    Staff can ask for one household's watches, or for the watch behind a case. There is no list of all
+    watches.
     """
 
     method: ClassVar[str] = "watches"
@@ -87,7 +88,7 @@ class GetVolunteering(RegistryQuery[Volunteering]):
 
 
 class GetCertificate(RegistryQuery[Certificate]):
-    """The certificate of your service as a volunteer; at the window, of somebody else's."""
+    """Your volunteer certificate or, for a clerk, a resident's."""
 
     method: ClassVar[str] = "certificate"
     person_id: UUID | None = None
@@ -100,7 +101,7 @@ class GetDirectory(RegistryQuery[Directory]):
 
 
 class GetCommunityLife(RegistryQuery[CommunityLife]):
-    """What a community has, whom it is near to, and how it has kept its word in the last half-year."""
+    """A community's facilities, their coverage, and its service figures for the last six months."""
 
     method: ClassVar[str] = "community_life"
     code: Code

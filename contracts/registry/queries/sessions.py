@@ -23,7 +23,7 @@ class RequestCode(RegistryWritingQuery[CodeRequested]):
 
 
 class SignInByCode(RegistryWritingQuery[AccountView]):
-    """The account of the resident who signs in by a one-time code."""
+    """Sign a resident in with a one-time code, and return the account."""
 
     method: ClassVar[str] = "sign_in_by_code"
     request_id: UUID
@@ -33,7 +33,7 @@ class SignInByCode(RegistryWritingQuery[AccountView]):
 
 
 class ListPhoneHolders(RegistryWritingQuery[PhoneHolders]):
-    """The residents who can sign in by a one-time code, since they share a phone."""
+    """The residents who share the phone that a one-time code was sent to. It counts as an attempt."""
 
     method: ClassVar[str] = "phone_holders"
     request_id: UUID
@@ -41,13 +41,13 @@ class ListPhoneHolders(RegistryWritingQuery[PhoneHolders]):
 
 
 class GetAccountRevision(RegistryQuery[int]):
-    """A number that grows whenever the session of some resident has to change or to end."""
+    """A counter that increases whenever any resident's session must be updated or ended."""
 
     method: ClassVar[str] = "account_revision"
 
 
 class GetSessionStatus(RegistryQuery[SessionStatus]):
-    """What has become of the caller's session; `last_sign_out` is that of the account at the sign-in."""
+    """Whether the caller's session is still valid; `last_sign_out` is the value returned at sign-in."""
 
     method: ClassVar[str] = "session_status"
     last_sign_out: int

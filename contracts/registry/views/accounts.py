@@ -13,9 +13,9 @@ from contracts.vocabulary import DeliveryChannel
 
 
 class AccountView(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """An account with its roles and its place, which are those of today if it has appointments.
+    """An account with its roles and place as of today.
 
-    `shared_phone`: the resident signed in by a phone that others share, without proving who they are.
+    `shared_phone` means that the resident signed in with a shared phone, without proving their identity.
     `revision` and `last_sign_out` are given when a resident signs in; see `GetSessionStatus`.
     """
 
@@ -33,7 +33,7 @@ class AccountView(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
 
 
 class DemoLogin(msgspec.Struct, frozen=True, kw_only=True):
-    """An account that a demo offers to whoever opens it."""
+    """A public account of a demo."""
 
     login: str
     password: str
@@ -48,7 +48,7 @@ class DemoLogins(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class AccountState(StrEnum):
-    """Whether somebody can sign in."""
+    """Whether an account is invited, active or closed."""
 
     INVITED = "invited"  # 已邀请: has not set a password yet
     ACTIVE = "active"  # 在用
@@ -56,7 +56,7 @@ class AccountState(StrEnum):
 
 
 class MailState(StrEnum):
-    """What became of the e-mail with an invitation."""
+    """The delivery state of an invitation's e-mail."""
 
     WAITING = "waiting"  # 待发送
     ACCEPTED = "accepted"  # 已发出: by the mail server
@@ -65,7 +65,7 @@ class MailState(StrEnum):
 
 
 class AccountAction(StrEnum):
-    """What was done to an account."""
+    """The kind of an entry in an account's history."""
 
     OPENED = "opened"  # 开通
     INVITED = "invited"  # 邀请: also after a password was lost
@@ -121,14 +121,14 @@ class InvitationIssued(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class InvitationAccepted(msgspec.Struct, frozen=True, kw_only=True):
-    """The login with which somebody can sign in now."""
+    """The login with which the invited person can now sign in."""
 
     login: str
     display_name: str
 
 
 class SecondFactorOffered(msgspec.Struct, frozen=True, kw_only=True):
-    """The secret of a new second factor, which counts once a code of it has been entered.
+    """The secret of a new second factor, which becomes active once it is confirmed with a code.
 
     An authenticator app reads it from the picture `qr` (a data URL), from `uri`, or typed in.
     """
@@ -145,9 +145,10 @@ class RecoveryCodes(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class AccountEntry(msgspec.Struct, frozen=True, kw_only=True):
-    """What was done to an account, when (real time), and by whom: an account, or `system`.
+    """A change to an account, its time (real time) and its author: an account id or `system`.
 
-    `appointments` are those after a change. `other` is the account that took over or from which work came.
+    `appointments` are those after the change. `other` is the successor, or the account whose work was taken
+    over.
     """
 
     at: datetime
@@ -164,9 +165,9 @@ class AccountHistory(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class InCharge(msgspec.Struct, frozen=True, kw_only=True):
-    """A grid worker and the days on which they are in charge of a grid, both included.
+    """A grid worker and the period in which they are in charge of a grid.
 
-    Without them, it has always been so or has no end.
+    Both days are inclusive; a missing one leaves that end open.
     """
 
     account_id: UUID
@@ -179,7 +180,7 @@ class InCharge(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class GridView(msgspec.Struct, frozen=True, kw_only=True):
-    """A grid with those who are in charge of it now or will be, the first ones first."""
+    """A grid with its current and future grid workers, earliest first and stand-ins last."""
 
     code: str
     name_zh: str
@@ -189,29 +190,29 @@ class GridView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Grids(msgspec.Struct, frozen=True, kw_only=True):
-    """Every grid that exists today, in the order of its code."""
+    """Every grid that exists today, ordered by code."""
 
     items: tuple[GridView, ...]
 
 
 class ContactView(msgspec.Struct, frozen=True, kw_only=True):
-    """A way to reach the caller; of `address` only a part is shown, and nothing of a WeChat account."""
+    """A channel that reaches the caller. `address` is partly masked, and omitted for WeChat."""
 
     channel: DeliveryChannel
     address: str | None
 
 
 class OwnContacts(msgspec.Struct, frozen=True, kw_only=True):
-    """How the caller is reached; `linkable` are the accounts that they can link by themselves."""
+    """The caller's contact channels; `linkable` are those that they can link themselves."""
 
     items: tuple[ContactView, ...]
     linkable: tuple[DeliveryChannel, ...]
 
 
 class Undelivered(msgspec.Struct, frozen=True, kw_only=True):
-    """Messages of one channel that have not arrived, or may not have, for one reason of its vendor.
+    """The undelivered or unconfirmed messages of one channel that share a vendor's reason.
 
-    `case_number` is that of the latest, if it was about a case.
+    `case_number` belongs to the latest of them, if it was about a case.
     """
 
     channel: DeliveryChannel
@@ -223,12 +224,12 @@ class Undelivered(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class UndeliveredList(msgspec.Struct, frozen=True, kw_only=True):
-    """What has not been delivered in the last seven days, the most frequent reasons first."""
+    """The undelivered messages of the last seven days, most frequent reasons first."""
 
     items: tuple[Undelivered, ...]
 
 
 class LinkBegun(msgspec.Struct, frozen=True, kw_only=True):
-    """`url` asks WeChat or WeCom who is there; it only works in their own browser."""
+    """The authorization `url` of WeChat or WeCom, which works only in that app's built-in browser."""
 
     url: str

@@ -10,7 +10,7 @@ from contracts.registry.views.rounds import CommitmentState
 
 
 class AgreementState(StrEnum):
-    """Where an agreement stands."""
+    """The state of an agreement."""
 
     DRAFT = "draft"  # 草案
     RUNNING = "running"  # 履行中
@@ -52,7 +52,7 @@ class AgreementView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Agreements(msgspec.Struct, frozen=True, kw_only=True):
-    """A community's agreements by the names of the units; `kept` of `due` promises, of all together."""
+    """A community's agreements, ordered by unit name. In total, `kept` of `due` pledges were kept."""
 
     community: str
     kept: int

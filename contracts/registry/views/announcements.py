@@ -18,14 +18,14 @@ Places = Annotated[
 
 
 class AnnouncementReceipt(msgspec.Struct, frozen=True, kw_only=True):
-    """An announcement after a command; `persons` are told."""
+    """An announcement after a command; `persons` is the number of recipients."""
 
     announcement_id: UUID
     persons: int
 
 
 class AnnouncementView(msgspec.Struct, frozen=True, kw_only=True):
-    """An announcement; `ending` was said when it was over."""
+    """An announcement; `ending` is the text that was sent when it ended."""
 
     announcement_id: UUID
     places: tuple[Name, ...]
@@ -38,15 +38,15 @@ class AnnouncementView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Announcements(msgspec.Struct, frozen=True, kw_only=True):
-    """Those that are not over, then the latest others: a hundred at most."""
+    """Up to a hundred announcements: ongoing ones first, then the latest."""
 
     items: tuple[AnnouncementView, ...]
 
 
 class AnnouncementPreview(msgspec.Struct, frozen=True, kw_only=True):
-    """Whom an announcement would reach, and what of its text fits into the channels that are set up.
+    """An announcement's audience, and its text as shortened for each configured channel.
 
-    Nobody in the `unreached` households is sent anything. It is sent at `not_before` if it is night now.
+    The `unreached` households have no usable channel. At night, sending is delayed until `not_before`.
     """
 
     households: int

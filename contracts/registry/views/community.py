@@ -14,7 +14,7 @@ _Name = Annotated[str, limited(minLength=2, maxLength=60)]
 
 
 class FacilityKind(StrEnum):
-    """What every household should have within ten minutes on foot."""
+    """A kind of facility that every household should have within a ten-minute walk."""
 
     SHOP = "shop"  # 便利店
     MARKET = "market"  # 菜市场
@@ -26,7 +26,7 @@ class FacilityKind(StrEnum):
 
 
 class PremisesUse(StrEnum):
-    """What rooms are for. Those that are shared count as neither activity nor office."""
+    """The use of premises. Shared ones count as neither activity nor office space."""
 
     CENTRE = "centre"  # 服务中心
     ACTIVITY = "activity"  # 居民活动
@@ -35,7 +35,7 @@ class PremisesUse(StrEnum):
 
 
 class Tenure(StrEnum):
-    """By what right a community uses rooms."""
+    """The legal basis on which a community uses premises."""
 
     OWNED = "owned"  # 自有
     LENT = "lent"  # 借用
@@ -95,13 +95,13 @@ class Listing(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Directory(msgspec.Struct, frozen=True, kw_only=True):
-    """What is open or in use, by name: nobody can buy a place."""
+    """The entries that are in use, ordered by name so that no position can be bought."""
 
     items: tuple[Listing, ...]
 
 
 class Coverage(msgspec.Struct, frozen=True, kw_only=True):
-    """How many households have a kind of facility within 500 m on foot, and the buildings that have none."""
+    """How many households have a kind of facility within 500 m on foot, and the buildings that do not."""
 
     kind: FacilityKind
     households: int
@@ -109,7 +109,7 @@ class Coverage(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CommunityFigure(msgspec.Struct, frozen=True, kw_only=True):
-    """A figure of a whole community, in whole numbers."""
+    """A figure for a whole community, as a numerator and a denominator."""
 
     name: str
     numerator: int
@@ -117,7 +117,7 @@ class CommunityFigure(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CommunityLife(msgspec.Struct, frozen=True, kw_only=True):
-    """A community for those who plan it; `listings` include planned premises."""
+    """A community's planning view; `listings` include planned premises."""
 
     households: int
     listings: tuple[Listing, ...]

@@ -31,7 +31,7 @@ class ImportReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ImportView(msgspec.Struct, frozen=True, kw_only=True):
-    """An import: how far it is, and what has become of the rows.
+    """An import's progress and results.
 
     While it is `checking` or `writing`, `handled` is the number of rows done. `faulty` rows were not
     imported; `faults` are the first hundred. The result file has all of them until `expires_at`.
@@ -55,7 +55,7 @@ class ImportView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ImportFile(msgspec.Struct, frozen=True, kw_only=True):
-    """The result of an import as a table, compressed and encrypted for whoever asked."""
+    """The result of an import as a table, compressed and encrypted for the requester."""
 
     content: bytes
 
@@ -67,6 +67,6 @@ class ImportSample(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ImportKey(msgspec.Struct, frozen=True, kw_only=True):
-    """The public key for which files are encrypted."""
+    """The public key with which files are encrypted."""
 
     public: bytes

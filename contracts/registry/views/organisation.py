@@ -17,7 +17,7 @@ _MANY = limited(maxItems=500)
 
 
 class ReorganisationState(StrEnum):
-    """Where a reorganisation stands."""
+    """The state of a reorganisation."""
 
     DRAFT = "draft"  # 草案
     CONSULTED = "consulted"  # 征求意见
@@ -29,14 +29,14 @@ class ReorganisationState(StrEnum):
 
 
 class ElectedBody(StrEnum):
-    """What the residents of a new community elect."""
+    """A body that the residents of a new community elect."""
 
     COMMITTEE = "committee"  # 居民委员会
     REPRESENTATIVES = "representatives"  # 居民代表
 
 
 class HandoverKind(StrEnum):
-    """What a unit that has ended hands over."""
+    """A kind of item that an ended unit hands over."""
 
     SEAL = "seal"  # 印章
     CERTIFICATE = "certificate"  # 法人证书
@@ -48,7 +48,7 @@ class HandoverKind(StrEnum):
 
 
 class Founding(msgspec.Struct, frozen=True, kw_only=True):
-    """A new community, street office or grid; with the code of one that has ended, that one again."""
+    """Creates a community, street office or grid; the code of an ended one restores it."""
 
     code: Code
     name_zh: _Name
@@ -58,14 +58,14 @@ class Founding(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Moving(msgspec.Struct, frozen=True, kw_only=True):
-    """A grid goes to another community, or a building to another grid."""
+    """Moves a grid to another community, or a building to another grid."""
 
     place: Code
     to: Code
 
 
 class Renaming(msgspec.Struct, frozen=True, kw_only=True):
-    """A community or a grid gets other names."""
+    """Renames a community or a grid."""
 
     place: Code
     name_zh: _Name
@@ -73,14 +73,14 @@ class Renaming(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Ending(msgspec.Struct, frozen=True, kw_only=True):
-    """A community, a street office or a grid ends. Its heir takes whatever the plan gives to nobody else."""
+    """Ends a community, street office or grid. Its heir takes everything that the plan does not assign."""
 
     place: Code
     heir: Code
 
 
 class StaffMove(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody goes to a community, perhaps as its Party secretary, or to a department of the district."""
+    """Moves a member of staff to a community, optionally as its Party secretary, or to a department."""
 
     account_id: UUID
     community: Code | None = None
@@ -89,7 +89,7 @@ class StaffMove(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PremisesMove(msgspec.Struct, frozen=True, kw_only=True):
-    """Rooms go to a community, perhaps for another use."""
+    """Moves premises to a community, optionally with a new use."""
 
     listing_id: UUID
     community: Code
@@ -97,7 +97,7 @@ class PremisesMove(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ReorganisationPlan(msgspec.Struct, frozen=True, kw_only=True):
-    """What changes. Grid workers go with their grid 人随格走, and so does money unless it is `pooled`."""
+    """A reorganisation's changes. Grid workers follow their grid 人随格走, as does money unless `pooled`."""
 
     founded: Annotated[tuple[Founding, ...], _MANY] = ()
     moved: Annotated[tuple[Moving, ...], _MANY] = ()
@@ -120,7 +120,7 @@ class ReorganisationReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class UnitSize(msgspec.Struct, frozen=True, kw_only=True):
-    """What a community or a street office has. Planned rooms do not count."""
+    """The grids, households, staff and floor area of a unit. Planned premises do not count."""
 
     grids: int
     households: int
@@ -141,7 +141,7 @@ class UnitChange(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PlaceMove(msgspec.Struct, frozen=True, kw_only=True):
-    """What a grid or a building belongs to before and after; None where it does not exist."""
+    """The parent of a grid or a building before and after; None where it does not exist."""
 
     code: str
     name: Name
@@ -150,7 +150,7 @@ class PlaceMove(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PremisesChange(msgspec.Struct, frozen=True, kw_only=True):
-    """Whose rooms are before and after, and what for."""
+    """The community and the use of premises before and after."""
 
     listing_id: UUID
     name: str
@@ -162,9 +162,9 @@ class PremisesChange(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Effects(msgspec.Struct, frozen=True, kw_only=True):
-    """What a reorganisation does: as things stand today, or as they stood on the day when it came into force.
+    """A reorganisation's effects: projected from today's data, or as recorded when it came into force.
 
-    `staff_to_district` is the number of people who go to departments, less those who come from there.
+    `staff_to_district` is the net number of staff who move to departments.
     """
 
     units: tuple[UnitChange, ...]
@@ -174,7 +174,7 @@ class Effects(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class StaffChange(msgspec.Struct, frozen=True, kw_only=True):
-    """The community or department of somebody before and after."""
+    """The community or department of a member of staff before and after."""
 
     account_id: UUID
     name: str
@@ -194,7 +194,7 @@ class ElectionRecord(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class HandoverItem(msgspec.Struct, frozen=True, kw_only=True):
-    """Something that `place` hands over to its `heir`; without `day` that is still to be done."""
+    """An item that `place` hands over to its `heir`; `day` is null until that is done."""
 
     place: str
     heir: str
@@ -205,7 +205,7 @@ class HandoverItem(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ReorganisationSummary(msgspec.Struct, frozen=True, kw_only=True):
-    """A reorganisation in a list. `handover_overdue` counts what is open after 30 days."""
+    """A reorganisation in a list. `handover_overdue` counts the items still open after 30 days."""
 
     reorganisation_id: UUID
     title: str
@@ -223,7 +223,7 @@ class Reorganisations(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ReorganisationView(ReorganisationSummary, frozen=True, kw_only=True):
-    """What everybody may know of a reorganisation. There are no `effects` while its plan does not fit."""
+    """The public view of a reorganisation. `effects` is null while its plan does not fit the district."""
 
     undoes: UUID | None
     consulted_until: date | None
@@ -258,13 +258,13 @@ class ReorganisationFile(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PlannedEvent(msgspec.Struct, frozen=True, kw_only=True):
-    """What the other services are told when a reorganisation comes into force."""
+    """The event that the other services receive when a reorganisation comes into force."""
 
     event: ReorganisationInForce
 
 
 class MemberOfStaff(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody who works for a community or a department."""
+    """An employee of a community or a department."""
 
     account_id: UUID
     name: str
@@ -281,14 +281,14 @@ class StaffList(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Reorganised(msgspec.Struct, frozen=True, kw_only=True):
-    """How many reorganisations are in force, and by community the units whose archives it has inherited."""
+    """The number of reorganisations in force, and the units whose archives each community has inherited."""
 
     count: int
     inherited: dict[str, tuple[str, ...]]
 
 
 class Period(msgspec.Struct, frozen=True, kw_only=True):
-    """Who was responsible from `since` up to, not including, `until`, by the names of that time."""
+    """The responsible community and grid from `since` up to, not including, `until`, as named at the time."""
 
     since: date
     until: date | None
@@ -299,7 +299,7 @@ class Period(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PlaceHistory(msgspec.Struct, frozen=True, kw_only=True):
-    """Periods without gaps, from the first day of a place; after its end they are those of its heir."""
+    """A place's consecutive periods from its first day; after it ends, those of its heir."""
 
     code: str
     items: tuple[Period, ...]

@@ -13,14 +13,14 @@ Polygons = tuple[tuple[Ring, ...], ...]
 
 
 class Coordinates(StrEnum):
-    """The coordinates of a file: those of satellites and surveys, or those of Chinese map services."""
+    """A file's coordinate system: WGS-84 (GPS and surveys) or GCJ-02 (Chinese map services)."""
 
     WGS_84 = "wgs-84"
     GCJ_02 = "gcj-02"
 
 
 class OutlineGeometry(msgspec.Struct, frozen=True, kw_only=True):
-    """Polygons, each a ring and the rings of its holes, of longitude and latitude in degrees (WGS-84)."""
+    """Polygons, each an outer ring and its holes, as longitude and latitude in degrees (WGS-84)."""
 
     type: Literal["MultiPolygon"]
     coordinates: Polygons
@@ -43,7 +43,7 @@ class Outline(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Outlines(msgspec.Struct, frozen=True, kw_only=True):
-    """The outlines of the communities and grids of today; none where the district has not imported any."""
+    """The outlines of the current communities and grids; empty if the district has not imported any."""
 
     type: Literal["FeatureCollection"]
     features: tuple[Outline, ...]

@@ -1,7 +1,7 @@
 """Views of Party secretaries, branches and groups, and members' offers to serve 双重管理.
 
-An offer is seen by its member, by the secretary of the community, and by that of the member's own
-organisation. Nobody is listed who has not made one.
+An offer is visible to its member and to the secretaries of the community and of the member's own
+organisation. Members without an offer are not listed.
 """
 
 from datetime import date
@@ -14,7 +14,7 @@ from contracts.registry.views.organisation import BranchView
 
 
 class OfferState(StrEnum):
-    """Where an offer stands."""
+    """The state of an offer."""
 
     OFFERED = "offered"  # 已报到
     ACTIVE = "active"  # 服务中
@@ -22,13 +22,13 @@ class OfferState(StrEnum):
 
 
 class PartyReceipt(msgspec.Struct, frozen=True, kw_only=True):
-    """The day on which something was recorded. It names nothing, since receipts are kept."""
+    """The day on which a command was recorded. It has no other data, because receipts are stored."""
 
     day: date
 
 
 class PartyService(msgspec.Struct, frozen=True, kw_only=True):
-    """What a member has done on a day."""
+    """A service that a member performed on a day."""
 
     day: date
     what: str
@@ -51,14 +51,14 @@ class OfferView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Offers(msgspec.Struct, frozen=True, kw_only=True):
-    """Your own offers, and the departments whose secretaries can follow one."""
+    """Your own offers, and the departments that have a secretary to track them."""
 
     homes: tuple[str, ...]
     items: tuple[OfferView, ...]
 
 
 class PartyWork(msgspec.Struct, frozen=True, kw_only=True):
-    """What the secretary of `organisation` sees; `used` of its offers have led to a service."""
+    """The secretary's view of `organisation`; `used` counts the offers that have led to a service."""
 
     organisation: str
     is_community: bool

@@ -33,7 +33,7 @@ class UnitUse(StrEnum):
 
 
 class Revealable(StrEnum):
-    """The data that is behind a mask."""
+    """The masked fields that can be revealed."""
 
     NAME = "name"  # 姓名
     BIRTHDAY = "birthday"  # 出生日期
@@ -43,7 +43,7 @@ class Revealable(StrEnum):
 
 
 class ImportKind(StrEnum):
-    """The kind of the rows of a file."""
+    """The kind of rows in an imported file."""
 
     PERSONS = "persons"  # 居民
     UNITS = "units"  # 房屋
@@ -73,7 +73,7 @@ class ColumnRead(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ImportReport(msgspec.Struct, frozen=True, kw_only=True):
-    """The content of a file. If it has any fault, nothing is imported.
+    """The result of checking or importing a file. If it has any fault, nothing is imported.
 
     `passed_over` are the rows with totals, notes or a repeated heading.
     """
@@ -89,7 +89,7 @@ class ImportReport(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class EarlierValue(msgspec.Struct, frozen=True, kw_only=True):
-    """What was on record before a correction, behind a mask; null if nothing was."""
+    """A field's masked value before a correction; null if it was empty."""
 
     field: str
     value: str | None
@@ -111,9 +111,9 @@ class CorrectionPage(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PersonView(msgspec.Struct, frozen=True, kw_only=True):
-    """A person behind masks: `张*`, `140303********1234`, `138****0001`.
+    """A person's masked data: `张*`, `140303********1234`, `138****0001`.
 
-    Household and relation are those of today.
+    Household and relation are the current ones.
     """
 
     person_id: UUID
@@ -136,7 +136,7 @@ class PersonPage(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PersonRevealed(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """The data that was asked for, without masks. The request is on record."""
+    """The requested fields, unmasked. The disclosure is logged."""
 
     person_id: UUID
     name: str | None = None
@@ -147,7 +147,7 @@ class PersonRevealed(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tr
 
 
 class CallerFound(msgspec.Struct, frozen=True, kw_only=True):
-    """The resident with a phone number, the name behind a mask, and the grid of their home."""
+    """The resident with a phone number: their account, masked name and home grid."""
 
     account_id: UUID
     name: str
@@ -155,9 +155,9 @@ class CallerFound(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RevealView(msgspec.Struct, frozen=True, kw_only=True):
-    """Who has seen which data of a person without masks, when (real time), and why.
+    """A logged disclosure of a person's data: its recipient, fields, time (real time) and reason.
 
-    `name` is that of the account `revealed_to`.
+    `name` is the display name of the account `revealed_to`.
     """
 
     at: datetime
@@ -175,7 +175,7 @@ class RevealPage(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OwnerView(msgspec.Struct, frozen=True, kw_only=True):
-    """An owner: an organisation with its name, or a person behind a mask."""
+    """An owner: an organisation with its name, or a person with a masked name."""
 
     owner_id: UUID
     name: str
@@ -209,7 +209,7 @@ class CodeRequested(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RollReason(StrEnum):
-    """Why somebody is on one of two rolls alone."""
+    """The reason why a person joined or left a roll."""
 
     CAME_OF_AGE = "came_of_age"  # 年满十八周岁
     MOVED = "moved"  # 迁入或迁出
@@ -219,7 +219,7 @@ class RollReason(StrEnum):
 
 
 class RollChange(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody who joined since the last roll, or left."""
+    """A person who joined or left since the previous roll."""
 
     person_id: UUID
     name: str
@@ -228,7 +228,7 @@ class RollChange(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RollChanges(msgspec.Struct, frozen=True, kw_only=True):
-    """What changed since the roll `before` of the same place and kind, null if there is none.
+    """The changes since `before`, the previous roll of the same place and kind (null if there is none).
 
     `joined` and `left` count everybody; `items` are the first five hundred.
     """
@@ -309,7 +309,7 @@ class CommunityView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CallerNoted(msgspec.Struct, frozen=True, kw_only=True):
-    """The `caller` to name in the report. Name and phone are deleted at `kept_until`."""
+    """The `caller` id to use in the report. Name and phone are deleted at `kept_until`."""
 
     caller: UUID
     kept_until: datetime

@@ -13,14 +13,14 @@ from contracts.vocabulary import Name
 
 
 class DataWish(StrEnum):
-    """What is to be done with the data."""
+    """The kind of a data request: correction or deletion."""
 
     CORRECTION = "correction"  # 更正
     DELETION = "deletion"  # 删除
 
 
 class DataRequestState(StrEnum):
-    """Where a request stands."""
+    """The state of a data request."""
 
     OPEN = "open"  # 待办理
     CHECKED = "checked"  # 待复核
@@ -37,7 +37,7 @@ class StillNeeded(StrEnum):
 
 
 class DataRequestReceipt(msgspec.Struct, frozen=True, kw_only=True):
-    """Where a request stands after a command."""
+    """The state of a data request after a command."""
 
     request_id: UUID
     kind: DataWish
@@ -45,7 +45,7 @@ class DataRequestReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DataRequestView(msgspec.Struct, frozen=True, kw_only=True):
-    """A request, as whoever it is about sees it."""
+    """A data request, as the person concerned sees it."""
 
     request_id: UUID
     kind: DataWish
@@ -57,10 +57,10 @@ class DataRequestView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DataRequestItem(msgspec.Struct, frozen=True, kw_only=True):
-    """A request that waits for staff, with the masked name of the person.
+    """A pending data request, with the person's masked name.
 
-    `checked_by` has agreed to a deletion, which somebody else has to confirm. Data that is `still_needed`
-    cannot be deleted; open reports are only looked for when it is to be.
+    `checked_by` has approved a deletion, which a second member of staff must confirm. Data that is
+    `still_needed` cannot be deleted; open reports are checked only when the deletion is approved.
     """
 
     request_id: UUID
@@ -75,13 +75,13 @@ class DataRequestItem(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DataRequestList(msgspec.Struct, frozen=True, kw_only=True):
-    """The requests that wait, the oldest first."""
+    """The pending data requests, oldest first."""
 
     items: tuple[DataRequestItem, ...]
 
 
 class PersonDetails(msgspec.Struct, frozen=True, kw_only=True):
-    """The register's data of a person, without masks."""
+    """A person's unmasked data in the register."""
 
     name: str
     birthday: date
@@ -113,16 +113,16 @@ class PropertyOfPerson(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class HomeNote(msgspec.Struct, frozen=True, kw_only=True):
-    """What the person told a grid worker, or what was agreed with them, such as a promise or an errand."""
+    """A diary note of the person's words, or a commitment to them such as a promise or an errand."""
 
     at: datetime
     text: str
 
 
 class PersonRecord(msgspec.Struct, frozen=True, kw_only=True):
-    """What the register knows of a person, who has seen it without masks, and what they have asked about it.
+    """A person's full record: their data, the log of its disclosures, and their data requests.
 
-    `person` is None for an account of somebody who is not on the register.
+    `person` is None for an account whose owner is not on the register.
     """
 
     person: PersonDetails | None

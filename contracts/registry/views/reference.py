@@ -7,7 +7,7 @@ import msgspec
 
 
 class EarlierName(msgspec.Struct, frozen=True, kw_only=True):
-    """What something was called up to, but not including, the day `until`."""
+    """A former name, used up to, but not including, the day `until`."""
 
     until: date
     name_zh: str
@@ -15,7 +15,7 @@ class EarlierName(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PlaceView(msgspec.Struct, frozen=True, kw_only=True):
-    """A unit of the tree of places. Buildings and the middles of grids have a position (WGS-84).
+    """A place in the tree. Buildings and the centres of grids have a position (WGS-84).
 
     A `street_office` has the tier of a community, and no grids. `successors` have taken the grids or the
     buildings of a place that has ended, its heir first.
@@ -37,16 +37,16 @@ class PlaceView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class GridFound(msgspec.Struct, frozen=True, kw_only=True):
-    """The grid of a place, None if nothing leads to one."""
+    """The grid that was found, or None."""
 
     grid: str | None
 
 
 class CategoryView(msgspec.Struct, frozen=True, kw_only=True):
-    """A category. Those of the first level have no parent, kind, department, urgency or limit.
+    """A category. First-level ones have no parent, kind, department, urgency or limit.
 
-    `small` ones may be settled on the spot; with `photos`, photos before and after show what was mended.
-    From `valid_to` on there are no new cases of it.
+    A `small` one may be settled on the spot; `photos` requires photos from before and after. No new cases can
+    use it from `valid_to` on.
     """
 
     code: str
@@ -107,10 +107,10 @@ class ChangedField(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ReferenceChange(msgspec.Struct, frozen=True, kw_only=True):
-    """A change, as it was made. `by` is the account that made it, or `system` for a command on the machine.
+    """A change to reference data. `by` is its author's account, or `system` for the command line.
 
-    `version` is the number that the reference data got by it, null before the day `on`. Working hours have
-    the code `district`, and are named by their times.
+    `version` is the resulting version number of the reference data, null before the day `on`. Working hours
+    have the code `district`, and are named by their times.
     """
 
     kind: ReferenceKind
@@ -131,6 +131,6 @@ class ReferenceChanges(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ReferenceTable(msgspec.Struct, frozen=True, kw_only=True):
-    """The present items of one kind as CSV, in the columns that a file to load has."""
+    """The current items of one kind as CSV, in the columns used for loading."""
 
     content: str

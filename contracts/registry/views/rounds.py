@@ -15,7 +15,7 @@ from contracts.vocabulary import Name
 
 
 class CommitmentKind(StrEnum):
-    """What was agreed."""
+    """The kind of a commitment."""
 
     VISIT = "visit"  # 定期走访
     PROMISE = "promise"  # 答应的事
@@ -39,7 +39,7 @@ class CommitmentState(StrEnum):
 
 
 class Met(StrEnum):
-    """What came of a visit."""
+    """The result of a visit."""
 
     SPOKE = "spoke"  # 见到了
     PHONED = "phoned"  # 通了电话
@@ -62,7 +62,7 @@ class DiaryReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Errand(msgspec.Struct, frozen=True, kw_only=True):
-    """What an authorisation says, and where the papers are."""
+    """The terms of an errand's authorisation, and where its papers are."""
 
     scope: str
     deputy: str
@@ -72,7 +72,7 @@ class Errand(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CommitmentView(msgspec.Struct, frozen=True, kw_only=True):
-    """Something that is owed to a household or a grid; `seen_on` is the day of the last visit.
+    """A commitment to a household or a grid; `seen_on` is the day of the last visit.
 
     An errand has `lapsed` when the person has died: its papers go back to the relatives.
     """
@@ -92,7 +92,7 @@ class CommitmentView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DayWritten(msgspec.Struct, frozen=True, kw_only=True):
-    """What the caller has done today."""
+    """The caller's totals for today."""
 
     entries: int
     visits: int
@@ -101,7 +101,7 @@ class DayWritten(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Round(msgspec.Struct, frozen=True, kw_only=True):
-    """What is due in the caller's grids by the day after tomorrow, what is late first, and every errand."""
+    """The commitments due in the caller's grids by the day after tomorrow, overdue first, and all errands."""
 
     today: date
     items: tuple[CommitmentView, ...]
@@ -109,7 +109,7 @@ class Round(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Doorstep(msgspec.Struct, frozen=True, kw_only=True):
-    """The address of a household, and its regular visits; nothing says who lives there."""
+    """A household's address and regular visits, without any data about its residents."""
 
     code: str
     name_zh: str
@@ -125,7 +125,7 @@ class Doorsteps(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Dweller(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody who lives in a household, with a masked name. A ledger says their `relation` to its head."""
+    """A resident with a masked name. In a ledger, `relation` is their relation to the head of household."""
 
     person_id: UUID
     name: str
@@ -134,7 +134,7 @@ class Dweller(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class EntryVersionView(msgspec.Struct, frozen=True, kw_only=True):
-    """What an entry said until it was corrected, and the name of who corrected it."""
+    """An entry's content before a correction, and the name of the person who corrected it."""
 
     heard: str
     speaker: Dweller | None
@@ -144,7 +144,7 @@ class EntryVersionView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DiaryEntryView(msgspec.Struct, frozen=True, kw_only=True):
-    """An entry of the diary, with the name of who wrote it, and its `earlier` versions, the latest first."""
+    """A diary entry with its author's name and its `earlier` versions, latest first."""
 
     entry_id: UUID
     at: datetime
@@ -172,19 +172,19 @@ class DiaryPage(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class HomeLedger(msgspec.Struct, frozen=True, kw_only=True):
-    """台账: who lives in a household, as the register has it; the oldest first."""
+    """台账: the registered residents of a household, oldest first."""
 
     items: tuple[Dweller, ...]
 
 
 class GridLedger(msgspec.Struct, frozen=True, kw_only=True):
-    """台账: who lives in each household, by its code; the oldest first."""
+    """台账: the residents by household code, oldest first."""
 
     households: dict[str, tuple[Dweller, ...]]
 
 
 class ServiceCard(msgspec.Struct, frozen=True, kw_only=True):
-    """服务卡: a doorway and who looks after it today; without `workers`, the service centre does."""
+    """服务卡: a doorway and today's grid workers; if there are none, the service centre is responsible."""
 
     code: str
     doorway: Name

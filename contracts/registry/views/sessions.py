@@ -26,7 +26,7 @@ class SessionEnd(StrEnum):
 
 
 class SessionStatus(msgspec.Struct, frozen=True, kw_only=True):
-    """A resident's session as of `revision`: why it has ended, or else its account."""
+    """A resident's session as of `revision`: the reason why it ended or, if still valid, its account."""
 
     revision: int
     end: SessionEnd | None = None

@@ -16,16 +16,17 @@ class TeamReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class MemberView(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody who has joined a team."""
+    """A member of a team."""
 
     person: Dweller
     accepted: bool
 
 
 class TeamView(msgspec.Struct, frozen=True, kw_only=True):
-    """A team; whether the caller has `joined` it, is `accepted`, and `leads` it.
+    """A team, and whether the caller has `joined` it, is `accepted`, and `leads` it.
 
-    Members and clerks see its `leader`. The leader and clerks see the `roster`, those who wait first.
+    Members and clerks see its `leader`. The leader and clerks see the `roster`, with unaccepted members
+    first.
     """
 
     team_id: UUID
@@ -57,7 +58,7 @@ class HelpView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Volunteering(msgspec.Struct, frozen=True, kw_only=True):
-    """Teams by name; what is to do, and what was done in the last two weeks."""
+    """The teams ordered by name, the open tasks, and the tasks done in the last two weeks."""
 
     teams: tuple[TeamView, ...]
     tasks: tuple[HelpView, ...]
@@ -73,7 +74,7 @@ class ServiceLine(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Certificate(msgspec.Struct, frozen=True, kw_only=True):
-    """志愿服务记录证明. Its `number` stays the same as long as its lines do."""
+    """志愿服务记录证明: a volunteer's certificate. Its `number` changes only when its lines do."""
 
     number: str
     name: str

@@ -11,7 +11,7 @@ from contracts.vocabulary import Name
 
 
 class WatchRole(StrEnum):
-    """What somebody is to a watch."""
+    """A participant's role in a watch."""
 
     PERSON = "person"  # 本人
     NEIGHBOUR = "neighbour"  # 邻居
@@ -29,9 +29,9 @@ class WatchEnding(StrEnum):
 
 
 class WatchView(msgspec.Struct, frozen=True, kw_only=True):
-    """A watch; a sign is, or was, expected at `expected_at`. `neighbours` is how many still take part.
+    """A watch, whose next or missed sign is due at `expected_at`. `neighbours` counts those remaining.
 
-    `role` is the caller's. An absence beyond `short_absence_until` needs a proven person.
+    `role` is the caller's. An absence beyond `short_absence_until` needs proof of the caller's identity.
     """
 
     commitment_id: UUID
@@ -58,7 +58,7 @@ class EndedWatch(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Watches(msgspec.Struct, frozen=True, kw_only=True):
-    """Watches, the one that has waited longest first, and those `ended` within a week and not renewed."""
+    """Active watches, longest waiting first, and those `ended` within the last week and not renewed."""
 
     items: tuple[WatchView, ...]
     ended: tuple[EndedWatch, ...] = ()
