@@ -61,22 +61,22 @@ class Cell:
 
     @property
     def run(self) -> Path:
-        """Sockets, locks and generated configuration."""
+        """The folder for sockets, locks and generated configuration."""
         return self.folder / "run"
 
     @property
     def logs(self) -> Path:
-        """One log file for each process."""
+        """The folder with one log file for each process."""
         return self.folder / "log"
 
     @property
     def media(self) -> Path:
-        """Uploaded files."""
+        """The folder of uploaded files."""
         return self.folder / "media"
 
     @property
     def departments(self) -> Path:
-        """One settings file for each department."""
+        """The folder with one settings file for each department."""
         return self.folder / "departments"
 
     @property
@@ -122,16 +122,16 @@ class Cell:
     def ports(self) -> dict[str, int]:
         """The port of each listener, chosen on first use."""
         with self.locked("ports"):
-            known = _read(self.folder / "ports.json")
+            known = _read_json(self.folder / "ports.json")
             further = [f"{name}-metrics" for name in self.processes if name not in PROCESSES]
             names = (*PORTS, *further)
             chosen = {name: int(str(known[name])) for name in names if name in known}
             for name in names:
                 if name not in chosen:
-                    chosen[name] = self._choose(name, chosen.values())
+                    chosen[name] = self._choose_port(name, chosen.values())
             # Commands that only look must work with a full disk too.
             if chosen != known:
-                _save(self.folder / "ports.json", chosen)
+                _write_json(self.folder / "ports.json", chosen)
             return chosen
 
     def replace_taken_ports(self) -> list[str]:
@@ -139,25 +139,27 @@ class Cell:
         taken = [name for name, port in self.ports.items() if not _is_available(port)]
         with self.locked("ports"):
             for name in taken:
-                self.ports[name] = self._choose(name, self.ports.values())
-            _save(self.folder / "ports.json", self.ports)
+                self.ports[name] = self._choose_port(name, self.ports.values())
+            _write_json(self.folder / "ports.json", self.ports)
         return taken
 
     @property
     def process_counts(self) -> dict[str, int]:
-        """How many processes each kind has, as far as there is more than one."""
-        return {name: int(str(count)) for name, count in _read(self.folder / "processes.json").items()}
+        """The number of processes of each kind that has more than one."""
+        return {name: int(str(count)) for name, count in _read_json(self.folder / "processes.json").items()}
 
     def save_process_counts(self, counts: dict[str, int]) -> None:
-        """Save how many processes some kinds have from now on; the others keep their number."""
+        """Save new process counts for some kinds; the other kinds are unchanged."""
         with self.locked("processes"):
             merged = self.process_counts | counts
-            _save(self.folder / "processes.json", {name: each for name, each in merged.items() if each > 1})
+            _write_json(
+                self.folder / "processes.json", {name: each for name, each in merged.items() if each > 1}
+            )
         self.__dict__.pop("ports", None)
 
     @property
     def processes(self) -> tuple[str, ...]:
-        """The names of all processes of ours, the further ones of a kind behind its first."""
+        """The names of all application processes, grouped by kind."""
         return self.named(PROCESSES)
 
     def named(self, kinds: Iterable[str]) -> tuple[str, ...]:
@@ -187,7 +189,7 @@ class Cell:
             with self.locked("secrets"):
                 known = self.secrets()
                 known.setdefault(name, secrets.token_urlsafe(24))
-                _save(self._secrets, known)
+                _write_json(self._secrets_path, known)
         return known[name]
 
     @property
@@ -205,20 +207,23 @@ class Cell:
         return version
 
     def secrets(self) -> dict[str, str]:
-        """Return every secret. Raises: LostSecretsError, since new ones would open no data; OperatorError."""
-        if not self._secrets.exists():
+        """Return every secret.
+
+        Raises: LostSecretsError if they are lost, since new ones could not decrypt the data; OperatorError.
+        """
+        if not self._secrets_path.exists():
             if self.has_data():
-                raise LostSecretsError(f"{self._secrets} is missing. {_COPY}")
+                raise LostSecretsError(f"{self._secrets_path} is missing. {_COPY}")
             return {}
         try:
-            return msgspec.json.decode(self._secrets.read_bytes(), type=dict[str, str])
+            return msgspec.json.decode(self._secrets_path.read_bytes(), type=dict[str, str])
         except PermissionError as error:
             raise OperatorError(
-                f"{self._secrets} cannot be read: it belongs to {self._secrets.owner()}. Run ./qiaotou as "
-                "this user."
+                f"{self._secrets_path} cannot be read: it belongs to {self._secrets_path.owner()}. "
+                "Run ./qiaotou as this user."
             ) from error
         except msgspec.MsgspecError as error:
-            raise LostSecretsError(f"{self._secrets} is damaged. {_COPY}") from error
+            raise LostSecretsError(f"{self._secrets_path} is damaged. {_COPY}") from error
 
     def has_data(self) -> bool:
         """Return whether databases or departments use the secrets."""
@@ -226,15 +231,15 @@ class Cell:
         return any(map(_exists, clusters)) or any(self.departments.glob("*.env"))
 
     def restore_secrets(self, secrets: dict[str, str], *, sealing_version: int) -> None:
-        """Take over the secrets from a backup."""
+        """Restore the secrets from a backup."""
         with self.locked("secrets"):
-            _save(self._secrets, secrets)
+            _write_json(self._secrets_path, secrets)
         (self.folder / "sealing-version").write_text(str(sealing_version), encoding="utf-8")
 
     def restore_ports(self, ports: dict[str, int]) -> None:
-        """Take over the ports from a backup, as far as they are free at the next start."""
+        """Restore the ports from a backup; any that are taken are replaced at the next start."""
         with self.locked("ports"):
-            _save(self.folder / "ports.json", ports)
+            _write_json(self.folder / "ports.json", ports)
         self.__dict__.pop("ports", None)
 
     def reset_identity(self) -> None:
@@ -254,20 +259,20 @@ class Cell:
         with self.locked("secrets"):
             known = self.secrets()
             known.pop(name, None)
-            _save(self._secrets, known)
+            _write_json(self._secrets_path, known)
 
     @property
-    def _secrets(self) -> Path:
+    def _secrets_path(self) -> Path:
         return self.folder / "secrets.json"
 
     @contextmanager
     def locked(self, name: str) -> Iterator[None]:
-        """Hold a lock by name; others wait for it."""
+        """Hold a named lock for the duration of the block, waiting for it if necessary."""
         with (self.run / f"{name}.lock").open("w") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
             yield
 
-    def _choose(self, name: str, taken: Iterable[int]) -> int:
+    def _choose_port(self, name: str, taken: Iterable[int]) -> int:
         preferred = PREFERRED_GATEWAY_PORT
         # Only the default cell: tests must not occupy it.
         usual = name == "gateway" and self.folder == DEFAULT_FOLDER
@@ -279,21 +284,21 @@ class Cell:
 
 
 def _is_available(port: int) -> bool:
-    """Return whether no program uses a port, and no other cell that starts now is going to."""
+    """Return whether a port is free and not claimed by another cell that is starting."""
     return ports.is_free(port) and (port != PREFERRED_GATEWAY_PORT or ports.claim(port))
 
 
 def _exists(path: Path) -> bool:
-    """Return whether there is such a file or folder, also where its parent is closed to this user."""
+    """Return whether a path exists, even if this user cannot access its parent."""
     try:
         return path.exists()
     except PermissionError:
         return True
 
 
-def _read(path: Path) -> dict[str, object]:
+def _read_json(path: Path) -> dict[str, object]:
     return dict(json.loads(path.read_text())) if path.exists() else {}
 
 
-def _save(path: Path, values: Mapping[str, object]) -> None:
+def _write_json(path: Path, values: Mapping[str, object]) -> None:
     replace_private(path, json.dumps(values, indent=2))

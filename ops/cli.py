@@ -37,7 +37,7 @@ from ops.parked.view import show_open
 from ops.runtime.department_settings import api_url
 from ops.runtime.display import Display
 from ops.runtime.status import OK, components
-from ops.upgrade.dry_run import rehearse
+from ops.upgrade.dry_run import dry_run_migrations
 from ops.upgrade.postgresql import upgrade_postgresql
 from ops.upgrade.rollout import upgrade
 
@@ -97,7 +97,7 @@ def upgrade_(folder: Path, *, dry_run: bool, postgresql: bool, programs: Path | 
         if postgresql:
             upgrade_postgresql(cell, Display(), programs=programs)
         elif dry_run:
-            rehearse(cell, Display())
+            dry_run_migrations(cell, Display())
         else:
             upgrade(cell, Display())
 

@@ -20,8 +20,8 @@ from ops.files import replace_private
 from ops.process_counts import kind_of, read_counts
 from ops.program import Program
 from ops.runtime import department_settings
-from ops.runtime.mode import PRODUCTION, requested, settled
-from ops.runtime.processes import Wiring, applications, observed
+from ops.runtime.mode import PRODUCTION, requested_mode, resolve_mode
+from ops.runtime.processes import Wiring, applications, format_scrape_targets
 from ops.runtime.production import check_administrator, check_passwords
 from ops.runtime.startup import check_restore_complete, migrate, seed
 from ops.servers.servers import Servers, save_servers, servers_from_environment
@@ -37,10 +37,10 @@ def main(arguments: list[str]) -> int:
     try:
         if name == "prepare":
             cell = Cell(Path(os.environ.get("QIAOTOU_FOLDER", "/cell")))
-            prepare(cell, mode=settled(cell, requested()))
+            prepare(cell, mode=resolve_mode(cell, requested_mode()))
             return 0
         if kind_of(name) in PROCESSES:
-            exec_program(prepared(name))
+            exec_program(load_program(name))
     except OperatorError as error:
         print(error, file=sys.stderr)
         return 1
@@ -76,15 +76,15 @@ def prepare(cell: Cell, *, mode: str) -> None:
     definitions.write_shared(content, administrator=os.environ["AMQP_URI"])
 
 
-def prepared(name: str) -> Program:
-    """Return the program of a process. Raises: OperatorError, also for another mode than its own."""
+def load_program(name: str) -> Program:
+    """Return the program that `prepare` wrote. Raises: OperatorError, also if its mode differs."""
     path = _program_file(name)
     if not path.exists():
         raise OperatorError(f"{path} is missing: the container prepare has to run first.")
     program = msgspec.json.decode(path.read_bytes(), type=Program, dec_hook=lambda kind, value: kind(value))
     mode = program.environment["QIAOTOU_MODE"]
-    if requested() not in {None, mode}:
-        raise OperatorError(f"QIAOTOU_MODE is {requested()}, but {name} is prepared for {mode}.")
+    if requested_mode() not in {None, mode}:
+        raise OperatorError(f"QIAOTOU_MODE is {requested_mode()}, but {name} is prepared for {mode}.")
     return program
 
 
@@ -97,7 +97,7 @@ def exec_program(program: Program) -> None:
         "QIAOTOU_METRICS_HOST": "0.0.0.0",  # noqa: S104 - a container's own network
         "QIAOTOU_METRICS_PORT": _METRICS_PORT,
         "QIAOTOU_HTTP_BIND": f"0.0.0.0:{_HTTP_PORT}",
-        "QIAOTOU_OBSERVED": observed(containers | further),
+        "QIAOTOU_OBSERVED": format_scrape_targets(containers | further),
     }
     os.chdir(program.directory)
     os.execve(program.command[0], program.command, os.environ | program.environment | reachable)  # noqa: S606

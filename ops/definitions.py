@@ -46,13 +46,13 @@ def document(
     everyone = users(departments)
     return {
         "vhosts": [{"name": vhost}],
-        "users": [_user(user, passwords) for user in everyone],
-        "permissions": [_permission(user, vhost) for user in everyone],
-        "topic_permissions": [row for user in everyone for row in _topics(user, vhost)],
-        "exchanges": [_exchange(each, vhost) for each in topology.exchanges()],
-        "queues": [_queue(each, vhost) for each in topology.queues(departments)],
-        "bindings": [_binding(each, vhost) for each in topology.bindings(departments)],
-        "policies": [_policy(each, vhost) for each in topology.policies()],
+        "users": [_user_entry(user, passwords) for user in everyone],
+        "permissions": [_permission_entry(user, vhost) for user in everyone],
+        "topic_permissions": [row for user in everyone for row in _topic_permission_entries(user, vhost)],
+        "exchanges": [_exchange_entry(each, vhost) for each in topology.exchanges()],
+        "queues": [_queue_entry(each, vhost) for each in topology.queues(departments)],
+        "bindings": [_binding_entry(each, vhost) for each in topology.bindings(departments)],
+        "policies": [_policy_entry(each, vhost) for each in topology.policies()],
         "parameters": [],
         "global_parameters": [],
     }
@@ -65,9 +65,9 @@ def of_cell(cell: Cell, departments: tuple[str, ...]) -> Entry:
 
 
 def replicated(content: Entry) -> Entry:
-    """Return definitions with a replica of every queue on several nodes of a cluster.
+    """Return the definitions with every queue replicated across the nodes of a cluster.
 
-    Requests between processes are worth no replicas, but a queue on one node is gone as long as that node.
+    RPC requests need no replicas, but an unreplicated queue is unavailable while its node is down.
     """
     queues = [
         queue | {"arguments": {"x-queue-type": "quorum", **cast("Entry", queue["arguments"])}}
@@ -82,13 +82,13 @@ def shared_path() -> Path:
 
 
 def replace_shared(content: Entry, *, administrator: str) -> None:
-    """Update that file if it exists: otherwise the broker's next start would undo the change."""
+    """Update the docker-compose definitions file if it exists, or a restart would undo the change."""
     if shared_path().exists():
         write_shared(content, administrator=administrator)
 
 
 def write_shared(content: Entry, *, administrator: str) -> None:
-    """Write that file, with the administrator that a URL names: such a broker has no other one."""
+    """Write the docker-compose definitions file, with the broker's only administrator from a URL."""
     parts = urlsplit(node_urls(administrator)[0])
     user = {
         "name": unquote(parts.username or ""),
@@ -115,7 +115,7 @@ def password_hash(password: str) -> str:
     return base64.b64encode(salt + hashlib.sha256(salt + password.encode()).digest()).decode()
 
 
-def _user(user: topology.User, passwords: Mapping[str, str] | None) -> Entry:
+def _user_entry(user: topology.User, passwords: Mapping[str, str] | None) -> Entry:
     row: Entry = {"name": user.name, "tags": ["monitoring"] if user.name == "operator" else []}
     if user.limits:
         row["limits"] = user.limits
@@ -125,7 +125,7 @@ def _user(user: topology.User, passwords: Mapping[str, str] | None) -> Entry:
     return row
 
 
-def _permission(user: topology.User, vhost: str) -> Entry:
+def _permission_entry(user: topology.User, vhost: str) -> Entry:
     return {
         "user": user.name,
         "vhost": vhost,
@@ -135,29 +135,29 @@ def _permission(user: topology.User, vhost: str) -> Entry:
     }
 
 
-def _topics(user: topology.User, vhost: str) -> list[Entry]:
+def _topic_permission_entries(user: topology.User, vhost: str) -> list[Entry]:
     return [
         {"user": user.name, "vhost": vhost, "exchange": exchange, "write": pattern, "read": ".*"}
         for exchange, pattern in user.topics
     ]
 
 
-def _exchange(exchange: topology.Exchange, vhost: str) -> Entry:
-    settled: Entry = {"vhost": vhost, "durable": True, "auto_delete": False, "internal": False}
-    return settled | dict(msgspec.to_builtins(exchange))
+def _exchange_entry(exchange: topology.Exchange, vhost: str) -> Entry:
+    defaults: Entry = {"vhost": vhost, "durable": True, "auto_delete": False, "internal": False}
+    return defaults | dict(msgspec.to_builtins(exchange))
 
 
-def _queue(queue: topology.Queue, vhost: str) -> Entry:
-    settled: Entry = {"vhost": vhost, "durable": True, "auto_delete": False}
-    return settled | dict(msgspec.to_builtins(queue))
+def _queue_entry(queue: topology.Queue, vhost: str) -> Entry:
+    defaults: Entry = {"vhost": vhost, "durable": True, "auto_delete": False}
+    return defaults | dict(msgspec.to_builtins(queue))
 
 
-def _policy(policy: topology.Policy, vhost: str) -> Entry:
-    settled: Entry = {"vhost": vhost, "apply-to": "queues", "priority": 0}
-    return settled | dict(msgspec.to_builtins(policy))
+def _policy_entry(policy: topology.Policy, vhost: str) -> Entry:
+    defaults: Entry = {"vhost": vhost, "apply-to": "queues", "priority": 0}
+    return defaults | dict(msgspec.to_builtins(policy))
 
 
-def _binding(binding: topology.Binding, vhost: str) -> Entry:
+def _binding_entry(binding: topology.Binding, vhost: str) -> Entry:
     return {
         "source": binding.source,
         "vhost": vhost,

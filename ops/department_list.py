@@ -1,4 +1,4 @@
-"""The departments of a cell: those of the reference data with the changes of the operator."""
+"""The departments of a cell: those in the reference data, plus the operator's changes."""
 
 import msgspec
 from msgspec.structs import replace
@@ -14,13 +14,13 @@ from services.registry.places.organisation.errors import UnfitDepartmentError
 
 
 class DepartmentList:
-    """The list of one cell, stored in its folder and applied at every start."""
+    """The department list of one cell, stored in its folder and applied at every start."""
 
     def __init__(self, cell: Cell) -> None:
         self.path = cell.folder / "departments.json"
 
     def amendments(self) -> Amendments:
-        """Return the changes of the operator."""
+        """Return the operator's changes to the list."""
         return amendments.read(self.path)
 
     def codes(self) -> tuple[str, ...]:
@@ -30,7 +30,7 @@ class DepartmentList:
         return tuple(code for code in known if code not in amended.removed)
 
     def check(self, code: str) -> None:
-        """Raises: OperatorError if the cell has never had this department."""
+        """Check that the cell has, or once had, this department. Raises: OperatorError."""
         if code not in self.codes() and code not in self.amendments().removed:
             raise OperatorError(f"There is no department {code}; ./qiaotou department list shows them all.")
 
@@ -41,7 +41,7 @@ class DepartmentList:
         if code not in department_codes():
             others = [each for each in amended.added if each.code != code]
             before = next((each for each in amended.added if each.code == code), None)
-            added = (*others, _named(code, zh, en, before))
+            added = (*others, _build_department(code, zh, en, before))
             self._write(replace(amended, added=added, removed=removed))
         elif zh is None and en is None:
             self._write(replace(amended, removed=removed))
@@ -67,7 +67,7 @@ class DepartmentList:
         replace_private(self.path, msgspec.json.format(msgspec.json.encode(amended)).decode())
 
 
-def _named(code: str, zh: str | None, en: str | None, before: Department | None) -> Department:
+def _build_department(code: str, zh: str | None, en: str | None, before: Department | None) -> Department:
     if before is None and (zh is None or en is None):
         raise OperatorError(
             f"A new department needs its names: ./qiaotou department add {code} --zh … --en …"

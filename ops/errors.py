@@ -1,5 +1,5 @@
-"""The error that a person at the terminal gets to read."""
+"""The error that is shown to the operator as a message."""
 
 
 class OperatorError(Exception):
-    """Something on this machine is missing or in the way; the message says what to do about it."""
+    """A problem that the operator can fix; the message says how."""

@@ -1,4 +1,4 @@
-"""Which Python runs Qiaotou well. `./qiaotou` asks every Python that it finds by this file, also old ones."""
+"""Checks whether a Python interpreter suits Qiaotou. `./qiaotou` runs this with old versions too."""
 
 import sys
 import sysconfig
@@ -7,12 +7,12 @@ OLDEST, NEWEST = (3, 11), (3, 13)
 
 
 def is_supported() -> bool:
-    """Say whether the tests run with this version."""
+    """Return whether this Python version is one that the tests cover."""
     return OLDEST <= sys.version_info[:2] <= NEWEST
 
 
 def is_optimized() -> bool:
-    """Say whether it was built with profile-guided optimization, as those of distributions are."""
+    """Return whether this Python was built with profile-guided optimization, as in distributions."""
     options = sysconfig.get_config_var("CONFIG_ARGS") or ""
     return sys.base_prefix == "/usr" or "--enable-optimizations" in options
 

@@ -1,4 +1,4 @@
-"""Ports of the loopback address."""
+"""Finds, checks and reserves TCP ports on the loopback address."""
 
 import fcntl
 import os
@@ -40,9 +40,9 @@ def is_listening(port: int, *, host: str = LOOPBACK) -> bool:
 
 
 def claim(port: int) -> bool:
-    """Reserve a port until this process ends; return whether no other cell of this user has done so.
+    """Reserve a port until this process exits; return False if another cell of this user has it.
 
-    Two cells that start at once would both find it free.
+    Without this, two cells that start at once would both find it free.
     """
     if port not in _CLAIMED:
         lock = _open_private(f"port-{port}")

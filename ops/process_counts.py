@@ -1,4 +1,4 @@
-"""How many processes a service has, and how many gateways there are; the second is named `intake-2`."""
+"""The number and names of the processes of each service and of the gateway, such as `intake-2`."""
 
 import re
 from collections.abc import Iterable
@@ -11,8 +11,8 @@ _MOST_GATEWAYS = 4
 _COUNT = re.compile(r"(\w+)=(\d{1,3})")
 
 
-def most_of(process: str, services: Iterable[str]) -> int:
-    """Return how many processes of a kind can share its work. The relay and live work alone."""
+def max_processes(process: str, services: Iterable[str]) -> int:
+    """Return the maximum number of processes of a kind. The relay and live run only one."""
     return PARTITIONS if process in services else _MOST_GATEWAYS if process == GATEWAY else 1
 
 
@@ -27,14 +27,14 @@ def kind_of(name: str) -> str:
 
 
 def read_counts(texts: Iterable[str], *, services: Iterable[str]) -> dict[str, int]:
-    """Read `intake=2`, `gateway=3`. Raises: OperatorError."""
+    """Parse process counts such as `intake=2` and `gateway=3`. Raises: OperatorError."""
     counts = {}
     for text in texts:
         found = _COUNT.fullmatch(text)
         if found is None:
             raise OperatorError(f"{text!r} is not a process and a number, such as intake=2.")
         process, count = found[1], int(found[2])
-        most = most_of(process, services)
+        most = max_processes(process, services)
         if process not in {*services, GATEWAY}:
             raise OperatorError(f"Only {', '.join(services)} and {GATEWAY} can have several processes.")
         if not 1 <= count <= most:

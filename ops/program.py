@@ -43,9 +43,9 @@ def base_environment() -> dict[str, str]:
 
 
 def run_module(module: Sequence[str], environment: dict[str, str], *, log: Path | None = None) -> str:
-    """Run one of our modules to its end; return its output, which `log` also gets.
+    """Run a project module to completion; return its output, which is also written to `log`.
 
-    Raises: OperatorError; if the module exits with `REFUSED`, with its own words alone.
+    Raises: OperatorError; if the module exits with `REFUSED`, the message is just the module's own.
     """
     done = subprocess.run(
         [sys.executable, "-W", "ignore", "-m", *module],
@@ -84,7 +84,7 @@ class RunningProgram:
             )
 
     def check(self) -> None:
-        """Raises: OperatorError if it has ended."""
+        """Check that the program is still running. Raises: OperatorError."""
         if self.process.poll() is not None:
             tail = self.log.read_text(errors="replace")[-2000:]
             raise OperatorError(f"{self.program.name} has exited with {self.process.returncode}:\n{tail}")
@@ -167,7 +167,7 @@ def _state(entry: Path) -> tuple[str, int]:
 
 
 def end_processes(folder: Path, *, within_s: float = 20) -> list[int]:
-    """End the remaining processes of a cell: politely and parents first, then by force."""
+    """Terminate a cell's remaining processes, parents first, and kill those that do not exit."""
     left = processes_of(folder)
     for pid in (pid for pid, parent in left.items() if parent not in left):
         # On SIGTERM PostgreSQL waits for its clients; on SIGINT it does not.
@@ -188,7 +188,7 @@ def _signal(pids: list[int], number: signal.Signals) -> None:
 
 
 def is_postgres(pid: int) -> bool:
-    """Return whether a process is one of PostgreSQL."""
+    """Return whether a process belongs to PostgreSQL."""
     try:
         return Path(f"/proc/{pid}/comm").read_text().strip() == "postgres"
     except OSError:

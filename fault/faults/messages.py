@@ -16,7 +16,7 @@ from contracts.streams import STREAMS
 from fault.faults.fault import Facts, Fault
 from fault.poison import KILLING, KINDS, SOURCE, RawMessage, Reaction, as_message, event
 from fault.target import Target
-from ops.parked.repository import ParkingLot
+from ops.parked.repository import ParkedMessages
 
 MESSAGE = "message"
 PARKED_WITHIN_S = 60.0
@@ -64,7 +64,7 @@ class Poisoned:
             parked_at = self._wait_until_parked(target, connection)
             applied = self._wait_until_applied(connection)
         if parked_at is not None:
-            lot = ParkingLot(databases=target.servers.databases, broker=target.servers.broker)
+            lot = ParkedMessages(databases=target.servers.databases, broker=target.servers.broker)
             lot.skip(f"{self._service}/{self._key}", by="the fault suite", because="injected on purpose")
         target.wait_until_healthy([self._service])
         return {

@@ -1,4 +1,4 @@
-"""The sockets of a gateway that shares its port: the system gives each connection to one of the gateways."""
+"""Listening sockets for gateways that share a port; the kernel distributes connections among them."""
 
 import socket
 

@@ -23,19 +23,19 @@ _LENGTH = re.compile(rb"\r\ncontent-length:[ \t]*([0-9]{1,9})[ \t]*\r\n", re.IGN
 _EXPECT = re.compile(rb"\r\nexpect:", re.IGNORECASE)
 
 
-def has_arrived(held: bytes) -> bool:
+def has_arrived(buffered: bytes) -> bool:
     """Return whether the head of a request has arrived, with its body if that is short.
 
     The head is not validated; gunicorn's parser does that.
     """
-    end = held.find(_END)
+    end = buffered.find(_END)
     if end < 0:
         return False
-    length = _LENGTH.search(held, 0, end + 2)
-    if length is None or _EXPECT.search(held, 0, end):
+    length = _LENGTH.search(buffered, 0, end + 2)
+    if length is None or _EXPECT.search(buffered, 0, end):
         return True
     wanted = int(length[1])
-    return wanted > SHORT_BODY_BYTES or len(held) - end - len(_END) >= wanted
+    return wanted > SHORT_BODY_BYTES or len(buffered) - end - len(_END) >= wanted
 
 
 class PacedSocket(socket.socket):

@@ -1,4 +1,4 @@
-"""Requests that wait for a change: a few on a thread each, the others without one."""
+"""Long polling: a few waiting requests keep their thread, and the others are postponed without one."""
 
 import errno
 from collections.abc import Iterator
@@ -15,7 +15,7 @@ _threads = BoundedSemaphore(_MOST_ON_THREADS)
 
 @contextmanager
 def waiting_thread(*, wanted: bool) -> Iterator[bool]:
-    """Yield whether the present request may keep its thread while it waits, if it wants to."""
+    """Yield whether the current request may keep its thread while it waits; only if `wanted`."""
     may_wait = wanted and _threads.acquire(blocking=False)
     try:
         yield may_wait
@@ -25,7 +25,7 @@ def waiting_thread(*, wanted: bool) -> Iterator[bool]:
 
 
 def can_postpone() -> bool:
-    """Return whether the worker can answer the present request later; it does so once."""
+    """Return whether the worker can postpone the current request, which it does only once."""
     client = request.environ.get("gunicorn.socket")
     return client is not None and not getattr(client, "was_postponed", False)
 

@@ -1,4 +1,4 @@
-"""The accounts of a running cell, for an operator at the machine: also where no administrator can sign in."""
+"""Account administration from the command line, which works even if no administrator can sign in."""
 
 import time
 from collections.abc import Callable, Iterator
@@ -18,15 +18,15 @@ from contracts.registry.views.accounts import InvitationIssued, StaffAccount
 from contracts.vocabulary import Role
 from gateway.auth.repository import SqlSessions
 from gateway.auth.sessions import CACHED_S
-from ops.admin.service_database import AT_THE_MACHINE, Urls, context_of_operator, service_database
+from ops.admin.service_database import AT_THE_MACHINE, DatabaseUrls, context_of_operator, service_database
 from ops.errors import OperatorError
 from services.registry.accounts import invitations, repository, staff_handlers, staff_queries
 
 
 class AccountAdmin:
-    """Administers accounts. `site` is the address at which people open the web client."""
+    """Administers the accounts of a running cell. `site` is the public URL of the web client."""
 
-    def __init__(self, databases: Urls, *, site: str) -> None:
+    def __init__(self, databases: DatabaseUrls, *, site: str) -> None:
         self._databases = databases
         self.site = site
 
@@ -52,14 +52,14 @@ class AccountAdmin:
             appointments=(appointment,),
         )
         with self._registry() as database:
-            _carry_out(database, lambda uow: staff_handlers.invite(command, uow))
-            return self._issue(database, command.account_id)
+            _run_in_transaction(database, lambda uow: staff_handlers.invite(command, uow))
+            return self._issue_invitation(database, command.account_id)
 
     def reset_password(self, login: str, *, remove_second_factor: bool) -> InvitationIssued:
-        """End the password and the sessions of an account; return an invitation. Raises: OperatorError."""
+        """Revoke an account's password and sessions; return a new invitation. Raises: OperatorError."""
         with self._registry() as database:
-            account_id = _account(database, login)
-            issued = self._issue(database, account_id, remove_second_factor=remove_second_factor)
+            account_id = _find_account_id(database, login)
+            issued = self._issue_invitation(database, account_id, remove_second_factor=remove_second_factor)
         self._end_sessions(account_id, SqlSessions.revoke_staff)
         return issued
 
@@ -68,18 +68,18 @@ class AccountAdmin:
         with self._registry() as database:
             command = CloseAccount(
                 command_id=uuid7(),
-                account_id=_account(database, login),
-                successor=None if successor is None else _account(database, successor),
+                account_id=_find_account_id(database, login),
+                successor=None if successor is None else _find_account_id(database, successor),
                 unattended=unattended,
             )
-            closed = _carry_out(database, lambda uow: staff_handlers.close(command, uow))
+            closed = _run_in_transaction(database, lambda uow: staff_handlers.close(command, uow))
             if command.successor is not None:
                 query = GetStaffAccount(account_id=command.successor)
-                self._appoint(staff_queries.staff_account(database, AT_THE_MACHINE, query))
+                self._update_sessions(staff_queries.staff_account(database, AT_THE_MACHINE, query))
         self._end_sessions(command.account_id, SqlSessions.close_account)
         return closed
 
-    def _issue(
+    def _issue_invitation(
         self, database: Database, account_id: UUID, *, remove_second_factor: bool = False
     ) -> InvitationIssued:
         query = IssueInvitation(
@@ -87,7 +87,7 @@ class AccountAdmin:
         )
         return invitations.issue(database, context_of_operator(), query)
 
-    def _appoint(self, account: StaffAccount) -> None:
+    def _update_sessions(self, account: StaffAccount) -> None:
         with self._sessions() as sessions:
             sessions.appoint(
                 str(account.account_id),
@@ -131,7 +131,7 @@ def appointment(
     )
 
 
-def _account(database: Database, login: str) -> UUID:
+def _find_account_id(database: Database, login: str) -> UUID:
     with database.reading() as connection:
         found = repository.find_by_login(connection, login)
     if found is None:
@@ -139,6 +139,6 @@ def _account(database: Database, login: str) -> UUID:
     return found.account.account_id
 
 
-def _carry_out(database: Database, step: Callable[[UnitOfWork], StaffAccount]) -> StaffAccount:
+def _run_in_transaction(database: Database, step: Callable[[UnitOfWork], StaffAccount]) -> StaffAccount:
     with database.writing(context_of_operator()) as uow:
         return step(uow)

@@ -1,4 +1,4 @@
-"""Checks the audit's chain: each entry against its hash, and the hashes against those in registry's log."""
+"""Verifies the audit hash chain: each entry against its hash, and the hashes against registry's log."""
 
 import gzip
 from collections.abc import Iterator
@@ -28,9 +28,9 @@ ORDER BY l.position NULLS LAST, 2, 3
 
 
 class AuditEntry(msgspec.Struct, frozen=True, kw_only=True):
-    """An entry of the table `source` with its place in the chain, which is None if it has none.
+    """An audit entry from the table `source`, with its position in the chain (None if it is unlinked).
 
-    `fault` says what is wrong with it, and is empty if nothing is.
+    `fault` describes what is wrong with it, and is empty for an intact entry.
     """
 
     position: int | None
@@ -42,7 +42,7 @@ class AuditEntry(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def stands(self) -> bool:
-        """Whether the entry is what its hash says."""
+        """Whether the entry is intact: it matches its hash and its position."""
         return not self.fault
 
 
@@ -59,11 +59,11 @@ def read(connection: psycopg.Connection) -> Iterator[AuditEntry]:
         found = cursor.execute(_ALL).fetchall()
     last, position = b"", 0
     for each in found:
-        yield msgspec.structs.replace(each, fault=_fault(each, last, position))
+        yield msgspec.structs.replace(each, fault=_describe_fault(each, last, position))
         last, position = each.hash, each.position or position
 
 
-def _fault(entry: AuditEntry, last: bytes, position: int) -> str:
+def _describe_fault(entry: AuditEntry, last: bytes, position: int) -> str:
     if entry.position is None:
         return "was added without a link"
     if entry.position != position + 1:
@@ -74,15 +74,17 @@ def _fault(entry: AuditEntry, last: bytes, position: int) -> str:
 
 
 def logged_heads(connection: psycopg.Connection, folder: Path) -> list[str]:
-    """Return the hashes (hex) that the logs of registry name since the last restore."""
+    """Return the chain-head hashes (hex) that registry has logged since the last restore."""
     row = connection.execute(_EPOCH).fetchone()
     epoch = row[0] if row else 1
     files = {path for pattern in _LOGS for path in folder.glob(pattern)}
-    found = (msgspec.json.decode(line, type=_Head) for path in sorted(files) for line in _heads(path))
+    found = (
+        msgspec.json.decode(line, type=_Head) for path in sorted(files) for line in _head_log_lines(path)
+    )
     return list(dict.fromkeys(each.hash for each in found if each.epoch == epoch))
 
 
-def _heads(path: Path) -> Iterator[bytes]:
+def _head_log_lines(path: Path) -> Iterator[bytes]:
     with gzip.open(path) if path.suffix == ".gz" else path.open("rb") as lines:
         for line in lines:
             if _HEAD in line and line.endswith(b"}\n"):

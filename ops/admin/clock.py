@@ -37,10 +37,10 @@ class CellClock:
 
     @contextmanager
     def connected(self, *, pause_s: float = PAUSE_S) -> Iterator[TrafficMonitor]:
-        """Keep the connections open between moves; gives a monitor of the traffic. Raises: OperatorError."""
+        """Hold connections open across several moves; yield a traffic monitor. Raises: OperatorError."""
         with (
             monitored_traffic(self._databases, self._broker, pause_s=pause_s) as traffic,
-            self._opened() as databases,
+            self._open_databases() as databases,
         ):
             self._kept = traffic, databases
             try:
@@ -49,9 +49,9 @@ class CellClock:
                 self._kept = None
 
     def read(self) -> Reading:
-        """Return the time. Raises: OperatorError if the services differ."""
-        with self._opened() as databases, _begun(databases) as connections:
-            return _read(connections)
+        """Return the cell's time. Raises: OperatorError if the services' clocks differ."""
+        with self._open_databases() as databases, _transactions(databases) as connections:
+            return _read_clock(connections)
 
     def advance(self, by: timedelta, *, within_s: float = TIMEOUT_S) -> Reading:
         """Move the clock forward once the cell is idle. Raises: OperatorError."""
@@ -59,10 +59,10 @@ class CellClock:
             raise OperatorError(
                 "advance only moves the clock forward. Use ./qiaotou clock set … --backwards."
             )
-        return self._move(lambda connections: _read(connections).ahead + by, within_s=within_s)
+        return self._move(lambda connections: _read_clock(connections).ahead + by, within_s=within_s)
 
     def set(self, at: datetime, *, backwards: bool = False, within_s: float = TIMEOUT_S) -> Reading:
-        """Set the clock once the cell is idle; only `backwards` to an earlier time. Raises: OperatorError."""
+        """Set the clock once the cell is idle; going back needs `backwards`. Raises: OperatorError."""
         return self._move(
             lambda connections: at - _real_now(connections), backwards=backwards, within_s=within_s
         )
@@ -79,15 +79,15 @@ class CellClock:
                 f"The clock of a {self._mode} cell cannot be moved: it always shows real time. Only demo "
                 "and test cells have a movable clock."
             )
-        with self._drained(within_s) as databases:
-            with _begun(databases) as connections:
+        with self._when_idle(within_s) as databases:
+            with _transactions(databases) as connections:
                 ahead = wanted(connections)
                 if not backwards and ahead < max(_offsets(connections).values()):
                     raise OperatorError("That would turn the clock back. Add --backwards if you mean it.")
                 for each in connections.values():
                     clock.set_offset(each, ahead, mode=self._mode)
-            with _begun(databases) as connections:
-                reading = _read(connections)
+            with _transactions(databases) as connections:
+                reading = _read_clock(connections)
         if reading.ahead != ahead:
             raise OperatorError(
                 f"Another command has moved the clock to {reading.ahead}. Check it before you continue."
@@ -95,7 +95,7 @@ class CellClock:
         return reading
 
     @contextmanager
-    def _drained(self, within_s: float) -> Iterator[dict[str, Database]]:
+    def _when_idle(self, within_s: float) -> Iterator[dict[str, Database]]:
         if self._kept is not None:
             traffic, databases = self._kept
             traffic.drain(within_s=within_s)
@@ -103,11 +103,11 @@ class CellClock:
             return
         with monitored_traffic(self._databases, self._broker) as traffic:
             traffic.drain(within_s=within_s)
-        with self._opened() as databases:
+        with self._open_databases() as databases:
             yield databases
 
     @contextmanager
-    def _opened(self) -> Iterator[dict[str, Database]]:
+    def _open_databases(self) -> Iterator[dict[str, Database]]:
         with ExitStack() as stack:
             opened = {service: Database(self._databases.url(service), pool_size=1) for service in SERVICES}
             for database in opened.values():
@@ -116,8 +116,8 @@ class CellClock:
 
 
 @contextmanager
-def _begun(databases: dict[str, Database]) -> Iterator[Connections]:
-    """Give a transaction in every database; they commit one after the other. Raises: OperatorError."""
+def _transactions(databases: dict[str, Database]) -> Iterator[Connections]:
+    """Yield a transaction in every database; they commit one after the other. Raises: OperatorError."""
     with ExitStack() as stack:
         try:
             begun = {
@@ -131,7 +131,7 @@ def _begun(databases: dict[str, Database]) -> Iterator[Connections]:
         yield begun
 
 
-def _read(connections: Connections) -> Reading:
+def _read_clock(connections: Connections) -> Reading:
     offsets = _offsets(connections)
     if len(set(offsets.values())) > 1:
         told = ", ".join(f"{service} {ahead}" for service, ahead in offsets.items())

@@ -118,7 +118,7 @@ class DepartmentAdmin:
 
 
 def is_built_in(code: str) -> bool:
-    """Return whether the reference data of the repository contain this department."""
+    """Return whether this department is in the reference data that ships with the software."""
     return code in department_codes()
 
 

@@ -1,4 +1,4 @@
-"""`./qiaotou doctor`: looks for problems of the machine and the cell, and suggests solutions."""
+"""`./qiaotou doctor`: diagnoses problems of the machine and the cell, and suggests fixes."""
 
 import shutil
 import sys
@@ -49,18 +49,18 @@ def examine_machine(folder: Path) -> list[Finding]:
     """Check the machine before a cell is started in this folder."""
     there = next(each for each in folder.absolute().parents if each.exists())
     cell = Finding(GOOD, "cell", f"there is none in {folder}; ./qiaotou up starts one")
-    return [_python(), _space([there]), _memory(), _packages(), cell]
+    return [_check_python(), _check_free_space([there]), _check_memory(), _packages(), cell]
 
 
 def examine(cell: Cell) -> list[Finding]:
     """Check the machine and, as far as possible, the cell."""
-    found = [_python(), disk(cell), _memory(), _packages()]
+    found = [_check_python(), check_disk(cell), _check_memory(), _packages()]
     running = Supervisor(cell).is_running()
-    found.extend(_up(cell) if running else _down(cell))
+    found.extend(_check_running_cell(cell) if running else _check_stopped_cell(cell))
     return found
 
 
-def _python() -> Finding:
+def _check_python() -> Finding:
     version = sys.version.split()[0]
     if not interpreter.is_supported():
         return Finding(BAD, "Python", f"{version}; 3.11 to 3.13 are tested")
@@ -72,12 +72,14 @@ def _python() -> Finding:
     return Finding(GOOD, "Python", version)
 
 
-def disk(cell: Cell) -> Finding:
-    """Check the free space of the cell's folder and of its servers' data, whichever has less."""
-    return _space([each for each in (cell.folder, (cell.folder / "elsewhere").resolve()) if each.exists()])
+def check_disk(cell: Cell) -> Finding:
+    """Check the free space of the cell's folder and of its servers' data, and report the lower."""
+    return _check_free_space(
+        [each for each in (cell.folder, (cell.folder / "elsewhere").resolve()) if each.exists()]
+    )
 
 
-def _space(folders: Iterable[Path]) -> Finding:
+def _check_free_space(folders: Iterable[Path]) -> Finding:
     bytes_free, folder = min((shutil.disk_usage(each).free, each) for each in folders)
     free = bytes_free / _GIB
     text = f"{free:.1f} GiB free at {folder}"
@@ -86,7 +88,7 @@ def _space(folders: Iterable[Path]) -> Finding:
     return Finding(GOOD, "disk", text)
 
 
-def _memory() -> Finding:
+def _check_memory() -> Finding:
     with open("/proc/meminfo", encoding="ascii") as file:  # noqa: PTH123
         facts = dict(line.split(":") for line in file)
     free = int(facts["MemAvailable"].split()[0]) * 1024 / _GIB
@@ -104,8 +106,8 @@ def _packages() -> Finding:
     return Finding(GOOD, "packages", f"RabbitMQ, libmagic and ffmpeg are installed{unneeded}")
 
 
-def _down(cell: Cell) -> Iterator[Finding]:
-    yield _secrets(cell)
+def _check_stopped_cell(cell: Cell) -> Iterator[Finding]:
+    yield _check_secrets(cell)
     yield Finding(GOOD, "cell", f"{cell.folder} is not running; ./qiaotou up starts it")
     if left := processes_of(cell.folder):
         pids = ", ".join(map(str, sorted(left)))
@@ -116,14 +118,14 @@ def _down(cell: Cell) -> Iterator[Finding]:
         )
 
 
-def _secrets(cell: Cell) -> Finding:
+def _check_secrets(cell: Cell) -> Finding:
     try:
         return Finding(GOOD, "secrets", f"{len(cell.secrets())} are known")
     except OperatorError as error:
         return Finding(BAD, "secrets", str(error))
 
 
-def _up(cell: Cell) -> Iterator[Finding]:
+def _check_running_cell(cell: Cell) -> Iterator[Finding]:
     servers, found = Servers(cell), components(cell)
     for each in found:
         if each.state == OK:
@@ -131,31 +133,31 @@ def _up(cell: Cell) -> Iterator[Finding]:
         else:
             advice = f"{each.state} {each.detail}; see {cell.logs / each.name}.log"
             yield Finding(BAD, each.name, advice)
-    yield _guarded("broker users", lambda: _broker_users(servers))
-    yield _guarded("dead letters", lambda: dead_letters(unhandled_messages_of(cell).dead()))
-    yield _guarded("identity provider", lambda: identity_provider(_environment(cell, "gateway")))
+    yield _run_check("broker users", lambda: _check_broker_users(servers))
+    yield _run_check("dead letters", lambda: check_dead_letters(unhandled_messages_of(cell).dead()))
+    yield _run_check("identity provider", lambda: check_identity_provider(_environment(cell, "gateway")))
     if any(each.name == "postgres" and each.state != OK for each in found):
         yield Finding(WARN, "other checks", "need the database; run ./qiaotou doctor again once it responds")
         return
-    yield _guarded("working days", lambda: working_days(CellCalendar(servers.databases)))
-    yield _guarded("messages to people", lambda: messages_to_people(cell, servers))
+    yield _run_check("working days", lambda: check_calendar(CellCalendar(servers.databases)))
+    yield _run_check("messages to people", lambda: check_delivery(cell, servers))
     for service in SERVICES:
-        yield _guarded(f"{service} lag", lambda service=service: _lag(servers, service))  # type: ignore[misc]
+        yield _run_check(f"{service} lag", lambda service=service: _check_lag(servers, service))  # type: ignore[misc]
 
 
-def _guarded(about: str, look: Callable[[], Finding]) -> Finding:
+def _run_check(about: str, look: Callable[[], Finding]) -> Finding:
     try:
         return look()
     except (OperatorError, psycopg.OperationalError) as error:
         return Finding(BAD, about, str(error).strip())
 
 
-def _broker_users(servers: Servers) -> Finding:
+def _check_broker_users(servers: Servers) -> Finding:
     servers.broker.check_departments()
     return Finding(GOOD, "broker users", "every department has its topic permissions")
 
 
-def messages_to_people(cell: Cell, servers: Servers) -> Finding:
+def check_delivery(cell: Cell, servers: Servers) -> Finding:
     """Check that codes and invitations can be sent, and whether recent ones were."""
     environ = _environment(cell, "registry")
     about, settings = "messages to people", settings_of(environ)
@@ -170,8 +172,8 @@ def messages_to_people(cell: Cell, servers: Servers) -> Finding:
     return Finding(GOOD, about, "provider and mail server accept the settings")
 
 
-def identity_provider(environ: Mapping[str, str]) -> Finding:
-    """Check that the identity provider of a gateway with this environment answers, if there is one."""
+def check_identity_provider(environ: Mapping[str, str]) -> Finding:
+    """Check that the identity provider configured in `environ`, if any, responds."""
     about, settings = "identity provider", provider_of(environ)
     if settings is None:
         return Finding(GOOD, about, "not set up: staff sign in with passwords")
@@ -184,22 +186,25 @@ def _environment(cell: Cell, process: str) -> dict[str, str]:
     return environment_of(Supervisor(cell).processes()[process].pid)
 
 
-def working_days(calendar: CellCalendar) -> Finding:
+def check_calendar(calendar: CellCalendar) -> Finding:
     """Check that the calendar years that are needed now are published and known to every service."""
     years = calendar.years()
-    published = _spans(each.year for each in years if not each.provisional)
-    text = f"{published} published, {_spans(each.year for each in years if each.provisional)} provisional"
+    published = _format_year_ranges(each.year for each in years if not each.provisional)
+    provisional = _format_year_ranges(each.year for each in years if each.provisional)
+    text = f"{published} published, {provisional} provisional"
     if missing := calendar.missing():
         advice = "./qiaotou calendar load, with --file where chinesecalendar does not have it yet"
-        return Finding(WARN, "working days", f"{text}; {_spans(missing)} is needed now: {advice}")
+        return Finding(
+            WARN, "working days", f"{text}; {_format_year_ranges(missing)} is needed now: {advice}"
+        )
     if behind := calendar.behind():
-        late = ", ".join(f"{service} {_spans(each)}" for service, each in behind.items())
+        late = ", ".join(f"{service} {_format_year_ranges(each)}" for service, each in behind.items())
         return Finding(WARN, "working days", f"{text}; not received yet: {late}")
     return Finding(GOOD, "working days", text)
 
 
-def _spans(years: Iterable[int]) -> str:
-    """Return e.g. `2004-2026, 2028`, or `none`."""
+def _format_year_ranges(years: Iterable[int]) -> str:
+    """Format years as ranges, such as `2004-2026, 2028`, or `none`."""
     spans: list[list[int]] = []
     for year in sorted(years):
         if spans and spans[-1][-1] == year - 1:
@@ -209,7 +214,7 @@ def _spans(years: Iterable[int]) -> str:
     return ", ".join(f"{span[0]}-{span[-1]}" if len(span) > 1 else str(span[0]) for span in spans) or "none"
 
 
-def dead_letters(found: dict[str, int]) -> Finding:
+def check_dead_letters(found: dict[str, int]) -> Finding:
     """Check for dead letters; `found` is their number by department."""
     if not found:
         return Finding(GOOD, "dead letters", "none")
@@ -217,7 +222,7 @@ def dead_letters(found: dict[str, int]) -> Finding:
     return Finding(WARN, "dead letters", f"{text}; ./qiaotou parked list")
 
 
-def _lag(servers: Servers, service: str) -> Finding:
+def _check_lag(servers: Servers, service: str) -> Finding:
     about = f"{service} lag"
     with psycopg.connect(servers.databases.url(service), connect_timeout=5) as connection:
         unsent, oldest_s = connection.execute(_OUTBOX).fetchone() or (0, 0)

@@ -1,4 +1,4 @@
-"""Preparing a production cell: its databases, its keys with a copy elsewhere, and the first administrator."""
+"""Initialises a production cell: its databases, its keys with a backup copy, and its administrator."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -29,7 +29,7 @@ _SECOND = "This cell has an administrator already, who opens all other accounts.
 
 
 class Initialisation:
-    """Prepares one cell. It can be repeated until the administrator exists."""
+    """Initialises one cell. It is safe to run again until the administrator exists."""
 
     def __init__(self, cell: Cell, display: Display, *, replace_demo: bool = False) -> None:
         self._cell = cell
@@ -37,8 +37,8 @@ class Initialisation:
         self._replace_demo = replace_demo
 
     def check(self, keys_file: Path) -> None:
-        """Check what can be checked before anything is asked or written. Raises: OperatorError."""
-        if (asked := mode.requested()) not in {None, mode.PRODUCTION}:
+        """Check the preconditions, before prompting or writing anything. Raises: OperatorError."""
+        if (asked := mode.requested_mode()) not in {None, mode.PRODUCTION}:
             raise OperatorError(f"./qiaotou init prepares a production cell, but {mode.VARIABLE} is {asked}.")
         if self._replace_demo:
             mode.refuse_production(self._cell, "--replace, which deletes all data")
@@ -51,7 +51,7 @@ class Initialisation:
                 "best on another machine or a USB stick."
             )
         if self._cell.secrets() and not self._replace_demo:
-            keys.check_place(keys.of_cell(self._cell), keys_file)
+            keys.check_destination(keys.of_cell(self._cell), keys_file)
         else:
             keys.check_writable(keys_file)
 
@@ -79,7 +79,7 @@ class Initialisation:
                 _create_secrets(self._cell, servers)
                 keys.write(keys.of_cell(self._cell), keys_file)
             with self._display.stage("Creating the first administrator"):
-                _open(administrator, servers)
+                _create_administrator(administrator, servers)
 
     def _check_cell(self) -> None:
         if self._cell.known_mode not in {None, mode.PRODUCTION}:
@@ -121,7 +121,7 @@ def _check_no_administrator(servers: Servers) -> None:
             raise OperatorError(_SECOND)
 
 
-def _open(administrator: OpenAccount, servers: Servers) -> None:
+def _create_administrator(administrator: OpenAccount, servers: Servers) -> None:
     with production.registry_database(servers) as database:
         try:
             open_first_administrator(database, administrator)

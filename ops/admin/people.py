@@ -1,4 +1,4 @@
-"""Imports of persons and units for an operator at the machine; registry carries them out."""
+"""Imports persons and units from the command line; registry does the work."""
 
 import os
 import time
@@ -54,7 +54,7 @@ class PeopleAdmin:
         dry_run: bool,
         language: str,
     ) -> UUID:
-        """Hand in a file, and return the id of its import."""
+        """Submit a file, and return the id of its import."""
         command = StartImport(
             command_id=uuid7(),
             import_id=uuid7(),
@@ -70,7 +70,7 @@ class PeopleAdmin:
             return background.start(command, uow).import_id
 
     def follow(self, import_id: UUID) -> Iterator[ImportView]:
-        """Yield how far an import is, until it has ended."""
+        """Yield the progress of an import until it ends."""
         with service_database(self._databases, "registry") as database:
             while True:
                 found = background.get_import(database, self._principal, GetImport(import_id=import_id))

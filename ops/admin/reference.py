@@ -1,4 +1,4 @@
-"""The reference data of a running cell, for an operator at the machine."""
+"""Administers the reference data of a running cell from the command line."""
 
 from datetime import date
 
@@ -7,20 +7,20 @@ from contracts.registry.commands.reference import LoadReference, SetWorkingHours
 from contracts.registry.queries.reference import CheckReference, ExportReference, ListReferenceChanges
 from contracts.registry.views.outlines import Coordinates
 from contracts.registry.views.reference import ReferenceChange, ReferenceChanges, ReferenceKind
-from ops.admin.service_database import AT_THE_MACHINE, Urls, context_of_operator, service_database
+from ops.admin.service_database import AT_THE_MACHINE, DatabaseUrls, context_of_operator, service_database
 from services.registry.places.reference import handlers, queries
 
 
 class ReferenceAdmin:
     """Reads and changes places, categories, departments and working hours. Raises: OperatorError."""
 
-    def __init__(self, databases: Urls) -> None:
+    def __init__(self, databases: DatabaseUrls) -> None:
         self._databases = databases
 
     def load(
         self, content: bytes, *, on: date | None, dry_run: bool, coordinates: Coordinates = Coordinates.WGS_84
     ) -> ReferenceChanges:
-        """Change what a file contains from a day on, or only return what would change."""
+        """Apply a file's changes from the day `on`; with `dry_run`, only return them."""
         with service_database(self._databases, "registry") as database:
             if dry_run:
                 query = CheckReference(content=content, on=on, coordinates=coordinates)

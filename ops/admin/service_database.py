@@ -1,4 +1,4 @@
-"""The database of a service, for commands of the operator that act as the service does."""
+"""Direct access to a service's database, for operator commands that run the service's own code."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -20,21 +20,21 @@ from ops.errors import OperatorError
 AT_THE_MACHINE = Principal(subject=SYSTEM, roles=frozenset({SYSTEM, Role.OPERATOR}))
 
 
-class Urls(Protocol):
-    """Where the databases of a cell are."""
+class DatabaseUrls(Protocol):
+    """Provides the URLs of a cell's databases."""
 
     def url(self, service: str) -> str:
         """Return the address of a service's database."""
 
 
 @contextmanager
-def service_database(databases: Urls, service: str) -> Iterator[Database]:
-    """Give a database; a refusal and a cell that is not running become an OperatorError."""
+def service_database(databases: DatabaseUrls, service: str) -> Iterator[Database]:
+    """Yield a service's database, converting refusals and connection errors to OperatorError."""
     database = Database(databases.url(service), source=service, pool_size=1)
     try:
         yield database
     except Refusal as refusal:
-        raise OperatorError(_sentence(refusal)) from refusal
+        raise OperatorError(_describe_refusal(refusal)) from refusal
     except OperationalError as error:
         raise OperatorError("The cell is not running; ./qiaotou up starts it.") from error
     finally:
@@ -42,12 +42,12 @@ def service_database(databases: Urls, service: str) -> Iterator[Database]:
 
 
 def context_of_operator() -> Context:
-    """Return the context of a command at the machine."""
+    """Return the request context for an operator's command on the command line."""
     return Context(principal=AT_THE_MACHINE, correlation_id=str(uuid7()))
 
 
-def _sentence(refusal: Refusal) -> str:
-    """Return why something was refused, with the field or the place that it is about."""
+def _describe_refusal(refusal: Refusal) -> str:
+    """Describe a refusal, including the field or the place that it concerns."""
     about = ", ".join(str(each) for each in refusal.fields.values() if each is not None)
     detail = refusal.detail or detail_of(refusal.code, "", refusal.fields, chinese=False) or about
     return f"{CODES[refusal.code].title}{f' ({detail})' if detail else ''}."

@@ -25,7 +25,7 @@ _ROLE = click.Choice([role.value for role in Role if role is not Role.RESIDENT])
 @cell_option
 @click.pass_context
 def commands(context: click.Context, folder: Path) -> None:
-    """Manage the accounts 账号 of staff: also if no administrator can sign in."""
+    """Manage the accounts 账号 of staff, even if no administrator can sign in."""
     if is_help(context):
         return
     cell = existing_cell(folder)
@@ -40,7 +40,7 @@ def commands(context: click.Context, folder: Path) -> None:
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON array.")
 @click.pass_obj
 def list_(admin: AccountAdmin, role: str | None, place: str | None, *, closed: bool, as_json: bool) -> None:
-    """List accounts with their roles and places of today."""
+    """List accounts with their current roles and places."""
     found = admin.all(role=None if role is None else Role(role), place=place, closed=closed)
     if as_json:
         click.echo(json.dumps(msgspec.to_builtins(found), ensure_ascii=False))
@@ -79,7 +79,7 @@ def invite(
         first_day=None if first_day is None else first_day.date(),
         last_day=None if last_day is None else last_day.date(),
     )
-    _print(admin.invite(login, name, given))
+    _print_invitation(admin.invite(login, name, given))
 
 
 @commands.command("reset-password")
@@ -88,7 +88,7 @@ def invite(
 @click.pass_obj
 def reset_password(admin: AccountAdmin, login: str, *, remove_second_factor: bool) -> None:
     """End the password and the sessions of LOGIN, and print a link to set a new password."""
-    _print(admin.reset_password(login, remove_second_factor=remove_second_factor))
+    _print_invitation(admin.reset_password(login, remove_second_factor=remove_second_factor))
 
 
 @commands.command()
@@ -115,7 +115,7 @@ def _rows(found: list[StaffAccount]) -> list[tuple[str, ...]]:
     ]
 
 
-def _print(issued: InvitationIssued) -> None:
-    """Print a link as one line, which can be copied."""
+def _print_invitation(issued: InvitationIssued) -> None:
+    """Print an invitation link on one line, so that it can be copied."""
     click.echo(issued.link)
     click.echo(f"Valid once, until {issued.expires_at.astimezone(SHANGHAI):%Y-%m-%d %H:%M}.")

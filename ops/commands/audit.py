@@ -1,4 +1,4 @@
-"""`./qiaotou audit`: checks the record of who saw personal data and of what was done to accounts."""
+"""`./qiaotou audit`: verifies the audit log of access to personal data and of account changes."""
 
 import sys
 from pathlib import Path
@@ -19,7 +19,7 @@ _MOST_SHOWN = 20
 @cell_option
 @click.option("--kept", multiple=True, metavar="HASH", help="A hash that an earlier check printed.")
 def check(folder: Path, kept: tuple[str, ...]) -> None:
-    """Check that nobody has changed who saw personal data and what was done to accounts.
+    """Verify the audit log of access to personal data and of account changes.
 
     Exits with 1 if an entry was changed, removed, added or moved.
     """

@@ -54,9 +54,9 @@ def commands(context: click.Context, folder: Path) -> None:
 @click.pass_obj
 def load(calendar: CellCalendar, year: int | None, path: Path | None) -> None:
     """Publish calendar years: all that chinesecalendar contains, one of them, or one from a file."""
-    changed = calendar.load(_wanted(year, path))
+    changed = calendar.load(_years_to_load(year, path))
     for each in changed:
-        click.echo(_line(each))
+        click.echo(_summary_line(each))
     click.echo("What is due by now stays due." if changed else "Nothing has changed.")
 
 
@@ -68,15 +68,15 @@ def show(calendar: CellCalendar, year: int | None, *, as_json: bool) -> None:
     """Show every loaded year, or the days of one YEAR."""
     found = [each for each in calendar.years() if year in {None, each.year}]
     if as_json:
-        click.echo(json.dumps([_facts(each) for each in found], default=str))
+        click.echo(json.dumps([_year_as_json(each) for each in found], default=str))
     elif year is None:
         for each in found:
-            click.echo(_line(each))
+            click.echo(_summary_line(each))
     else:
-        _picture(found[0] if found else provisional_year(year))
+        _print_year(found[0] if found else provisional_year(year))
 
 
-def _wanted(year: int | None, path: Path | None) -> list[Year]:
+def _years_to_load(year: int | None, path: Path | None) -> list[Year]:
     try:
         if path is not None:
             found = year_of_file(path.read_bytes())
@@ -88,43 +88,46 @@ def _wanted(year: int | None, path: Path | None) -> list[Year]:
         raise OperatorError(f"Nothing was loaded: {error}.") from error
 
 
-def _facts(year: Year) -> dict[str, object]:
-    return msgspec.structs.asdict(year) | {"version": year.version, "working_days": _count(year)}
+def _year_as_json(year: Year) -> dict[str, object]:
+    return msgspec.structs.asdict(year) | {"version": year.version, "working_days": _count_working_days(year)}
 
 
-def _line(year: Year) -> str:
+def _summary_line(year: Year) -> str:
     state = "provisional" if year.provisional else "published"
     return (
-        f"{year.year}  {state:<11}  {_count(year)} working days, {len(year.holidays)} weekdays off, "
+        f"{year.year}  {state:<11}  {_count_working_days(year)} working days, "
+        f"{len(year.holidays)} weekdays off, "
         f"{len(year.working_weekends)} weekend days worked  {year.version}"
     )
 
 
-def _count(year: Year) -> int:
+def _count_working_days(year: Year) -> int:
     return working_days_between(date(year.year, 1, 1), date(year.year, 12, 31), Calendar.of([year]))
 
 
-def _picture(year: Year) -> None:
+def _print_year(year: Year) -> None:
     columns = ("", "from the first day to the last", "worked", "weekdays off", "weekends worked")
-    Display().table(_line(year), columns, [_month(year, month) for month in range(1, _MONTHS + 1)])
+    Display().table(
+        _summary_line(year), columns, [_month_row(year, month) for month in range(1, _MONTHS + 1)]
+    )
 
 
-def _month(year: Year, month: int) -> tuple[str, ...]:
-    calendar, days = Calendar.of([year]), list(_days(year.year, month))
+def _month_row(year: Year, month: int) -> tuple[str, ...]:
+    calendar, days = Calendar.of([year]), list(_days_of_month(year.year, month))
     return (
         f"{days[0]:%b}",
         "".join(_SIGNS[calendar.works(day), is_weekend(day)] for day in days),
         str(working_days_between(days[0], days[-1], calendar)),
-        _named(year.holidays, month),
-        _named(year.working_weekends, month),
+        _day_numbers(year.holidays, month),
+        _day_numbers(year.working_weekends, month),
     )
 
 
-def _named(days: Iterable[date], month: int) -> str:
+def _day_numbers(days: Iterable[date], month: int) -> str:
     return " ".join(str(day.day) for day in days if day.month == month)
 
 
-def _days(year: int, month: int) -> Iterator[date]:
+def _days_of_month(year: int, month: int) -> Iterator[date]:
     day = date(year, month, 1)
     while day.month == month:
         yield day

@@ -91,9 +91,11 @@ def _print(reading: Reading, *, as_json: bool = False) -> None:
     if as_json:
         click.echo(json.dumps({"now": shown, "ahead_s": reading.ahead.total_seconds()}))
         return
-    words = "real time" if not reading.ahead else f"{abs(reading.ahead)} {_side(reading.ahead)} real time"
+    words = (
+        "real time" if not reading.ahead else f"{abs(reading.ahead)} {_direction(reading.ahead)} real time"
+    )
     click.echo(f"{shown}  {words}")
 
 
-def _side(ahead: timedelta) -> str:
+def _direction(ahead: timedelta) -> str:
     return "ahead of" if ahead > timedelta() else "behind"

@@ -1,4 +1,4 @@
-"""What several commands share."""
+"""Options and helpers that several commands share."""
 
 import signal
 from collections.abc import Callable
@@ -34,12 +34,12 @@ def existing_cell(folder: Path) -> Cell:
 
 
 def is_help(context: click.Context) -> bool:
-    """Return whether a group is only asked for the help of a subcommand, which needs no cell."""
+    """Return whether the command line only asks for a subcommand's help, which needs no cell."""
     return bool(context.meta.get(HELP))
 
 
 def ignore_interrupts() -> None:
-    """Ignore Ctrl-C and SIGTERM from now on: a cell that is stopped by half leaves processes."""
+    """Ignore Ctrl-C and SIGTERM from now on: an interrupted shutdown would leave processes behind."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     signal.signal(signal.SIGTERM, signal.SIG_IGN)
 

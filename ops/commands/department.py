@@ -10,7 +10,7 @@ from ops.admin.departments import DepartmentAdmin, is_built_in
 from ops.cell import Cell
 from ops.commands.common import cell_option, existing_cell, is_help
 from ops.errors import OperatorError
-from ops.runtime.department_settings import loading
+from ops.runtime.department_settings import load_command
 from ops.runtime.display import Display
 
 
@@ -34,7 +34,14 @@ def list_(cell: Cell, *, as_json: bool) -> None:
         return
     columns = ("code", "中文", "English", "state", "waiting", "consumers")
     rows = [
-        (each.code, each.name_zh, each.name_en, each.state, _number(each.waiting), str(each.consumers))
+        (
+            each.code,
+            each.name_zh,
+            each.name_en,
+            each.state,
+            _format_queue_length(each.waiting),
+            str(each.consumers),
+        )
         for each in found
     ]
     Display().table(f"{len(found)} departments", columns, rows)
@@ -49,7 +56,7 @@ def add(cell: Cell, code: str, zh: str | None, en: str | None) -> None:
     """Add the department CODE (three to eight letters A to Z), or restore a removed one."""
     display = Display()
     DepartmentAdmin(cell, display).add(code, zh=zh, en=en)
-    display.print(f"Start its software with    {loading(cell, code)}")
+    display.print(f"Start its software with    {load_command(cell, code)}")
 
 
 @commands.command()
@@ -59,7 +66,7 @@ def rotate(cell: Cell, code: str) -> None:
     """Replace the broker password and the token of department CODE."""
     display = Display()
     DepartmentAdmin(cell, display).rotate(code)
-    display.print(f"Restart its software with    {loading(cell, code)}")
+    display.print(f"Restart its software with    {load_command(cell, code)}")
 
 
 @commands.command()
@@ -81,5 +88,5 @@ def remove(cell: Cell, code: str, *, drop_queue: bool, yes: bool) -> None:
         display.print(f"{kept} messages are kept on its queue. Delete them with --drop-queue.")
 
 
-def _number(waiting: int | None) -> str:
+def _format_queue_length(waiting: int | None) -> str:
     return "no queue" if waiting is None else str(waiting)

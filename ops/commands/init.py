@@ -46,35 +46,35 @@ def init(
     """Prepare a production cell: its first administrator, its keys, and a copy of the keys."""
     interrupt_on_sigterm()
     cell, display = Cell(folder), Display()
-    keys_file = keys_file or Path(_asked("File for the copy of the keys, in another place", "--keys FILE"))
+    keys_file = keys_file or Path(_prompt("File for the copy of the keys, in another place", "--keys FILE"))
     with cell.locked("cell"):
         prepared = Initialisation(cell, display, replace_demo=replace)
         prepared.check(keys_file)
-        if replace and _typing():
+        if replace and _is_interactive():
             click.confirm(f"All data in {cell.folder} will be deleted. Continue?", abort=True)
         login = login or (
-            _asked("Login of the administrator", "--login", usual="admin") if _typing() else "admin"
+            _prompt("Login of the administrator", "--login", usual="admin") if _is_interactive() else "admin"
         )
-        account = _account(login, name or login, _password(password_file))
+        account = _administrator_command(login, name or login, _read_password(password_file))
         prepared.run(account, keys_file)
     display.print(f"\nThe keys are in {cell.folder / 'secrets.json'}, and their copy is {keys_file}.")
     display.print("Keep the copy in another place: without these keys, personal data and backups are lost.")
     display.print(f"Start the cell with ./qiaotou up, and sign in as {login}.")
 
 
-def _typing() -> bool:
+def _is_interactive() -> bool:
     return sys.stdin.isatty()
 
 
-def _asked(question: str, option: str, *, usual: str | None = None) -> str:
-    if not _typing():
+def _prompt(question: str, option: str, *, usual: str | None = None) -> str:
+    if not _is_interactive():
         raise OperatorError(f"{question}: name it with {option}.")
     return str(click.prompt(question, default=usual))
 
 
-def _password(file: Path | None) -> str:
-    """Read the password, which never stands on the command line: other users could see it there."""
-    if file is None and _typing():
+def _read_password(file: Path | None) -> str:
+    """Read the password from a file or a prompt; other users could see a command-line argument."""
+    if file is None and _is_interactive():
         question = f"Password, at least {SHORTEST_PASSWORD} characters"
         return str(click.prompt(question, hide_input=True, confirmation_prompt=True))
     if file is None or file == STANDARD_INPUT:
@@ -86,7 +86,7 @@ def _password(file: Path | None) -> str:
         raise OperatorError(f"The password cannot be read from {file}: {error}.") from error
 
 
-def _account(login: str, name: str, password: str) -> OpenAccount:
+def _administrator_command(login: str, name: str, password: str) -> OpenAccount:
     try:
         return administrator(login=login, display_name=name, password=password)
     except Invalid as error:

@@ -36,12 +36,12 @@ class Since(click.ParamType[datetime]):
         return utc_now() - Duration().convert(value, param, ctx)
 
 
-def _choosing(command: Callable[..., None]) -> Callable[..., None]:
-    """Give a command the options by which messages are chosen, as one value `wanted`."""
+def _filter_options(command: Callable[..., None]) -> Callable[..., None]:
+    """Add the message filter options to a command, which receives them as `message_filter`."""
 
     def chosen(*arguments: Any, **given: Any) -> None:
-        wanted = MessageFilter(**{name: given.pop(name) for name in MessageFilter.__struct_fields__})
-        command(*arguments, wanted=wanted, **given)
+        message_filter = MessageFilter(**{name: given.pop(name) for name in MessageFilter.__struct_fields__})
+        command(*arguments, message_filter=message_filter, **given)
 
     chosen.__name__, chosen.__doc__ = command.__name__, command.__doc__
     options = (
@@ -70,11 +70,13 @@ def commands(context: click.Context, folder: Path) -> None:
 @commands.command("list")
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON array with every message.")
 @click.option("--settled", is_flag=True, help="Include messages that were replayed or skipped.")
-@_choosing
+@_filter_options
 @click.pass_obj
-def list_(unhandled: UnhandledMessages, *, wanted: MessageFilter, as_json: bool, settled: bool) -> None:
+def list_(
+    unhandled: UnhandledMessages, *, message_filter: MessageFilter, as_json: bool, settled: bool
+) -> None:
     """List the messages, the oldest first; for each case only the one that blocks it."""
-    found = unhandled.all(wanted, settled=settled)
+    found = unhandled.all(message_filter, settled=settled)
     if as_json:
         click.echo(json.dumps([each.summary() for each in found], default=str, ensure_ascii=False))
     else:
@@ -98,23 +100,23 @@ def show(unhandled: UnhandledMessages, key: str) -> None:
 @click.option("--all", "everything", is_flag=True, help="Replay every message that the options below select.")
 @click.option("--because", required=True, help="What was fixed; stored in the record.")
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
-@_choosing
+@_filter_options
 @click.pass_obj
 def replay(
     unhandled: UnhandledMessages,
     keys: tuple[str, ...],
     *,
-    wanted: MessageFilter,
+    message_filter: MessageFilter,
     everything: bool,
     because: str,
     yes: bool,
 ) -> None:
     """Send messages again unchanged: those with these KEYS, or --all that match the options."""
-    if bool(keys) == everything or (keys and wanted != MessageFilter()):
+    if bool(keys) == everything or (keys and message_filter != MessageFilter()):
         raise click.UsageError("Name KEYS, or use --all with options that select messages.")
     if everything:
-        keys = _chosen(unhandled, wanted, yes=yes)
-    for key in unhandled.replay(keys, by=_me(), because=because):
+        keys = _confirm_replay(unhandled, message_filter, yes=yes)
+    for key in unhandled.replay(keys, by=_current_user(), because=because):
         click.echo(f"{key} replayed")
 
 
@@ -130,7 +132,7 @@ def replay(
 @click.pass_obj
 def skip(unhandled: UnhandledMessages, key: str, because: str) -> None:
     """Skip a message for good; messages that waited for it are processed."""
-    released = unhandled.skip(key, by=_me(), because=because)
+    released = unhandled.skip(key, by=_current_user(), because=because)
     click.echo(f"{key} skipped" + (", what waited behind it goes on" if released else ""))
 
 
@@ -144,7 +146,7 @@ def skip(unhandled: UnhandledMessages, key: str, because: str) -> None:
 )
 @click.pass_obj
 def history(unhandled: UnhandledMessages, *, kept: tuple[str, ...], as_json: bool) -> None:
-    """Show who has replayed or skipped what, when and why; exit with 1 if the record was changed."""
+    """Show the log of replayed and skipped messages; exit with 1 if the log was altered."""
     found = unhandled.history()
     rewritten = unknown_hashes(found, kept)
     if as_json:
@@ -156,9 +158,11 @@ def history(unhandled: UnhandledMessages, *, kept: tuple[str, ...], as_json: boo
     sys.exit(0 if all(each.stands for each in found) and not rewritten else 1)
 
 
-def _chosen(unhandled: UnhandledMessages, wanted: MessageFilter, *, yes: bool) -> tuple[str, ...]:
-    """Return the keys of what can be put back, once a person has said yes. Raises: OperatorError."""
-    found = unhandled.all(wanted)
+def _confirm_replay(
+    unhandled: UnhandledMessages, message_filter: MessageFilter, *, yes: bool
+) -> tuple[str, ...]:
+    """Return the keys of the replayable messages, after the user confirms. Raises: OperatorError."""
+    found = unhandled.all(message_filter)
     for each in found:
         if each.remedy:
             click.echo(f"{each.key} cannot be replayed: {each.remedy}")
@@ -166,16 +170,16 @@ def _chosen(unhandled: UnhandledMessages, wanted: MessageFilter, *, yes: bool) -
     if not chosen:
         raise OperatorError("No message that can be replayed matches.")
     if not yes:
-        click.confirm(f"Replay {len(chosen)}: {_counted(chosen)}?", abort=True)
+        click.confirm(f"Replay {len(chosen)}: {_format_counts(chosen)}?", abort=True)
     return tuple(dict.fromkeys(each.key for each in chosen))
 
 
-def _counted(found: list[Parked]) -> str:
+def _format_counts(found: list[Parked]) -> str:
     places = [each.service for each in found]
     return ", ".join(f"{places.count(place)} of {place}" for place in dict.fromkeys(places))
 
 
-def _me() -> str:
+def _current_user() -> str:
     try:
         return getpass.getuser()
     except OSError:

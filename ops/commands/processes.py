@@ -6,7 +6,7 @@ import click
 
 from ops.cell import SERVICES
 from ops.commands.common import cell_option, existing_cell
-from ops.process_counts import GATEWAY, most_of, read_counts
+from ops.process_counts import GATEWAY, max_processes, read_counts
 from ops.runtime.display import Display
 from ops.upgrade.rollout import change_process_counts
 
@@ -25,5 +25,7 @@ def processes(folder: Path, counts: tuple[str, ...]) -> None:
         with cell.locked("cell"):
             change_process_counts(cell, display, wanted)
     known = cell.process_counts
-    rows = [(name, str(known.get(name, 1)), str(most_of(name, SERVICES))) for name in (*SERVICES, GATEWAY)]
+    rows = [
+        (name, str(known.get(name, 1)), str(max_processes(name, SERVICES))) for name in (*SERVICES, GATEWAY)
+    ]
     display.table("Processes", ("name", "number", "at most"), rows)

@@ -7,9 +7,9 @@ import click
 from ops.cell import Cell
 from ops.commands.common import cell_option, existing_cell, interrupt_on_sigterm
 from ops.errors import OperatorError
-from ops.recovery import backup as backing_up
+from ops.recovery import backup as cell_backup
 from ops.recovery import keys
-from ops.recovery import restore as restoring
+from ops.recovery import restore as cell_restore
 from ops.recovery.manifest import Manifest
 from ops.recovery.rollback import RollbackResult
 from ops.runtime import period_keys
@@ -44,7 +44,7 @@ def backup(
         _copy_secrets(existing_cell(folder), keys_file, display)
         return
     if verify:
-        found = backing_up.verify(out, keys_file=keys_file)
+        found = cell_backup.verify(out, keys_file=keys_file)
         sealed = "and its seal holds" if keys_file else "its seal was not looked at: name --keys"
         display.print(f"{out} is complete, {sealed}.")
     elif keys_file is None:
@@ -53,13 +53,13 @@ def backup(
         )
     else:
         interrupt_on_sigterm()
-        found = backing_up.Backup(existing_cell(folder), display).make(
+        found = cell_backup.Backup(existing_cell(folder), display).make(
             out, keys_file, during_votes=during_votes
         )
         display.print(
             f"Store {keys_file} in another place than {out}: together they reveal all personal data."
         )
-    _show(found, display)
+    _show_manifest(found, display)
 
 
 @click.command("restore")
@@ -83,30 +83,30 @@ def restore(
     cell, display = Cell(folder), Display()
     if after_database:
         with cell.locked("cell"):
-            _show_rolled_back(restoring.after_database(cell, display), display)
+            _show_rolled_back(cell_restore.finish_external_restore(cell, display), display)
         return
     if keys_file is None:
         raise OperatorError("Name the backup and its keys: ./qiaotou restore OUT --keys FILE.")
     if out is None:
         with cell.locked("cell"):
-            restoring.put_secrets_back(cell, keys_file)
+            cell_restore.restore_secrets_only(cell, keys_file)
         display.print(f"{cell.folder} has its secrets again. Start the cell with ./qiaotou up.")
         return
     if replace:
         # Before anything is deleted.
-        _refuse_what_would_go_too(cell, out, keys_file)
-        restoring.check_backup(cell, out, keys_file)
+        _refuse_collateral_deletion(cell, out, keys_file)
+        cell_restore.check_backup(cell, out, keys_file)
         if not yes:
             click.confirm(f"All data in {cell.folder} will be deleted. Continue?", abort=True)
     with cell.locked("cell"):
         if replace:
             # Who was deleted must not come back with the backup.
-            left = period_keys.kept(cell)
+            left = period_keys.read_if_exists(cell)
             delete_data(cell)
             cell.reset_identity()
-            period_keys.put_back(cell, left)
-        restored = restoring.Restore(Cell(folder), display).run(out, keys_file)
-    _show(restored.manifest, display)
+            period_keys.restore_from(cell, left)
+        restored = cell_restore.Restore(Cell(folder), display).run(out, keys_file)
+    _show_manifest(restored.manifest, display)
     _show_rolled_back(restored.rolled_back, display)
     if restored.without_file:
         display.error(f"{restored.without_file} uploads have no file: the backup does not contain them.")
@@ -122,13 +122,13 @@ def _copy_secrets(cell: Cell, keys_file: Path | None, display: Display) -> None:
     display.print(f"{keys_file} holds the secrets of {cell.folder}. Keep it in another place.")
 
 
-def _refuse_what_would_go_too(cell: Cell, *paths: Path) -> None:
+def _refuse_collateral_deletion(cell: Cell, *paths: Path) -> None:
     for path in paths:
         if any(path.resolve().is_relative_to(each.resolve()) for each in data_folders(cell)):
             raise OperatorError(f"{path} would be deleted by --replace. Copy it to another place first.")
 
 
-def _show(found: Manifest, display: Display) -> None:
+def _show_manifest(found: Manifest, display: Display) -> None:
     rows = [
         (name, f"{each.size_bytes / _MIB:.1f} MiB", each.sha256[:16])
         for name, each in sorted(found.files.items())

@@ -61,7 +61,9 @@ def import_(
     if as_json:
         click.echo(json.dumps(msgspec.to_builtins(done), ensure_ascii=False))
     elif done.items:
-        Display().table(f"{len(done.items)} {'would change' if dry_run else 'changed'}", *_table(done.items))
+        Display().table(
+            f"{len(done.items)} {'would change' if dry_run else 'changed'}", *_changes_table(done.items)
+        )
     else:
         click.echo("Nothing changes: the cell has all of this.")
 
@@ -85,7 +87,7 @@ def changes(admin: ReferenceAdmin, *, as_json: bool) -> None:
     if as_json:
         click.echo(json.dumps(msgspec.to_builtins(found), ensure_ascii=False))
         return
-    Display().table(f"Version {found.version}", *_table(found.items))
+    Display().table(f"Version {found.version}", *_changes_table(found.items))
 
 
 @commands.command()
@@ -99,7 +101,7 @@ def export(admin: ReferenceAdmin, table: str, path: Path) -> None:
     click.echo(f"{path} can be changed in a spreadsheet: ./qiaotou reference import {path} --dry-run")
 
 
-def _table(found: Iterable[ReferenceChange]) -> tuple[tuple[str, ...], list[tuple[str, ...]]]:
+def _changes_table(found: Iterable[ReferenceChange]) -> tuple[tuple[str, ...], list[tuple[str, ...]]]:
     return _COLUMNS, [
         (
             each.on.isoformat(),
@@ -107,12 +109,12 @@ def _table(found: Iterable[ReferenceChange]) -> tuple[tuple[str, ...], list[tupl
             each.kind.value,
             each.code,
             each.name_zh,
-            ", ".join(map(_said, each.fields)),
+            ", ".join(map(_format_field_change, each.fields)),
             each.by,
         )
         for each in found
     ]
 
 
-def _said(changed: ChangedField) -> str:
+def _format_field_change(changed: ChangedField) -> str:
     return f"{changed.field}: {changed.before or '–'} → {changed.after or '–'}"

@@ -11,9 +11,9 @@ from ops.cell import Cell
 from ops.commands.common import cell_option, existing_cell, ignore_interrupts, interrupt_on_sigterm
 from ops.errors import OperatorError
 from ops.runtime import address, first_cases
-from ops.runtime.department_settings import api_url, loading
+from ops.runtime.department_settings import api_url, load_command
 from ops.runtime.display import Display
-from ops.runtime.mode import DEMO, PRODUCTION, requested, settled
+from ops.runtime.mode import DEMO, PRODUCTION, requested_mode, resolve_mode
 from ops.runtime.processes import DIRECT, STOP_STAGES, Wiring
 from ops.runtime.startup import Startup
 from ops.runtime.status import OK, Component, components
@@ -49,12 +49,12 @@ def up(
     interrupt_on_sigterm()
     with cell.locked("cell"):
         is_asked = context.get_parameter_source("mode") is not ParameterSource.DEFAULT
-        mode = _mode(cell, mode if is_asked else None, lan=lan)
+        mode = _choose_mode(cell, mode if is_asked else None, lan=lan)
         if Supervisor(cell).is_running():
             display.print("The cell is already running.")
             if prometheus and NAME not in Supervisor(cell).processes():
                 display.warning("Prometheus starts together with the cell: ./qiaotou down first.")
-            _show(cell, display, lan=False)
+            _show_summary(cell, display, lan=False)
             return
         cell.secrets()  # without them nothing can be started
         try:
@@ -66,11 +66,11 @@ def up(
             Supervisor(cell).shut_down(STOP_STAGES)
             raise
     try:
-        _show(cell, display, lan=lan)
+        _show_summary(cell, display, lan=lan)
         if mode == DEMO and not empty:
             first_cases.add(cell, display)
         if not detach:
-            _stay(cell, display)
+            _wait_until_stopped(cell, display)
     except KeyboardInterrupt:
         ignore_interrupts()
         with cell.locked("cell"):
@@ -86,9 +86,9 @@ def down(folder: Path) -> None:
         _stop(cell, display)
 
 
-def _mode(cell: Cell, asked: str | None, *, lan: bool) -> str:
+def _choose_mode(cell: Cell, option: str | None, *, lan: bool) -> str:
     """Return the mode to start in. Raises: OperatorError."""
-    mode = settled(cell, requested(asked))
+    mode = resolve_mode(cell, requested_mode(option))
     if mode != PRODUCTION:
         return mode
     if cell.known_mode is None:
@@ -104,7 +104,7 @@ def _mode(cell: Cell, asked: str | None, *, lan: bool) -> str:
     return mode
 
 
-def _show(cell: Cell, display: Display, *, lan: bool) -> None:
+def _show_summary(cell: Cell, display: Display, *, lan: bool) -> None:
     found = components(cell)
     address.show(cell, display, lan=lan)
     display.print()
@@ -127,11 +127,11 @@ def _show_next_steps(cell: Cell, display: Display, found: list[Component]) -> No
         display.print("Next       a proxy with TLS: docs/operator/deployment.md")
     else:
         display.print("Next       the five-minute tour in docs/user/tour.md, or")
-        display.print(f"           {loading(cell, 'CGJ')} && .venv/bin/qiaotou-department listen")
+        display.print(f"           {load_command(cell, 'CGJ')} && .venv/bin/qiaotou-department listen")
     display.print("           ./qiaotou status | doctor | parked list | down")
 
 
-def _stay(cell: Cell, display: Display) -> None:
+def _wait_until_stopped(cell: Cell, display: Display) -> None:
     display.print("\nPress Ctrl-C to stop the cell.")
     while Supervisor(cell).is_running():
         threading.Event().wait(2)

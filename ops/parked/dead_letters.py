@@ -48,7 +48,7 @@ class FetchedLetters:
         self._channel = open_channel(connection)
         fetched = (self._channel.basic_get(self._queue) for _ in range(count))
         self.letters = [
-            FetchedLetter(_read(code, each), each.delivery_tag) for each in fetched if each is not None
+            FetchedLetter(_to_parked(code, each), each.delivery_tag) for each in fetched if each is not None
         ]
         self._left = len(self.letters)
 
@@ -58,7 +58,7 @@ class FetchedLetters:
         self._left -= 1
 
     def requeue(self) -> None:
-        """Put the others back, and wait until the queue shows them."""
+        """Requeue the unacknowledged letters, and wait until the queue shows them."""
         self._channel.close()
 
         def is_back() -> bool:
@@ -118,7 +118,7 @@ class DeadLetters:
 
     @contextmanager
     def _exclusive(self) -> Iterator[psycopg.Connection]:
-        """Hold the lock as long as the connection, which also settles what was fetched."""
+        """Yield a database connection that holds the advisory lock and records the settlements."""
         url = self._databases.url(_RECORD)
         with psycopg.connect(url, connect_timeout=10, autocommit=True) as connection:
             connection.execute(f"SET lock_timeout = {_LOCK_TIMEOUT_MS}".encode())
@@ -150,17 +150,17 @@ def _count(connection: Any, code: str) -> int:
 
 
 def _original(code: str, each: Parked) -> Message:
-    """Return the message as the relay had published it: what the broker added on its way is left off."""
+    """Return the message as the relay published it, without the headers that the broker added."""
     return Message(
         each.message_key, DEPARTMENTS_EXCHANGE, code, each.ordering_key or "", each.type or "", each.body
     )
 
 
-def _read(code: str, message: Any) -> Parked:
+def _to_parked(code: str, message: Any) -> Parked:
     body = bytes(message.body)
     headers = dict(message.properties.get("application_headers") or {})
     death: dict[str, Any] = next(iter(headers.get("x-death") or ()), {})
-    event = _event(body)
+    event = _try_decode(body)
     ordering_key = headers.get(ORDERING_KEY_HEADER)
     return Parked(
         service=department_queue(code),
@@ -176,16 +176,16 @@ def _read(code: str, message: Any) -> Parked:
         headers=headers,
         body=body,
         state=DEAD,
-        parked_at=_aware(death.get("time")) or (event.time if event else datetime.now(UTC)),
+        parked_at=_as_utc(death.get("time")) or (event.time if event else datetime.now(UTC)),
     )
 
 
-def _event(body: bytes) -> CloudEvent | None:
+def _try_decode(body: bytes) -> CloudEvent | None:
     try:
         return decode(body)
     except MalformedEvent:
         return None
 
 
-def _aware(time_: object) -> datetime | None:
+def _as_utc(time_: object) -> datetime | None:
     return time_.replace(tzinfo=UTC) if isinstance(time_, datetime) and time_.tzinfo is None else None

@@ -96,8 +96,8 @@ class MessageFilter(msgspec.Struct, frozen=True, kw_only=True):
         """Return whether a message is selected. `aggregate` is a case or an order that it mentions."""
         return (
             self.service in (None, each.service)
-            and (self.department is None or _is_of(self.department, each))
-            and (self.aggregate is None or _names(self.aggregate, each))
+            and (self.department is None or _belongs_to_department(self.department, each))
+            and (self.aggregate is None or _mentions(self.aggregate, each))
             and (self.reason is None or self.reason.casefold() in each.reason.casefold())
             and (self.since is None or each.parked_at >= self.since)
         )
@@ -111,7 +111,7 @@ class MessageGroup(msgspec.Struct, frozen=True, kw_only=True):
     since: datetime | None
 
 
-def grouped(messages: Iterable[Parked]) -> list[MessageGroup]:
+def group_by_aggregate(messages: Iterable[Parked]) -> list[MessageGroup]:
     """Return the first message of each aggregate, in the order in which they were parked.
 
     Messages that block nothing are returned one by one.
@@ -120,15 +120,15 @@ def grouped(messages: Iterable[Parked]) -> list[MessageGroup]:
     holding: dict[tuple[str, str | None, str | None], list[Parked]] = {}
     for each in found:
         if each.holds:
-            holding.setdefault(_place(each), []).append(each)
+            holding.setdefault(_aggregate_key(each), []).append(each)
     for held in holding.values():
         held.sort(key=lambda each: each.sequence or 0)
     result = []
     for each in found:
-        held = holding.get(_place(each), []) if each.holds else [each]
+        held = holding.get(_aggregate_key(each), []) if each.holds else [each]
         if held[0] is each:
             behind = each.held_back + len(held) - 1
-            result.append(MessageGroup(first=each, behind=behind, since=_since(each, held)))
+            result.append(MessageGroup(first=each, behind=behind, since=_blocked_since(each, held)))
     return result
 
 
@@ -143,22 +143,22 @@ def format_duration(time: timedelta) -> str:
     return f"{minutes} min" if minutes else f"{seconds} s"
 
 
-def _since(each: Parked, held: list[Parked]) -> datetime | None:
+def _blocked_since(each: Parked, held: list[Parked]) -> datetime | None:
     times = [other.parked_at for other in held[1:]]
     if each.held_back and each.waiting_since is not None:
         times.append(each.waiting_since)
     return min(times, default=None)
 
 
-def _place(each: Parked) -> tuple[str, str | None, str | None]:
+def _aggregate_key(each: Parked) -> tuple[str, str | None, str | None]:
     return each.service, each.source, each.aggregate
 
 
-def _is_of(department: str, each: Parked) -> bool:
+def _belongs_to_department(department: str, each: Parked) -> bool:
     return each.service == department_queue(department) or (
         each.headers.get("user-id") == department_user(department)
     )
 
 
-def _names(aggregate: str, each: Parked) -> bool:
+def _mentions(aggregate: str, each: Parked) -> bool:
     return aggregate in (each.aggregate, each.ordering_key) or aggregate.encode() in each.body

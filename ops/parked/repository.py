@@ -44,7 +44,7 @@ _ADVANCE = (
 _NEXT = "SELECT event_id, body FROM inbox_waiting WHERE source = %s AND aggregate = %s AND sequence = %s"
 
 
-class ParkingLot:
+class ParkedMessages:
     """Lists, replays and skips parked messages."""
 
     def __init__(self, *, databases: UrlSource, broker: UrlSource) -> None:
@@ -56,7 +56,9 @@ class ParkingLot:
         found: list[Parked] = []
         for service in STREAMS:
             with self._database(service) as connection:
-                found.extend(_named(service, row) for row in _rows(connection, _ALL if settled else _OPEN))
+                found.extend(
+                    _with_service(service, row) for row in _rows(connection, _ALL if settled else _OPEN)
+                )
         return sorted(found, key=lambda each: each.parked_at)
 
     def get(self, key: str) -> Parked:
@@ -65,7 +67,7 @@ class ParkingLot:
         if service in STREAMS:
             with self._database(service) as connection:
                 for row in _rows(connection, _ONE, message_key):
-                    return _named(service, row)
+                    return _with_service(service, row)
         raise OperatorError(f"There is no parked message {key}; ./qiaotou parked list shows them all.")
 
     def replay(self, key: str, *, by: str, because: str) -> None:
@@ -77,16 +79,16 @@ class ParkingLot:
             self._publish(each.service, each.message_key, each.ordering_key, each.type or "", each.body)
 
     def skip(self, key: str, *, by: str, because: str) -> bool:
-        """Skip a message; return whether others that waited for it go on. Raises: OperatorError."""
+        """Skip a message; return whether that unblocked waiting events. Raises: OperatorError."""
         each = self.get(key)
         if each.state == SKIPPED:
             # The release may have failed the first time because the broker was down.
-            return self._release(each)
+            return self._release_successor(each)
         with self._settling(each, SKIPPED, by=by, because=because) as connection:
             if each.source is not None:
-                _step_over(connection, each)
+                _advance_cursor(connection, each)
         # After the commit, since a service that gets the event earlier would see the old cursor.
-        return self._release(each)
+        return self._release_successor(each)
 
     def history(self) -> list[Settlement]:
         """Return the record of settled messages, the oldest first."""
@@ -96,7 +98,7 @@ class ParkingLot:
                 found.extend(settlements.read(connection, service))
         return sorted(found, key=lambda each: each.settled_at)
 
-    def _release(self, each: Parked) -> bool:
+    def _release_successor(self, each: Parked) -> bool:
         with self._database(each.service) as connection:
             place = (each.source, each.aggregate, (each.sequence or 0) + 1)
             row = connection.execute(_NEXT, place).fetchone()
@@ -127,8 +129,8 @@ class ParkingLot:
             put(message)
 
 
-def _step_over(connection: psycopg.Connection, each: Parked) -> None:
-    """Move the aggregate's cursor past this message unless it already is (after a conflict)."""
+def _advance_cursor(connection: psycopg.Connection, each: Parked) -> None:
+    """Move the aggregate's cursor past this message, unless it is already past it (after a fork)."""
     row = connection.execute(_CURSOR, (each.source, each.aggregate)).fetchone()
     at, sequence = (int(row[0]) if row else 0), each.sequence or 0
     if sequence > at + 1:
@@ -144,5 +146,5 @@ def _rows(connection: psycopg.Connection, query: str, *values: str) -> list[Park
         return cursor.execute(query, values).fetchall()
 
 
-def _named(service: str, row: Parked) -> Parked:
+def _with_service(service: str, row: Parked) -> Parked:
     return msgspec.structs.replace(row, service=service, body=bytes(row.body))

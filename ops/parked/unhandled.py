@@ -7,54 +7,54 @@ from ops.department_list import DepartmentList
 from ops.errors import OperatorError
 from ops.parked.dead_letters import DeadLetters, code_of
 from ops.parked.message import MessageFilter, Parked
-from ops.parked.repository import ParkingLot
+from ops.parked.repository import ParkedMessages
 from ops.parked.settlements import Settlement
 from ops.runtime.draining import UrlSource
 from ops.servers.servers import Servers
 
 
 class UnhandledMessages:
-    """Lists, replays and skips both kinds by their keys."""
+    """Lists, replays and skips both parked messages and dead letters, by key."""
 
     def __init__(self, *, databases: UrlSource, broker: UrlSource, departments: Sequence[str]) -> None:
-        self._lot = ParkingLot(databases=databases, broker=broker)
+        self._parked_messages = ParkedMessages(databases=databases, broker=broker)
         self._dead = DeadLetters(databases=databases, broker=broker, departments=departments)
 
-    def all(self, wanted: MessageFilter, *, settled: bool = False) -> list[Parked]:
+    def all(self, message_filter: MessageFilter, *, settled: bool = False) -> list[Parked]:
         """Return the selected messages, the oldest first. Raises: OperatorError."""
-        found = [*self._lot.all(settled=settled), *self._dead.all()]
-        return sorted(filter(wanted.matches, found), key=lambda each: each.parked_at)
+        found = [*self._parked_messages.all(settled=settled), *self._dead.all()]
+        return sorted(filter(message_filter.matches, found), key=lambda each: each.parked_at)
 
     def get(self, key: str) -> Parked:
         """Return a message. Raises: OperatorError for an unknown key."""
         if code_of(key) is None:
-            return self._lot.get(key)
+            return self._parked_messages.get(key)
         for each in self._dead.all():
             if each.key == key:
                 return each
         raise OperatorError(f"There is no dead letter {key}; ./qiaotou parked list shows them all.")
 
     def replay(self, keys: Sequence[str], *, by: str, because: str) -> list[str]:
-        """Send messages again; return their keys. Raises: OperatorError at the first that must not be."""
+        """Replay messages and return their keys. Raises: OperatorError at the first forbidden one."""
         done = []
         for key in keys:
             if code_of(key) is None:
-                self._lot.replay(key, by=by, because=because)
+                self._parked_messages.replay(key, by=by, because=because)
                 done.append(key)
-        return done + self._letters(keys, by=by, because=because)
+        return done + self._replay_dead_letters(keys, by=by, because=because)
 
     def skip(self, key: str, *, by: str, because: str) -> bool:
-        """Skip a message; return whether others that waited for it go on. Raises: OperatorError."""
+        """Skip a message; return whether that unblocked waiting events. Raises: OperatorError."""
         code = code_of(key)
         if code is None:
-            return self._lot.skip(key, by=by, because=because)
+            return self._parked_messages.skip(key, by=by, because=because)
         if not self._dead.skip(code, lambda each: each.key == key, by=by, because=because):
             raise OperatorError(f"There is no dead letter {key}; ./qiaotou parked list shows them all.")
         return False
 
     def parked(self) -> int:
         """Return the number of parked messages. Raises: OperatorError."""
-        return len(self._lot.all())
+        return len(self._parked_messages.all())
 
     def dead(self) -> dict[str, int]:
         """Return the number of dead letters of each department that has any. Raises: OperatorError."""
@@ -62,9 +62,9 @@ class UnhandledMessages:
 
     def history(self) -> list[Settlement]:
         """Return the record of settled messages, the oldest first."""
-        return self._lot.history()
+        return self._parked_messages.history()
 
-    def _letters(self, keys: Sequence[str], *, by: str, because: str) -> list[str]:
+    def _replay_dead_letters(self, keys: Sequence[str], *, by: str, because: str) -> list[str]:
         done: list[str] = []
         for code in dict.fromkeys(code for key in keys if (code := code_of(key))):
             done += self._dead.replay(code, lambda each: each.key in keys, by=by, because=because)

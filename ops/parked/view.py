@@ -6,7 +6,7 @@ import psycopg
 from rich.markup import escape
 
 from ops.errors import OperatorError
-from ops.parked.message import DEAD, MessageGroup, Parked, format_duration, grouped
+from ops.parked.message import DEAD, MessageGroup, Parked, format_duration, group_by_aggregate
 from ops.parked.settlements import Settlement
 from ops.parked.unhandled import UnhandledMessages
 from ops.runtime.display import Display
@@ -15,14 +15,14 @@ from ops.runtime.display import Display
 def show_list(display: Display, found: list[Parked], *, now: datetime) -> None:
     """Print a summary, then the message that blocks each aggregate."""
     display.print(_heading([each for each in found if each.is_open], now))
-    for line in grouped(found):
+    for line in group_by_aggregate(found):
         display.print()
         for text in _describe(line, now):
             display.print(text)
 
 
 def show_open(display: Display, unhandled: UnhandledMessages) -> None:
-    """Print a line if messages wait for the operator, as far as the cell responds."""
+    """Print a notice if messages await the operator; print nothing if the cell does not respond."""
     try:
         parked, dead = unhandled.parked(), sum(unhandled.dead().values())
     except (OperatorError, psycopg.OperationalError):
@@ -34,7 +34,7 @@ def show_open(display: Display, unhandled: UnhandledMessages) -> None:
 def show_history(display: Display, found: list[Settlement]) -> None:
     """Print the record, the oldest entry first, and whether it is intact."""
     columns = ("when", "who", "what", "message", "because")
-    display.table(f"Settled · 已处置 · {len(found)}", columns, [_entry(each) for each in found])
+    display.table(f"Settled · 已处置 · {len(found)}", columns, [_history_row(each) for each in found])
     changed = [each for each in found if not each.stands]
     if changed:
         display.error(
@@ -50,7 +50,7 @@ def _heading(found: list[Parked], now: datetime) -> str:
     if not found:
         return "[green]✓[/green] Nothing is parked and there are no dead letters · 无搁置消息，无死信"
     dead = sum(each.state == DEAD for each in found)
-    held = [line for line in grouped(found) if line.first.holds]
+    held = [line for line in group_by_aggregate(found) if line.first.holds]
     text = f"[bold]搁置 · {len(found) - dead} parked    死信 · {dead} dead letters[/bold]"
     if held:
         longest = max(now - line.first.parked_at for line in held)
@@ -71,13 +71,13 @@ def _describe(group: MessageGroup, now: datetime) -> list[str]:
         f"{sign} [bold]{escape(each.key)}[/bold]  [dim]{age} ago[/dim]",
         f"  {escape(about)}{escape(of)}",
         f"  {escape(each.reason)}",
-        f"  {_waiting(group, now)}",
+        f"  {_format_waiting(group, now)}",
         f"  [cyan]→[/cyan] {escape(_advice(each))}",
     ]
     return lines if each.is_open else [*lines[:3], lines[-1]]
 
 
-def _waiting(group: MessageGroup, now: datetime) -> str:
+def _format_waiting(group: MessageGroup, now: datetime) -> str:
     each = group.first
     if not each.holds:
         return "[dim]blocks nothing[/dim]"
@@ -96,7 +96,7 @@ def _advice(each: Parked) -> str:
     return "Fix the cause, then replay. If you skip it, this service will never process it."
 
 
-def _entry(each: Settlement) -> tuple[str, ...]:
+def _history_row(each: Settlement) -> tuple[str, ...]:
     what = each.action if each.stands else f"{each.action} (changed)"
     when = each.settled_at.astimezone().strftime("%m-%d %H:%M:%S")
     about = f"{each.key}\n{each.type or '?'}\n{each.reason}"

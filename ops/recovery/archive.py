@@ -51,7 +51,7 @@ def unpack(archive: Path, folder: Path, *, user: str | None) -> None:
             path = root / member.name
             if not path.resolve().is_relative_to(root) or not (member.isfile() or member.isdir()):
                 raise OperatorError(f"{archive.name} contains {member.name}, which no backup does.")
-            made += _missing(path if member.isdir() else path.parent, root)
+            made += _create_folders(path if member.isdir() else path.parent, root)
             if member.isfile():
                 _extract(tar, member, path)
                 made.append(path)
@@ -60,7 +60,7 @@ def unpack(archive: Path, folder: Path, *, user: str | None) -> None:
             os.chown(path, owner.pw_uid, owner.pw_gid)
 
 
-def _missing(folder: Path, root: Path) -> list[Path]:
+def _create_folders(folder: Path, root: Path) -> list[Path]:
     """Create a folder and its missing parents; return those that were created."""
     made = []
     for each in (*reversed(folder.relative_to(root).parents), folder.relative_to(root)):
@@ -80,7 +80,7 @@ def _extract(tar: tarfile.TarFile, member: tarfile.TarInfo, path: Path) -> None:
 
 
 def write(path: Path, content: bytes) -> None:
-    """Write a file for its owner alone; it is on the disk when this returns."""
+    """Write a file that only its owner can read, and flush it to disk."""
     with os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, FILE_MODE), "wb") as file:
         file.write(content)
         file.flush()

@@ -57,7 +57,7 @@ class Backup:
         self._postgres: PostgresServer = self._servers.postgres
 
     def make(self, out: Path, keys_file: Path, *, during_votes: bool = False) -> Manifest:
-        """Write a complete backup or none; return its manifest. Raises: OperatorError."""
+        """Write a backup atomically and return its manifest. Raises: OperatorError."""
         out, keys_file = out.resolve(), keys_file.resolve()
         if out.exists():
             raise OperatorError(f"{out} exists already. Name a new folder.")
@@ -65,14 +65,14 @@ class Backup:
             raise OperatorError(
                 "The keys must not be stored with the data: name a file outside of the backup."
             )
-        keys.check_place(keys.of_cell(self._cell), keys_file)
+        keys.check_destination(keys.of_cell(self._cell), keys_file)
         opened = None if during_votes else self._votes_opened()
         out.parent.mkdir(parents=True, exist_ok=True)
         with self._cell.locked("backup"):
             folder = Path(tempfile.mkdtemp(prefix=f".{out.name}.", dir=out.parent))
             try:
-                made = self._fill(folder, keys_file, opened=opened)
-                _finish(folder, out)
+                made = self._write_contents(folder, keys_file, opened=opened)
+                _rename_completed(folder, out)
             except BaseException:
                 shutil.rmtree(folder, ignore_errors=True)
                 raise
@@ -81,7 +81,7 @@ class Backup:
             self._cell.backup_record.write_text(made.began_at.isoformat(), encoding="ascii")
         return made
 
-    def _fill(self, folder: Path, keys_file: Path, *, opened: int | None) -> Manifest:
+    def _write_contents(self, folder: Path, keys_file: Path, *, opened: int | None) -> Manifest:
         stage = self._display.stage
         began_at = self._now()
         with stage("Copying database cluster"):
@@ -99,7 +99,7 @@ class Backup:
             archive.write(folder / manifest.ROSTER, DepartmentList(self._cell).path.read_bytes())
         held = keys.of_cell(self._cell)
         with stage("Hashing and sealing"):
-            made = self._describe(folder, held, began_at, ended_at)
+            made = self._build_manifest(folder, held, began_at, ended_at)
             archive.write(folder / manifest.NAME, made.encode())
         keys.write(held, keys_file, at=began_at)
         return made
@@ -125,7 +125,7 @@ class Backup:
         if done.returncode != 0:
             raise OperatorError(f"pg_basebackup failed: {done.stderr.strip()[-1500:]}")
 
-    def _describe(self, folder: Path, held: Keys, began_at: datetime, ended_at: datetime) -> Manifest:
+    def _build_manifest(self, folder: Path, held: Keys, began_at: datetime, ended_at: datetime) -> Manifest:
         files = sorted(path for path in folder.rglob("*") if path.is_file())
         return Manifest(
             cell=self._cell.name,
@@ -135,18 +135,18 @@ class Backup:
             version=software_version(),
             postgres=self._postgres.major(),
             machine=platform.machine(),
-            epoch=int(self._ask("registry", _EPOCH)),
-            schema={each: str(self._ask(each, _REVISION)) for each in DATABASES},
+            epoch=int(self._query_value("registry", _EPOCH)),
+            schema={each: str(self._query_value(each, _REVISION)) for each in DATABASES},
             sealing_version=held.sealing_version,
             ports=dict(self._cell.ports),
             period=msgspec.UNSET if held.periods is None else held.periods.needed,
-            files={str(path.relative_to(folder)): manifest.contents_of(path) for path in files},
+            files={str(path.relative_to(folder)): manifest.digest_of(path) for path in files},
         ).sealed(held.secrets[keys.SEAL])
 
     def _votes_opened(self) -> int:
         """Return how many secret votes have ever opened. Raises: OperatorError while one is running."""
         # Counted first, so that a vote which opens and ends before the next check changes the number.
-        opened = int(self._ask("governance", _OPENED))
+        opened = int(self._query_value("governance", _OPENED))
         if running := secret_votes(self._servers):
             raise OperatorError(
                 f"{running} secret votes are running, and a backup of now would reveal who cast which "
@@ -156,19 +156,19 @@ class Backup:
         return opened
 
     def _now(self) -> datetime:
-        now: datetime = self._ask("registry", "SELECT clock_timestamp()")
+        now: datetime = self._query_value("registry", "SELECT clock_timestamp()")
         return now
 
-    def _ask(self, service: str, query: str) -> Any:
-        return _ask(self._servers, service, query)
+    def _query_value(self, service: str, query: str) -> Any:
+        return _query_value(self._servers, service, query)
 
 
 def secret_votes(servers: Servers) -> int:
     """Return how many secret votes are running, whose ballots no copy may have. Raises: OperatorError."""
-    return int(_ask(servers, "governance", _SECRETS))
+    return int(_query_value(servers, "governance", _SECRETS))
 
 
-def _ask(servers: Servers, service: str, query: str) -> Any:
+def _query_value(servers: Servers, service: str, query: str) -> Any:
     try:
         with psycopg.connect(servers.databases.url(service), connect_timeout=10) as connection:
             row = connection.execute(query.encode()).fetchone()
@@ -188,7 +188,7 @@ def verify(folder: Path, *, keys_file: Path | None = None) -> Manifest:
     return found
 
 
-def _finish(folder: Path, out: Path) -> None:
+def _rename_completed(folder: Path, out: Path) -> None:
     """Give a complete backup its final name."""
     archive.sync_folders(folder)
     folder.rename(out)

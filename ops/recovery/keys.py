@@ -19,7 +19,7 @@ SEAL = "backup seal"
 
 
 class EarlierKeys(msgspec.Struct, frozen=True, kw_only=True):
-    """What the file held until a certain time, kept for the backups that began before it."""
+    """Superseded keys, retained for the backups that began before they were replaced."""
 
     until: datetime
     sealing_version: int
@@ -39,7 +39,7 @@ class Keys(msgspec.Struct, frozen=True, kw_only=True):
     earlier: tuple[EarlierKeys, ...] = ()
 
     def for_backup(self, manifest: Manifest) -> "Keys":
-        """Return the keys as they were at a backup, whose database knows only the tokens of that time."""
+        """Return the keys as of a backup, whose database only accepts the tokens of that time."""
         for each in self.earlier:
             if manifest.began_at < each.until and manifest.sealing_version <= each.sealing_version:
                 return msgspec.structs.replace(
@@ -86,7 +86,7 @@ def of_cell(cell: Cell) -> Keys:
         sealing_version=cell.sealing_version,
         secrets=cell.secrets(),
         departments=dict(sorted(settings.items())),
-        periods=period_keys.kept(cell),
+        periods=period_keys.read_if_exists(cell),
     )
 
 
@@ -104,13 +104,13 @@ def read(path: Path) -> Keys:
     return found
 
 
-def check_place(keys: Keys, path: Path) -> None:
-    """Check that the file can be made, or is this cell's and can be updated. Raises: OperatorError."""
+def check_destination(keys: Keys, path: Path) -> None:
+    """Check that the key file can be created, or belongs to this cell. Raises: OperatorError."""
     if path.exists():
         known = read(path)
-        if not _are_of_one_cell(known, keys):
+        if not _belong_to_same_cell(known, keys):
             raise OperatorError(f"{path} exists and contains other keys, not this cell's. Name another file.")
-        if _updated(known, keys, at=datetime.now(UTC)) == known:
+        if _merge_keys(known, keys, at=datetime.now(UTC)) == known:
             return
     _check_folder(path)
 
@@ -128,7 +128,7 @@ def _check_folder(path: Path) -> None:
         raise OperatorError(f"The keys cannot be written to {path}: you have no write access to {folder}.")
 
 
-def _are_of_one_cell(one: Keys, other: Keys) -> bool:
+def _belong_to_same_cell(one: Keys, other: Keys) -> bool:
     if one.secrets.get(SEAL) != other.secrets.get(SEAL):
         return False
     if one.periods is None or other.periods is None:
@@ -138,8 +138,8 @@ def _are_of_one_cell(one: Keys, other: Keys) -> bool:
     return one.periods.key_of(period) == other.periods.key_of(period)
 
 
-def _updated(known: Keys, keys: Keys, *, at: datetime) -> Keys:
-    """Return the file's next content, which loses nothing but the period keys that the cell has destroyed."""
+def _merge_keys(known: Keys, keys: Keys, *, at: datetime) -> Keys:
+    """Merge the current keys into the file's, dropping only period keys that the cell has destroyed."""
     earlier, held = known.earlier, (known.sealing_version, known.secrets, known.departments)
     if held != (keys.sealing_version, keys.secrets, keys.departments):
         replaced = EarlierKeys(
@@ -153,14 +153,15 @@ def _updated(known: Keys, keys: Keys, *, at: datetime) -> Keys:
 
 
 def write(keys: Keys, path: Path, *, at: datetime | None = None) -> None:
-    """Write or update the file, for its owner alone; backups that began before `at` keep their keys.
+    """Write or update the key file, readable only by its owner.
 
-    `at` is now by default. Raises: OperatorError where the file is not this cell's.
+    Backups that began before `at` (default: now) keep their keys. Raises: OperatorError if the file belongs
+    to another cell.
     """
-    check_place(keys, path)
+    check_destination(keys, path)
     path = path.resolve()
     known = read(path) if path.exists() else None
-    content = keys if known is None else _updated(known, keys, at=at or datetime.now(UTC))
+    content = keys if known is None else _merge_keys(known, keys, at=at or datetime.now(UTC))
     if content == known:
         return
     # A crash must leave the old file or the new one.
@@ -174,30 +175,30 @@ def write(keys: Keys, path: Path, *, at: datetime | None = None) -> None:
 
 
 def install(keys: Keys, cell: Cell) -> None:
-    """Give the keys and the departments' settings to an empty cell."""
+    """Install the keys and the departments' settings in an empty cell."""
     cell.restore_secrets(keys.secrets, sealing_version=keys.sealing_version)
-    period_keys.put_back(cell, keys.periods)
+    period_keys.restore_from(cell, keys.periods)
     for name, text in keys.departments.items():
         path = cell.departments / f"{Path(name).name}.env"
         replace_private(path, text)
 
 
-def put_back(keys: Keys, cell: Cell) -> None:
+def restore_secrets(keys: Keys, cell: Cell) -> None:
     """Replace lost or damaged secrets of a cell that still has its data. Raises: OperatorError."""
-    _check_belong(keys, cell)
+    _check_keys_match_cell(keys, cell)
     path = cell.folder / "secrets.json"
     if path.exists():
         path.replace(path.with_suffix(".damaged"))
     cell.restore_secrets(keys.secrets, sealing_version=keys.sealing_version)
-    if period_keys.kept(cell) is None:
-        period_keys.put_back(cell, keys.periods)
+    if period_keys.read_if_exists(cell) is None:
+        period_keys.restore_from(cell, keys.periods)
     for name, text in keys.departments.items():
         settings = cell.departments / f"{Path(name).name}.env"
         if not settings.exists():
             replace_private(settings, text)
 
 
-def _check_belong(keys: Keys, cell: Cell) -> None:
+def _check_keys_match_cell(keys: Keys, cell: Cell) -> None:
     if keys.sealing_version < cell.sealing_version:
         raise OperatorError(
             f"The cell uses key {cell.sealing_version} for personal data, but this copy ends with key "

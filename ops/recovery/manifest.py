@@ -21,7 +21,7 @@ NEEDED = frozenset({BASE, WAL, CLUSTER_MANIFEST, MEDIA})
 _encoder = msgspec.json.Encoder(order="deterministic")
 
 
-class Contents(msgspec.Struct, frozen=True):
+class FileDigest(msgspec.Struct, frozen=True):
     """The size and the SHA-256 (hex) of a file."""
 
     size_bytes: int
@@ -49,7 +49,7 @@ class Manifest(msgspec.Struct, frozen=True, kw_only=True):
     schema: dict[str, str]
     sealing_version: int
     ports: dict[str, int]
-    files: dict[str, Contents]
+    files: dict[str, FileDigest]
     seal: str = ""
     # Left out where it is unknown, so that the seals of earlier versions hold.
     period: int | msgspec.UnsetType = msgspec.UNSET
@@ -93,11 +93,11 @@ def check_files(folder: Path, manifest: Manifest) -> None:
         path = folder / name
         if not path.resolve().is_relative_to(folder.resolve()) or not path.is_file():
             raise OperatorError(f"The backup is incomplete: {name} is missing.")
-        if contents_of(path) != said:
+        if digest_of(path) != said:
             raise OperatorError(f"The backup is damaged: {name} does not match the manifest.")
 
 
-def check_fits(manifest: Manifest, *, postgres: int) -> None:
+def check_compatible(manifest: Manifest, *, postgres: int) -> None:
     """Check that this machine can read the database files. Raises: OperatorError."""
     if (manifest.postgres, manifest.machine) != (postgres, platform.machine()):
         raise OperatorError(
@@ -106,8 +106,8 @@ def check_fits(manifest: Manifest, *, postgres: int) -> None:
         )
 
 
-def contents_of(path: Path) -> Contents:
+def digest_of(path: Path) -> FileDigest:
     """Return the size and hash of a file."""
     with path.open("rb") as file:
         digest = file_digest(file, "sha256")
-        return Contents(file.tell(), digest.hexdigest())
+        return FileDigest(file.tell(), digest.hexdigest())

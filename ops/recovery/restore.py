@@ -1,4 +1,4 @@
-"""`./qiaotou restore`: gives an empty cell the state of a backup, from which it continues."""
+"""`./qiaotou restore`: restores a backup into an empty cell."""
 
 import os
 import subprocess
@@ -31,7 +31,7 @@ _START_S = 1800
 _FILES = "SELECT original_path, shown_path, poster_path FROM uploads"
 
 
-class Restored(NamedTuple):
+class RestoreResult(NamedTuple):
     """The result of a restore; `without_file` counts uploads whose file the backup does not contain."""
 
     manifest: Manifest
@@ -46,7 +46,7 @@ class Restore:
         self._cell = cell
         self._display = display
 
-    def run(self, folder: Path, keys_file: Path) -> Restored:
+    def run(self, folder: Path, keys_file: Path) -> RestoreResult:
         """Restore everything; the cell is stopped afterwards.
 
         Raises: OperatorError, without any change if backup, keys, software and cell do not match.
@@ -64,16 +64,16 @@ class Restore:
         if manifest.ROSTER in found.files:
             archive.write(DepartmentList(self._cell).path, (folder / manifest.ROSTER).read_bytes())
         with stage("Restoring databases"):
-            self._put_cluster(folder, postgres)
+            self._unpack_cluster(folder, postgres)
         with stage("Restoring media"):
             archive.unpack(folder / manifest.MEDIA, self._cell.media, user=None)
         self._cell.replace_taken_ports()
-        restored = self._go_on(found, postgres)
+        restored = self._resume(found, postgres)
         os.sync()
         restore_marker(self._cell).unlink()
         return restored
 
-    def _put_cluster(self, folder: Path, postgres: PostgresServer) -> None:
+    def _unpack_cluster(self, folder: Path, postgres: PostgresServer) -> None:
         postgres.make_home()
         archive.unpack(folder / manifest.BASE, postgres.data, user=postgres.user)
         archive.unpack(folder / manifest.WAL, postgres.data / "pg_wal", user=postgres.user)
@@ -91,8 +91,8 @@ class Restore:
         if checked.returncode != 0:
             raise OperatorError(f"pg_verifybackup: {checked.stderr.strip()[-1500:]}")
 
-    def _go_on(self, found: Manifest, postgres: PostgresServer) -> Restored:
-        """Start the databases alone, and let them go on from where they are."""
+    def _resume(self, found: Manifest, postgres: PostgresServer) -> RestoreResult:
+        """Start only the databases, and prepare them for an empty broker."""
         stage = self._display.stage
         running = RunningProgram(postgres.prepare(), self._cell.logs / "postgres.log")
         try:
@@ -103,11 +103,11 @@ class Restore:
             rolled_back = resume_databases(
                 self._cell, servers, self._display, mode=found.mode, known_until=found.began_at
             )
-            return Restored(found, rolled_back, self._without_file(servers))
+            return RestoreResult(found, rolled_back, self._count_missing_files(servers))
         finally:
             running.stop()
 
-    def _without_file(self, servers: Servers) -> int:
+    def _count_missing_files(self, servers: Servers) -> int:
         with psycopg.connect(servers.databases.url("gateway")) as connection:
             rows = connection.execute(_FILES).fetchall()
         return sum(any(path and not (self._cell.media / path).is_file() for path in row) for row in rows)
@@ -118,10 +118,10 @@ def resume_databases(
 ) -> RollbackResult:
     """Prepare restored databases for an empty broker.
 
-    Departments are told `known_until`, the time up to which nothing is lost, if it is known. Raises:
+    `known_until`, if given, is the time up to which nothing was lost, and is sent to the departments. Raises:
     OperatorError.
     """
-    period_keys.expect_earlier(cell)
+    period_keys.allow_earlier_periods(cell)
     told = [] if known_until is None else ["--known-until", known_until.isoformat()]
     with display.stage("Migrating databases"):
         servers.databases.create()
@@ -133,8 +133,8 @@ def resume_databases(
     return rolled_back
 
 
-def after_database(cell: Cell, display: Display) -> RollbackResult:
-    """Complete a restore whose database was restored with its own tools. Raises: OperatorError."""
+def finish_external_restore(cell: Cell, display: Display) -> RollbackResult:
+    """Finish a restore after the database was restored with external tools. Raises: OperatorError."""
     if Supervisor(cell).is_running():
         raise OperatorError("The cell is running. Stop it with ./qiaotou down.")
     if "DATABASE_URL" not in servers_from_environment():
@@ -154,16 +154,16 @@ def after_database(cell: Cell, display: Display) -> RollbackResult:
     return done
 
 
-def put_secrets_back(cell: Cell, keys_file: Path) -> None:
-    """Give a cell its lost secrets again, and change nothing else. Raises: OperatorError."""
+def restore_secrets_only(cell: Cell, keys_file: Path) -> None:
+    """Restore a cell's lost secrets, and change nothing else. Raises: OperatorError."""
     held = keys.read(keys_file)
     try:
         known = cell.secrets()
     except LostSecretsError:
-        keys.put_back(held, cell)
+        keys.restore_secrets(held, cell)
         return
-    if known and held.periods is not None and period_keys.kept(cell) is None:
-        period_keys.put_back(cell, held.periods)
+    if known and held.periods is not None and period_keys.read_if_exists(cell) is None:
+        period_keys.restore_from(cell, held.periods)
         return
     if known:
         raise OperatorError(f"{cell.folder} has its secrets. Name a backup, too, to restore its data.")
@@ -182,7 +182,7 @@ def check_backup(cell: Cell, folder: Path, keys_file: Path) -> tuple[Manifest, K
             "database with its own tools, then the media and the secrets, then run ./qiaotou restore "
             "--after-database. See docs/operator/backup.md."
         )
-    manifest.check_fits(found, postgres=PostgresServer(cell).major())
+    manifest.check_compatible(found, postgres=PostgresServer(cell).major())
     manifest.check_files(folder, found)
     return found, held
 

@@ -62,7 +62,7 @@ _FORGET_TRANSFERS = "DELETE FROM transfers"
 
 
 class RollbackResult(NamedTuple):
-    """The new epoch, the number of events that are sent again by service, and of sessions that ended."""
+    """The new epoch, the number of resent events by service, and the number of ended sessions."""
 
     epoch: int
     sent_again: dict[str, int]
@@ -75,12 +75,12 @@ def roll_forward(urls: Mapping[str, str]) -> RollbackResult:
         open_ = {name: stack.enter_context(psycopg.connect(url)) for name, url in urls.items()}
         services = {name: open_[name] for name in SERVICES}
         sent_again = {name: _send_again(name, services) for name in SERVICES}
-        epoch = next_epoch(max(_number(each, _EPOCH) for each in services.values()), now=datetime.now(UTC))
+        epoch = next_epoch(max(_query_int(each, _EPOCH) for each in services.values()), now=datetime.now(UTC))
         raised = {"sources": list(SERVICES), "epochs": [epoch] * len(SERVICES)}
         for connection in services.values():
             connection.execute(ADVANCE_EPOCHS, raised)
             for table in _KEPT:
-                _tell_in(epoch, connection, *table)
+                _set_epoch(epoch, connection, *table)
             connection.execute(_FORGET_ATTEMPTS)
         sessions = open_["gateway"].execute(_END_SESSIONS).rowcount
         open_["gateway"].execute(_FORGET_TRANSFERS)
@@ -98,28 +98,28 @@ def _send_again(source: str, services: Mapping[str, psycopg.Connection]) -> int:
     types = [str(row[0]) for row in own.execute(_TYPES, (EVENTS_EXCHANGE,))]
     followers = [(each, kind) for kind in types for each in STREAMS if follows(each, kind)]
     own.execute(_TABLES)
-    _fill(own, "follower (service, type)", followers)
+    _copy_rows(own, "follower (service, type)", followers)
     for follower in sorted({each for each, _ in followers}):
         other = services[follower]
         taken = other.execute(_CURSORS, (source,)).fetchall()
-        _fill(own, "taken (service, aggregate, sequence)", [(follower, *row) for row in taken])
+        _copy_rows(own, "taken (service, aggregate, sequence)", [(follower, *row) for row in taken])
         held = other.execute(_PARKED, (source,)).fetchall()
-        _fill(own, "held (service, event_id)", [(follower, *row) for row in held])
+        _copy_rows(own, "held (service, event_id)", [(follower, *row) for row in held])
     own.execute("ANALYZE taken")
     number = own.execute(_SEND_AGAIN, (EVENTS_EXCHANGE,)).rowcount
     own.execute("DROP TABLE follower, taken, held")
     return number
 
 
-def _tell_in(epoch: int, connection: psycopg.Connection, table: str, key: str, which: str) -> None:
+def _set_epoch(epoch: int, connection: psycopg.Connection, table: str, key: str, which: str) -> None:
     """Set the epoch of the messages of a table."""
     found = connection.execute(f"SELECT {key}::text, body FROM {table} WHERE {which}".encode())  # noqa: S608
     update = f"UPDATE {table} SET body = %s WHERE {key} = %s::{'tid' if key == 'ctid' else 'bigint'}"  # noqa: S608
     with connection.cursor() as cursor:
-        cursor.executemany(update.encode(), [(_of_epoch(epoch, bytes(body)), row) for row, body in found])
+        cursor.executemany(update.encode(), [(_with_epoch(epoch, bytes(body)), row) for row, body in found])
 
 
-def _of_epoch(epoch: int, body: bytes) -> bytes:
+def _with_epoch(epoch: int, body: bytes) -> bytes:
     try:
         event = envelope.decode(body)
     except envelope.MalformedEvent:
@@ -128,12 +128,12 @@ def _of_epoch(epoch: int, body: bytes) -> bytes:
     return envelope.encode(msgspec.structs.replace(event, epoch=envelope.epoch_attribute(epoch)))
 
 
-def _number(connection: psycopg.Connection, query: str) -> int:
+def _query_int(connection: psycopg.Connection, query: str) -> int:
     row = connection.execute(query.encode()).fetchone()
     return 0 if row is None else int(row[0])
 
 
-def _fill(connection: psycopg.Connection, table: str, rows: list[tuple[Any, ...]]) -> None:
+def _copy_rows(connection: psycopg.Connection, table: str, rows: list[tuple[Any, ...]]) -> None:
     with connection.cursor().copy(f"COPY {table} FROM STDIN".encode()) as copy:
         for row in rows:
             copy.write_row(row)

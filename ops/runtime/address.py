@@ -29,7 +29,7 @@ def show(cell: Cell, display: Display, *, lan: bool) -> None:
         return
     url = f"http://{address}:{cell.ports['gateway']}"
     display.print(f"[bold]On a phone {url}[/bold]   (in the same network)")
-    for line in _code(url):
+    for line in _qr_code(url):
         display.print(f"           [bright_white on black]{line}[/]")
     display.print(f"           {_WITHOUT_TLS}")
 
@@ -46,7 +46,7 @@ def lan_address() -> str | None:
     return next((each for each in found if ipaddress.ip_address(each).is_private), None)
 
 
-def _code(url: str) -> list[str]:
+def _qr_code(url: str) -> list[str]:
     """Return a QR code of half blocks, two rows in each line."""
     rows = [bytes(row) for row in segno.make(url, error="l").matrix_iter(border=2)]
     if len(rows) % 2:

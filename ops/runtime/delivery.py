@@ -1,4 +1,4 @@
-"""The settings for text messages and e-mails of a cell, and whether they work."""
+"""Reads and checks a cell's settings for sending text messages and e-mail."""
 
 from collections.abc import Iterator, Mapping
 
@@ -59,9 +59,10 @@ def settings_of(environ: Mapping[str, str]) -> DeliverySettings:
 
 
 def problems(environ: Mapping[str, str], url: str) -> Iterator[str]:
-    """Yield what keeps messages from arriving, by asking provider and mail server without sending anything.
+    """Yield delivery problems, found by contacting the provider and mail server without sending.
 
-    `environ` is that of registry, `url` its database. Raises: OperatorError if a variable is wrong.
+    `environ` is registry's environment and `url` its database. Raises: OperatorError if a variable is
+    invalid.
     """
     settings = settings_of(environ)
     names = {

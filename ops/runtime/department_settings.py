@@ -30,7 +30,7 @@ def settings_path(cell: Cell, code: str) -> Path:
     return cell.departments / f"{code}.env"
 
 
-def loading(cell: Cell, code: str) -> str:
+def load_command(cell: Cell, code: str) -> str:
     """Return the shell command that loads a department's settings."""
     return f". {shlex.quote(str(settings_path(cell, code)))}"
 
@@ -53,7 +53,7 @@ def write_settings(cell: Cell, servers: Servers, *, renewed: Collection[str] = (
     for code in codes:
         values = {
             "QIAOTOU_DEPARTMENT": code,
-            "QIAOTOU_AMQP_URI": _reachable(
+            "QIAOTOU_AMQP_URI": _external_broker_url(
                 servers.broker.url(department_user(code)), given.get(DEPARTMENTS_BROKER)
             ),
             "QIAOTOU_API": given.get(DEPARTMENTS_API) or api_url(cell),
@@ -63,7 +63,7 @@ def write_settings(cell: Cell, servers: Servers, *, renewed: Collection[str] = (
         replace_private(settings_path(cell, code), "".join(lines))
 
 
-def _reachable(uri: str, address: str | None) -> str:
+def _external_broker_url(uri: str, address: str | None) -> str:
     """Return a broker URL with the address that departments use, such as `amqps://broker.example:5671`.
 
     It names a single node, since most client libraries read no list.

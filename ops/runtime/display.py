@@ -81,7 +81,7 @@ class Display:
                 each.state if not each.detail else f"{each.state} ({each.detail})",
                 each.address,
                 str(each.pid or ""),
-                _since(each.since),
+                _format_start_time(each.since),
             )
         self.console.print(table)
 
@@ -101,14 +101,14 @@ class Display:
 
     def svg(self, *, title: str) -> str:
         """Return the recorded output as an SVG file that loads nothing from other servers."""
-        return _SVG_TEXT.sub(_fitted, _SVG_FONT.sub("", self.console.export_svg(title=title)))
+        return _SVG_TEXT.sub(_widen_chinese, _SVG_FONT.sub("", self.console.export_svg(title=title)))
 
 
-def _since(start: float | None) -> str:
+def _format_start_time(start: float | None) -> str:
     return datetime.fromtimestamp(start).astimezone().strftime("%m-%d %H:%M:%S") if start else ""
 
 
-def _fitted(found: re.Match[str]) -> str:
+def _widen_chinese(found: re.Match[str]) -> str:
     """Make Chinese characters two cells wide, which Rich's export counts as one."""
     length, rest, shown = found.groups()
     text = unescape(shown)

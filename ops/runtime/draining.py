@@ -55,7 +55,7 @@ class UrlSource(Protocol):
 
 
 class TrafficState(NamedTuple):
-    """What is in flight, as text, and the last outbox position of every service."""
+    """A description of the messages in flight, and the last outbox position of every service."""
 
     under_way: list[str]
     positions: tuple[int, ...]
@@ -89,7 +89,7 @@ class TrafficMonitor:
     def drain(self, *, within_s: float = TIMEOUT_S) -> None:
         """Wait until the cell is idle. Raises: OperatorError with what is still in flight."""
         until = time.monotonic() + within_s
-        with _away():
+        with _translate_connection_errors():
             before = self.look()
             while True:
                 time.sleep(self._pause_s)
@@ -118,24 +118,24 @@ class TrafficMonitor:
                 found.append(f"{service} has {busy} open transactions")
             if waiting:
                 found.append(f"{waiting} events wait in {service} for an earlier one")
-        found = found or [*self._on_their_way()] or [*self._on_queues()]
+        found = found or [*self._unprocessed_events()] or [*self._queued_messages()]
         return TrafficState(found, tuple(positions))
 
-    def _on_queues(self) -> Iterator[str]:
+    def _queued_messages(self) -> Iterator[str]:
         for queue in self._queues:
             held = kombu.Queue(queue, channel=self._channel).queue_declare(passive=True).message_count
             if held:
                 yield f"{queue} holds {held}"
 
-    def _on_their_way(self) -> Iterator[str]:
-        told = [
+    def _unprocessed_events(self) -> Iterator[str]:
+        events = [
             decode(bytes(row[0]))
             for connection, behind in zip(self._databases.values(), self._drained_to, strict=True)
             for row in _rows(connection, _SENT, EVENTS_EXCHANGE, behind)
         ]
         for service, connection in self._databases.items():
-            heard = [event for event in told if follows(service, event.type)]
-            if heard and (missing := _number(connection, _NOT_TAKEN, *_columns(heard))):
+            heard = [event for event in events if follows(service, event.type)]
+            if heard and (missing := _query_int(connection, _NOT_TAKEN, *_columns(heard))):
                 yield f"{service} has not processed {missing} events"
 
 
@@ -143,9 +143,9 @@ class TrafficMonitor:
 def monitored_traffic(
     databases: UrlSource, broker: UrlSource, *, pause_s: float = PAUSE_S
 ) -> Iterator[TrafficMonitor]:
-    """Give a monitor for the traffic of a cell. Raises: OperatorError."""
+    """Yield a monitor for the traffic of a cell. Raises: OperatorError."""
     with ExitStack() as stack:
-        with _away():
+        with _translate_connection_errors():
             opened = {
                 service: stack.enter_context(psycopg.connect(databases.url(service), autocommit=True))
                 for service in SERVICES
@@ -157,13 +157,13 @@ def monitored_traffic(
 
 
 @contextmanager
-def _away() -> Iterator[None]:
+def _translate_connection_errors() -> Iterator[None]:
     try:
         yield
     except _AWAY as error:
-        said = str(error).strip() or type(error).__name__
+        reason = str(error).strip() or type(error).__name__
         raise OperatorError(
-            f"The state of the cell cannot be read: {said}. ./qiaotou status shows more."
+            f"The state of the cell cannot be read: {reason}. ./qiaotou status shows more."
         ) from error
 
 
@@ -187,5 +187,5 @@ def _rows(connection: psycopg.Connection, query: str, *values: object) -> list[t
     return connection.execute(query.encode(), values).fetchall()
 
 
-def _number(connection: psycopg.Connection, query: str, *values: object) -> int:
+def _query_int(connection: psycopg.Connection, query: str, *values: object) -> int:
     return int(_rows(connection, query, *values)[0][0])

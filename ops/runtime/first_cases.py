@@ -14,7 +14,7 @@ _ANY = "SELECT EXISTS (SELECT FROM cases)"
 
 
 def marker(cell: Cell) -> Path:
-    """Return the file that exists while the clock of the cell runs through the days of its first cases."""
+    """Return the marker file that exists while the first cases are being simulated."""
     return cell.folder / "first-cases"
 
 
@@ -26,7 +26,7 @@ def has_cases(cell: Cell) -> bool:
 
 
 def add(cell: Cell, display: Display) -> None:
-    """Have the people of an empty demo cell report and handle some fifty cases of the last days."""
+    """Simulate about fifty cases over the last few days in an empty demo cell."""
     interrupted = marker(cell).exists()
     if has_cases(cell) and not interrupted:
         return

@@ -1,4 +1,4 @@
-"""The mode of a cell: a demo, a test, or a real district. It is settled at the first start and stays."""
+"""The mode of a cell: demo, test or production. It is fixed at the first start."""
 
 import os
 
@@ -10,7 +10,7 @@ VARIABLE = "QIAOTOU_MODE"
 PRODUCTION, DEMO = "production", "demo"
 
 
-def requested(option: str | None = None) -> str | None:
+def requested_mode(option: str | None = None) -> str | None:
     """Return the mode that `--mode` or the environment asks for, None if neither does.
 
     Raises: OperatorError for an unknown one, and where the two differ.
@@ -23,28 +23,28 @@ def requested(option: str | None = None) -> str | None:
     return option or told
 
 
-def settled(cell: Cell, asked: str | None) -> str:
-    """Return the mode that a cell starts in: its own, or for a new cell the one asked for.
+def resolve_mode(cell: Cell, requested: str | None) -> str:
+    """Return the mode to start in: the cell's own, or the requested one for a new cell.
 
-    Raises: OperatorError where a demo would become a real district, or the other way round.
+    Raises: OperatorError if a demo would become a production cell, or the other way round.
     """
     own = cell.known_mode
-    if own is None or asked is None:
-        return asked or own or DEMO
-    if own == PRODUCTION and asked != PRODUCTION:
+    if own is None or requested is None:
+        return requested or own or DEMO
+    if own == PRODUCTION and requested != PRODUCTION:
         raise OperatorError(
-            f"{cell.folder} holds a production cell, which cannot become a {asked}. Name another folder "
+            f"{cell.folder} holds a production cell, which cannot become a {requested}. Name another folder "
             "with --cell."
         )
-    if own != PRODUCTION and asked == PRODUCTION:
+    if own != PRODUCTION and requested == PRODUCTION:
         raise OperatorError(
             f"{cell.folder} holds a {own}, whose passwords are public. Name another folder with --cell, and "
             "prepare it with ./qiaotou init."
         )
-    return asked
+    return requested
 
 
 def refuse_production(cell: Cell, what: str) -> None:
-    """Check that nothing of the demo touches a real district's data. Raises: OperatorError."""
+    """Refuse a demo operation on a production cell. Raises: OperatorError."""
     if cell.known_mode == PRODUCTION:
         raise OperatorError(f"{cell.folder} holds a production cell, which is not for {what}.")

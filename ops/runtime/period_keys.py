@@ -1,4 +1,4 @@
-"""The cell's file of keys that are destroyed after a while: see `chassis.crypto.period_keys`."""
+"""The cell's file of period keys; see `chassis.crypto.period_keys`."""
 
 import os
 from pathlib import Path
@@ -12,12 +12,12 @@ _VARIABLE = "QIAOTOU_PERIOD_KEYS"
 
 
 def path_of(cell: Cell) -> Path:
-    """Return where the file is; in containers a variable says so."""
+    """Return the path of the key file; in containers an environment variable sets it."""
     return Path(os.environ.get(_VARIABLE) or cell.folder / "period-keys.json")
 
 
-def made(cell: Cell) -> Path:
-    """Return the file, created on first use. Raises: LostSecretsError, since a new one would open no data."""
+def ensure_file(cell: Cell) -> Path:
+    """Return the key file's path, creating it on first use. Raises: LostSecretsError if it was lost."""
     path, was_made = path_of(cell), cell.folder / "period-keys-made"
     with cell.locked("period-keys"):
         if not path.exists():
@@ -31,24 +31,24 @@ def made(cell: Cell) -> Path:
     return path
 
 
-def kept(cell: Cell) -> KeyFile | None:
+def read_if_exists(cell: Cell) -> KeyFile | None:
     """Return the content of the file, None if there is none yet."""
     path = path_of(cell)
     return read(path) if path.exists() else None
 
 
-def put_back(cell: Cell, copy: KeyFile | None) -> None:
-    """Take over the keys of a copy, and remember everybody whom either file knows as deleted."""
+def restore_from(cell: Cell, copy: KeyFile | None) -> None:
+    """Restore the keys from a copy, merging the deleted persons of both files."""
     if copy is None:
         return
-    known = kept(cell)
+    known = read_if_exists(cell)
     if known is not None:
         copy = msgspec.structs.replace(copy, deleted=copy.deleted | known.deleted)
     replace(path_of(cell), copy)
 
 
-def expect_earlier(cell: Cell) -> None:
-    """Let people be found in a restored database, whose data may have been encrypted in an earlier period."""
-    known = kept(cell)
+def allow_earlier_periods(cell: Cell) -> None:
+    """Make lookups try earlier periods too, since a restored database may use their keys."""
+    known = read_if_exists(cell)
     if known is not None:
         replace(path_of(cell), msgspec.structs.replace(known, settled=0))

@@ -39,7 +39,7 @@ _PASSED_ON = (
 )
 
 
-def _straight(_process: str, url: str) -> str:
+def _direct_url(_process: str, url: str) -> str:
     return url
 
 
@@ -50,7 +50,7 @@ class Wiring:
     Fault tests use it to put proxies between them, and to add handlers that fail.
     """
 
-    url_through: Callable[[str, str], str] = _straight
+    url_through: Callable[[str, str], str] = _direct_url
     modules: Mapping[str, str] = field(default_factory=dict)
     # The address on which the gateway listens.
     host: str = LOOPBACK
@@ -63,9 +63,14 @@ DIRECT = Wiring()
 
 def applications(cell: Cell, servers: Servers, *, mode: str, wiring: Wiring = DIRECT) -> list[Program]:
     """Return the programs of the services, the relay, live changes and the gateways."""
-    services = [_service(cell, servers, name, mode, wiring) for name in cell.named(SERVICES)]
-    gateways = [_gateway(cell, servers, name, mode, wiring) for name in cell.named([GATEWAY])]
-    return [*services, _relay(cell, servers, mode, wiring), _live(cell, servers, mode, wiring), *gateways]
+    services = [_service_program(cell, servers, name, mode, wiring) for name in cell.named(SERVICES)]
+    gateways = [_gateway_program(cell, servers, name, mode, wiring) for name in cell.named([GATEWAY])]
+    return [
+        *services,
+        _relay_program(cell, servers, mode, wiring),
+        _live_program(cell, servers, mode, wiring),
+        *gateways,
+    ]
 
 
 def environment(
@@ -73,7 +78,7 @@ def environment(
 ) -> dict[str, str]:
     """Return the environment of a process. The relay has access to every outbox, but has no database."""
     process = kind_of(name)
-    told = {
+    variables = {
         CELL_VARIABLE: str(cell.folder),
         # Libraries write files to the home directory, e.g. gunicorn its control socket.
         "HOME": str(cell.run),
@@ -84,69 +89,69 @@ def environment(
     } | {variable: os.environ[variable] for variable in _PASSED_ON if os.environ.get(variable)}
     alike = cell.named([process])
     if len(alike) > 1:
-        told |= {"QIAOTOU_PROCESS": str(alike.index(name)), "QIAOTOU_PROCESSES": str(len(alike))}
+        variables |= {"QIAOTOU_PROCESS": str(alike.index(name)), "QIAOTOU_PROCESSES": str(len(alike))}
     if process in _SIGNING:
-        told["QIAOTOU_SIGNING_KEY"] = signing_key(cell)
+        variables["QIAOTOU_SIGNING_KEY"] = signing_key(cell)
     if process == _KEEPING:
-        told |= delivery_variables(os.environ) | keys_for_persons(cell)
-        told["QIAOTOU_CODES_FILE"] = str(cell.run / "codes.jsonl")
+        variables |= delivery_variables(os.environ) | keys_for_persons(cell)
+        variables["QIAOTOU_CODES_FILE"] = str(cell.run / "codes.jsonl")
     if process == _SENDING:
         urls = {
             service: wiring.url_through(process, url)
             for service, url in servers.databases.relay_urls().items()
         }
         joined = ",".join(f"{service}={url}" for service, url in urls.items())
-        return told | {"QIAOTOU_DATABASES": joined, "QIAOTOU_LOGS": str(cell.logs)}
+        return variables | {"QIAOTOU_DATABASES": joined, "QIAOTOU_LOGS": str(cell.logs)}
     if process == WITHOUT_DATABASE:
-        return told
-    return told | {"QIAOTOU_DATABASE_URL": wiring.url_through(process, servers.databases.url(process))}
+        return variables
+    return variables | {"QIAOTOU_DATABASE_URL": wiring.url_through(process, servers.databases.url(process))}
 
 
 def signing_key(cell: Cell) -> str:
     """Return the seed (hex) of the key that signs publications."""
-    return _key(cell, "signing key")
+    return _derive_key(cell, "signing key")
 
 
 def keys_for_persons(cell: Cell) -> dict[str, str]:
     """Return the variables with the keys for personal data."""
     return {
         "QIAOTOU_SEALING_KEYS": sealing_keys(cell),
-        "QIAOTOU_INDEX_KEY": _key(cell, "index key"),
-        "QIAOTOU_PERIOD_KEYS": str(period_keys.made(cell)),
+        "QIAOTOU_INDEX_KEY": _derive_key(cell, "index key"),
+        "QIAOTOU_PERIOD_KEYS": str(period_keys.ensure_file(cell)),
     }
 
 
 def sealing_keys(cell: Cell) -> str:
     """Return every key for personal data of the cell, as `1:<hex>,2:<hex>`."""
     versions = range(1, cell.sealing_version + 1)
-    return ",".join(f"{version}:{_key(cell, f'sealing key {version}')}" for version in versions)
+    return ",".join(f"{version}:{_derive_key(cell, f'sealing key {version}')}" for version in versions)
 
 
-def _key(cell: Cell, name: str) -> str:
+def _derive_key(cell: Cell, name: str) -> str:
     return hashlib.sha256(cell.secret(name).encode()).hexdigest()
 
 
-def _service(cell: Cell, servers: Servers, name: str, mode: str, wiring: Wiring) -> Program:
+def _service_program(cell: Cell, servers: Servers, name: str, mode: str, wiring: Wiring) -> Program:
     service = kind_of(name)
     module = (wiring.modules.get(service, "chassis.run"), _CLASSES[service])
     return _program(name, module, environment(cell, servers, name, mode=mode, wiring=wiring))
 
 
-def _relay(cell: Cell, servers: Servers, mode: str, wiring: Wiring) -> Program:
-    told = environment(cell, servers, _SENDING, mode=mode, wiring=wiring)
+def _relay_program(cell: Cell, servers: Servers, mode: str, wiring: Wiring) -> Program:
+    variables = environment(cell, servers, _SENDING, mode=mode, wiring=wiring)
     if wiring.processes is not None:
         counts = cell.process_counts
         most = max(counts.get(service, 1) for service in SERVICES)
-        told["QIAOTOU_PROCESSES"] = str(max(wiring.processes, most))
-    return _program(_SENDING, ("chassis.relay",), told)
+        variables["QIAOTOU_PROCESSES"] = str(max(wiring.processes, most))
+    return _program(_SENDING, ("chassis.relay",), variables)
 
 
-def _live(cell: Cell, servers: Servers, mode: str, wiring: Wiring) -> Program:
-    told = environment(cell, servers, "live", mode=mode, wiring=wiring)
-    return _program("live", ("gateway.live",), told | {"QIAOTOU_LIVE_SOCKET": str(cell.live_socket)})
+def _live_program(cell: Cell, servers: Servers, mode: str, wiring: Wiring) -> Program:
+    variables = environment(cell, servers, "live", mode=mode, wiring=wiring)
+    return _program("live", ("gateway.live",), variables | {"QIAOTOU_LIVE_SOCKET": str(cell.live_socket)})
 
 
-def _gateway(cell: Cell, servers: Servers, name: str, mode: str, wiring: Wiring) -> Program:
+def _gateway_program(cell: Cell, servers: Servers, name: str, mode: str, wiring: Wiring) -> Program:
     return _program(
         name,
         ("gunicorn", "--no-control-socket", "--config", "gateway/gunicorn_conf.py", "gateway.wsgi:app"),
@@ -159,7 +164,7 @@ def _gateway(cell: Cell, servers: Servers, name: str, mode: str, wiring: Wiring)
             "QIAOTOU_MEDIA_DIR": str(cell.media),
             "QIAOTOU_FILE_KEY": cell.secret("file links"),
             "QIAOTOU_LIVE_SOCKET": str(cell.live_socket),
-            "QIAOTOU_OBSERVED": observed(_addresses(cell, servers)),
+            "QIAOTOU_OBSERVED": format_scrape_targets(_metrics_addresses(cell, servers)),
             "QIAOTOU_ALERTS_RECORD": str(cell.run / "alerts-told.json"),
             # Others back up a database server that the cell does not manage.
             "QIAOTOU_BACKUP_RECORD": str(cell.backup_record) if servers.postgres else "",
@@ -167,17 +172,17 @@ def _gateway(cell: Cell, servers: Servers, name: str, mode: str, wiring: Wiring)
     )
 
 
-def _addresses(cell: Cell, servers: Servers) -> dict[str, str]:
-    """Return the address of each process's metrics; that of a broker which others manage is not known."""
+def _metrics_addresses(cell: Cell, servers: Servers) -> dict[str, str]:
+    """Return the metrics address of each process, except that of an external broker."""
     known = targets.addresses(cell.ports)
     return known if servers.rabbitmq else {name: known[name] for name in cell.processes}
 
 
-def observed(addresses: Mapping[str, str]) -> str:
-    """Return the variable with the address of each process's metrics."""
+def format_scrape_targets(addresses: Mapping[str, str]) -> str:
+    """Format the processes' metrics addresses as the value of the gateway's `observed` setting."""
     return ",".join(f"{process}={address}" for process, address in addresses.items())
 
 
-def _program(name: str, module: tuple[str, ...], told: dict[str, str]) -> Program:
+def _program(name: str, module: tuple[str, ...], variables: dict[str, str]) -> Program:
     command = (sys.executable, "-W", "ignore::DeprecationWarning", "-m", *module)
-    return Program(name=name, command=command, environment=told, directory=Path(REPOSITORY))
+    return Program(name=name, command=command, environment=variables, directory=Path(REPOSITORY))

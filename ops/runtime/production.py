@@ -1,4 +1,4 @@
-"""What a production cell requires: an administrator, and no secret that everybody knows."""
+"""The preconditions of a production cell: an administrator, and no well-known passwords."""
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
@@ -17,7 +17,7 @@ _WELL_KNOWN = frozenset(
 
 
 def check_passwords(given: Mapping[str, str]) -> None:
-    """Check the servers that the environment names, by variable. Raises: OperatorError."""
+    """Refuse well-known passwords in server URLs, given by variable name. Raises: OperatorError."""
     urls = [(variable, url) for variable, value in given.items() for url in node_urls(value)]
     for variable, url in urls:
         parts = urlsplit(url)
@@ -31,7 +31,7 @@ def check_passwords(given: Mapping[str, str]) -> None:
 
 
 def check_administrator(servers: Servers) -> None:
-    """Check that somebody can open accounts. Raises: OperatorError."""
+    """Check that the cell has an administrator. Raises: OperatorError."""
     with registry_database(servers) as database:
         if not has_administrator(database):
             raise OperatorError(
@@ -41,7 +41,7 @@ def check_administrator(servers: Servers) -> None:
 
 @contextmanager
 def registry_database(servers: Servers) -> Iterator[Database]:
-    """Give the database that holds the accounts."""
+    """Yield registry's database, which holds the accounts."""
     database = Database(servers.databases.url("registry"), source="registry", pool_size=1)
     try:
         yield database

@@ -1,4 +1,4 @@
-"""Whether the registry's reference data have reached every service that mirrors them."""
+"""Checks that registry's reference data has reached every service that mirrors it."""
 
 import time
 from collections.abc import Mapping
@@ -22,9 +22,9 @@ _MISSING = (
 
 
 def wait_for_reference_data(databases: Databases, *, seconds: float) -> None:
-    """Wait until every service has the registry's events.
+    """Wait until every service has received registry's events.
 
-    Raises: OperatorError after `seconds` in which no service got any.
+    Raises: OperatorError after `seconds` without progress.
     """
     urls = {service: databases.url(service) for service in SERVICES}
     before, until = missing(urls), time.monotonic() + seconds

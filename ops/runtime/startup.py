@@ -16,7 +16,7 @@ from ops.runtime.display import Display
 from ops.runtime.mode import PRODUCTION
 from ops.runtime.processes import DIRECT, SERVER_PROGRAMS, STOP_STAGES, Wiring, applications, environment
 from ops.runtime.reference_events import wait_for_reference_data
-from ops.runtime.startup_timeout import Patience
+from ops.runtime.startup_timeout import StartupTimeout
 from ops.runtime.status import is_healthy
 from ops.runtime.supervision import Supervisor
 from ops.servers import debian, prometheus
@@ -122,17 +122,17 @@ class Startup:
                 time.sleep(_PAUSE_S)
 
     def _wait_until_healthy(self, names: Sequence[str]) -> None:
-        patience = Patience(self._supervisor, self._display)
+        timeout = StartupTimeout(self._supervisor, self._display)
         while failing := [name for name in names if not is_healthy(self._cell, name)]:
-            self._check_starting(failing, patience)
+            self._check_starting(failing, timeout)
             time.sleep(_PAUSE_S)
 
     def _starting(self, name: str) -> Callable[[], None]:
         """Return a function that raises OperatorError once a server has ended or hangs."""
-        patience = Patience(self._supervisor, self._display)
-        return lambda: self._check_starting([name], patience)
+        timeout = StartupTimeout(self._supervisor, self._display)
+        return lambda: self._check_starting([name], timeout)
 
-    def _check_starting(self, names: Sequence[str], patience: Patience) -> None:
+    def _check_starting(self, names: Sequence[str], timeout: StartupTimeout) -> None:
         # Asking supervisor ten times a second would take a tenth of the CPU of a start.
         if time.monotonic() < self._next_check:
             return
@@ -141,7 +141,7 @@ class Startup:
         for name in names:
             if name not in known or known[name].statename in ("BACKOFF", "FATAL", "EXITED"):
                 raise OperatorError(f"{name} exits again and again.\n{self._log_of(name)}")
-        if patience.is_over(names):
+        if timeout.is_over(names):
             raise OperatorError(f"Not ready, and idle: {', '.join(names)}.\n{self._log_of(names[0])}")
 
     def _log_of(self, name: str) -> str:
@@ -151,7 +151,7 @@ class Startup:
 
 
 def _keep_waiting() -> None:
-    """Nothing is known of a server that the cell does not manage."""
+    """Do nothing: the startup check for an external server, whose process cannot be inspected."""
 
 
 def install_packages(display: Display, *, broker: bool) -> None:
@@ -188,7 +188,7 @@ def restore_marker(cell: Cell) -> Path:
 
 
 def check_restore_complete(cell: Cell) -> None:
-    """Raises: OperatorError after an interrupted restore, since events may be missing."""
+    """Refuse to start after an interrupted restore, as events may be missing. Raises: OperatorError."""
     if restore_marker(cell).exists():
         raise OperatorError(
             "A restore into this cell was interrupted. Repeat it with --replace: ./qiaotou restore OUT "

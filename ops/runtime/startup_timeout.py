@@ -1,4 +1,4 @@
-"""How long a start may take: as long as the programs do something, since a busy machine needs minutes."""
+"""The startup timeout, which counts only idle time, since a busy machine may need minutes to start."""
 
 import time
 from collections.abc import Iterable
@@ -17,8 +17,8 @@ _TOLD_EVERY_S = 30
 _PAUSE_S = 1.0
 
 
-class Patience:
-    """Watches programs of a cell that start, and says every 30 seconds which ones the cell waits for."""
+class StartupTimeout:
+    """Detects programs that hang during startup, and reports every 30 seconds which are awaited."""
 
     def __init__(self, supervisor: Supervisor, display: Display) -> None:
         self._supervisor = supervisor
@@ -47,7 +47,7 @@ class Patience:
 
 
 def effort_s(pid: int) -> float:
-    """Return for how long a process and its children have computed, or waited for a processor to do so."""
+    """Return the seconds that a process and its children have spent on a CPU or waiting for one."""
     try:
         process = psutil.Process(pid)
         members = [process, *process.children(recursive=True)]
@@ -55,10 +55,10 @@ def effort_s(pid: int) -> float:
     except psutil.Error:
         return 0.0
     used_s = float(sum(each.user + each.system for each in computed))
-    return used_s + sum(_waited_s(each.pid) for each in members)
+    return used_s + sum(_run_queue_s(each.pid) for each in members)
 
 
-def _waited_s(pid: int) -> float:
+def _run_queue_s(pid: int) -> float:
     """Return the second figure of each thread's schedstat: the time on the run queue."""
     waited_ns = 0
     for each in Path(f"/proc/{pid}/task").glob("*/schedstat"):

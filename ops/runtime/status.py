@@ -49,19 +49,19 @@ def components(cell: Cell) -> list[Component]:
     servers = Servers(cell)
     known = Supervisor(cell).processes()
     found = [
-        _component("postgres", known, _database_address(cell, servers), lambda: _ask_database(servers)),
-        _component("rabbitmq", known, _broker_address(cell, servers), lambda: _ask_broker(cell, servers)),
+        _component("postgres", known, _database_address(cell, servers), lambda: _probe_database(servers)),
+        _component("rabbitmq", known, _broker_address(cell, servers), lambda: _probe_broker(cell, servers)),
         *(_component(name, known, _address(cell, name), _health_of(cell, name)) for name in cell.processes),
     ]
     if prometheus.NAME in known:
         where = prometheus.address(cell)
-        found.append(_component(prometheus.NAME, known, where, lambda: _ask_prometheus(cell)))
+        found.append(_component(prometheus.NAME, known, where, lambda: _probe_prometheus(cell)))
     return found
 
 
 def health(port: int) -> tuple[bool, str]:
-    """Return whether a process of ours is healthy, and the names of its failing checks."""
-    answer = _own_report(port)
+    """Return whether an application process is healthy, and the names of its failing checks."""
+    answer = _fetch_health_report(port)
     if answer is None:
         return False, "no answer"
     failing = [name for name, well in answer.get("checks", {}).items() if not well]
@@ -69,11 +69,11 @@ def health(port: int) -> tuple[bool, str]:
 
 
 def version(cell: Cell, name: str) -> str:
-    """Return the version that a process of ours has been started with, nothing if it does not say so."""
-    return str((_own_report(_health_port(cell, name)) or {}).get("version", ""))
+    """Return the version that an application process reports, or an empty string."""
+    return str((_fetch_health_report(_health_port(cell, name)) or {}).get("version", ""))
 
 
-def _own_report(port: int) -> dict[str, Any] | None:
+def _fetch_health_report(port: int) -> dict[str, Any] | None:
     try:
         with closing(http.client.HTTPConnection(LOOPBACK, port, timeout=_TIMEOUT_S)) as connection:
             connection.request("GET", "/health")
@@ -102,13 +102,13 @@ def alarms(port: int) -> tuple[bool, str]:
 
 
 def _uptime_s(metrics: Sequence[str]) -> float:
-    """Return how long a broker has run; one that does not say so counts as an old one."""
+    """Return a broker's uptime; one that does not report it is treated as long-running."""
     told = (line.removeprefix(_UPTIME) for line in metrics if line.startswith(_UPTIME))
     return float(next(told, "inf"))
 
 
 def is_healthy(cell: Cell, name: str) -> bool:
-    """Return whether a process of ours reports that it is healthy."""
+    """Return whether an application process reports that it is healthy."""
     return health(_health_port(cell, name))[0]
 
 
@@ -130,7 +130,7 @@ def _component(
     )
 
 
-def _ask_database(servers: Servers) -> tuple[bool, str]:
+def _probe_database(servers: Servers) -> tuple[bool, str]:
     try:
         psycopg.connect(servers.databases.url("intake"), connect_timeout=_TIMEOUT_S).close()
     except psycopg.OperationalError as error:
@@ -138,14 +138,14 @@ def _ask_database(servers: Servers) -> tuple[bool, str]:
     return True, ""
 
 
-def _ask_broker(cell: Cell, servers: Servers) -> tuple[bool, str]:
+def _probe_broker(cell: Cell, servers: Servers) -> tuple[bool, str]:
     nodes = map(urlsplit, node_urls(servers.broker.url("operator")))
     if not any(is_listening(node.port or _AMQP_PORT, host=node.hostname or LOOPBACK) for node in nodes):
         return False, "no answer"
     return alarms(cell.ports["rabbitmq-metrics"]) if servers.rabbitmq else (True, "")
 
 
-def _ask_prometheus(cell: Cell) -> tuple[bool, str]:
+def _probe_prometheus(cell: Cell) -> tuple[bool, str]:
     well = is_listening(cell.ports[prometheus.NAME])
     return well, "" if well else "no answer"
 

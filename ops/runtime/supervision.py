@@ -75,7 +75,7 @@ class Supervisor:
     def is_running(self) -> bool:
         """Return whether supervisor responds."""
         try:
-            self._ask("getState")
+            self._call("getState")
         except (OSError, xmlrpc.client.Error, xmlrpc.client.ProtocolError):
             return False
         return True
@@ -97,13 +97,13 @@ class Supervisor:
             reason = (started.stderr or started.stdout).strip()
             log = self._cell.logs / "supervisor.log"
             raise OperatorError(f"supervisor did not start: {reason}; see {log}.")
-        schedule_as_batch(self._ask("getPID"))
+        schedule_as_batch(self._call("getPID"))
 
     def launch(self, names: Iterable[str]) -> None:
         """Start processes without waiting until they are ready. Raises: OperatorError."""
         for name in names:
             try:
-                self._ask("startProcess", name, _WITHOUT_WAITING)
+                self._call("startProcess", name, _WITHOUT_WAITING)
             except xmlrpc.client.Fault as fault:
                 if "ALREADY_STARTED" not in fault.faultString:
                     raise OperatorError(f"{name} cannot be started: {fault.faultString}") from fault
@@ -111,7 +111,7 @@ class Supervisor:
     def processes(self) -> dict[str, ProcessInfo]:
         """Return every process by name; none if supervisor is not running."""
         try:
-            rows = cast("list[dict[str, Any]]", self._ask("getAllProcessInfo"))
+            rows = cast("list[dict[str, Any]]", self._call("getAllProcessInfo"))
         except (OSError, xmlrpc.client.Error, xmlrpc.client.ProtocolError):
             return {}
         return {row["name"]: msgspec.convert(row, ProcessInfo) for row in rows}
@@ -120,32 +120,33 @@ class Supervisor:
         """Stop processes at the same time, and wait until they have ended."""
         for name in names:
             try:
-                self._ask("stopProcess", name, _WITHOUT_WAITING)
+                self._call("stopProcess", name, _WITHOUT_WAITING)
             except xmlrpc.client.Fault as fault:
                 if "NOT_RUNNING" not in fault.faultString and "BAD_NAME" not in fault.faultString:
                     raise
-        wait_until(lambda: not self._unfinished(names), seconds=_STOP_S, pause_s=0.05)
+        wait_until(lambda: not self._any_running(names), seconds=_STOP_S, pause_s=0.05)
 
     def reconfigure(self, programs: Sequence[Program]) -> set[str]:
         """Write the settings of all programs, and return the names of those that are new or changed.
 
-        They count once `replace` has replaced the process. Programs that are no longer named are ended.
+        The settings take effect when `replace` restarts the process. Programs that are no longer listed are
+        stopped.
         """
         self._write(programs)
-        [[added, changed, removed]] = self._ask("reloadConfig")
+        [[added, changed, removed]] = self._call("reloadConfig")
         self.stop(removed)
         for name in removed:
-            self._ask("removeProcessGroup", name)
+            self._call("removeProcessGroup", name)
         for name in added:
-            self._ask("addProcessGroup", name)
+            self._call("addProcessGroup", name)
         return {*added, *changed}
 
     def replace(self, name: str, *, is_changed: bool = False) -> None:
         """Stop a process and start it again, with the settings of `reconfigure` if they have changed."""
         self.stop([name])
         if is_changed:
-            self._ask("removeProcessGroup", name)
-            self._ask("addProcessGroup", name)
+            self._call("removeProcessGroup", name)
+            self._call("addProcessGroup", name)
         self.launch([name])
 
     def shut_down(self, stages: Sequence[Sequence[str]]) -> list[int]:
@@ -157,19 +158,19 @@ class Supervisor:
             known = self.processes()
             for kinds in stages:
                 self.stop([name for name in known if kind_of(name) in kinds])
-            own = self._ask("getPID")
-            self._ask("shutdown")
+            own = self._call("getPID")
+            self._call("shutdown")
             wait_until(lambda: own not in processes_of(self._cell.folder), seconds=_STOP_S, pause_s=0.05)
         left = end_processes(self._cell.folder)
         self._cell.socket.unlink(missing_ok=True)
         (self._cell.run / "supervisor.pid").unlink(missing_ok=True)
         return left
 
-    def _unfinished(self, names: Sequence[str]) -> bool:
+    def _any_running(self, names: Sequence[str]) -> bool:
         known = self.processes()
         return any(known[name].statename not in _ENDED for name in names if name in known)
 
-    def _ask(self, method: str, *arguments: object) -> Any:
+    def _call(self, method: str, *arguments: object) -> Any:
         transport = SupervisorTransport(None, None, serverurl=f"unix://{self._cell.socket}")
         with xmlrpc.client.ServerProxy("http://127.0.0.1", transport=transport) as proxy:
             return getattr(proxy.supervisor, method)(*arguments)
@@ -194,12 +195,12 @@ def configuration(cell: Cell, programs: Sequence[Program]) -> str:
 
 
 def _section(program: Program, logs: str) -> str:
-    told = sorted(program.environment.items())
+    variables = sorted(program.environment.items())
     return _PROGRAM.format(
         name=program.name,
         command=ini_value(shlex.join(program.command)),
         directory=ini_value(program.directory),
-        environment=",".join(f'{name}="{ini_value(value)}"' for name, value in told),
+        environment=",".join(f'{name}="{ini_value(value)}"' for name, value in variables),
         user=f"user={program.user}\n" if program.user else "",
         signal=program.stop_signal,
         wait=program.stop_wait_s,

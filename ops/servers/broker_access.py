@@ -1,4 +1,4 @@
-"""The access of departments to the broker: granted, rotated and revoked, with a check after each change."""
+"""Grants, rotates and revokes departments' access to the broker, verifying each change."""
 
 import time
 

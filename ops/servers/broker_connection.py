@@ -21,8 +21,8 @@ class QueueState(NamedTuple):
 
 @contextmanager
 def connected(url: str) -> Iterator[BusConnection]:
-    """Give a connection to the broker. Raises: OperatorError."""
-    with _explained():
+    """Yield a connection to the broker. Raises: OperatorError."""
+    with _translate_broker_errors():
         connection = connect(url)
         try:
             yield connection
@@ -32,8 +32,8 @@ def connected(url: str) -> Iterator[BusConnection]:
 
 @contextmanager
 def confirming_publisher(url: str) -> Iterator[Callable[[Message], None]]:
-    """Give a function that publishes a message and waits until a queue has it. Raises: OperatorError."""
-    with _explained(), closing(Publisher(url)) as publisher:
+    """Yield a function that publishes a message and waits for its confirm. Raises: OperatorError."""
+    with _translate_broker_errors(), closing(Publisher(url)) as publisher:
 
         def publish(message: Message) -> None:
             if message.id not in publisher.publish_all([message]).confirmed:
@@ -57,7 +57,7 @@ def queue_state(connection: BusConnection, queue: str) -> QueueState | None:
 
 
 @contextmanager
-def _explained() -> Iterator[None]:
+def _translate_broker_errors() -> Iterator[None]:
     try:
         yield
     except BROKER_ERRORS as error:

@@ -10,7 +10,7 @@ CRASHING = ((4, 0, 0), (4, 1, 4))
 
 
 def check_version(version: str) -> None:
-    """Raises: OperatorError if a cell cannot run on this version of RabbitMQ, such as `3.10.8`."""
+    """Check that a RabbitMQ version, such as `3.10.8`, is supported. Raises: OperatorError."""
     number = tuple(int(part) for part in re.findall(r"\d+", version)[:3])
     if not OLDEST <= number < FIRST_UNKNOWN:
         reason = "is not supported"

@@ -1,4 +1,4 @@
-"""The databases: one with a role for each service, and a role for the relay that sees messages only."""
+"""The cell's databases: one per service with its own role, and a relay role limited to messages."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -73,14 +73,14 @@ class Databases:
             self.grant_outbox(self.name(service))
 
     def pending(self, service: str) -> list[str]:
-        """Return what each migration does that a database still needs. Raises: OperatorError."""
+        """Return the descriptions of a database's pending migrations. Raises: OperatorError."""
         try:
             return pending(self.url(service), migrations_of(service))
         except SchemaTooNewError as error:
             raise OperatorError(_NEWER.format(service=service)) from error
 
     def size(self, service: str) -> int:
-        """Return the bytes of a database."""
+        """Return the size of a database in bytes."""
         with self._connected() as connection:
             row = connection.execute("SELECT pg_database_size(%s)", (self.name(service),)).fetchone()
         return int(row[0]) if row else 0
@@ -107,7 +107,7 @@ class Databases:
                     )
 
     def grant_outbox(self, database: str) -> None:
-        """Grant the relay access to the outbox of a database, and to what was applied of others' events."""
+        """Grant the relay access to a database's outbox and to its record of applied events."""
         relay = sql.Identifier(self.name(_RELAY))
         with self._connected(database) as connection:
             connection.execute(sql.SQL("GRANT CONNECT ON DATABASE {} TO {}").format(_id(database), relay))
@@ -195,7 +195,7 @@ def migrations_of(service: str) -> str:
 
 
 def check_sessions(one: psycopg.Connection, other: psycopg.Connection) -> None:
-    """Check that two connections have a server process each, and keep it. Raises: OperatorError."""
+    """Check that two connections each keep their own server process. Raises: OperatorError."""
     served = [each.execute("SELECT pg_backend_pid()").fetchone() for each in (one, other, other, one)]
     if served[0] == served[1] or served != served[::-1]:
         raise OperatorError(_POOLER)

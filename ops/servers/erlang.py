@@ -1,4 +1,4 @@
-"""How Erlang runs the private RabbitMQ node: its options, and the code that it loads first."""
+"""The Erlang VM options of the private RabbitMQ node, and the code that it loads first."""
 
 import os
 

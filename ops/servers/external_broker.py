@@ -43,41 +43,41 @@ class ExternalBroker:
         )
 
     def wait(self, check: Callable[[], None]) -> None:
-        """Send the cell's definitions. Raises: OperatorError."""
+        """Prepare the broker by importing the cell's definitions. Raises: OperatorError."""
         check()
-        check_version(self._ask("GET", "/api/overview").json()["rabbitmq_version"])
+        check_version(self._request("GET", "/api/overview").json()["rabbitmq_version"])
         self.import_definitions()
 
     def import_definitions(self) -> None:
         """Send the cell's current definitions. Raises: OperatorError."""
         content = definitions.of_cell(self._cell, self._departments)
-        if len(self._ask("GET", "/api/nodes").json()) > 1:
+        if len(self._request("GET", "/api/nodes").json()) > 1:
             content = definitions.replicated(content)
-        self._ask("POST", "/api/definitions", content)
+        self._request("POST", "/api/definitions", content)
         definitions.replace_shared(content, administrator=self._uri)
 
     def delete_user(self, user: str) -> None:
         """Delete a broker user if it exists."""
-        self._ask("DELETE", f"/api/users/{_quoted(user)}", or_absent=True)
+        self._request("DELETE", f"/api/users/{_quoted(user)}", or_absent=True)
 
     def close_connections(self, user: str) -> None:
         """Try to close the connections of a user."""
-        self._ask("DELETE", f"/api/connections/username/{_quoted(user)}", or_absent=True)
+        self._request("DELETE", f"/api/connections/username/{_quoted(user)}", or_absent=True)
 
     def has_connections(self, user: str) -> bool:
         """Return whether a user has connections; new ones appear with a delay of some seconds."""
-        return user in {row.get("user") for row in self._ask("GET", "/api/connections").json()}
+        return user in {row.get("user") for row in self._request("GET", "/api/connections").json()}
 
     def check_departments(self) -> None:
-        """Raises: OperatorError if a department's user lacks its topic permissions or its limits."""
-        rights = self._ask("GET", f"/api/vhosts/{_quoted(self._cell.name)}/topic-permissions").json()
-        limits = {row["user"]: row["value"] for row in self._ask("GET", "/api/user-limits").json()}
+        """Check the topic permissions and limits of each department user. Raises: OperatorError."""
+        rights = self._request("GET", f"/api/vhosts/{_quoted(self._cell.name)}/topic-permissions").json()
+        limits = {row["user"]: row["value"] for row in self._request("GET", "/api/user-limits").json()}
         check_permissions(self._departments, rights, limits)
 
     def _password(self, user: str) -> str:
         return self._cell.secret(f"broker:{user}")
 
-    def _ask(
+    def _request(
         self, method: str, path: str, content: definitions.Entry | None = None, *, or_absent: bool = False
     ) -> requests.Response:
         try:
@@ -127,16 +127,16 @@ def check_permissions(
     mute = {user.name for user in wanted if {(user.name, *topic) for topic in user.topics} - known}
     if mute:
         raise OperatorError(
-            f"The broker lacks topic permissions for {_all(mute)}. Run ./qiaotou up again before "
+            f"The broker lacks topic permissions for {_join_sorted(mute)}. Run ./qiaotou up again before "
             "departments connect."
         )
     boundless = {user.name for user in wanted if user.limits.items() - limits.get(user.name, {}).items()}
     if boundless:
         raise OperatorError(
-            f"The broker lacks limits for {_all(boundless)}. Run ./qiaotou up again before departments "
-            "connect."
+            f"The broker lacks limits for {_join_sorted(boundless)}. Run ./qiaotou up again before "
+            "departments connect."
         )
 
 
-def _all(names: set[str]) -> str:
+def _join_sorted(names: set[str]) -> str:
     return ", ".join(sorted(names))

@@ -17,7 +17,7 @@ _KEPT, _KEPT_BYTES = "30d", "2GB"
 
 
 def address(cell: Cell) -> str:
-    """Return the address of its pages, which only this machine can open."""
+    """Return the URL of Prometheus's web interface, which is only reachable from this machine."""
     return f"http://{LOOPBACK}:{cell.ports[NAME]}"
 
 

@@ -87,7 +87,7 @@ class RabbitNode:
         for folder in (self._script.resolve().parents[1] / "plugins").glob("rabbit-[0-9]*"):
             check_version(folder.name.removeprefix("rabbit-").removesuffix(".ez"))
         system_user.make_private_folder(self._home, self._user)
-        self._begin_again()
+        self._discard_partial_start()
         self._write(".erlang.cookie", self._cell.secret("erlang cookie"), mode=0o400)
         plugins, configuration = f"[{','.join(self._plugins)}].\n", self._configuration()
         self._write("enabled_plugins", plugins)
@@ -107,12 +107,12 @@ class RabbitNode:
     def wait(self, check: Callable[[], None]) -> None:
         """Wait until it accepts clients; `check` raises if it has stopped or hangs. Raises: OperatorError."""
         until = time.monotonic() + _START_S
-        while not self._takes_clients():
+        while not self._accepts_clients():
             check()
             if time.monotonic() > until:
                 raise OperatorError(f"RabbitMQ did not start within {_START_S} s; see its log.")
             time.sleep(0.1)
-        self._unfinished.unlink(missing_ok=True)
+        self._first_start_marker.unlink(missing_ok=True)
 
     def ctl(self, *arguments: str, timeout_s: float = 60) -> str:
         """Run rabbitmqctl for this node and return its output. Raises: OperatorError."""
@@ -125,7 +125,7 @@ class RabbitNode:
         return done.stdout
 
     def _is_still_starting(self, refusal: str) -> bool:
-        """Return whether the node refuses commands although it accepts clients, which it does first."""
+        """Return whether a refused command means that the node is still starting."""
         return _NOT_RUNNING in refusal and is_listening(self._cell.ports["amqp"])
 
     def _run_ctl(self, arguments: tuple[str, ...], timeout_s: float) -> subprocess.CompletedProcess[str]:
@@ -160,26 +160,26 @@ class RabbitNode:
         return user in {row["user"] for row in json.loads(listed)}
 
     def check_departments(self) -> None:
-        """Raises: OperatorError if a department's user lacks its topic permissions or its limits."""
+        """Check the topic permissions and limits of each department user. Raises: OperatorError."""
         known = json.loads(self.ctl("export_definitions", "-"))
         rights = [row for row in known["topic_permissions"] if row["vhost"] == self._cell.name]
         limits = {row["name"]: row.get("limits", {}) for row in known["users"]}
         check_permissions(self._departments, rights, limits)
 
     @property
-    def _unfinished(self) -> Path:
+    def _first_start_marker(self) -> Path:
         """A file that exists until the first start has succeeded."""
         return self._home / "unfinished"
 
-    def _begin_again(self) -> None:
-        """Delete what an interrupted first start has left.
+    def _discard_partial_start(self) -> None:
+        """Delete the data left by an interrupted first start.
 
-        The node would take it for data of an older version, and do without user limits and quorum queues.
+        The node would mistake it for data of an older version, and run without user limits and quorum queues.
         """
-        if self._unfinished.exists():
+        if self._first_start_marker.exists():
             self.empty()
         if not (self._home / "mnesia").exists():
-            self._unfinished.touch()
+            self._first_start_marker.touch()
 
     def _users(self) -> set[str]:
         return {row["user"] for row in json.loads(self.ctl("list_users", "--formatter=json"))}
@@ -188,7 +188,7 @@ class RabbitNode:
         content = definitions.of_cell(self._cell, self._departments)
         self._write("definitions.json", definitions.text(content))
 
-    def _takes_clients(self) -> bool:
+    def _accepts_clients(self) -> bool:
         if not is_listening(self._cell.ports["amqp"]):
             return False
         # The last queue to be declared: clients may connect before all definitions are imported.

@@ -27,7 +27,7 @@ class Broker(Protocol):
         """Wait until it accepts clients."""
 
     def check_departments(self) -> None:
-        """Raises: OperatorError if a department's user lacks its topic permissions or its limits."""
+        """Check the topic permissions and limits of each department user. Raises: OperatorError."""
 
     def import_definitions(self) -> None:
         """Import the cell's current definitions, also for the broker's next start."""

@@ -31,8 +31,8 @@ _VARIABLES = {
 }
 
 
-class Tried(NamedTuple):
-    """The migrations that a database needs; `seconds` is None if they were not tried."""
+class MigrationTrial(NamedTuple):
+    """A database's pending migrations and their duration; `seconds` is None if they were not run."""
 
     service: str
     size_bytes: int
@@ -40,10 +40,12 @@ class Tried(NamedTuple):
     seconds: float | None
 
 
-def rehearse(cell: Cell, display: Display) -> list[Tried]:
+def dry_run_migrations(cell: Cell, display: Display) -> list[MigrationTrial]:
     """Migrate a copy of each database that needs it, and change nothing else. Raises: OperatorError."""
     servers = Servers(cell)
-    tried = [_try(cell, servers, service, steps, display) for service, steps in _needed(servers)]
+    tried = [
+        _run_trial(cell, servers, service, steps, display) for service, steps in _pending_migrations(servers)
+    ]
     rows = [
         (
             each.service,
@@ -63,21 +65,23 @@ def rehearse(cell: Cell, display: Display) -> list[Tried]:
     return tried
 
 
-def _needed(servers: Servers) -> list[tuple[str, list[str]]]:
+def _pending_migrations(servers: Servers) -> list[tuple[str, list[str]]]:
     found = ((service, servers.databases.pending(service)) for service in DATABASES)
     return [(service, steps) for service, steps in found if steps]
 
 
-def _try(cell: Cell, servers: Servers, service: str, steps: list[str], display: Display) -> Tried:
+def _run_trial(
+    cell: Cell, servers: Servers, service: str, steps: list[str], display: Display
+) -> MigrationTrial:
     size_bytes = servers.databases.size(service)
     if service == "governance" and secret_votes(servers):
         display.warning(
             "A secret vote is running: its ballots must not be copied, so governance is not tried."
         )
-        return Tried(service, size_bytes, steps, None)
+        return MigrationTrial(service, size_bytes, steps, None)
     with display.stage(f"Migrating a copy of {service}"):
         seconds = try_on_a_copy(servers.databases, service, PostgresServer(cell).tool)
-    return Tried(service, size_bytes, steps, seconds)
+    return MigrationTrial(service, size_bytes, steps, seconds)
 
 
 def try_on_a_copy(databases: Databases, service: str, program: Callable[[str], Path]) -> float:
@@ -89,7 +93,7 @@ def try_on_a_copy(databases: Databases, service: str, program: Callable[[str], P
     databases.drop(name)
     url = databases.create_empty(name, owner=service)
     try:
-        _fill(program, databases.url(service), url)
+        _copy_database(program, databases.url(service), url)
         began = time.monotonic()
         migrate(url, migrations_of(service))
         return time.monotonic() - began
@@ -97,7 +101,7 @@ def try_on_a_copy(databases: Databases, service: str, program: Callable[[str], P
         databases.drop(name)
 
 
-def _fill(program: Callable[[str], Path], source: str, target: str) -> None:
+def _copy_database(program: Callable[[str], Path], source: str, target: str) -> None:
     """Copy everything from one database to another, without a file. Raises: OperatorError."""
     read = [str(program("pg_dump")), "--no-password"]
     write = [str(program("psql")), "--no-psqlrc", "--quiet", "--no-password", "--set=ON_ERROR_STOP=1"]

@@ -54,10 +54,10 @@ def old_programs(major: int, given: Path | None) -> Path:
 
 
 def convert(postgres: PostgresServer, old: Path, *, kept_as: str) -> Path:
-    """Make a cluster of the installed version from the data; return where the old data is kept."""
+    """Convert the data to a cluster of the installed version; return the path of the old data."""
     home = postgres.data.parent
     fresh, kept = home / "data-new", home / kept_as
-    has_checksums = _says(old / "pg_controldata", postgres.data, postgres)
+    has_checksums = _has_checksums(old / "pg_controldata", postgres.data, postgres)
     postgres.create(fresh, "--data-checksums" if has_checksums else "--no-data-checksums")
     for data in (postgres.data, fresh):
         (data / "pg_hba.conf").write_text(_ACCESS)
@@ -86,7 +86,7 @@ def convert(postgres: PostgresServer, old: Path, *, kept_as: str) -> Path:
     return kept
 
 
-def _says(program: Path, data: Path, postgres: PostgresServer) -> bool:
+def _has_checksums(program: Path, data: Path, postgres: PostgresServer) -> bool:
     """Return whether a cluster has checksums."""
     said = subprocess.run(
         [program, data],

@@ -1,4 +1,4 @@
-"""Brings a running cell to the present code: databases, broker, reference data, settings and processes."""
+"""Rolling upgrade of a running cell: databases, broker, reference data, settings and processes."""
 
 import os
 from collections.abc import Iterator, Mapping
@@ -28,7 +28,7 @@ _OURS = "QIAOTOU_"
 
 
 def upgrade(cell: Cell, display: Display) -> None:
-    """Bring everything to the present code while the cell works. Raises: OperatorError; repeat it then."""
+    """Upgrade a cell to the current code while it runs. Raises: OperatorError; it is safe to run again."""
     supervisor = Supervisor(cell)
     if not supervisor.is_running():
         raise OperatorError("The cell is not running: ./qiaotou up starts it with the new code.")
@@ -61,7 +61,7 @@ def upgrade(cell: Cell, display: Display) -> None:
 
 
 def change_process_counts(cell: Cell, display: Display, counts: dict[str, int]) -> None:
-    """Save how many processes some kinds have; in a running cell, start and stop what it takes.
+    """Save new process counts and, in a running cell, start or stop processes to match.
 
     Raises: OperatorError, also if the cell runs older code: its processes must not be mixed with newer ones.
     """
@@ -89,9 +89,9 @@ def _replace(cell: Cell, supervisor: Supervisor, display: Display, name: str, *,
 
 
 def _programs(cell: Cell, servers: Servers, supervisor: Supervisor) -> list[Program]:
-    """Return the cell's programs, with the settings of its last start where this shell has no others."""
+    """Return the cell's programs, using the settings of its last start unless this shell overrides them."""
     processes = supervisor.processes()
-    with _settings_of(processes[name].pid for name in cell.processes if name in processes) as started:
+    with _inherit_settings(processes[name].pid for name in cell.processes if name in processes) as started:
         host = started.get("QIAOTOU_HTTP_BIND", "").rpartition(":")[0]
         wiring = Wiring(host=host) if host else Wiring()
         programs = [*servers.programs(), *applications(cell, servers, mode=cell.mode, wiring=wiring)]
@@ -101,8 +101,8 @@ def _programs(cell: Cell, servers: Servers, supervisor: Supervisor) -> list[Prog
 
 
 @contextmanager
-def _settings_of(pids: Iterator[int]) -> Iterator[Mapping[str, str]]:
-    """Add the settings of running processes to the environment for a while, and give them."""
+def _inherit_settings(pids: Iterator[int]) -> Iterator[Mapping[str, str]]:
+    """Temporarily add the settings of running processes to the environment, and yield them."""
     own = dict(os.environ)
     started = {
         name: value

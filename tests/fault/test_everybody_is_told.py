@@ -14,7 +14,7 @@ import pytest
 from bench.sms_sink import SmsSink
 from chassis.processing.parking import SUSPECTED
 from demo.district.people import homes
-from ops.parked.repository import ParkingLot
+from ops.parked.repository import ParkedMessages
 from services.quiet_hours import next_at
 from services.registry.places import reference_data
 from tests.e2e.conftest import District
@@ -242,7 +242,7 @@ def kill_while_it_is_sent(district, sink, victims, chance):
 
 def settle(district):
     """Replay as an operator would what two kills in a row have parked, and wait for the rest."""
-    lot = ParkingLot(databases=district.servers.databases, broker=district.servers.broker)
+    lot = ParkedMessages(databases=district.servers.databases, broker=district.servers.broker)
     clock.drain(district, within_s=180)
     for each in lot.all():
         assert each.reason == SUSPECTED

@@ -17,7 +17,7 @@ from fault.faults.servers import postgres_kinds
 from fault.inconsistencies import Inconsistencies, find_inconsistencies
 from fault.links import SERVERS
 from fault.target import Target
-from ops.parked.repository import ParkingLot
+from ops.parked.repository import ParkedMessages
 from ops.ports import LOOPBACK
 from ops.runtime.department_settings import settings
 from ops.waiting import wait_until
@@ -86,7 +86,7 @@ def test_a_poison_message_is_parked_while_others_are_applied(target: Target, fau
     assert (facts["poison"], facts["parked"], facts["applied"]) == (1, 1, facts["bystanders"])
     assert float(facts["slowest_park_s"]) < PARKED_WITHIN_S
     assert facts["exits"] == (MOST_EXITS if "kills" in fault.name else 0)
-    assert ParkingLot(databases=target.servers.databases, broker=target.servers.broker).all() == []
+    assert ParkedMessages(databases=target.servers.databases, broker=target.servers.broker).all() == []
 
 
 @pytest.mark.parametrize("fault", department_kinds(), ids=lambda fault: fault.name)

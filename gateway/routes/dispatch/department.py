@@ -8,8 +8,7 @@ from flask import Response
 
 from chassis.refusal import NotFound
 from chassis.rpc_client import RemoteRefusal
-from contracts.dispatch import commands as dispatch
-from contracts.dispatch import views as orders
+from contracts.dispatch import commands, views
 from contracts.dispatch.queries import GetAnswer, GetOrder, ListOrders
 from contracts.dispatch.views import AnswerView, OrderPage
 from contracts.intake.queries import FindHandledCases, GetCaseForDepartment
@@ -42,7 +41,7 @@ class OrdersAsked(ListOrders):
 
 routes.command(
     "/department/sandbox/orders",
-    dispatch.MakeSandboxOrder,
+    commands.MakeSandboxOrder,
     DEPARTMENT,
     makes="order",
     status=201,
@@ -106,7 +105,7 @@ def get_answer(message_id: UUID) -> Response:
     return answer(send_query(GetAnswer(message_id=message_id)))
 
 
-def _get_order(order_id: UUID) -> orders.OrderView:
+def _get_order(order_id: UUID) -> views.OrderView:
     return send_query(GetOrder(order_id=order_id))
 
 

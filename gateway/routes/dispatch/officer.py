@@ -11,7 +11,7 @@ from uuid import UUID
 from flask import Response
 from marshmallow import Schema
 
-from contracts.dispatch import commands as dispatch
+from contracts.dispatch import commands
 from contracts.dispatch.commands import StatementKind
 from contracts.dispatch.views import OrderReceipt
 from gateway.app_services import principal, send_command
@@ -41,7 +41,7 @@ def _statement_submitter(kind: StatementKind) -> HandIn:
         if "text" not in body:
             return {}
         receipt = send_command(
-            dispatch.HandInStatement(
+            commands.HandInStatement(
                 command_id=command,
                 statement_id=derived_id(command, "statement"),
                 order_id=order_id,
@@ -59,7 +59,7 @@ def _submit_result(body: dict[str, Any], order_id: UUID, command: UUID) -> dict[
     if "result_id" in body:
         return {}
     receipt = send_command(
-        dispatch.HandInResult(
+        commands.HandInResult(
             command_id=command,
             result_id=derived_id(command, "result"),
             order_id=order_id,
@@ -73,7 +73,7 @@ def _submit_result(body: dict[str, Any], order_id: UUID, command: UUID) -> dict[
 
 def _declare_step(
     step: str,
-    message: type[dispatch.OrderCommand],
+    message: type[commands.OrderCommand],
     body: type[Schema],
     hand_in: HandIn,
     *,
@@ -102,14 +102,14 @@ def _declare_step(
 
 routes.command(
     f"{ORDER}/signature",
-    dispatch.SignOrder,
+    commands.SignOrder,
     DEPARTMENT,
     problems=_LEADS,
     example={"done_at": "2026-03-03T10:15:00+08:00"},
 )
 _declare_step(
     "return",
-    dispatch.ReturnOrder,
+    commands.ReturnOrder,
     schemas.OrderReturn,
     _statement_submitter(StatementKind.RETURN),
     problems=(*_LEADS, *_STATEMENT, "designated", "returned_before", "unknown_department"),
@@ -121,7 +121,7 @@ _declare_step(
 )
 _declare_step(
     "extension",
-    dispatch.AskExtension,
+    commands.AskExtension,
     schemas.Extension,
     _statement_submitter(StatementKind.EXTENSION),
     problems=(*_LEADS, *_STATEMENT, "never_extended", "past_due", "asked_before", "too_many_days"),
@@ -129,7 +129,7 @@ _declare_step(
 )
 _declare_step(
     "suspension",
-    dispatch.AskSuspension,
+    commands.AskSuspension,
     schemas.Suspension,
     _statement_submitter(StatementKind.SUSPENSION),
     problems=(*_LEADS, *_STATEMENT, "asked_before", "review_too_far"),
@@ -137,7 +137,7 @@ _declare_step(
 )
 _declare_step(
     "parts",
-    dispatch.CompletePart,
+    commands.CompletePart,
     schemas.Completion,
     _submit_result,
     problems=(*_STEP, *_RESULT, "not_a_co_handler", "part_not_open"),
@@ -145,7 +145,7 @@ _declare_step(
 )
 _declare_step(
     "completion",
-    dispatch.CompleteOrder,
+    commands.CompleteOrder,
     schemas.Completion,
     _submit_result,
     problems=(*_LEADS, *_RESULT, "parts_open"),

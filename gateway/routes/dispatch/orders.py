@@ -1,6 +1,6 @@
 """The orders of the district, and the decisions of the dispatcher."""
 
-from contracts.dispatch import commands as dispatch
+from contracts.dispatch import commands
 from contracts.dispatch.queries import GetOrder, ListOrders
 from gateway.auth.access import DISPATCHER, DISTRICT
 from gateway.routes import lists
@@ -31,7 +31,7 @@ routes.query(
 )
 routes.command(
     f"{_ORDER}/redirection",
-    dispatch.RedirectOrder,
+    commands.RedirectOrder,
     DISPATCHER,
     status=201,
     location="/orders/{order_id}",
@@ -40,39 +40,39 @@ routes.command(
 )
 routes.command(
     f"{_ORDER}/recall",
-    dispatch.RecallOrder,
+    commands.RecallOrder,
     DISPATCHER,
     problems=(*_STEP, *WORDS),
     example={"reason": "经核实属供电公司职责, 现收回另派。"},
 )
 routes.command(
-    f"{_ORDER}/extension/grant", dispatch.GrantExtension, DISPATCHER, problems=(*_STEP, "not_asked")
+    f"{_ORDER}/extension/grant", commands.GrantExtension, DISPATCHER, problems=(*_STEP, "not_asked")
 )
 routes.command(
     f"{_ORDER}/extension/denial",
-    dispatch.DenyExtension,
+    commands.DenyExtension,
     DISPATCHER,
     problems=(*_STEP, *WORDS, "not_asked"),
     example={"reason": "配件本市有售, 请按原时限办理。"},
 )
 routes.command(
     f"{_ORDER}/suspension/grant",
-    dispatch.GrantSuspension,
+    commands.GrantSuspension,
     DISPATCHER,
     problems=(*_STEP, "not_asked", "review_too_far"),
     example={"review_on": "2026-03-20"},
 )
 routes.command(
     f"{_ORDER}/suspension/denial",
-    dispatch.DenySuspension,
+    commands.DenySuspension,
     DISPATCHER,
     problems=(*_STEP, *WORDS, "not_asked"),
     example={"reason": "不影响当前施工, 请继续办理。"},
 )
-routes.command(f"{_ORDER}/resumption", dispatch.ResumeOrder, DISPATCHER, problems=_STEP)
+routes.command(f"{_ORDER}/resumption", commands.ResumeOrder, DISPATCHER, problems=_STEP)
 routes.command(
     f"{_ORDER}/parts/<department>/excuse",
-    dispatch.ExcusePart,
+    commands.ExcusePart,
     DISPATCHER,
     problems=(*_STEP, *WORDS, "not_found", "part_not_open"),
     example={"reason": "现场已断电, 无须供电部门配合。"},

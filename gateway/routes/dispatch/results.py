@@ -1,6 +1,6 @@
 """Results and statements of departments. Messages on the bus refer to them by id and hash."""
 
-from contracts.dispatch import commands as dispatch
+from contracts.dispatch import commands
 from gateway.auth.access import DEPARTMENT
 from gateway.routes.common import PHOTO, WORDS
 from gateway.routes.dispatch.department import ORDER
@@ -17,7 +17,7 @@ _PROBLEMS = ("unknown_order", "illegal_transition", *WORDS, "key_reused", "confl
 
 routes.command(
     f"{ORDER}/results",
-    dispatch.HandInResult,
+    commands.HandInResult,
     DEPARTMENT,
     makes="result",
     status=201,
@@ -26,7 +26,7 @@ routes.command(
 )
 routes.command(
     f"{ORDER}/statements",
-    dispatch.HandInStatement,
+    commands.HandInStatement,
     DEPARTMENT,
     makes="statement",
     status=201,

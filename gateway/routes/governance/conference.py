@@ -1,6 +1,6 @@
 """The joint conference 联席会议, for cases that three visits could not close."""
 
-from contracts.governance.commands import conference as governance
+from contracts.governance.commands import conference as commands
 from contracts.governance.queries import GetAgenda
 from gateway.auth.access import DISPATCHER, DISTRICT
 from gateway.routes import lists
@@ -16,7 +16,7 @@ _DECISION = (*WORDS, "not_found", "already_resolved", "key_reused", "quorum_miss
 routes.query("/conference/agenda", GetAgenda, DISTRICT, finish=lists.agenda)
 routes.command(
     "/conference/meetings",
-    governance.ConveneMeeting,
+    commands.ConveneMeeting,
     DISPATCHER,
     makes="meeting",
     status=201,
@@ -25,14 +25,14 @@ routes.command(
 )
 routes.command(
     f"{_MEETING}/attendance",
-    governance.TakeAttendance,
+    commands.TakeAttendance,
     DISPATCHER,
     problems=("not_found", "conflict", "key_reused", "unknown_department"),
     example={"members": 15, "present": 12, "departments": ["CGJ", "ZJJ"]},
 )
 routes.command(
     f"{_MEETING}/resolutions",
-    governance.CertifyResolution,
+    commands.CertifyResolution,
     DISPATCHER,
     makes="resolution",
     status=201,
@@ -42,7 +42,7 @@ routes.command(
 )
 routes.command(
     f"{_ITEM}/adopt",
-    governance.AdoptResolution,
+    commands.AdoptResolution,
     DISPATCHER,
     makes="resolution",
     status=201,
@@ -51,7 +51,7 @@ routes.command(
 )
 routes.command(
     f"{_ITEM}/decline",
-    governance.DeclineItem,
+    commands.DeclineItem,
     DISPATCHER,
     makes="resolution",
     status=201,

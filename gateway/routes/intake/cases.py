@@ -8,7 +8,7 @@ from flask import Response
 from chassis.refusal import NotFound
 from contracts.dispatch.queries import GetLedger, ListOrdersOfCase
 from contracts.dispatch.views import Ledger, OrderPage
-from contracts.intake.commands import cases as intake
+from contracts.intake.commands import cases as commands
 from contracts.intake.queries import (
     CountSupporters,
     GetCase,
@@ -56,7 +56,7 @@ def _check_grid(body: dict[str, Any]) -> None:
 
 routes.command(
     "/cases",
-    intake.ReportCase,
+    commands.ReportCase,
     REPORTING,
     makes="case",
     status=201,
@@ -75,7 +75,7 @@ routes.command(
 )
 routes.command(
     "/cases/on-the-spot",
-    intake.SettleOnSpot,
+    commands.SettleOnSpot,
     GRID_WORKER,
     makes="case",
     status=201,
@@ -96,7 +96,7 @@ routes.query("/cases", ListCases, SIGNED_IN, finish=lists.cases, problems=("inva
 routes.query("/cases/nearby", ListNearbyCases, REPORTING, finish=lists.nearby)
 routes.command(
     f"{CASE}/support",
-    intake.SupportCase,
+    commands.SupportCase,
     only(Role.RESIDENT, Role.GRID_WORKER),
     problems=("not_found", "illegal_transition", "stale_version", "key_reused", "foreign_grid"),
 )

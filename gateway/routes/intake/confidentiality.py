@@ -1,6 +1,6 @@
 """Confidential reports: the mark, and the version that departments and local staff read."""
 
-from contracts.intake.commands import cases as intake
+from contracts.intake.commands import cases as commands
 from contracts.vocabulary import Role
 from gateway.auth.access import DISPATCHER, only
 from gateway.routes.common import CASE, WORDS
@@ -13,14 +13,14 @@ _PROBLEMS = ("not_found", "stale_version", "key_reused")
 
 routes.command(
     f"{CASE}/confidentiality",
-    intake.MarkConfidential,
+    commands.MarkConfidential,
     only(*REPORTING, Role.INSPECTOR),
     problems=(*_PROBLEMS, "foreign_grid"),
 )
-routes.command(f"{CASE}/confidentiality/lifting", intake.LiftConfidentiality, REPORTERS, problems=_PROBLEMS)
+routes.command(f"{CASE}/confidentiality/lifting", commands.LiftConfidentiality, REPORTERS, problems=_PROBLEMS)
 routes.command(
     f"{CASE}/redaction",
-    intake.RedactCase,
+    commands.RedactCase,
     DISPATCHER,
     problems=(*_PROBLEMS, *WORDS),
     example={"text": "有居民反映3号楼一层南侧搭建彩钢房, 请核查。", "with_place": False, "with_files": False},

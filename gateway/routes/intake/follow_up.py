@@ -4,7 +4,7 @@ from uuid import UUID
 
 from flask import Response
 
-from contracts.intake.commands import cases as intake
+from contracts.intake.commands import cases as commands
 from contracts.intake.queries import GetReporterToCall
 from contracts.registry.queries.people import RevealPerson
 from contracts.registry.views.people import PersonRevealed, Revealable
@@ -23,42 +23,42 @@ _CALLERS = only(Role.CLERK, Role.DISPATCHER)
 _CHECK = (*STEP, "evidence_missing", "too_far_away", "unknown_media", "handler_may_not_check", *WORDS)
 
 routes.command(
-    f"{CASE}/checks", intake.PassCheck, GRID_WORKER, problems=_CHECK, example={"evidence": [PHOTO]}
+    f"{CASE}/checks", commands.PassCheck, GRID_WORKER, problems=_CHECK, example={"evidence": [PHOTO]}
 )
 routes.command(
     f"{CASE}/checks/failed",
-    intake.FailCheck,
+    commands.FailCheck,
     GRID_WORKER,
     problems=_CHECK,
     example={"reason": "灯罩仍然破损, 只换了一盏灯泡。", "evidence": [PHOTO]},
 )
 routes.command(
     f"{CASE}/visits/satisfied",
-    intake.RecordSatisfied,
+    commands.RecordSatisfied,
     REPORTERS,
     problems=STEP,
     example={"resolved": True, "score": 5, "channel": "phone"},
 )
 routes.command(
     f"{CASE}/visits/dissatisfied",
-    intake.RecordDissatisfied,
+    commands.RecordDissatisfied,
     REPORTERS,
     problems=(*STEP, *WORDS),
     example={"reason": "路灯修好一天后又不亮了, 请再派人查看。", "channel": "phone"},
 )
 routes.command(
     f"{CASE}/visits/attempts",
-    intake.RecordAttempt,
+    commands.RecordAttempt,
     _CALLERS,
     problems=(*STEP, "occurred_in_future"),
     example={"channel": "phone", "at": "2026-03-05T10:20:00+08:00"},
 )
 routes.command(
-    f"{CASE}/visits/unreachable", intake.RecordUnreachable, _CALLERS, problems=(*STEP, "too_few_attempts")
+    f"{CASE}/visits/unreachable", commands.RecordUnreachable, _CALLERS, problems=(*STEP, "too_few_attempts")
 )
 routes.command(
     f"{CASE}/place",
-    intake.CorrectPlace,
+    commands.CorrectPlace,
     only(Role.DISPATCHER, Role.GRID_WORKER),
     problems=(*STEP, *WORDS, "unknown_grid", "evidence_missing"),
     example={
@@ -68,12 +68,12 @@ routes.command(
 )
 routes.command(
     f"{CASE}/evidence",
-    intake.AddEvidence,
+    commands.AddEvidence,
     only(*REPORTING, Role.DEPARTMENT),
     problems=(*STEP, "evidence_missing", "unknown_media"),
     example={"evidence": [PHOTO]},
 )
-routes.command(f"{CASE}/archive", intake.ArchiveCase, ARCHIVIST, problems=STEP)
+routes.command(f"{CASE}/archive", commands.ArchiveCase, ARCHIVIST, problems=STEP)
 
 
 @routes.view(

@@ -1,6 +1,6 @@
 """The steps of a reporter. Intake checks that the case is theirs."""
 
-from contracts.intake.commands import cases as intake
+from contracts.intake.commands import cases as commands
 from contracts.vocabulary import Role
 from gateway.auth.access import only
 from gateway.routes.common import CASE, PHOTO, STEP, WORDS
@@ -19,17 +19,17 @@ REPORTING = (
 )
 REPORTERS = only(*REPORTING)
 
-routes.command(f"{CASE}/withdrawal", intake.WithdrawCase, REPORTERS, problems=STEP)
+routes.command(f"{CASE}/withdrawal", commands.WithdrawCase, REPORTERS, problems=STEP)
 routes.command(
     f"{CASE}/answer",
-    intake.AnswerQuestion,
+    commands.AnswerQuestion,
     REPORTERS,
     problems=(*STEP, *WORDS, "evidence_missing", "unknown_media"),
     example={"text": "在公交站东侧, 一共两盏不亮。", "evidence": [PHOTO]},
 )
 routes.command(
     f"{CASE}/reopening",
-    intake.ReopenCase,
+    commands.ReopenCase,
     only(*REPORTING, Role.INSPECTOR),
     problems=(*STEP, *WORDS, "too_late_to_reopen"),
     example={"reason": "结案三天后同一盏路灯又不亮了, 请再派人查看。"},

@@ -1,6 +1,6 @@
 """The steps of the guidance centre with a report: question, classification, merge and refusal."""
 
-from contracts.intake.commands import cases as intake
+from contracts.intake.commands import cases as commands
 from gateway.auth.access import DISPATCHER
 from gateway.routes.common import CASE, STEP, WORDS
 from gateway.routing.routes import Routes
@@ -9,28 +9,28 @@ routes = Routes("triage", "The steps of the guidance centre with a report.")
 
 routes.command(
     f"{CASE}/question",
-    intake.AskReporter,
+    commands.AskReporter,
     DISPATCHER,
     problems=(*STEP, *WORDS, "reporter_unknown"),
     example={"question": "请问路灯在公交站的哪一侧, 一共几盏不亮?"},
 )
 routes.command(
     f"{CASE}/classification",
-    intake.ClassifyCase,
+    commands.ClassifyCase,
     DISPATCHER,
     problems=(*STEP, "unknown_category", "unknown_department"),
     example={"category": "0202", "lead": None, "co_handlers": []},
 )
 routes.command(
     f"{CASE}/merge",
-    intake.MergeCase,
+    commands.MergeCase,
     DISPATCHER,
     problems=(*STEP, "master_not_open", "same_case", "danger_would_be_lost"),
     example={"master": "6a0f4c1e-1f57-5a3d-9a67-2f8e1b0c7d42"},
 )
 routes.command(
     f"{CASE}/split",
-    intake.SplitCase,
+    commands.SplitCase,
     DISPATCHER,
     makes="second",
     status=201,
@@ -40,7 +40,7 @@ routes.command(
 )
 routes.command(
     f"{CASE}/refusal",
-    intake.RefuseCase,
+    commands.RefuseCase,
     DISPATCHER,
     problems=STEP,
     example={"reason": "in_court", "channel": "court"},

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator
 import pytest
 
 from contracts.streams import STREAMS
-from ops.parked.repository import ParkingLot
+from ops.parked.repository import ParkedMessages
 from ops.servers.rabbitmq import RabbitNode
 from tests.integration.ops.works import SERVICE, Works
 
@@ -18,5 +18,5 @@ def works(database: Callable[[str], str], rabbitmq: RabbitNode) -> Iterator[Work
 
 
 @pytest.fixture
-def lot(works: Works, rabbitmq: RabbitNode) -> ParkingLot:
-    return ParkingLot(databases=works, broker=rabbitmq)
+def lot(works: Works, rabbitmq: RabbitNode) -> ParkedMessages:
+    return ParkedMessages(databases=works, broker=rabbitmq)

@@ -142,13 +142,13 @@ def test_the_doctor_says_which_years_are_published_and_whether_they_have_arrived
     district.calendar.load(years)
     district.tell("intake", *years)
     district.tell("dispatch", *years[:-3])
-    finding = doctor.working_days(district.calendar)
+    finding = doctor.check_calendar(district.calendar)
     assert (finding.verdict, finding.text) == (
         doctor.WARN,
         "2004-2026 published, 2027-2036 provisional; not received yet: dispatch 2034-2036",
     )
     district.tell("dispatch", *years[-3:])
-    finding = doctor.working_days(district.calendar)
+    finding = doctor.check_calendar(district.calendar)
     assert (finding.verdict, finding.text) == (doctor.GOOD, "2004-2026 published, 2027-2036 provisional")
 
 
@@ -161,7 +161,7 @@ def test_the_doctor_misses_a_year_that_is_needed_and_not_published(
 ) -> None:
     district.move_clock(now)
     district.calendar.load(known_years())
-    finding = doctor.working_days(district.calendar)
+    finding = doctor.check_calendar(district.calendar)
     assert finding.verdict == doctor.WARN
     assert f"{needed} is needed now" in finding.text
     assert "./qiaotou calendar load" in finding.text

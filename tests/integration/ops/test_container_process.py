@@ -94,11 +94,11 @@ def test_a_container_listens_where_the_others_reach_it(
     monkeypatch.setenv("QIAOTOU_SETTINGS", told["QIAOTOU_SETTINGS"])
     monkeypatch.delenv("QIAOTOU_MODE", raising=False)
     for name in PROCESSES:
-        container.exec_program(container.prepared(name))
+        container.exec_program(container.load_program(name))
         settings_of_one = (Path(told["QIAOTOU_SETTINGS"]) / name / "program.json").read_text()
         assert told["DATABASE_URL"] not in settings_of_one
         assert "administrator" not in settings_of_one
-    container.exec_program(container.prepared("intake-2"))
+    container.exec_program(container.load_program("intake-2"))
     assert [each["QIAOTOU_PROCESS"] for each in became if each.get("QIAOTOU_PROCESSES") == "2"] == ["0", "1"]
     became.pop()
     assert "intake-2=intake-2:9100" in became[-1]["QIAOTOU_OBSERVED"]

@@ -6,11 +6,13 @@ import psycopg
 
 from chassis.bus.inbound import Inbound
 from chassis.health import InboxCollector
-from ops.parked.repository import ParkingLot
+from ops.parked.repository import ParkedMessages
 from tests.integration.ops.works import SERVICE, Works, a_lamp
 
 
-def test_the_gauges_say_how_long_what_is_parked_has_held_something_up(works: Works, lot: ParkingLot) -> None:
+def test_the_gauges_say_how_long_what_is_parked_has_held_something_up(
+    works: Works, lot: ParkedMessages
+) -> None:
     assert list(gauges(works).values()) == [0, 0, 0, 0, 0]
     works.take(a_lamp(1), a_lamp(2), a_lamp(3))
     # Holds nothing up: nobody can say whose it is.
@@ -27,7 +29,7 @@ def test_the_gauges_say_how_long_what_is_parked_has_held_something_up(works: Wor
     }
 
 
-def test_a_fork_that_nobody_settles_holds_nothing_up(works: Works, lot: ParkingLot) -> None:
+def test_a_fork_that_nobody_settles_holds_nothing_up(works: Works, lot: ParkedMessages) -> None:
     works.poisoned = False
     works.take(a_lamp(1))
     works.take(a_lamp(1))

@@ -49,7 +49,7 @@ def test_all_that_waits_for_a_person_is_shown_settled_and_on_record(
 ) -> None:
     show_open(Display(), unhandled_messages_of(cell))
     assert "2 parked, 1 dead letters: ./qiaotou parked list" in capsys.readouterr().out
-    found = doctor.dead_letters(unhandled_messages_of(cell).dead())
+    found = doctor.check_dead_letters(unhandled_messages_of(cell).dead())
     assert (found.verdict, found.text) == (doctor.WARN, "1 of GAF; ./qiaotou parked list")
     said = _said(cell, "list")
     assert "2 parked    死信 · 1 dead letters" in said

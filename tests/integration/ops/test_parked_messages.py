@@ -5,13 +5,13 @@ from chassis.bus.inbound import Inbound
 from chassis.processing import parking
 from contracts.envelope import ORDERING_KEY_HEADER
 from ops.errors import OperatorError
-from ops.parked.repository import ParkingLot
+from ops.parked.repository import ParkedMessages
 from tests.integration.ops.works import SERVICE, Works, a_lamp
 
 pytestmark = pytest.mark.slow
 
 
-def test_what_is_parked_is_listed_with_what_it_holds_back(works: Works, lot: ParkingLot) -> None:
+def test_what_is_parked_is_listed_with_what_it_holds_back(works: Works, lot: ParkedMessages) -> None:
     works.take(a_lamp(1), a_lamp(2), a_lamp(3))
     (parked,) = lot.all()
     assert (parked.aggregate, parked.sequence, parked.held_back) == ("lamp 7", 1, 2)
@@ -20,7 +20,7 @@ def test_what_is_parked_is_listed_with_what_it_holds_back(works: Works, lot: Par
 
 
 def test_a_replayed_message_goes_through_the_broker_and_what_waited_follows(
-    works: Works, lot: ParkingLot
+    works: Works, lot: ParkedMessages
 ) -> None:
     works.take(a_lamp(1), a_lamp(2))
     works.poisoned = False
@@ -32,7 +32,7 @@ def test_a_replayed_message_goes_through_the_broker_and_what_waited_follows(
     assert (settled.state, settled.settled_by) == ("replayed", "li")
 
 
-def test_a_replayed_message_that_fails_again_is_parked_again(works: Works, lot: ParkingLot) -> None:
+def test_a_replayed_message_that_fails_again_is_parked_again(works: Works, lot: ParkedMessages) -> None:
     works.take(a_lamp(1))
     lot.replay(lot.all()[0].key, by="li", because="mended")
     works.take_from_queue()
@@ -40,7 +40,7 @@ def test_a_replayed_message_that_fails_again_is_parked_again(works: Works, lot: 
 
 
 def test_a_skipped_message_lets_the_others_go_on_and_says_who_skipped_it(
-    works: Works, lot: ParkingLot
+    works: Works, lot: ParkedMessages
 ) -> None:
     works.take(a_lamp(1), a_lamp(2), a_lamp(3))
     works.poisoned = False
@@ -51,7 +51,7 @@ def test_a_skipped_message_lets_the_others_go_on_and_says_who_skipped_it(
     assert (settled.state, settled.settled_by) == ("skipped", "li")
 
 
-def test_a_skip_with_nothing_behind_it_only_moves_on(works: Works, lot: ParkingLot) -> None:
+def test_a_skip_with_nothing_behind_it_only_moves_on(works: Works, lot: ParkedMessages) -> None:
     works.take(a_lamp(1))
     assert not lot.skip(lot.all()[0].key, by="li", because="none")
     works.poisoned = False
@@ -59,7 +59,7 @@ def test_a_skip_with_nothing_behind_it_only_moves_on(works: Works, lot: ParkingL
     assert works.rows("inbox") == 1
 
 
-def test_a_message_is_settled_once(works: Works, lot: ParkingLot) -> None:
+def test_a_message_is_settled_once(works: Works, lot: ParkedMessages) -> None:
     works.take(a_lamp(1))
     key = lot.all()[0].key
     lot.skip(key, by="li", because="none")
@@ -68,7 +68,7 @@ def test_a_message_is_settled_once(works: Works, lot: ParkingLot) -> None:
 
 
 def test_a_skip_that_met_no_broker_is_asked_again_and_releases_what_waited(
-    works: Works, lot: ParkingLot, monkeypatch: pytest.MonkeyPatch
+    works: Works, lot: ParkedMessages, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The skip is committed before what waited is put back: asking again must put it back."""
     works.take(a_lamp(1))
@@ -81,7 +81,7 @@ def test_a_skip_that_met_no_broker_is_asked_again_and_releases_what_waited(
     assert lot.skip(key, by="li", because="none")
 
 
-def test_a_fork_holds_nothing_up_and_can_only_be_skipped(works: Works, lot: ParkingLot) -> None:
+def test_a_fork_holds_nothing_up_and_can_only_be_skipped(works: Works, lot: ParkedMessages) -> None:
     works.poisoned = False
     works.take(a_lamp(1))
     works.take(a_lamp(1))
@@ -93,7 +93,7 @@ def test_a_fork_holds_nothing_up_and_can_only_be_skipped(works: Works, lot: Park
     assert lot.all() == []
 
 
-def test_a_parked_message_says_since_when_others_wait(works: Works, lot: ParkingLot) -> None:
+def test_a_parked_message_says_since_when_others_wait(works: Works, lot: ParkedMessages) -> None:
     works.take(a_lamp(1))
     works.take(a_lamp(2))
     works.take(a_lamp(3))
@@ -108,14 +108,14 @@ def _no_broker(_each: object) -> bool:
     raise OperatorError("The broker did not accept the message. Try again once it is running.")
 
 
-def test_a_message_cannot_be_skipped_before_the_one_before_it(works: Works, lot: ParkingLot) -> None:
+def test_a_message_cannot_be_skipped_before_the_one_before_it(works: Works, lot: ParkedMessages) -> None:
     parking.park(works.database, a_lamp(2), reason="unreadable: by hand")
     with pytest.raises(OperatorError, match="number 1 is still missing"):
         lot.skip(lot.all()[0].key, by="li", because="none")
     assert [each.state for each in lot.all()] == ["parked"]
 
 
-def test_what_is_no_event_can_only_be_skipped(works: Works, lot: ParkingLot) -> None:
+def test_what_is_no_event_can_only_be_skipped(works: Works, lot: ParkedMessages) -> None:
     works.take(Inbound(b"{", "intake.inbox.2", "", {}))
     key = lot.all()[0].key
     with pytest.raises(OperatorError, match="no ordering key"):
@@ -124,14 +124,14 @@ def test_what_is_no_event_can_only_be_skipped(works: Works, lot: ParkingLot) -> 
     assert lot.all() == []
 
 
-def test_nobody_speaks_for_a_department_by_a_replay(works: Works, lot: ParkingLot) -> None:
+def test_nobody_speaks_for_a_department_by_a_replay(works: Works, lot: ParkedMessages) -> None:
     message = a_lamp(1)._replace(queue="dispatch.replies", headers={ORDERING_KEY_HEADER: "lamp 7"})
     parking.park(works.database, message, reason="suspected")
     with pytest.raises(OperatorError, match="checks the sender"):
         lot.replay(lot.all()[0].key, by="li", because="mended")
 
 
-def test_a_key_that_nobody_has_is_said_so(lot: ParkingLot) -> None:
+def test_a_key_that_nobody_has_is_said_so(lot: ParkedMessages) -> None:
     for key in ("intake/unknown", "nobody/1", "nonsense"):
         with pytest.raises(OperatorError, match="no parked message"):
             lot.get(key)

@@ -9,7 +9,7 @@ from chassis.refusal import Forbidden, IllegalTransition, NotFound
 from contracts.envelope import uuid7
 from contracts.parked import ListParked, ReplayParked
 from contracts.vocabulary import Role
-from ops.parked.repository import ParkingLot
+from ops.parked.repository import ParkedMessages
 from services.parked import list_parked, replay_parked
 from tests.integration.ops.works import Works, a_lamp
 
@@ -24,7 +24,7 @@ def ask(works: Works, key: str, *, who: Principal = LI) -> None:
         uow.flush()
 
 
-def test_a_message_is_handled_again_and_who_asked_stays_on_record(works: Works, lot: ParkingLot) -> None:
+def test_a_message_is_handled_again_and_who_asked_stays_on_record(works: Works, lot: ParkedMessages) -> None:
     """Seen failing: without `ASKED` in the query of `chassis.processing.replay`."""
     works.take(a_lamp(1), a_lamp(2))
     [parked] = list_parked(works.database, LI, ListParked()).items
@@ -47,7 +47,7 @@ def test_a_message_is_handled_again_and_who_asked_stays_on_record(works: Works, 
         ask(works, parked.key)
 
 
-def test_what_must_not_be_handled_again_is_not(works: Works, lot: ParkingLot) -> None:
+def test_what_must_not_be_handled_again_is_not(works: Works, lot: ParkedMessages) -> None:
     parking.park(works.database, a_lamp(1), reason=parking.FORK)
     [parked] = list_parked(works.database, LI, ListParked()).items
     assert parked.obstacle == "fork"

@@ -6,12 +6,12 @@ import pytest
 from chassis.processing import parking, settling
 from chassis.processing.chain import unknown_hashes
 from ops.errors import OperatorError
-from ops.parked.repository import ParkingLot
+from ops.parked.repository import ParkedMessages
 from tests.integration.ops.works import SERVICE, Works, a_lamp
 
 
 def test_the_history_keeps_every_settling_of_a_message_that_is_parked_again(
-    works: Works, lot: ParkingLot
+    works: Works, lot: ParkedMessages
 ) -> None:
     works.take(a_lamp(1))
     key = lot.all()[0].key
@@ -26,7 +26,7 @@ def test_the_history_keeps_every_settling_of_a_message_that_is_parked_again(
     assert all(each.stands for each in lot.history())
 
 
-def test_nothing_is_on_record_that_was_not_done(works: Works, lot: ParkingLot) -> None:
+def test_nothing_is_on_record_that_was_not_done(works: Works, lot: ParkedMessages) -> None:
     parking.park(works.database, a_lamp(2), reason="unreadable: by hand")
     with pytest.raises(OperatorError, match="number 1 is still missing"):
         lot.skip(lot.all()[0].key, by="li", because="none")
@@ -41,7 +41,7 @@ def test_nothing_is_on_record_that_was_not_done(works: Works, lot: ParkingLot) -
         "TRUNCATE message_settled",
     ],
 )
-def test_what_was_settled_stays_on_record(works: Works, lot: ParkingLot, change: str) -> None:
+def test_what_was_settled_stays_on_record(works: Works, lot: ParkedMessages, change: str) -> None:
     _settle_two(works, lot)
     with (
         psycopg.connect(works.url(SERVICE)) as connection,
@@ -60,7 +60,7 @@ def test_what_was_settled_stays_on_record(works: Works, lot: ParkingLot, change:
     ],
 )
 def test_whoever_changes_the_record_by_force_is_found_out(
-    works: Works, lot: ParkingLot, change: str, stand: list[bool]
+    works: Works, lot: ParkedMessages, change: str, stand: list[bool]
 ) -> None:
     _settle_two(works, lot)
     with psycopg.connect(works.url(SERVICE)) as connection:
@@ -70,7 +70,7 @@ def test_whoever_changes_the_record_by_force_is_found_out(
 
 
 def test_a_record_that_was_written_anew_stands_and_lacks_the_hash_that_was_kept(
-    works: Works, lot: ParkingLot
+    works: Works, lot: ParkedMessages
 ) -> None:
     """Seen failing: with the chain alone looked at: nothing is found out."""
     _settle_two(works, lot)
@@ -86,7 +86,7 @@ def test_a_record_that_was_written_anew_stands_and_lacks_the_hash_that_was_kept(
     assert unknown_hashes(lot.history(), kept) == kept
 
 
-def test_a_hash_that_does_not_stand_vouches_for_nothing(works: Works, lot: ParkingLot) -> None:
+def test_a_hash_that_does_not_stand_vouches_for_nothing(works: Works, lot: ParkedMessages) -> None:
     """Seen failing: with every row's hash taken for known: the rows before it may be changed."""
     _settle_two(works, lot)
     last = lot.history()[-1].hash.hex()
@@ -96,7 +96,7 @@ def test_a_hash_that_does_not_stand_vouches_for_nothing(works: Works, lot: Parki
     assert unknown_hashes(lot.history(), [last]) == [last]
 
 
-def _settle_two(works: Works, lot: ParkingLot) -> None:
+def _settle_two(works: Works, lot: ParkedMessages) -> None:
     for sequence in (1, 2):
         parking.park(works.database, a_lamp(sequence), reason="unreadable: by hand")
     for each in lot.all():

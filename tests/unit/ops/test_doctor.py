@@ -30,8 +30,8 @@ def test_the_disk_is_that_of_the_cell_and_of_its_servers_data(
         return Usage(free.get(Path(path), 100 * GIB))
 
     monkeypatch.setattr(shutil, "disk_usage", usage)
-    assert doctor.disk(cell) == doctor.Finding(doctor.GOOD, "disk", f"3.0 GiB free at {cell.folder}")
+    assert doctor.check_disk(cell) == doctor.Finding(doctor.GOOD, "disk", f"3.0 GiB free at {cell.folder}")
     (cell.folder / "elsewhere").symlink_to(behind)
-    found = doctor.disk(cell)
+    found = doctor.check_disk(cell)
     assert found.verdict == doctor.BAD
     assert f"1.0 GiB free at {behind}" in found.text

@@ -44,7 +44,7 @@ CHANGES: dict[str, Callable[[Cell], object]] = {
 def cell(tmp_path: Path) -> Cell:
     made = Cell(tmp_path / "cell")
     add_department(made, "CGJ")
-    period_keys.made(made)
+    period_keys.ensure_file(made)
     return made
 
 
@@ -112,7 +112,7 @@ def test_a_file_that_is_up_to_date_is_not_written_again(cell: Cell, file: Path) 
 
 
 def test_a_cell_that_has_lost_its_period_keys_does_not_erase_their_copy(cell: Cell, file: Path) -> None:
-    before = period_keys.kept(cell)
+    before = period_keys.read_if_exists(cell)
     period_keys.path_of(cell).unlink()
     back_up(cell, file)
     assert keys.read(file).periods == before
@@ -125,7 +125,7 @@ def test_the_file_of_another_cell_is_refused(
     before, other = file.read_bytes(), Cell(tmp_path / "other" / "cell")
     if has_same_secrets:
         other.restore_secrets(cell.secrets(), sealing_version=1)
-        period_keys.made(other)
+        period_keys.ensure_file(other)
     with pytest.raises(OperatorError, match="not this cell's"):
         back_up(other, file)
     assert file.read_bytes() == before

@@ -12,7 +12,7 @@ from ops.cell import Cell
 from ops.cli import main
 from ops.errors import OperatorError
 from ops.runtime.display import Display
-from ops.runtime.mode import requested, settled
+from ops.runtime.mode import requested_mode, resolve_mode
 from ops.runtime.production import check_passwords
 from ops.runtime.startup import Startup
 from ops.servers.servers import saved_servers
@@ -38,15 +38,15 @@ def refused(cell: Cell, *arguments: str) -> str:
 
 
 def test_a_new_cell_is_a_demo_unless_somebody_asks_for_another_mode(cell: Cell) -> None:
-    assert settled(cell, None) == "demo"
-    assert settled(cell, "test") == "test"
+    assert resolve_mode(cell, None) == "demo"
+    assert resolve_mode(cell, "test") == "test"
     cell.save_mode("production")
-    assert settled(cell, None) == settled(cell, "production") == "production"
+    assert resolve_mode(cell, None) == resolve_mode(cell, "production") == "production"
 
 
 def test_the_environment_is_obeyed(cell: Cell, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("QIAOTOU_MODE", "production")
-    assert requested() == requested("production") == "production"
+    assert requested_mode() == requested_mode("production") == "production"
     assert "not prepared for production yet. ./qiaotou init" in refused(cell, "up")
 
 

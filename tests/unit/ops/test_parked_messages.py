@@ -12,7 +12,7 @@ from contracts.envelope import utc_now
 from ops.commands import parked
 from ops.commands.parked import Since
 from ops.errors import OperatorError
-from ops.parked.message import MessageFilter, Parked, format_duration, grouped
+from ops.parked.message import MessageFilter, Parked, format_duration, group_by_aggregate
 from ops.parked.view import show_list
 from ops.runtime.display import Display
 
@@ -105,7 +105,7 @@ def test_each_aggregate_shows_the_one_that_it_waits_for() -> None:
     fork = a_message(message_key="3", reason=FORK, sequence=2)
     other = a_message(message_key="4", aggregate="another", ordering_key="another")
     elsewhere = a_message(message_key="5", service="notify", queue="notify.inbox.0")
-    found = grouped([later, first, fork, other, elsewhere])
+    found = group_by_aggregate([later, first, fork, other, elsewhere])
     assert [each.first for each in found] == [first, fork, other, elsewhere]
     assert [each.behind for each in found] == [4, 0, 0, 0]
     assert found[0].since == NOON - timedelta(minutes=1)

@@ -12,7 +12,7 @@ from ops.errors import OperatorError
 from ops.runtime import reference_events, startup_timeout
 from ops.runtime.display import Display
 from ops.runtime.reference_events import wait_for_reference_data
-from ops.runtime.startup_timeout import LONGEST_S, Patience, effort_s
+from ops.runtime.startup_timeout import LONGEST_S, StartupTimeout, effort_s
 
 
 class Clock:
@@ -43,7 +43,7 @@ def ends_after(
     supervisor = SimpleNamespace(processes=lambda: {"intake": SimpleNamespace(pid=1)})
     began, display = clock.now, Display(record=True)
     monkeypatch.setattr(startup_timeout, "effort_s", lambda _pid: effort(clock.now - began))
-    waiting = Patience(supervisor, display)  # type: ignore[arg-type]
+    waiting = StartupTimeout(supervisor, display)  # type: ignore[arg-type]
     while not waiting.is_over(["intake"]):
         clock.sleep(0.5)
     return clock.now - began, display.console.export_text()
