@@ -8,6 +8,7 @@ import pytest
 import contracts
 from contracts import department, envelope
 from contracts.events import ALL
+from contracts.parked import ReplayParked
 from contracts.rpc import Command
 from tests.contract import goldens
 from tests.contract.goldens import Golden
@@ -54,7 +55,10 @@ def test_every_command_is_among_the_goldens() -> None:
     classes = {each for module in modules for each in vars(module).values() if isinstance(each, type)}
     declared = {each for each in classes if issubclass(each, Command) and "method" in vars(each)}
     assert len(declared) > 150
-    assert declared <= {type(golden.body) for golden in goldens.commands()}
+    bodies = [golden.body for golden in goldens.commands()]
+    # `ReplayParked` is only sent as a subclass that names one service.
+    assert any(isinstance(body, ReplayParked) for body in bodies)
+    assert declared - {ReplayParked} <= {type(body) for body in bodies}
 
 
 @pytest.mark.parametrize("golden", [golden for golden in ON_THE_BUS if golden not in STRICT], ids=_named)

@@ -192,7 +192,13 @@ def test_an_invalid_number_is_not_also_said_to_differ_from_the_birthday(number: 
 def test_every_fault_has_words_that_say_what_to_do() -> None:
     said = "".join(
         path.read_text(encoding="utf-8")
-        for folder in ("calendar", "importing", "people", "reference", "tables")
+        for folder in (
+            "places/calendar",
+            "places/reference",
+            "residents/imports",
+            "residents/people",
+            "tables",
+        )
         for path in sorted((SERVICE / folder).glob("*.py"))
     )
     assert [code for code in REASONS if f'"{code}"' not in said] == []
