@@ -175,7 +175,7 @@ class AlertMailer:
 
 
 def mailer_of(settings: GatewaySettings) -> AlertMailer:
-    """Return the mailer of a gateway. Raises: WrongMailSettingsError."""
+    """Return the mailer of a gateway. Raises: InvalidMailSettingsError."""
     return AlertMailer(
         alert_mail_settings(os.environ),
         record=Path(settings.alerts_record) if settings.alerts_record else None,

@@ -27,7 +27,7 @@ def test_rich_can_still_be_imported_afterwards():
 
 def test_what_was_loaded_at_the_start_is_not_collected():
     program = (
-        "import gc; from chassis.garbage import collect_less; collect_less(); "
+        "import gc; from chassis.garbage import tune_garbage_collector; tune_garbage_collector(); "
         "print(gc.get_freeze_count() > 1000, gc.get_threshold()[0] > 10_000)"
     )
     assert printed(program) == "True True"
