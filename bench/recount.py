@@ -26,7 +26,7 @@ from contracts.vocabulary import RollKind
 from services.governance.rule.deciding import decide
 from services.governance.rule.rules import rule_of
 from services.governance.vote.ballot import Ballot
-from services.governance.vote.bundle.format import Closed, Question, Roll, bundle, root_of, written
+from services.governance.vote.bundle.format import BundleContent, Question, Roll, bundle, encode, root_of
 from services.governance.vote.tally import tally
 
 BALLOTS, GOAL_S = 200_000, 15.0
@@ -83,7 +83,7 @@ def a_bundle(ballots: int) -> bytes:
     )
     counted, rule = tally(cast, OPTIONS), rule_of("CN-2026.residents")
     counts = Counts(n=roll.count, p=counted.all.heads, y=counted.options["yes"].heads)
-    closed = Closed(
+    closed = BundleContent(
         id=_uuid4(random),
         place="c01",
         mode=BallotMode.SECRET,
@@ -103,7 +103,7 @@ def a_bundle(ballots: int) -> bytes:
         outcome=decide(rule, counts),
     )
     key = SigningKey(random.randbytes(32).hex(), district="140303")
-    return written(bundle(closed, district=key.district, key=key.public, sign=key.sign))
+    return encode(bundle(closed, district=key.district, key=key.public, sign=key.sign))
 
 
 def _roll(count: int, random: Random) -> Roll:

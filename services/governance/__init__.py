@@ -1,1 +1,1 @@
-"""Governance 议事: the joint conference that decides what a department could not settle."""
+"""The governance service 议事: topics, hearings, assemblies, votes, the joint conference and funds."""

@@ -1,4 +1,4 @@
-"""Who may act in a community. Pure."""
+"""Authorization within a community. Pure."""
 
 from typing import NamedTuple, TypeVar
 from uuid import UUID
@@ -14,7 +14,7 @@ _PLACED = (Role.COMMITTEE, Role.CLERK, Role.RESIDENT)
 
 
 class Actor(NamedTuple):
-    """Somebody who takes a step in a community, and the role in which they do."""
+    """The account that takes a step, with its role and community."""
 
     account_id: UUID
     role: Role
@@ -22,7 +22,7 @@ class Actor(NamedTuple):
 
 
 def account_of(principal: Principal) -> UUID:
-    """Return the account that is asking. Raises: Forbidden where a part of the system is."""
+    """Return the caller's account id. Raises: Forbidden if the caller is a system component."""
     try:
         return UUID(principal.subject)
     except ValueError as error:
@@ -30,18 +30,18 @@ def account_of(principal: Principal) -> UUID:
 
 
 def community_of(principal: Principal, *roles: str) -> str:
-    """Return the community in which somebody holds one of these roles. Raises: Forbidden."""
+    """Return the community in which the caller has one of these roles. Raises: Forbidden."""
     community = principal.scope.get("community")
     if community is None or not principal.has(*roles):
         raise Forbidden
     return community
 
 
-def acting_in(principal: Principal, community: str, *roles: R) -> R:
-    """Return the role in which somebody acts in a community: their own, or for the guidance centre any.
+def authorize(principal: Principal, community: str, *roles: R) -> R:
+    """Return the role in which the caller may act in a community. Raises: Forbidden.
 
-    The staff of an heir act in the communities that have ended, too.
-    Raises: Forbidden.
+    Dispatchers act in any community. Others act in their own, and in the dissolved communities whose heir it
+    is.
     """
     at_home = community in principal.communities
     for role in sorted(roles):
@@ -51,12 +51,12 @@ def acting_in(principal: Principal, community: str, *roles: R) -> R:
 
 
 def actor(principal: Principal, *roles: Role, community: str | None = None) -> Actor:
-    """Return who acts in a community, the caller's own where none is named. Raises: Forbidden."""
+    """Authorize the caller in a community, by default their own. Raises: Forbidden."""
     place = community or community_of(principal, *roles)
-    return Actor(account_of(principal), acting_in(principal, place, *roles), place)
+    return Actor(account_of(principal), authorize(principal, place, *roles), place)
 
 
-def sees(principal: Principal, community: str) -> bool:
-    """Return whether somebody may see what is not public yet in a community."""
+def may_see_unpublished(principal: Principal, community: str) -> bool:
+    """Return whether the caller may see a community's unpublished matters."""
     at_home = principal.has(*_PLACED) and community in principal.communities
     return at_home or principal.has(*_DISTRICT)

@@ -1,28 +1,28 @@
-"""Refusals that several kinds of decisions share: one class a cause, each with its public code. Pure."""
+"""Refusals shared by several kinds of decision: one class for each cause, with its public code. Pure."""
 
 from chassis.refusal import Refusal
 
 
 class AlreadyResolved(Refusal):
-    """An item has its resolution, an objection its answer, a point its count or its work."""
+    """The agenda item, objection or point has already been resolved, answered, counted or dispatched."""
 
     code = "already_resolved"
 
 
 class RuleUnfit(Refusal):
-    """The rule is not in force, or not for this decision; `field` says what does not match."""
+    """The rule is not in force or does not suit this decision; `field` names the mismatch."""
 
     code = "rule_unfit"
 
 
 class NoticeTooShort(Refusal):
-    """The notice is given too late; `at_least` says how many days ahead it has to be."""
+    """The notice comes too late; `at_least` is the required number of days."""
 
     code = "notice_too_short"
 
 
 class QuorumMissed(Refusal):
-    """Too few are present for a decision; the fields say how many are."""
+    """Too few are present for a decision; the fields give the counts."""
 
     code = "quorum_missed"
 

@@ -1,4 +1,4 @@
-"""What somebody has written in residents' decisions, for that person."""
+"""The query for the caller's own topics, opinions and objections."""
 
 from chassis.data import direct
 from chassis.data.engine import Database

@@ -1,4 +1,4 @@
-"""Lists ordered from new to old, of one community or of all. Pure."""
+"""Cursor paging of lists, newest first, optionally filtered by community. Pure."""
 
 from datetime import datetime
 from typing import Any, NamedTuple
@@ -21,8 +21,8 @@ CURSORS = Cursors(Cursor)
 decode = CURSORS.decode
 
 
-def checked(limit: int) -> int:
-    """Return the size of a page if it is allowed. Raises: Invalid."""
+def checked_limit(limit: int) -> int:
+    """Return a page size if it is within the allowed range. Raises: Invalid."""
     if not 1 <= limit <= LARGEST_PAGE:
         raise Invalid(field="limit")
     return limit

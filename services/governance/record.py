@@ -1,4 +1,4 @@
-"""The steps of topics, hearings and assemblies in PostgreSQL."""
+"""The civic record: a log of the steps of topics, hearings and assemblies in PostgreSQL."""
 
 from datetime import datetime
 from typing import NamedTuple
@@ -25,7 +25,7 @@ civic_record = sa.Table(
 )
 
 
-class Line(NamedTuple):
+class RecordEntry(NamedTuple):
     """One step: its topic, hearing or assembly, the new state, and who took it in which role."""
 
     about: UUID
@@ -36,5 +36,5 @@ class Line(NamedTuple):
     by: UUID
 
 
-class Record(TableJournal[Line], table=civic_record):
-    """All steps in order."""
+class Record(TableJournal[RecordEntry], table=civic_record):
+    """The append-only log of steps."""

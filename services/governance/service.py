@@ -1,4 +1,4 @@
-"""Governance on the bus: every entrypoint, each one line of delegation."""
+"""The entrypoints of the governance service; each only delegates."""
 
 from collections.abc import Sequence
 
@@ -18,31 +18,30 @@ from chassis.processing.events import EventProcessor
 from chassis.processing.queries import QueryProcessor
 from services import parked, traces
 from services.governance import metrics, own_statements
-from services.governance.assembly import handlers as assembly
-from services.governance.assembly import queries as assemblies
-from services.governance.decided_work import handlers as work
-from services.governance.decided_work import queries as works
-from services.governance.election import handlers as election
-from services.governance.election import queries as elections
-from services.governance.funds import handlers as funds
+from services.governance.assembly import handlers as assembly_handlers
+from services.governance.assembly import queries as assembly_queries
+from services.governance.decided_work import handlers as work_handlers
+from services.governance.decided_work import queries as work_queries
+from services.governance.election import handlers as election_handlers
+from services.governance.election import queries as election_queries
+from services.governance.funds import handlers as fund_handlers
 from services.governance.funds import queries as fund_queries
-from services.governance.hearing import handlers as hearing
-from services.governance.hearing import people_handlers as hearing_people
-from services.governance.hearing import queries as hearings
-from services.governance.meeting import handlers as meeting
+from services.governance.hearing import handlers as hearing_handlers
+from services.governance.hearing import people_handlers
+from services.governance.hearing import queries as hearing_queries
+from services.governance.meeting import handlers as meeting_handlers
 from services.governance.meeting import queries
-from services.governance.reference import handlers as reference
-from services.governance.reference import queries as references
-from services.governance.reorganisation import handlers as reorganisation
-from services.governance.rule import queries as rules
-from services.governance.task import handlers as task
-from services.governance.task import queries as tasks
-from services.governance.topic import handlers as topic
-from services.governance.topic import queries as topics
+from services.governance.reference import handlers as reference_handlers
+from services.governance.reference import queries as reference_queries
+from services.governance.reorganisation import handlers as reorganisation_handlers
+from services.governance.rule import queries as rule_queries
+from services.governance.task import handlers as task_handlers
+from services.governance.task import queries as task_queries
+from services.governance.topic import handlers as topic_handlers
+from services.governance.topic import queries as topic_queries
 from services.governance.vote import casting_handlers, paper_handlers, paper_queries, result_handlers
-from services.governance.vote import handlers as vote
+from services.governance.vote import handlers as vote_handlers
 from services.governance.vote import queries as vote_queries
-from services.governance.vote import timers as reminders
 from services.governance.vote import timers as vote_timers
 from services.governance.vote.bundle import queries as bundle_queries
 from services.governance.vote.bundle import timers
@@ -51,42 +50,49 @@ NAME = "governance"
 COMMANDS = CommandProcessor(
     NAME,
     (
-        *meeting.COMMANDS,
-        *topic.COMMANDS,
-        *hearing.COMMANDS,
-        *hearing_people.COMMANDS,
-        *assembly.COMMANDS,
-        *task.COMMANDS,
-        *vote.COMMANDS,
+        *meeting_handlers.COMMANDS,
+        *topic_handlers.COMMANDS,
+        *hearing_handlers.COMMANDS,
+        *people_handlers.COMMANDS,
+        *assembly_handlers.COMMANDS,
+        *task_handlers.COMMANDS,
+        *vote_handlers.COMMANDS,
         *casting_handlers.COMMANDS,
         *paper_handlers.COMMANDS,
         *result_handlers.COMMANDS,
-        *election.COMMANDS,
-        *funds.COMMANDS,
+        *election_handlers.COMMANDS,
+        *fund_handlers.COMMANDS,
         *parked.COMMANDS,
     ),
 )
 EVENTS = EventProcessor(
-    NAME, (*meeting.EVENTS, *reference.EVENTS, *work.EVENTS, *vote.EVENTS, *reorganisation.EVENTS)
+    NAME,
+    (
+        *meeting_handlers.EVENTS,
+        *reference_handlers.EVENTS,
+        *work_handlers.EVENTS,
+        *vote_handlers.EVENTS,
+        *reorganisation_handlers.EVENTS,
+    ),
 )
 QUERIES = QueryProcessor(
     NAME,
     (
         *queries.QUERIES,
-        *topics.QUERIES,
-        *hearings.QUERIES,
-        *assemblies.QUERIES,
-        *tasks.QUERIES,
-        *works.QUERIES,
-        *rules.QUERIES,
+        *topic_queries.QUERIES,
+        *hearing_queries.QUERIES,
+        *assembly_queries.QUERIES,
+        *task_queries.QUERIES,
+        *work_queries.QUERIES,
+        *rule_queries.QUERIES,
         *vote_queries.QUERIES,
         *bundle_queries.QUERIES,
         *own_statements.QUERIES,
         *paper_queries.QUERIES,
-        *elections.QUERIES,
-        *references.QUERIES,
+        *election_queries.QUERIES,
+        *reference_queries.QUERIES,
         *fund_queries.QUERIES,
-        *reorganisation.QUERIES,
+        *reorganisation_handlers.QUERIES,
         *parked.QUERIES,
         *traces.QUERIES,
     ),
@@ -94,7 +100,7 @@ QUERIES = QueryProcessor(
 
 
 class GovernanceService:
-    """议事."""
+    """Manages community decisions 议事, the joint conference and community funds."""
 
     name = NAME
     database = DatabaseDependency()
@@ -102,17 +108,17 @@ class GovernanceService:
 
     @command_batch
     def execute(self, batch: Sequence[Inbound]) -> list[bytes]:
-        """Carry out commands."""
+        """Execute a batch of commands."""
         return COMMANDS.process(self.database, batch)
 
     @event_batch(linger_s=1.0)
     def receive(self, batch: Sequence[Inbound]) -> None:
-        """Take intake's and registry's events."""
+        """Apply a batch of events from intake and registry."""
         EVENTS.process(self.database, batch)
 
     @after_changes(seconds=5.0, eager=True)
     def replay_unknown_versions(self) -> None:
-        """Apply what an older build could not read yet."""
+        """Apply events that were parked because an older build could not read their version."""
         EVENTS.replay_unknown_versions(self.database)
 
     @answer_queries
@@ -122,18 +128,18 @@ class GovernanceService:
 
     @every(seconds=5.0, first_only=True)
     def count_open(self) -> None:
-        """Show how many items wait for a resolution."""
+        """Refresh the gauge of agenda items without a resolution."""
         metrics.show_open(queries.count_open(self.database))
 
     @when_due
     def run_votes(self) -> None:
-        """Open, extend and close the votes whose time has come."""
+        """Open, extend and close votes at their announced times."""
         vote_timers.run_all(self.database)
 
     @every(seconds=60.0)
     def remind_of_counts(self) -> None:
-        """Remind committees of votes that nobody counts."""
-        reminders.remind_all(self.database)
+        """Remind committees of closed votes that have not been counted."""
+        vote_timers.remind_all(self.database)
 
     @after_changes(seconds=1.0)
     def sign_bundles(self) -> None:
@@ -142,5 +148,5 @@ class GovernanceService:
 
     @after_changes(seconds=5.0)
     def sweep_ballot_boxes(self) -> None:
-        """Leave nothing on the disk of what closed votes have taken out of the box."""
+        """Erase from disk the ballot box rows that finished votes have deleted."""
         vote_timers.sweep_boxes(self.database)

@@ -19,7 +19,15 @@ from contracts.vocabulary import RollKind
 from services.governance.rule.deciding import decide
 from services.governance.rule.rules import rule_of
 from services.governance.vote.ballot import Ballot, receipt_of
-from services.governance.vote.bundle.format import Closed, Named, Question, Roll, bundle, root_of, written
+from services.governance.vote.bundle.format import (
+    BundleContent,
+    CandidateName,
+    Question,
+    Roll,
+    bundle,
+    encode,
+    root_of,
+)
 from services.governance.vote.counting import elect
 from services.governance.vote.tally import tally
 
@@ -65,20 +73,22 @@ def a_roll(
     return frozen, list(entries)
 
 
-def a_secret_vote(*, eligible: int = 12, seed: int = 1, **choices: int) -> Closed:
+def a_secret_vote(*, eligible: int = 12, seed: int = 1, **choices: int) -> BundleContent:
     """Return a secret question among households; `choices` by option, e.g. yes=6, no=3."""
     chosen = [(option,) for option, number in (choices or {"yes": 6, "no": 3}).items() for _ in range(number)]
     return _closed(BallotMode.SECRET, "CN-2026.residents", chosen, a_roll(eligible), seed=seed)
 
 
-def an_open_vote(*, eligible: int = 12, seed: int = 1, quarantined: int = 0, **choices: int) -> Closed:
+def an_open_vote(*, eligible: int = 12, seed: int = 1, quarantined: int = 0, **choices: int) -> BundleContent:
     """Return an open question among owners, weighed by area."""
     chosen = [(option,) for option, number in (choices or {"yes": 8, "no": 2}).items() for _ in range(number)]
     roll = a_roll(eligible, kind=RollKind.OWNERS)
     return _closed(BallotMode.OPEN, "CN-OWNERS.ordinary", chosen, roll, seed=seed, quarantined=quarantined)
 
 
-def an_election(*ballots: tuple[str, ...], candidates: tuple[str, ...], seats: int, eligible: int) -> Closed:
+def an_election(
+    *ballots: tuple[str, ...], candidates: tuple[str, ...], seats: int, eligible: int
+) -> BundleContent:
     """Return a secret committee election."""
     roll = a_roll(eligible, kind=RollKind.ADULTS)
     return _closed(
@@ -86,14 +96,14 @@ def an_election(*ballots: tuple[str, ...], candidates: tuple[str, ...], seats: i
     )
 
 
-def a_bundle(closed: Closed) -> Object:
+def a_bundle(closed: BundleContent) -> Object:
     """Return a vote's bundle as a parsed object."""
     return dict(json.loads(the_file(closed)))
 
 
-def the_file(closed: Closed) -> bytes:
+def the_file(closed: BundleContent) -> bytes:
     """Return a vote's bundle as the published file."""
-    return written(bundle(closed, district=DISTRICT, key=public_of(KEY), sign=sign))
+    return encode(bundle(closed, district=DISTRICT, key=public_of(KEY), sign=sign))
 
 
 def signed_again(content: Object, key: Ed25519PrivateKey = KEY) -> Object:
@@ -133,12 +143,12 @@ def _closed(
     quarantined: int = 0,
     options: tuple[str, ...] = YES_NO,
     seats: int = 1,
-) -> Closed:
+) -> BundleContent:
     frozen, entries = roll
     ballots = _ballots(mode, chosen, entries, Random(seed + 1))
     counted, rule = tally(ballots, options), rule_of(rule_code)
     counts = _counts(frozen, counted)
-    return Closed(
+    return BundleContent(
         id=_uuid4(Random(seed)),
         place="c01",
         mode=mode,
@@ -147,7 +157,7 @@ def _closed(
         seats=seats,
         candidates=()
         if options == YES_NO
-        else tuple(Named(code=each, name=f"候选人{each}") for each in options),
+        else tuple(CandidateName(code=each, name=f"候选人{each}") for each in options),
         opened_at=datetime(2026, 3, 12, 0, 30, tzinfo=UTC),
         closed_at=datetime(2026, 3, 14, 10, 0, tzinfo=UTC),
         rule=rule,

@@ -17,7 +17,7 @@ MOST_POINTS, MOST_OBJECTIONS, MOST_ACTIONS = 20, 500, 20
 
 
 class AgendaPoint(msgspec.Struct, frozen=True, kw_only=True):
-    """A point of the agenda; None stands for what has not been decided yet."""
+    """A point on the agenda; its result fields are None until the hands have been counted."""
 
     id: UUID
     question: str
@@ -37,7 +37,7 @@ class AgendaPoint(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Objection(msgspec.Struct, frozen=True, kw_only=True):
-    """An objection to the result. The name of whoever made it stays in this database."""
+    """An objection to the result. The objector's identity never leaves this database."""
 
     id: UUID
     by: UUID
@@ -48,9 +48,9 @@ class Objection(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Assembly(msgspec.Struct, frozen=True, kw_only=True):
-    """One assembly, bound to the hash of its rule from the notice on.
+    """An assembly, bound to the hash of its rule once it has been announced.
 
-    `counts` are the numbers of the rule that are known beforehand; `present` is counted on arrival.
+    `counts` holds the rule's numbers that are known in advance; `present` is counted at the meeting.
     """
 
     id: UUID
@@ -76,18 +76,18 @@ class Assembly(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def certifiable_from(self) -> datetime | None:
-        """When the result has been published long enough."""
+        """The end of the publication period, after which the result may be certified."""
         if self.published_at is None:
             return None
         return self.published_at + timedelta(days=self.publication_days)
 
     @property
     def uncorrected(self) -> frozenset[UUID]:
-        """The objections that were upheld, and after which nothing has been corrected yet."""
+        """The ids of upheld objections that have not led to a correction yet."""
         corrected = {each.objection_id for point in self.agenda for each in point.earlier}
         return frozenset(each.id for each in self.objections if each.upheld and each.id not in corrected)
 
     @property
     def counted(self) -> Counts:
-        """The counts with the number of people present."""
+        """The rule's counts, including the number of people present."""
         return msgspec.structs.replace(self.counts, p=self.present)

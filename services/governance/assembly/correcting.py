@@ -1,4 +1,4 @@
-"""Numbers of an assembly that were written down wrongly. Pure."""
+"""Correction of an assembly's wrongly recorded counts. Pure."""
 
 from datetime import datetime
 from uuid import UUID
@@ -12,25 +12,25 @@ from services.governance.assembly.deciding import (
     LONGEST_REASON,
     SHORTEST_REASON,
     Hands,
-    decided,
-    moved,
+    apply_row,
+    apply_rule,
     objection_of,
     point_of,
 )
-from services.governance.assembly.guards import Facts
+from services.governance.assembly.guards import GuardInput
 from services.governance.assembly.lifecycle import Step, transition
 from services.governance.authority import Actor
 from services.wording import fit_text
 
 
 def correct_hands(assembly: Assembly, command: CorrectHands, *, by: Actor, now: datetime) -> Assembly:
-    """更正票数. A result that has been published is published anew, and its days begin again.
+    """更正票数: correct the counts. A published result starts a new publication period.
 
-    With another attendance every counted point is decided again. Raises: IllegalTransition, UnknownPoint,
-    NotCounted, ObjectionNeeded, Invalid, ImpossibleCounts, a text's length.
+    If the attendance changes, every counted point is decided again. Raises: IllegalTransition, UnknownPoint,
+    NotCounted, ObjectionNeeded, Invalid, ImpossibleCounts, TextTooShort, TextTooLong.
     """
     point = point_of(assembly, command.point_id)
-    facts = Facts(
+    facts = GuardInput(
         by=by.role,
         now=now,
         assembly=assembly,
@@ -50,10 +50,10 @@ def correct_hands(assembly: Assembly, command: CorrectHands, *, by: Actor, now: 
             hands = Hands(command.yes, command.no, command.abstain)
         elif present == assembly.present:
             return each
-        before = _earlier(assembly, each, reason, command.objection_id, now=now)
-        return msgspec.structs.replace(decided(attended, each, hands), earlier=(*each.earlier, before))
+        before = _earlier_hands(assembly, each, reason, command.objection_id, now=now)
+        return msgspec.structs.replace(apply_rule(attended, each, hands), earlier=(*each.earlier, before))
 
-    return moved(
+    return apply_row(
         attended,
         row,
         agenda=tuple(map(corrected, assembly.agenda)),
@@ -67,7 +67,7 @@ def _hands_of(point: AgendaPoint) -> Hands | None:
     return Hands(point.yes, point.no, point.abstain)
 
 
-def _earlier(
+def _earlier_hands(
     assembly: Assembly, point: AgendaPoint, reason: str, objection_id: UUID | None, *, now: datetime
 ) -> EarlierHands:
     return EarlierHands(

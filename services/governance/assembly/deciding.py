@@ -1,4 +1,4 @@
-"""The decisions of an assembly, from the notice to the certified resolution. Pure."""
+"""The steps of an assembly, from its notice to the certified resolution. Pure."""
 
 from datetime import datetime
 from typing import NamedTuple
@@ -28,7 +28,7 @@ from services.governance.assembly.assembly import (
     Objection,
 )
 from services.governance.assembly.errors import UnknownPoint
-from services.governance.assembly.guards import Facts
+from services.governance.assembly.guards import GuardInput
 from services.governance.assembly.lifecycle import Row, Step, transition
 from services.governance.authority import Actor
 from services.governance.errors import RuleUnfit
@@ -47,7 +47,7 @@ _REASONED = frozenset({Step.ADJOURN, Step.CANCEL})
 
 
 class Hands(NamedTuple):
-    """The hands that were raised for a point."""
+    """The result of a show of hands on one point."""
 
     yes: int
     no: int
@@ -55,9 +55,12 @@ class Hands(NamedTuple):
 
 
 def convene(command: ConveneAssembly, *, by: Actor, now: datetime) -> Assembly:
-    """召集. Raises: RuleUnfit, NoticeTooShort, Invalid, MissingCount, ImpossibleCounts, a text's length."""
+    """召集: convene the meeting.
+
+    Raises: RuleUnfit, NoticeTooShort, Invalid, MissingCount, ImpossibleCounts, TextTooShort, TextTooLong.
+    """
     rule = _rule_on(command.rule, command.held_at)
-    facts = Facts(by=by.role, now=now, held_at=command.held_at, notice_days=rule.notice_days)
+    facts = GuardInput(by=by.role, now=now, held_at=command.held_at, notice_days=rule.notice_days)
     row = transition(None, Step.CONVENE, facts)
     # The numbers that the rule needs are known before anybody comes.
     is_valid(rule, msgspec.structs.replace(command.counts, p=0, y=None))
@@ -81,14 +84,17 @@ def convene(command: ConveneAssembly, *, by: Actor, now: datetime) -> Assembly:
 
 
 def reconvene(assembly: Assembly, command: ReconveneAssembly, *, by: Actor, now: datetime) -> Assembly:
-    """再次召集. Raises: IllegalTransition, RuleUnfit, NoticeTooShort, a text's length."""
+    """再次召集: convene an adjourned assembly again.
+
+    Raises: IllegalTransition, RuleUnfit, NoticeTooShort, TextTooShort, TextTooLong.
+    """
     _rule_on(assembly.rule, command.held_at)
-    facts = Facts(
+    facts = GuardInput(
         by=by.role, now=now, assembly=assembly, held_at=command.held_at, notice_days=assembly.notice_days
     )
     row = transition(assembly.state, Step.RECONVENE, facts)
     venue = fit_text(command.venue, "venue", SHORTEST_TITLE, LONGEST_TITLE)
-    return moved(
+    return apply_row(
         assembly,
         row,
         sitting=assembly.sitting + 1,
@@ -100,49 +106,53 @@ def reconvene(assembly: Assembly, command: ReconveneAssembly, *, by: Actor, now:
 
 
 def attend(assembly: Assembly, present: int, *, by: Actor, now: datetime) -> Assembly:
-    """登记到会人数. Raises: IllegalTransition, ImpossibleCounts."""
-    row = transition(assembly.state, Step.RECORD_ATTENDANCE, Facts(by=by.role, now=now, assembly=assembly))
-    attended = moved(assembly, row, present=present)
+    """登记到会人数: record the number of people present. Raises: IllegalTransition, ImpossibleCounts."""
+    row = transition(
+        assembly.state, Step.RECORD_ATTENDANCE, GuardInput(by=by.role, now=now, assembly=assembly)
+    )
+    attended = apply_row(assembly, row, present=present)
     is_valid(_rule_on(assembly.rule, assembly.held_at), attended.counted)
     return attended
 
 
-def take(assembly: Assembly, step: PlainAssemblyStep, reason: str, *, by: Actor, now: datetime) -> Assembly:
-    """Take a step that needs no more than a reason.
+def take_plain_step(
+    assembly: Assembly, step: PlainAssemblyStep, reason: str, *, by: Actor, now: datetime
+) -> Assembly:
+    """Take a step whose only input is a reason.
 
-    Raises: IllegalTransition, what a guard refuses, a text's length.
+    Raises: IllegalTransition, TextTooShort, TextTooLong, or a guard's refusal.
     """
     named = Step(step.value)
-    row = transition(assembly.state, named, Facts(by=by.role, now=now, assembly=assembly))
+    row = transition(assembly.state, named, GuardInput(by=by.role, now=now, assembly=assembly))
     changes: dict[str, object] = {}
     if named in _REASONED:
         changes["reason"] = fit_text(reason, "reason", SHORTEST_REASON, LONGEST_REASON)
     if named is Step.PUBLISH:
         changes["published_at"] = now
-    return moved(assembly, row, **changes)
+    return apply_row(assembly, row, **changes)
 
 
 def count_hands(assembly: Assembly, command: CountHands, *, by: Actor, now: datetime) -> Assembly:
-    """举手表决. Whoever raises no hand counts as present.
+    """举手表决: record a show of hands. People who raise no hand still count as present.
 
-    Raises: IllegalTransition, UnknownPoint, AlreadyResolved, Invalid, a text's length.
+    Raises: IllegalTransition, UnknownPoint, AlreadyResolved, Invalid, TextTooShort, TextTooLong.
     """
     point = point_of(assembly, command.point_id)
-    facts = Facts(by=by.role, now=now, assembly=assembly, point=point)
+    facts = GuardInput(by=by.role, now=now, assembly=assembly, point=point)
     row = transition(assembly.state, Step.COUNT_HANDS, facts)
     if command.due_on < local_day(now):
         raise Invalid("the due date is before the decision", field="due_on")
     counted = msgspec.structs.replace(
-        decided(assembly, point, Hands(command.yes, command.no, command.abstain)),
+        apply_rule(assembly, point, Hands(command.yes, command.no, command.abstain)),
         resolution=fit_text(command.text, "text", SHORTEST_TEXT, LONGEST_TEXT),
         owner=fit_text(command.owner, "owner", SHORTEST_OWNER, LONGEST_OWNER),
         due_on=command.due_on,
     )
-    return moved(assembly, row, agenda=_with(assembly, counted))
+    return apply_row(assembly, row, agenda=_replace_point(assembly, counted))
 
 
-def decided(assembly: Assembly, point: AgendaPoint, hands: Hands) -> AgendaPoint:
-    """Return a point with what the rule says of these hands. Raises: Invalid."""
+def apply_rule(assembly: Assembly, point: AgendaPoint, hands: Hands) -> AgendaPoint:
+    """Return a point with its outcome under the assembly's rule. Raises: Invalid."""
     if sum(hands) > (assembly.present or 0):
         raise Invalid("more votes than people present", field="yes")
     rule = _rule_on(assembly.rule, assembly.held_at)
@@ -157,40 +167,47 @@ def decided(assembly: Assembly, point: AgendaPoint, hands: Hands) -> AgendaPoint
 
 
 def object_to(assembly: Assembly, command: ObjectToAssembly, *, by: Actor, now: datetime) -> Assembly:
-    """提出异议. Raises: IllegalTransition, TooLate, Invalid, a text's length."""
-    row = transition(assembly.state, Step.OBJECT, Facts(by=by.role, now=now, assembly=assembly))
+    """提出异议: raise an objection.
+
+    Raises: IllegalTransition, TooLate, Invalid, TextTooShort, TextTooLong.
+    """
+    row = transition(assembly.state, Step.OBJECT, GuardInput(by=by.role, now=now, assembly=assembly))
     if len(assembly.objections) >= MOST_OBJECTIONS or objection_of(assembly, command.objection_id):
         raise Invalid("already made, or too many", field="objection_id")
     text = fit_text(command.text, "text", SHORTEST_REASON, LONGEST_REASON)
     made = Objection(id=command.objection_id, by=by.account_id, at=now, text=text)
-    return moved(assembly, row, objections=(*assembly.objections, made))
+    return apply_row(assembly, row, objections=(*assembly.objections, made))
 
 
 def answer(assembly: Assembly, command: AnswerAssemblyObjection, *, by: Actor, now: datetime) -> Assembly:
-    """答复异议. Raises: IllegalTransition, UnknownPoint, a text's length."""
-    row = transition(assembly.state, Step.ANSWER_OBJECTION, Facts(by=by.role, now=now, assembly=assembly))
+    """答复异议: answer an objection. Raises: IllegalTransition, UnknownPoint, TextTooShort, TextTooLong."""
+    row = transition(
+        assembly.state, Step.ANSWER_OBJECTION, GuardInput(by=by.role, now=now, assembly=assembly)
+    )
     objection = objection_of(assembly, command.objection_id)
     if objection is None:
         raise UnknownPoint
     reply = fit_text(command.answer, "answer", SHORTEST_REASON, LONGEST_REASON)
     answered = msgspec.structs.replace(objection, answer=reply, upheld=command.upheld)
     objections = tuple(answered if each is objection else each for each in assembly.objections)
-    return moved(assembly, row, objections=objections)
+    return apply_row(assembly, row, objections=objections)
 
 
 def dispatch(
     assembly: Assembly, point_id: UUID, number: int, *, by: Actor, now: datetime, further: bool = False
 ) -> Assembly:
-    """交办, of `number` actions, or of as many further ones.
+    """交办: mark a point as dispatched with `number` actions; `further` adds to earlier ones.
 
     Raises: IllegalTransition, UnknownPoint, NotPassed, AlreadyResolved, Invalid.
     """
     point = point_of(assembly, point_id)
-    facts = Facts(by=by.role, now=now, assembly=assembly, point=point, further=further)
+    facts = GuardInput(by=by.role, now=now, assembly=assembly, point=point, further=further)
     row = transition(assembly.state, Step.DISPATCH, facts)
     if not 1 <= number <= MOST_ACTIONS:
         raise Invalid(f"from 1 to {MOST_ACTIONS}", field="actions")
-    return moved(assembly, row, agenda=_with(assembly, msgspec.structs.replace(point, dispatched=True)))
+    return apply_row(
+        assembly, row, agenda=_replace_point(assembly, msgspec.structs.replace(point, dispatched=True))
+    )
 
 
 def point_of(assembly: Assembly, point_id: UUID) -> AgendaPoint:
@@ -201,13 +218,13 @@ def point_of(assembly: Assembly, point_id: UUID) -> AgendaPoint:
     return point
 
 
-def moved(assembly: Assembly, row: Row, **changes: object) -> Assembly:
-    """Return an assembly after a step."""
+def apply_row(assembly: Assembly, row: Row, **changes: object) -> Assembly:
+    """Return the assembly in the row's target state, with the changes and a new version."""
     return msgspec.structs.replace(assembly, state=row.target, version=assembly.version + 1, **changes)
 
 
 def _rule_on(code: str, held_at: datetime) -> DecisionRule:
-    """Return a rule that is in force on that day for a show of hands on a question. Raises: RuleUnfit."""
+    """Return a rule if it is in force that day and suits a show of hands. Raises: RuleUnfit."""
     for rule in rules_in_force(local_day(held_at)):
         if rule.code == code and rule.subject is Subject.QUESTION and MEETING.issuperset(rule.electorates):
             return rule
@@ -228,25 +245,27 @@ def _agenda(points: tuple[Point, ...]) -> tuple[AgendaPoint, ...]:
     )
 
 
-def refuse_unheard(point: AgendaPoint) -> None:
-    """Refuse a question that needs a hearing and comes from no topic. Raises: HearingRequired."""
+def check_needs_no_hearing(point: AgendaPoint) -> None:
+    """Refuse a question without a topic if its subject requires a hearing. Raises: HearingRequired."""
     named = point.topic_subject
-    about = wording.read(point.question) if named is None else wording.named(named)
+    about = wording.from_text(point.question) if named is None else wording.from_code(named)
     if listed := next((each.code for each in about.subjects if each.hearing), None):
         raise HearingRequired(subject=listed)
 
 
-def doubted(point: AgendaPoint) -> tuple[str, ...]:
-    """Return the subjects needing a hearing that a point without a topic may be about."""
+def doubted_subjects(point: AgendaPoint) -> tuple[str, ...]:
+    """Return the subjects requiring a hearing that a point without a topic may concern."""
     if point.topic_id is not None:
         return ()
-    return tuple(each.code for each in wording.doubted(point.question, point.topic_subject) if each.hearing)
+    return tuple(
+        each.code for each in wording.doubted_subjects(point.question, point.topic_subject) if each.hearing
+    )
 
 
-def _with(assembly: Assembly, changed: AgendaPoint) -> tuple[AgendaPoint, ...]:
+def _replace_point(assembly: Assembly, changed: AgendaPoint) -> tuple[AgendaPoint, ...]:
     return tuple(changed if each.id == changed.id else each for each in assembly.agenda)
 
 
 def objection_of(assembly: Assembly, objection_id: UUID | None) -> Objection | None:
-    """Return an objection to an assembly, None if there is none with this id."""
+    """Return the objection with this id, or None."""
     return next((each for each in assembly.objections if each.id == objection_id), None)

@@ -1,4 +1,4 @@
-"""Refusals of assemblies: one class a cause, each with its public code. Pure."""
+"""Refusals of assembly commands: one class for each cause, with its public code. Pure."""
 
 from chassis.refusal import Conflict, NotFound, Refusal
 
@@ -46,12 +46,15 @@ class NotCounted(Refusal):
 
 
 class NotPassed(Refusal):
-    """A point that has not passed leads to no work."""
+    """Work cannot be dispatched for a point that has not passed."""
 
     code = "not_passed"
 
 
 class NoRepresentatives(Refusal):
-    """Representatives end with their committee, and no new ones are elected (居委会组织法, article 13)."""
+    """The representatives' term ended with their committee, and no new ones have been elected.
+
+    Source: 居委会组织法, article 13.
+    """
 
     code = "no_representatives"

@@ -1,4 +1,4 @@
-"""What the steps of an assembly depend on. Pure."""
+"""Guards for the steps of an assembly. Pure."""
 
 from datetime import datetime, timedelta
 
@@ -19,11 +19,11 @@ from services.governance.rule.deciding import is_valid
 from services.governance.rule.rules import rule_of
 
 
-class Facts(msgspec.Struct, frozen=True, kw_only=True):
-    """What the guards look at; a decision fills in what its step needs.
+class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
+    """The values that guards inspect; each step fills in only the ones that it needs.
 
-    `held_at` is when the assembly is to be held, `point` the point of the agenda that the step is about, and
-    `objection` the objection; `further` says that work is added to what was dispatched before.
+    `held_at` is the planned time of the assembly. `point` and `objection` are those that the step concerns.
+    `further` means that the step adds work to an earlier dispatch.
     """
 
     by: Role
@@ -37,26 +37,26 @@ class Facts(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def existing(self) -> Assembly:
-        """The assembly, for every step after it was convened."""
+        """The assembly, which exists for every step but the first."""
         assert self.assembly is not None, "only the first step has no assembly"
         return self.assembly
 
 
-def announced_in_time(facts: Facts) -> None:
-    """It is announced for later, and as many days ahead as its rule says. Raises: NoticeTooShort."""
+def announced_in_time(facts: GuardInput) -> None:
+    """The assembly is announced at least as many days ahead as its rule requires. Raises: NoticeTooShort."""
     assert facts.held_at is not None, "a notice says when"
     if facts.held_at <= facts.now or facts.held_at < facts.now + timedelta(days=facts.notice_days):
         raise NoticeTooShort(at_least=facts.notice_days, field="held_at")
 
 
-def not_before_its_time(facts: Facts) -> None:
-    """It opens no earlier than announced. Raises: TooEarly."""
+def not_before_its_time(facts: GuardInput) -> None:
+    """The assembly opens no earlier than announced. Raises: TooEarly."""
     if facts.now < facts.existing.held_at:
         raise TooEarly
 
 
-def quorum(facts: Facts) -> None:
-    """Enough people are present by its rule. Raises: QuorumMissed."""
+def quorum(facts: GuardInput) -> None:
+    """Attendance meets the quorum of the rule. Raises: QuorumMissed."""
     if facts.existing.present is None:
         raise QuorumMissed(decided_by="nobody was counted")
     outcome = is_valid(rule_of(facts.existing.rule), facts.existing.counted)
@@ -64,71 +64,71 @@ def quorum(facts: Facts) -> None:
         raise QuorumMissed(decided_by=outcome.decided_by)
 
 
-def not_counted_before(facts: Facts) -> None:
+def not_counted_before(facts: GuardInput) -> None:
     """The hands for a point are counted once. Raises: AlreadyResolved."""
     if facts.point is not None and facts.point.passed is not None:
         raise AlreadyResolved
 
 
-def counted_before(facts: Facts) -> None:
+def counted_before(facts: GuardInput) -> None:
     """The hands for the point have been counted. Raises: NotCounted."""
     if facts.point is None or facts.point.passed is None:
         raise NotCounted
 
 
-def after_an_objection(facts: Facts) -> None:
+def after_an_objection(facts: GuardInput) -> None:
     """The correction follows from an objection that was upheld. Raises: ObjectionNeeded."""
     if facts.objection is None or not facts.objection.upheld:
         raise ObjectionNeeded
 
 
-def objection_stands(facts: Facts) -> None:
+def objection_stands(facts: GuardInput) -> None:
     """An objection was upheld, and the numbers have not been corrected. Raises: ObjectionNeeded."""
     if not facts.existing.uncorrected:
         raise ObjectionNeeded
 
 
-def corrected_where_upheld(facts: Facts) -> None:
+def corrected_where_upheld(facts: GuardInput) -> None:
     """After every objection that was upheld the numbers have been corrected. Raises: ObjectionUpheld."""
     if facts.existing.uncorrected:
         raise ObjectionUpheld
 
 
-def every_point_counted(facts: Facts) -> None:
+def every_point_counted(facts: GuardInput) -> None:
     """The hands for every point have been counted. Raises: PointsOpen."""
     missing = sum(each.passed is None for each in facts.existing.agenda)
     if missing:
         raise PointsOpen(points_open=missing)
 
 
-def published_long_enough(facts: Facts) -> None:
+def published_long_enough(facts: GuardInput) -> None:
     """The result has been published for as many days as the rule says. Raises: TooEarly."""
     until = facts.existing.certifiable_from
     if until is None or facts.now < until:
         raise TooEarly
 
 
-def while_published(facts: Facts) -> None:
-    """The result is still within its days of publication. Raises: TooLate."""
+def while_published(facts: GuardInput) -> None:
+    """The publication period of the result has not ended. Raises: TooLate."""
     until = facts.existing.certifiable_from
     if until is None or facts.now >= until:
         raise TooLate
 
 
-def every_objection_answered(facts: Facts) -> None:
+def every_objection_answered(facts: GuardInput) -> None:
     """Every objection has been answered. Raises: ObjectionsOpen."""
     unanswered = sum(each.answer is None for each in facts.existing.objections)
     if unanswered:
         raise ObjectionsOpen(objections_open=unanswered)
 
 
-def has_passed(facts: Facts) -> None:
+def has_passed(facts: GuardInput) -> None:
     """The point has passed. Raises: NotPassed."""
     if facts.point is None or not facts.point.passed:
         raise NotPassed
 
 
-def not_dispatched_before(facts: Facts) -> None:
-    """Work is dispatched once, unless it is named as further work. Raises: AlreadyResolved."""
+def not_dispatched_before(facts: GuardInput) -> None:
+    """Work is dispatched only once, unless it is marked as further work. Raises: AlreadyResolved."""
     if facts.point is not None and facts.point.dispatched and not facts.further:
         raise AlreadyResolved

@@ -1,4 +1,4 @@
-"""The life cycle of an assembly: every step, who may take it, and what it depends on. Pure."""
+"""The life cycle of an assembly as a table: each transition, its roles and its guards. Pure."""
 
 from enum import StrEnum
 from functools import partial
@@ -9,11 +9,11 @@ from contracts.governance.events import ResolutionCertified
 from contracts.governance.views.assemblies import AssemblyState as State
 from contracts.vocabulary import Role
 from services.governance.assembly import guards
-from services.governance.assembly.guards import Facts
+from services.governance.assembly.guards import GuardInput
 
 
 class Step(StrEnum):
-    """What is done to an assembly."""
+    """A command that applies to an assembly."""
 
     CONVENE = "convene"  # 召集
     RECONVENE = "reconvene"  # 再次召集
@@ -31,7 +31,7 @@ class Step(StrEnum):
     CANCEL = "cancel"  # 取消
 
 
-Row = lifecycle.Row[State, Step, Role, Facts]
+Row = lifecycle.Row[State, Step, Role, GuardInput]
 command = partial(Row, Trigger.COMMAND)
 
 _COMMITTEE, _RESIDENT = frozenset({Role.COMMITTEE}), frozenset({Role.RESIDENT})

@@ -1,4 +1,4 @@
-"""What everybody may ask about assemblies."""
+"""Public queries on assemblies."""
 
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
@@ -11,15 +11,15 @@ from services.governance.assembly.errors import UnknownAssembly
 
 def assemblies(database: Database, query: ListAssemblies) -> AssemblyPage:
     """Return the assemblies, newest first. Raises: Invalid, MalformedCursor."""
-    behind, most = paging.decode(query.cursor), paging.checked(query.limit)
+    behind, limit = paging.decode(query.cursor), paging.checked_limit(query.limit)
     with database.reading() as connection:
-        return reads.page(connection, community=query.community, behind=behind, limit=most)
+        return reads.page(connection, community=query.community, behind=behind, limit=limit)
 
 
 def assembly(database: Database, query: GetAssembly) -> AssemblyView:
-    """Return one assembly with what it has led to. Raises: UnknownAssembly."""
+    """Return an assembly with the work that resulted from it. Raises: UnknownAssembly."""
     with database.reading() as connection:
-        found = reads.one(connection, query.assembly_id)
+        found = reads.view_by_id(connection, query.assembly_id)
     if found is None:
         raise UnknownAssembly
     return found

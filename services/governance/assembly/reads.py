@@ -13,9 +13,9 @@ from contracts.governance.views.assemblies import (
     PointView,
 )
 from services.governance.assembly.assembly import AgendaPoint, Assembly
-from services.governance.assembly.deciding import doubted
+from services.governance.assembly.deciding import doubted_subjects
 from services.governance.assembly.repository import Assemblies
-from services.governance.decided_work import reads as work
+from services.governance.decided_work import reads as work_reads
 from services.governance.paging import CURSORS, Cursor, page_clause, parameters
 
 _PAGE = f"WHERE {page_clause('convened_at')}"
@@ -28,12 +28,14 @@ _OF_POINT = tuple(
 def page(connection: Connection, *, community: str | None, behind: Cursor | None, limit: int) -> AssemblyPage:
     """Return a page of assemblies, newest first."""
     found = Assemblies.read(connection, _PAGE, parameters(community, behind, limit))
-    items, further = CURSORS.page(found, limit, lambda last: Cursor(last.convened_at, last.id))
-    return AssemblyPage(items=tuple(AssemblySummary(**_summary(each)) for each in items), next_cursor=further)
+    items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.convened_at, last.id))
+    return AssemblyPage(
+        items=tuple(AssemblySummary(**_summary(each)) for each in items), next_cursor=next_cursor
+    )
 
 
-def one(connection: Connection, assembly_id: UUID) -> AssemblyView | None:
-    """Return an assembly and the work that it has led to."""
+def view_by_id(connection: Connection, assembly_id: UUID) -> AssemblyView | None:
+    """Return the view of an assembly with its resulting work, or None."""
     assembly = Assemblies.find(connection, [assembly_id]).get(assembly_id)
     if assembly is None:
         return None
@@ -48,7 +50,7 @@ def one(connection: Connection, assembly_id: UUID) -> AssemblyView | None:
             for each in assembly.objections
         ),
         reason=assembly.reason,
-        work=work.of(connection, [point.id for point in assembly.agenda]),
+        work=work_reads.for_decisions(connection, [point.id for point in assembly.agenda]),
     )
 
 
@@ -58,4 +60,4 @@ def _summary(assembly: Assembly) -> dict[str, Any]:
 
 def _point(point: AgendaPoint) -> PointView:
     stored = {name: getattr(point, name) for name in _OF_POINT}
-    return PointView(point_id=point.id, doubted_subjects=doubted(point), **stored)
+    return PointView(point_id=point.id, doubted_subjects=doubted_subjects(point), **stored)

@@ -1,1 +1,1 @@
-"""What was decided and becomes work 交办事项: each a case, followed until it is done."""
+"""Decided work 交办事项: the cases that decisions give rise to, tracked until they are done."""

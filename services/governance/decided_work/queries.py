@@ -1,4 +1,4 @@
-"""What everybody may ask about decided work."""
+"""The public query for decided work."""
 
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
@@ -9,10 +9,10 @@ from services.governance.decided_work import reads
 
 
 def decided_work(database: Database, query: ListDecidedWork) -> WorkPage:
-    """Return decided work and how far its cases are, newest first. Raises: Invalid, MalformedCursor."""
-    behind, most = paging.decode(query.cursor), paging.checked(query.limit)
+    """Return a page of decided work with its progress, newest first. Raises: Invalid, MalformedCursor."""
+    behind, limit = paging.decode(query.cursor), paging.checked_limit(query.limit)
     with database.reading() as connection:
-        return reads.page(connection, community=query.community, behind=behind, limit=most)
+        return reads.page(connection, community=query.community, behind=behind, limit=limit)
 
 
 QUERIES = (answer_anyone(ListDecidedWork, decided_work),)

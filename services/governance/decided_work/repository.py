@@ -46,7 +46,7 @@ class WorkItems(TableStore[UUID, WorkItem], table=work_item, lock="UPDATE"):
     """The work items of one unit of work by case, locked."""
 
     def of(self, origin_id: UUID) -> list[WorkItem]:
-        """Return the work that one decision has led to, as it was before this unit of work."""
+        """Return the work items of one decision, without this unit of work's changes."""
         clause = "WHERE origin_id = %(origin)s ORDER BY case_id"
         return self.read(self.connection, clause, {"origin": origin_id})
 

@@ -1,4 +1,4 @@
-"""A decision's action for a department, and how far its case has come. Pure."""
+"""Work items: an action that a decision assigns to a department, and its case's progress. Pure."""
 
 from datetime import date, datetime
 from enum import StrEnum
@@ -52,8 +52,8 @@ DONE = frozenset({"closed", "archived", "merged", "refused", "cancelled"})
 class WorkItem(msgspec.Struct, frozen=True, kw_only=True):
     """One action and its case; `number` and `case_state` are None until intake's first event.
 
-    `owner_id` is the account that is responsible for it; `due_on` is the date that was decided, not the
-    department's limit.
+    `owner_id` is the responsible account. `due_on` is the date in the decision, not the department's
+    deadline.
     """
 
     case_id: UUID
@@ -78,7 +78,7 @@ class WorkItem(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Source(NamedTuple):
-    """The decision that work items come from, its community, who is responsible, and when it was made."""
+    """The decision behind work items: its kind, id, community, responsible account and time."""
 
     origin: Origin
     origin_id: UUID
@@ -87,17 +87,18 @@ class Source(NamedTuple):
     at: datetime
 
 
-class Commissioned(NamedTuple):
-    """A work item and its event."""
+class NewWork(NamedTuple):
+    """A new work item, and the event that makes intake create its case."""
 
     item: WorkItem
     event: ResolutionCertified
 
 
-def commission(action: Action, source: Source, *, number: int, added_by: UUID | None = None) -> Commissioned:
-    """交办: the `number`-th action of a decision, or of a command that adds some, becomes a case.
+def commission(action: Action, source: Source, *, number: int, added_by: UUID | None = None) -> NewWork:
+    """交办: turn one action of a decision into a work item and its event.
 
-    Raises: a text's length.
+    The ids derive from `number` and the decision, or the command `added_by`. Raises: TextTooShort,
+    TextTooLong.
     """
     resolution_id = uuid5(added_by or source.origin_id, f"{source.origin} {number}")
     item = WorkItem(
@@ -122,15 +123,15 @@ def commission(action: Action, source: Source, *, number: int, added_by: UUID | 
         owner_id=item.owner_id,
         at=source.at,
     )
-    return Commissioned(item, event)
+    return NewWork(item, event)
 
 
-def followed(item: WorkItem, event: CaseEvent) -> WorkItem:
-    """Return a work item after an event of its case."""
+def with_case_event(item: WorkItem, event: CaseEvent) -> WorkItem:
+    """Return a work item updated from an event of its case."""
     state = STATE_AFTER[type(event)]
     return msgspec.structs.replace(item, number=event.number, case_state=state, moved_at=event.at)
 
 
 def case_id_of(resolution_id: UUID) -> UUID:
-    """Return the id of the case that a resolution becomes: always the same."""
+    """Derive the id of a resolution's case deterministically."""
     return uuid5(resolution_id, "case")

@@ -1,1 +1,1 @@
-"""Who stands in the election of a residents' committee, and who votes in another's name 选举."""
+"""Elections 选举 of a residents' committee: candidates and voting by mandate."""

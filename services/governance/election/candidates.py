@@ -24,10 +24,10 @@ _ANSWERS = frozenset({"yes", "no", "abstain"})
 def slate(
     candidates: Sequence[Candidate], *, seats: int, electors: Collection[UUID], running: Collection[UUID]
 ) -> tuple[Candidate, ...]:
-    """Return the list of candidates 候选人名单, sorted by their codes.
+    """Validate the candidates and return the slate 候选人名单, sorted by code.
 
-    `electors` are the accounts on the roll, `running` those who run the election 居民选举委员会.
-    Raises: TooFewCandidates, CandidateTwice, CodeUnfit, NotEligible, RunsTheElection, TooFewNominators.
+    `electors` are the accounts on the roll, and `running` the election committee 居民选举委员会. Raises:
+    TooFewCandidates, CandidateTwice, CodeUnfit, NotEligible, RunsTheElection, TooFewNominators.
     """
     if len(candidates) <= seats:
         raise TooFewCandidates(field="candidates", at_least=seats + 1)
@@ -35,16 +35,16 @@ def slate(
         if len(names) < len(candidates):
             raise CandidateTwice(field="candidates")
     for each in candidates:
-        _refuse_unfit(each, electors=electors, running=running)
+        _check_candidate(each, electors=electors, running=running)
     return tuple(sorted(candidates, key=lambda each: each.code))
 
 
-def stand_again(
+def run_off_slate(
     candidates: Sequence[Candidate], left: RunOff, *, electors: Collection[UUID]
 ) -> tuple[Candidate, ...]:
-    """Return the candidates of a run-off, sorted by their codes: those left by the election and on the roll.
+    """Return the run-off's candidates who are still on the roll, sorted by code.
 
-    `candidates` are those of the election. Raises: TooFewCandidates where there are none.
+    `candidates` are those of the original election. Raises: TooFewCandidates if none remains.
     """
     standing = [each for each in candidates if each.code in left.candidates and each.account in electors]
     if not standing:
@@ -52,7 +52,7 @@ def stand_again(
     return tuple(sorted(standing, key=lambda each: each.code))
 
 
-def _refuse_unfit(candidate: Candidate, *, electors: Collection[UUID], running: Collection[UUID]) -> None:
+def _check_candidate(candidate: Candidate, *, electors: Collection[UUID], running: Collection[UUID]) -> None:
     if not _CODE.fullmatch(candidate.code) or candidate.code in _ANSWERS:
         raise CodeUnfit(candidate=candidate.code)
     if candidate.account not in electors:

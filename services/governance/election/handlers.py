@@ -1,4 +1,4 @@
-"""One function a message about elections: load, decide, save. No SQL, no broker call."""
+"""Command handlers for candidates and mandates."""
 
 from uuid import UUID
 
@@ -19,29 +19,32 @@ from services.governance.vote.mandate_repository import (
     electors_among,
     has_voted,
 )
-from services.governance.vote.persistence import keep, known, wanted
+from services.governance.vote.persistence import load, load_for_command, save
 from services.governance.vote.repository import Votes
 from services.governance.vote.vote import Vote
 
 
 def name_candidates(command: NameCandidates, uow: UnitOfWork) -> VoteReceipt:
-    """公布候选人. Raises: UnknownVote, and as `naming.name_candidates`."""
-    vote = wanted(command, uow)
+    """公布候选人: publish the candidates.
+
+    Raises: UnknownVote, and the refusals of `naming.name_candidates`.
+    """
+    vote = load_for_command(command, uow)
     named = naming.name_candidates(
         vote,
         command,
         uow.principal,
         electors=_electors(vote, uow),
         holders={each.holder for each in uow.store(MandateStore).get(vote.id) or ()},
-        election=None if vote.run_off_of is None else known(vote.run_off_of, uow),
+        election=None if vote.run_off_of is None else load(vote.run_off_of, uow),
         now=uow.now,
     )
-    return keep(named, uow)
+    return save(named, uow)
 
 
 def give_mandate(command: GiveMandate, uow: UnitOfWork) -> VoteReceipt:
-    """登记委托. Raises: UnknownVote, and as `mandates.give_mandate`."""
-    vote = wanted(command, uow)
+    """登记委托: record a mandate. Raises: UnknownVote, and the refusals of `mandates.give_mandate`."""
+    vote = load_for_command(command, uow)
     given = uow.store(MandateStore).get(vote.id) or ()
     both = (command.giver, command.holder)
     electors = () if vote.roll_id is None else electors_among(uow.connection, vote.roll_id, both)
@@ -49,12 +52,12 @@ def give_mandate(command: GiveMandate, uow: UnitOfWork) -> VoteReceipt:
         vote, command, uow.principal, given=given, electors=electors, now=uow.now
     )
     uow.store(MandateStore).put(vote.id, (*given, mandate))
-    return keep(step, uow)
+    return save(step, uow)
 
 
 def revoke_mandate(command: RevokeMandate, uow: UnitOfWork) -> VoteReceipt:
-    """撤回委托. Raises: UnknownVote, and as `mandates.revoke_mandate`."""
-    vote = wanted(command, uow)
+    """撤回委托: revoke a mandate. Raises: UnknownVote, and the refusals of `mandates.revoke_mandate`."""
+    vote = load_for_command(command, uow)
     step = mandates.revoke_mandate(
         vote,
         command,
@@ -64,12 +67,17 @@ def revoke_mandate(command: RevokeMandate, uow: UnitOfWork) -> VoteReceipt:
         now=uow.now,
     )
     uow.store(RevokedMandates).append((vote.id, command.giver))
-    return keep(step, uow)
+    return save(step, uow)
 
 
 def withdraw_candidate(command: WithdrawCandidate, uow: UnitOfWork) -> VoteReceipt:
-    """候选人退出. Raises: UnknownVote, and as `naming.withdraw_candidate`."""
-    return keep(naming.withdraw_candidate(wanted(command, uow), command, uow.principal, now=uow.now), uow)
+    """候选人退出: withdraw a candidate.
+
+    Raises: UnknownVote, and the refusals of `naming.withdraw_candidate`.
+    """
+    return save(
+        naming.withdraw_candidate(load_for_command(command, uow), command, uow.principal, now=uow.now), uow
+    )
 
 
 def _electors(vote: Vote, uow: UnitOfWork) -> frozenset[UUID]:

@@ -1,4 +1,4 @@
-"""Voting in another's name 委托投票, by 居委会组织法 (2026) article 19. Pure.
+"""Voting by mandate 委托投票, under 居委会组织法 (2026) article 19. Pure.
 
 Mandates are recorded from the naming of candidates until the vote opens.
 """
@@ -17,13 +17,13 @@ from services.governance.election.naming import LONGEST_NAME
 from services.governance.vote.casting import Mandate
 from services.governance.vote.errors import HolderUnfit, MandateGiven, NoMandates, NotWritten, TooManyMandates
 from services.governance.vote.lifecycle import By, Step
-from services.governance.vote.vote import SHORTEST, Moved, Vote, moved, permitted, role_in
+from services.governance.vote.vote import SHORTEST, StepOutcome, Vote, apply_row, check_step, role_in
 from services.wording import fit_text
 
 _SHA256 = re.compile(r"[0-9a-f]{64}")
 
 
-def give(
+def validate_mandate(
     mandate: Mandate,
     rule: DecisionRule,
     *,
@@ -31,7 +31,7 @@ def give(
     electors: Collection[UUID],
     candidates: Collection[UUID],
 ) -> Mandate:
-    """Return a valid mandate; `given` are the earlier ones.
+    """Check a mandate against the rule and the mandates already `given`, and return it.
 
     `electors` and `candidates` are accounts. Raises: NoMandates, NotWritten, HolderUnfit, MandateGiven,
     TooManyMandates.
@@ -59,12 +59,13 @@ def give_mandate(
     given: Collection[Mandate],
     electors: Collection[UUID],
     now: datetime,
-) -> tuple[Moved, Mandate]:
-    """登记委托. `given` are the earlier mandates, `electors` the accounts on the roll.
+) -> tuple[StepOutcome, Mandate]:
+    """登记委托: record a mandate. `given` are the existing ones, `electors` the accounts on the roll.
 
-    Raises: Forbidden, IllegalTransition, NoCandidates, a name's length, and as `give`.
+    Raises: Forbidden, IllegalTransition, NoCandidates, TextTooShort, TextTooLong, and the refusals of
+    `validate_mandate`.
     """
-    row = permitted(vote, Step.GIVE_MANDATE, principal, now=now)
+    row = check_step(vote, Step.GIVE_MANDATE, principal, now=now)
     assert vote.rule is not None, "a vote whose roll is frozen has its rule"
     mandate = Mandate(
         giver=command.giver,
@@ -74,8 +75,8 @@ def give_mandate(
         sha256=command.sha256,
     )
     candidates = [each.account for each in vote.candidates]
-    taken = give(mandate, vote.rule, given=given, electors=electors, candidates=candidates)
-    return moved(vote, row), taken
+    taken = validate_mandate(mandate, vote.rule, given=given, electors=electors, candidates=candidates)
+    return apply_row(vote, row), taken
 
 
 def revoke_mandate(
@@ -86,14 +87,14 @@ def revoke_mandate(
     given: Collection[Mandate],
     used: bool,
     now: datetime,
-) -> Moved:
-    """撤回委托, by the committee or the giver; `used` says that the giver's entitlement is.
+) -> StepOutcome:
+    """撤回委托: the committee or the giver revokes a mandate; `used` means its ballot was cast.
 
     Raises: Forbidden, IllegalTransition, Participated, NotFound.
     """
-    row = permitted(vote, Step.REVOKE_MANDATE, principal, now=now, mandate_used=used)
+    row = check_step(vote, Step.REVOKE_MANDATE, principal, now=now, mandate_used=used)
     own = account_of(principal) == command.giver
     by = role_in(principal, vote.community, Step.REVOKE_MANDATE, vote.state)
     if not any(each.giver == command.giver for each in given) or (by is By.RESIDENT and not own):
         raise NotFound("there is no such mandate")
-    return moved(vote, row)
+    return apply_row(vote, row)

@@ -1,1 +1,1 @@
-"""The money of communities 费随事转: a ledger by double entry, in whole fen."""
+"""Community funds 费随事转: commands and queries on the ledger, in whole fen."""

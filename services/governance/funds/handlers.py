@@ -1,4 +1,4 @@
-"""The commands that move money: load, decide, save."""
+"""Command handlers that move money between accounts."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -11,16 +11,16 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
-from contracts.governance.commands import funds as asks
+from contracts.governance.commands import funds as commands
 from contracts.governance.views.funds import EntryKind, Fund, LedgerReceipt
 from contracts.governance.views.tasks import TaskReceipt
 from contracts.vocabulary import Role
 from services.governance.authority import account_of, community_of
 from services.governance.ledger import ledger
 from services.governance.ledger.errors import MoneyNotLate
-from services.governance.ledger.ledger import DISTRICT, PAYEES, Transfer, checked, of_department
+from services.governance.ledger.ledger import DISTRICT, PAYEES, Transfer, checked_amount, department_holder
 from services.governance.ledger.repository import Ledger
-from services.governance.reference.reorganisations import is_standing
+from services.governance.reference.reorganisations import is_active
 from services.governance.task.errors import UnknownCommunity
 from services.governance.task.repository import Tasks
 from services.governance.task.task import Task
@@ -29,20 +29,26 @@ from services.wording import fit_text
 _SHORTEST, _LONGEST, _LONGEST_NAME = 2, 200, 100
 
 
-def grant_budget(command: asks.GrantBudget, uow: UnitOfWork) -> LedgerReceipt:
-    """拨付工作经费. Raises: Forbidden, UnknownCommunity, Invalid, a text's length."""
+def grant_budget(command: commands.GrantBudget, uow: UnitOfWork) -> LedgerReceipt:
+    """拨付工作经费: grant a community its work budget.
+
+    Raises: Forbidden, UnknownCommunity, Invalid, TextTooShort, TextTooLong.
+    """
     if not uow.principal.has(Role.DISPATCHER):
         raise Forbidden
     uow.store(Ledger).hold()
-    if not is_standing(uow.connection, command.community):
+    if not is_active(uow.connection, command.community):
         raise UnknownCommunity(community=command.community)
     shares = ledger.budget_by_fund(command.amount_fen, command.party_percent)
     whole = _transfer(command, EntryKind.BUDGET, uow, giver=DISTRICT, taker=command.community, fund=Fund.WORK)
-    return _enter([replace(whole, fund=fund, amount_fen=part) for fund, part in shares.items()], uow)
+    return _post_transfers([replace(whole, fund=fund, amount_fen=part) for fund, part in shares.items()], uow)
 
 
-def record_arrival(command: asks.RecordArrival, uow: UnitOfWork) -> LedgerReceipt:
-    """到账. Raises: Forbidden, NotFound, Invalid, a text's length."""
+def record_arrival(command: commands.RecordArrival, uow: UnitOfWork) -> LedgerReceipt:
+    """到账: record the arrival of a task's funding.
+
+    Raises: Forbidden, NotFound, Invalid, TextTooShort, TextTooLong.
+    """
     task, today = _own_task(command.task_id, uow), local_day(uow.now)
     missing = task.funding_fen - uow.store(Ledger).arrived_fen(task.id)
     if command.amount_fen > missing:
@@ -52,13 +58,16 @@ def record_arrival(command: asks.RecordArrival, uow: UnitOfWork) -> LedgerReceip
         raise Invalid(field="day")
     if command.amount_fen == missing:
         uow.store(Tasks).put(task.id, replace(task, paused=False))
-    parties = {"giver": of_department(task.department), "taker": task.community}
+    parties = {"giver": department_holder(task.department), "taker": task.community}
     arrival = _transfer(command, EntryKind.ARRIVAL, uow, **parties, fund=Fund.TASK, task_id=task.id)
-    return _enter([replace(arrival, day=day)], uow)
+    return _post_transfers([replace(arrival, day=day)], uow)
 
 
-def record_spending(command: asks.RecordSpending, uow: UnitOfWork) -> LedgerReceipt:
-    """支出. Raises: Forbidden, NotFound, Invalid, NotEnoughMoney, a text's length."""
+def record_spending(command: commands.RecordSpending, uow: UnitOfWork) -> LedgerReceipt:
+    """支出: record a payment.
+
+    Raises: Forbidden, NotFound, Invalid, NotEnoughMoney, TextTooShort, TextTooLong.
+    """
     community = _own_community(uow)
     if (command.fund is Fund.TASK) != (command.task_id is not None):
         raise Invalid(field="task_id")
@@ -69,23 +78,29 @@ def record_spending(command: asks.RecordSpending, uow: UnitOfWork) -> LedgerRece
         payee=fit_text(command.payee, "payee", _SHORTEST, _LONGEST_NAME),
         to_person=command.to_person,
     )
-    return _enter([paid], uow)
+    return _post_transfers([paid], uow)
 
 
-def return_money(command: asks.ReturnMoney, uow: UnitOfWork) -> LedgerReceipt:
-    """退回结余. Raises: Forbidden, NotFound, Invalid, NotEnoughMoney, a text's length."""
+def return_money(command: commands.ReturnMoney, uow: UnitOfWork) -> LedgerReceipt:
+    """退回结余: return a task's unspent money.
+
+    Raises: Forbidden, NotFound, Invalid, NotEnoughMoney, TextTooShort, TextTooLong.
+    """
     task = _own_task(command.task_id, uow)
-    parties = {"giver": task.community, "taker": of_department(task.department)}
-    return _enter(
+    parties = {"giver": task.community, "taker": department_holder(task.department)}
+    return _post_transfers(
         [_transfer(command, EntryKind.RETURN, uow, **parties, fund=Fund.TASK, task_id=task.id)], uow
     )
 
 
-def reverse_entry(command: asks.ReverseEntry, uow: UnitOfWork) -> LedgerReceipt:
-    """冲正: a budget by the district, else by the committee. Raises: NotFound, Conflict, NotEnoughMoney."""
+def reverse_entry(command: commands.ReverseEntry, uow: UnitOfWork) -> LedgerReceipt:
+    """冲正: reverse a ledger entry. The district reverses budgets, the committee everything else.
+
+    Raises: NotFound, Conflict, NotEnoughMoney.
+    """
     uow.store(Ledger).hold()
     known = uow.store(Ledger).about(command.reverses)
-    wrong = [_of_the_heir(each, uow.principal) for each in known if each.entry_id == command.reverses]
+    wrong = [_attribute_to_heir(each, uow.principal) for each in known if each.entry_id == command.reverses]
     if not wrong or not _may_reverse(wrong[0], uow):
         raise NotFound
     if any(each.reverses for each in known):
@@ -97,15 +112,19 @@ def reverse_entry(command: asks.ReverseEntry, uow: UnitOfWork) -> LedgerReceipt:
         "purpose": fit_text(command.reason, "reason", _SHORTEST, _LONGEST),
         "made_by": account_of(uow.principal),
     }
-    return _enter([replace(each, giver=each.taker, taker=each.giver, **changes) for each in wrong], uow)
+    return _post_transfers(
+        [replace(each, giver=each.taker, taker=each.giver, **changes) for each in wrong], uow
+    )
 
 
-def _of_the_heir(made: Transfer, principal: Principal) -> Transfer:
-    """Return a transfer as if the caller's community had made it, if it is the heir of the one that did."""
+def _attribute_to_heir(transfer: Transfer, principal: Principal) -> Transfer:
+    """Replace a dissolved community in a transfer by the caller's, if that is its heir."""
     own = dict.fromkeys(principal.communities, principal.scope.get("community", ""))
-    if made.kind is EntryKind.BUDGET:
-        return made
-    return replace(made, giver=own.get(made.giver, made.giver), taker=own.get(made.taker, made.taker))
+    if transfer.kind is EntryKind.BUDGET:
+        return transfer
+    return replace(
+        transfer, giver=own.get(transfer.giver, transfer.giver), taker=own.get(transfer.taker, transfer.taker)
+    )
 
 
 def _may_reverse(wrong: Transfer, uow: UnitOfWork) -> bool:
@@ -115,8 +134,8 @@ def _may_reverse(wrong: Transfer, uow: UnitOfWork) -> bool:
     return is_own and wrong.kind is not EntryKind.REORGANISATION
 
 
-def pause_task(command: asks.PauseTask, uow: UnitOfWork) -> TaskReceipt:
-    """暂停. Raises: Forbidden, NotFound, MoneyNotLate."""
+def pause_task(command: commands.PauseTask, uow: UnitOfWork) -> TaskReceipt:
+    """暂停: pause a task whose funding is overdue. Raises: Forbidden, NotFound, MoneyNotLate."""
     task = _own_task(command.task_id, uow)
     if not task.is_late(uow.store(Ledger).arrived_fen(task.id), local_day(uow.now)):
         raise MoneyNotLate
@@ -125,10 +144,10 @@ def pause_task(command: asks.PauseTask, uow: UnitOfWork) -> TaskReceipt:
 
 
 def _own_community(uow: UnitOfWork) -> str:
-    """Return the community of the caller's committee, and hold the ledger. Raises: Forbidden."""
+    """Lock the ledger and return the community of the caller's committee. Raises: Forbidden."""
     community = community_of(uow.principal, Role.COMMITTEE)
     uow.store(Ledger).hold()
-    if not is_standing(uow.connection, community):
+    if not is_active(uow.connection, community):
         raise Forbidden
     return community
 
@@ -141,7 +160,7 @@ def _own_task(task_id: UUID, uow: UnitOfWork) -> Task:
 
 
 def _transfer(
-    command: asks.GrantBudget | asks.RecordArrival | asks.RecordSpending | asks.ReturnMoney,
+    command: commands.GrantBudget | commands.RecordArrival | commands.RecordSpending | commands.ReturnMoney,
     kind: EntryKind,
     uow: UnitOfWork,
     **accounts: Any,
@@ -150,14 +169,14 @@ def _transfer(
         entry_id=command.entry_id,
         day=local_day(uow.now),
         kind=kind,
-        amount_fen=checked(command.amount_fen),
+        amount_fen=checked_amount(command.amount_fen),
         document=fit_text(command.document, "document", _SHORTEST, _LONGEST),
         made_by=account_of(uow.principal),
         **accounts,
     )
 
 
-def _enter(transfers: Sequence[Transfer], uow: UnitOfWork) -> LedgerReceipt:
+def _post_transfers(transfers: Sequence[Transfer], uow: UnitOfWork) -> LedgerReceipt:
     books = uow.store(Ledger)
     ledger.check_covered(books.balances(each.giver for each in transfers), transfers)
     for each in transfers:
@@ -166,10 +185,10 @@ def _enter(transfers: Sequence[Transfer], uow: UnitOfWork) -> LedgerReceipt:
 
 
 COMMANDS: tuple[CommandRoute, ...] = (
-    command(asks.GrantBudget, grant_budget),
-    command(asks.RecordArrival, record_arrival),
-    command(asks.RecordSpending, record_spending),
-    command(asks.ReturnMoney, return_money),
-    command(asks.ReverseEntry, reverse_entry),
-    command(asks.PauseTask, pause_task),
+    command(commands.GrantBudget, grant_budget),
+    command(commands.RecordArrival, record_arrival),
+    command(commands.RecordSpending, record_spending),
+    command(commands.ReturnMoney, return_money),
+    command(commands.ReverseEntry, reverse_entry),
+    command(commands.PauseTask, pause_task),
 )

@@ -1,4 +1,4 @@
-"""The accounts of communities, which are always on display (居委会组织法, article 34)."""
+"""Queries on the accounts of communities, which are always public (居委会组织法, article 34)."""
 
 from datetime import date
 from typing import Any, NamedTuple
@@ -75,7 +75,7 @@ _CURSORS = Cursors(_Cursor)
 
 
 def balances(database: Database, _query: ListBalances) -> Balances:
-    """Return what each community has, and what all have received and paid."""
+    """Return each community's balance, and the totals received and paid."""
     with database.snapshot() as connection:
         year = local_day(cell_now(connection)).year
         ((received, paid),) = direct.rows(connection, _OUTSIDE, {})
@@ -84,12 +84,15 @@ def balances(database: Database, _query: ListBalances) -> Balances:
 
 
 def accounts(database: Database, query: GetAccounts) -> Accounts:
-    """Return a community's accounts for everybody. Raises: NotFound, Invalid, MalformedCursor."""
+    """Return a community's public accounts. Raises: NotFound, Invalid, MalformedCursor."""
     return _accounts(database, query, masked=True)
 
 
 def books(database: Database, principal: Principal, query: GetBooks) -> Accounts:
-    """Return them with the payments to persons. Raises: Forbidden, NotFound, Invalid, MalformedCursor."""
+    """Return a community's accounts including the details of payments to individuals.
+
+    Raises: Forbidden, NotFound, Invalid, MalformedCursor.
+    """
     is_own = principal.has(Role.COMMITTEE) and query.code in principal.communities
     if not is_own and not principal.has(Role.INSPECTOR):
         raise Forbidden
@@ -97,7 +100,7 @@ def books(database: Database, principal: Principal, query: GetBooks) -> Accounts
 
 
 def _accounts(database: Database, query: GetAccounts | GetBooks, *, masked: bool) -> Accounts:
-    behind, most = _CURSORS.decode(query.cursor), paging.checked(query.limit)
+    behind, limit = _CURSORS.decode(query.cursor), paging.checked_limit(query.limit)
     with database.snapshot() as connection:
         if not is_known(connection, query.code):
             raise NotFound
@@ -110,9 +113,9 @@ def _accounts(database: Database, query: GetAccounts | GetBooks, *, masked: bool
         funds = direct.values(connection, FundStatement, _STATEMENT, given)
         tasks = _tasks(connection, query.code, year, today)
         rows = direct.records(
-            connection, _LINES, {**given, "behind": behind and behind.position, "limit": most + 1}
+            connection, _LINES, {**given, "behind": behind and behind.position, "limit": limit + 1}
         )
-    lines, further = _CURSORS.page(rows, most, lambda last: _Cursor(last["position"]))
+    lines, next_cursor = _CURSORS.page(rows, limit, lambda last: _Cursor(last["position"]))
     due = [(each, on_time) for each, on_time in tasks if each.funding_on.year == year]
     return Accounts(
         community=query.code,
@@ -124,12 +127,12 @@ def _accounts(database: Database, query: GetAccounts | GetBooks, *, masked: bool
         funds=tuple(funds),
         tasks=tuple(each for each, _ in tasks),
         items=tuple(_line(each, masked=masked) for each in lines),
-        next_cursor=further,
+        next_cursor=next_cursor,
     )
 
 
 def _tasks(connection: Connection, community: str, year: int, today: date) -> list[tuple[TaskMoney, int]]:
-    """Return the tasks of a year and those whose money is not settled, each with what arrived by its day."""
+    """Return a year's funded tasks and any unsettled ones, each with the amount that arrived on time."""
     clause = "WHERE community = %(community)s AND funding_fen > 0 ORDER BY proposed_at DESC, id"
     tasks = Tasks.read(connection, clause, {"community": community})
     days: dict[Any, list[tuple[date, int, int]]] = {each.id: [] for each in tasks}

@@ -1,1 +1,1 @@
-"""Residents' hearings 居民听证会: everybody concerned is heard and answered; nothing is decided here."""
+"""Residents' hearings 居民听证会, at which opinions are heard and answered, but nothing is decided."""

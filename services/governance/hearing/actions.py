@@ -1,6 +1,6 @@
-"""The steps that somebody may take with a hearing, and what each still lacks, by the life cycle. Pure.
+"""The steps that a caller may take on a hearing now, and what each still requires. Pure.
 
-What is done for one person or one opinion, such as checking in, is not among them.
+Steps for a single person or opinion, such as checking in, are not listed.
 """
 
 from collections.abc import Sequence
@@ -11,7 +11,7 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden, Refusal
 from contracts.governance.views.actions import DecisionAction, DecisionLack
 from contracts.governance.views.hearings import HearingState as State
-from services.governance.authority import acting_in
+from services.governance.authority import authorize
 from services.governance.errors import QuorumMissed, TooEarly
 from services.governance.hearing.errors import (
     OpinionsUnanswered,
@@ -19,11 +19,11 @@ from services.governance.hearing.errors import (
     SignaturesMissing,
     TooFewRepresentatives,
 )
-from services.governance.hearing.guards import Facts
+from services.governance.hearing.guards import GuardInput
 from services.governance.hearing.hearing import REPRESENTING, Hearing, Registration
 from services.governance.hearing.lifecycle import HEARING, Step, roles_of
 
-_LEADS_ON = {
+_NEXT_STEP = {
     State.DRAFT: Step.NOTICE,
     State.ADJOURNED: Step.NOTICE,
     State.NOTICED: Step.OPEN_REGISTRATION,
@@ -57,63 +57,65 @@ _OF_ONE_PERSON = frozenset(
 _VALUE = "-"
 
 
-class Known(NamedTuple):
-    """What is stored about a hearing beside itself."""
+class HearingContext(NamedTuple):
+    """The related data that guards need: a hearing's registrations and its count of unfinished work."""
 
     registrations: Sequence[Registration] = ()
     work_open: int = 0
 
 
-def next_of(hearing: Hearing) -> Step | None:
-    """Return the step that leads on."""
+def next_step(hearing: Hearing) -> Step | None:
+    """Return the step that normally comes next, or None."""
     if hearing.state is State.CLOSED:
         return Step.WRITE_MINUTES if hearing.minutes is None else Step.COMPLETE_MINUTES
-    return _LEADS_ON.get(hearing.state)
+    return _NEXT_STEP.get(hearing.state)
 
 
 def actions_of(
-    hearing: Hearing, known: Known, principal: Principal, *, now: datetime
+    hearing: Hearing, context: HearingContext, principal: Principal, *, now: datetime
 ) -> tuple[DecisionAction, ...]:
-    """Return the steps in the order of the table."""
+    """Return the steps available to the caller, in table order."""
     steps = (step for step in HEARING.commands_in(hearing.state) if step not in _OF_ONE_PERSON)
-    found = (_action(hearing, step, known, principal, now) for step in steps)
+    found = (_action(hearing, step, context, principal, now) for step in steps)
     return tuple(each for each in found if each is not None)
 
 
 def _action(
-    hearing: Hearing, step: Step, known: Known, principal: Principal, now: datetime
+    hearing: Hearing, step: Step, context: HearingContext, principal: Principal, now: datetime
 ) -> DecisionAction | None:
     try:
-        by = acting_in(principal, hearing.community, *roles_of(step, hearing.state))
+        by = authorize(principal, hearing.community, *roles_of(step, hearing.state))
     except Forbidden:
         return None
     if step is Step.NOTICE:
         # Its times are judged once they are named.
         return DecisionAction(step=step, not_before=now + timedelta(days=hearing.notice_days))
-    facts = Facts(
+    facts = GuardInput(
         by=by,
         now=now,
         hearing=hearing,
-        registrations=known.registrations,
+        registrations=context.registrations,
         public_value=_VALUE,
-        work_open=known.work_open,
+        work_open=context.work_open,
     )
     refusals = HEARING.refusals(hearing.state, step, facts)
     if refusals is None:
         return None
-    times = [time for time in (_time(each, hearing) for each in refusals) if time is not None]
-    lacks = tuple(_lack(each, facts) for each in refusals if _time(each, hearing) is None)
+    times = [time for time in (_allowed_from(each, hearing) for each in refusals) if time is not None]
+    lacks = tuple(
+        _unmet_requirement(each, facts) for each in refusals if _allowed_from(each, hearing) is None
+    )
     return DecisionAction(step=step, not_before=max(times, default=None), lacks=lacks)
 
 
-def _time(refusal: Refusal, hearing: Hearing) -> datetime | None:
-    """Return when a refusal ends by itself."""
+def _allowed_from(refusal: Refusal, hearing: Hearing) -> datetime | None:
+    """Return the time at which a refusal stops applying, or None if waiting does not help."""
     if isinstance(refusal, RegistrationNotOver):
         return hearing.registration_until
     return hearing.held_at if isinstance(refusal, TooEarly) else None
 
 
-def _lack(refusal: Refusal, facts: Facts) -> DecisionLack:
+def _unmet_requirement(refusal: Refusal, facts: GuardInput) -> DecisionLack:
     people = facts.registrations
     present = sum(each.present for each in people)
     there, needed = None, None

@@ -1,7 +1,7 @@
-"""The draw of the seats, which anybody can repeat. Pure.
+"""The draw for the seats of a hearing, which anyone can reproduce. Pure.
 
-The seed is made of public facts alone: the hearing's id, a value that the notice names and that becomes known
-only after the last registration, and the ids of all registrations.
+The seed uses public facts only: the hearing's id, the ids of all registrations, and a value that the notice
+specifies but that becomes known only after registration has closed.
 """
 
 from collections.abc import Sequence
@@ -12,27 +12,27 @@ from uuid import UUID
 from services.governance.hearing.hearing import REPRESENTING, Registration
 
 
-class Drawn(NamedTuple):
-    """The seed (hex), and the panel in the order of its seats."""
+class DrawResult(NamedTuple):
+    """The seed (hex), and the panel in seat order."""
 
     seed: str
     panel: tuple[UUID, ...]
 
 
 def seed_of(hearing_id: UUID, public_value: str, registrations: Sequence[UUID]) -> str:
-    """Return SHA-256 (hex) over the hearing's id, the value and the sorted ids, a line each."""
+    """Return the SHA-256 (hex) of the hearing's id, the value and the sorted ids, one per line."""
     lines = [str(hearing_id), public_value, *sorted(map(str, registrations))]
     return sha256("\n".join(lines).encode()).hexdigest()
 
 
-def draw(hearing_id: UUID, registrations: Sequence[Registration], *, seats: int, value: str) -> Drawn:
-    """Return the panel: a third is drawn from interested parties and the public, the rest from everybody.
+def draw(hearing_id: UUID, registrations: Sequence[Registration], *, seats: int, value: str) -> DrawResult:
+    """Draw the panel: a third from interested parties and the public, the rest from all registrations.
 
-    The order of the draw is that of the SHA-256 over `seed:id`.
+    Registrations are drawn in the order of the SHA-256 of `seed:id`.
     """
     seed = seed_of(hearing_id, value.strip(), [each.id for each in registrations])
     order = sorted(registrations, key=lambda each: sha256(f"{seed}:{each.id}".encode()).hexdigest())
     size = min(seats, len(order))
     reserved = [each for each in order if each.capacity in REPRESENTING][: -(-size // 3)]
     panel = [*reserved, *(each for each in order if each not in reserved)][:size]
-    return Drawn(seed, tuple(each.id for each in panel))
+    return DrawResult(seed, tuple(each.id for each in panel))

@@ -1,4 +1,4 @@
-"""Refusals of hearings: one class a cause, each with its public code. Pure."""
+"""Refusals of hearing commands: one class for each cause, with its public code. Pure."""
 
 from chassis.refusal import Conflict, NotFound, Refusal
 
@@ -26,13 +26,13 @@ class RegistrationOver(Refusal):
 
 
 class RegistrationNotOver(Refusal):
-    """The draw takes place after registration has ended, so that nobody registers by its outcome."""
+    """The draw must wait until registration ends, so that its result cannot influence who registers."""
 
     code = "registration_not_over"
 
 
 class SignsThemselves(Refusal):
-    """Somebody who registered with an account signs themselves; a clerk can only record that they do not."""
+    """A participant with an account must sign personally; a clerk can only record their refusal."""
 
     code = "signs_themselves"
 
@@ -50,7 +50,7 @@ class TooFewRepresentatives(Refusal):
 
 
 class NotPresent(Refusal):
-    """Only people with a seat who have checked in take part."""
+    """Only panel members who have checked in may take part."""
 
     code = "not_present"
 
@@ -80,7 +80,7 @@ class NotAsked(Refusal):
 
 
 class OtherSideWaits(Refusal):
-    """Both sides take turns, and the other side is waiting; `side` says which."""
+    """The sides speak in turn, and the other side is waiting; `side` names it."""
 
     code = "other_side_waits"
 
@@ -92,7 +92,7 @@ class MinutesMissing(Refusal):
 
 
 class SignedBefore(Refusal):
-    """Somebody has signed the minutes and nobody refuses to, or this person has signed already."""
+    """This person has already signed, or the minutes have signatures and no refusal and so are final."""
 
     code = "signed_before"
 

@@ -1,4 +1,4 @@
-"""What the steps of a hearing depend on. Pure."""
+"""Guards for the steps of a hearing. Pure."""
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
@@ -39,12 +39,12 @@ LONGEST_VALUE = 200
 _OPPOSITE = {Side.FOR: Side.AGAINST, Side.AGAINST: Side.FOR}
 
 
-class Facts(msgspec.Struct, frozen=True, kw_only=True):
-    """What the guards look at; a handler fills in what its step needs.
+class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
+    """The values that guards inspect; each handler fills in only the ones that its step needs.
 
-    `person` is the registration that the step is about, `registered` whether the caller has one;
-    `signs` says that the person signs the minutes, and does not refuse to; `under_way` that the topic has
-    another hearing; `work_open` counts the work that is not done yet.
+    `person` is the registration that the step concerns. `registered`: the caller already has one. `signs`:
+    the person signs the minutes rather than refusing. `under_way`: the topic has another open hearing.
+    `work_open` counts unfinished work.
     """
 
     by: Role
@@ -62,25 +62,25 @@ class Facts(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def existing(self) -> Hearing:
-        """The hearing, for every step after its draft."""
+        """The hearing, which exists for every step but the first."""
         assert self.hearing is not None, "only the first step has no hearing"
         return self.hearing
 
 
-def no_other_under_way(facts: Facts) -> None:
+def no_other_under_way(facts: GuardInput) -> None:
     """The topic has no other hearing that is under way. Raises: HearingExists."""
     if facts.under_way:
         raise HearingExists
 
 
-def topic_admitted(facts: Facts) -> None:
+def topic_admitted(facts: GuardInput) -> None:
     """The topic is admitted. Raises: IllegalTransition."""
     assert facts.topic is not None, "a hearing is drafted on a topic"
     if facts.topic.state is not TopicState.ADMITTED:
         raise IllegalTransition(facts.topic.state, "hear")
 
 
-def announced_in_time(facts: Facts) -> None:
+def announced_in_time(facts: GuardInput) -> None:
     """The hearing is announced ten days ahead, or more where the draft says so. Raises: NoticeTooShort."""
     assert facts.notice is not None, "a notice names the time"
     days = facts.existing.notice_days
@@ -88,45 +88,42 @@ def announced_in_time(facts: Facts) -> None:
         raise NoticeTooShort(at_least=days, field="held_at")
 
 
-def registration_before_the_hearing(facts: Facts) -> None:
+def registration_before_the_hearing(facts: GuardInput) -> None:
     """Registration ends after now and before the hearing. Raises: Invalid."""
     assert facts.notice is not None, "a notice names the last registration"
     if not facts.now < facts.notice.registration_until < facts.notice.held_at:
         raise Invalid("must be between now and the hearing", field="registration_until")
 
 
-def registration_open(facts: Facts) -> None:
+def registration_open(facts: GuardInput) -> None:
     """Registration has not ended. Raises: RegistrationOver."""
     until = facts.existing.registration_until
     if until is None or facts.now >= until:
         raise RegistrationOver
 
 
-def not_registered(facts: Facts) -> None:
+def not_registered(facts: GuardInput) -> None:
     """One person registers once. Raises: RegisteredBefore."""
     if facts.registered:
         raise RegisteredBefore
 
 
-def registration_over(facts: Facts) -> None:
-    """Registration has ended, so that nobody registers by the outcome of the draw.
-
-    Raises: RegistrationNotOver.
-    """
+def registration_over(facts: GuardInput) -> None:
+    """Registration has ended, so the draw cannot influence who registers. Raises: RegistrationNotOver."""
     until = facts.existing.registration_until
     if until is None or facts.now < until:
         raise RegistrationNotOver
 
 
-def public_value_on_one_line(facts: Facts) -> None:
-    """The public value is one line: it is a line of what the seed is made of. Raises: Invalid."""
+def public_value_on_one_line(facts: GuardInput) -> None:
+    """The public value is a single line, since it forms one line of the seed's input. Raises: Invalid."""
     value = facts.public_value.strip()
     if not value or len(value) > LONGEST_VALUE or not value.isprintable():
         raise Invalid("one line of 1 to 200 characters", field="public_value")
 
 
-def third_represents_the_public(facts: Facts) -> None:
-    """Enough have registered for a panel of which a third are interested parties or stand for the public.
+def third_represents_the_public(facts: GuardInput) -> None:
+    """Enough have registered to give a third of the seats to interested parties or the public.
 
     Raises: TooFewRepresentatives.
     """
@@ -138,26 +135,26 @@ def third_represents_the_public(facts: Facts) -> None:
         raise TooFewRepresentatives(registered=registered, at_least=at_least)
 
 
-def has_a_seat(facts: Facts) -> None:
+def has_a_seat(facts: GuardInput) -> None:
     """The code belongs to a seat. Raises: UnknownRegistration."""
     if facts.person is None:
         raise UnknownRegistration
 
 
-def on_its_day(facts: Facts) -> None:
-    """Who comes on an earlier day is not present. Raises: TooEarly."""
+def on_its_day(facts: GuardInput) -> None:
+    """Check-in is not before the day of the hearing. Raises: TooEarly."""
     held_at = facts.existing.held_at
     if held_at is not None and local_day(facts.now) < local_day(held_at):
         raise TooEarly(not_before=first_moment(local_day(held_at)).isoformat())
 
 
-def not_before_its_time(facts: Facts) -> None:
+def not_before_its_time(facts: GuardInput) -> None:
     """The hearing opens no earlier than announced. Raises: TooEarly."""
     if facts.existing.held_at is None or facts.now < facts.existing.held_at:
         raise TooEarly
 
 
-def quorum(facts: Facts) -> None:
+def quorum(facts: GuardInput) -> None:
     """Two thirds of the panel are present: 3A >= 2R. Raises: QuorumMissed."""
     panel = sum(each.seat is not None for each in facts.registrations)
     attending = sum(each.present for each in facts.registrations)
@@ -165,39 +162,39 @@ def quorum(facts: Facts) -> None:
         raise QuorumMissed(present=attending, panel=panel)
 
 
-def present(facts: Facts) -> None:
+def present(facts: GuardInput) -> None:
     """The person has a seat and has checked in. Raises: NotPresent."""
     if facts.person is None or facts.person.seat is None or not facts.person.present:
         raise NotPresent
 
 
-def not_waiting(facts: Facts) -> None:
+def not_waiting(facts: GuardInput) -> None:
     """The person is not waiting for the floor already. Raises: AskedBefore."""
-    if _waits(facts.existing, facts.person):
+    if _is_waiting(facts.existing, facts.person):
         raise AskedBefore
 
 
-def waiting(facts: Facts) -> None:
+def waiting(facts: GuardInput) -> None:
     """The person has asked for the floor. Raises: NotAsked."""
-    if not _waits(facts.existing, facts.person):
+    if not _is_waiting(facts.existing, facts.person):
         raise NotAsked
 
 
-def floor_is_free(facts: Facts) -> None:
+def floor_is_free(facts: GuardInput) -> None:
     """Nobody is speaking, or the speaker's time is up. Raises: FloorTaken."""
-    speech = speech_of(facts.existing)
+    speech = current_speech(facts.existing)
     if speech is not None and facts.now < ends_at(facts.existing, speech, now=facts.now):
         raise FloorTaken
 
 
-def somebody_speaks(facts: Facts) -> None:
+def somebody_speaks(facts: GuardInput) -> None:
     """Somebody has the floor. Raises: FloorFree."""
-    if speech_of(facts.existing) is None:
+    if current_speech(facts.existing) is None:
         raise FloorFree
 
 
-def sides_take_turns(facts: Facts) -> None:
-    """The other side speaks next where it is waiting. Raises: OtherSideWaits."""
+def sides_take_turns(facts: GuardInput) -> None:
+    """If the other side is waiting, it speaks next. Raises: OtherSideWaits."""
     assert facts.person is not None, "the floor is given to somebody"
     speeches = facts.existing.speeches
     sided = [each for each in speeches if each.started_at and each.side in _OPPOSITE]
@@ -208,70 +205,73 @@ def sides_take_turns(facts: Facts) -> None:
         raise OtherSideWaits(side=_OPPOSITE[last.side].value)
 
 
-def minutes_may_change(facts: Facts) -> None:
+def minutes_may_change(facts: GuardInput) -> None:
     """Nobody has signed the minutes yet, or somebody refuses to. Raises: SignedBefore."""
     answers = {each.signed for each in facts.registrations}
     if True in answers and False not in answers:
         raise SignedBefore
 
 
-def signs_themselves(facts: Facts) -> None:
-    """A clerk signs only for who registered at the window, and so has no account. Raises: SignsThemselves."""
+def signs_themselves(facts: GuardInput) -> None:
+    """A clerk signs only for people who registered at the counter, without an account.
+
+    Raises: SignsThemselves.
+    """
     has_account = facts.person is not None and facts.person.account_id is not None
     if facts.signs and has_account and facts.by is not Role.RESIDENT:
         raise SignsThemselves
 
 
-def minutes_written(facts: Facts) -> None:
+def minutes_written(facts: GuardInput) -> None:
     """The minutes have been written. Raises: MinutesMissing."""
     if facts.existing.minutes is None:
         raise MinutesMissing
 
 
-def not_signed_before(facts: Facts) -> None:
-    """One person signs, or refuses to, once. Raises: SignedBefore."""
+def not_signed_before(facts: GuardInput) -> None:
+    """Each person signs or refuses only once. Raises: SignedBefore."""
     if facts.person is not None and facts.person.signed is not None:
         raise SignedBefore
 
 
-def everybody_signed_or_refused(facts: Facts) -> None:
+def everybody_signed_or_refused(facts: GuardInput) -> None:
     """Everybody who was present has signed the minutes or refused to. Raises: SignaturesMissing."""
     missing = sum(each.present and each.signed is None for each in facts.registrations)
     if missing:
         raise SignaturesMissing(missing=missing)
 
 
-def every_opinion_answered(facts: Facts) -> None:
+def every_opinion_answered(facts: GuardInput) -> None:
     """Every opinion has an answer: adopted, partly, or no, with the reason. Raises: OpinionsUnanswered."""
     unanswered = sum(each.answer is None for each in facts.existing.opinions)
     if unanswered:
         raise OpinionsUnanswered(unanswered=unanswered)
 
 
-def work_done(facts: Facts) -> None:
-    """The cases are done, and what went to an assembly is decided. Raises: WorkNotDone."""
+def work_done(facts: GuardInput) -> None:
+    """The resulting cases are done, or the assembly has decided the question. Raises: WorkNotDone."""
     if facts.work_open:
         raise WorkNotDone(work_open=facts.work_open)
 
 
-def speech_of(hearing: Hearing) -> Speech | None:
-    """Return the speech that has begun and was not ended, None where the floor is free."""
+def current_speech(hearing: Hearing) -> Speech | None:
+    """Return the speech in progress, or None if the floor is free."""
     return next((each for each in hearing.speeches if each.started_at and each.ended_at is None), None)
 
 
 def ends_at(hearing: Hearing, speech: Speech, *, now: datetime) -> datetime:
-    """Return when a speech that has begun is over at the latest, unless it is paused again."""
+    """Return when a speech's time runs out, unless it is paused again."""
     assert speech.started_at is not None, "the speech has begun"
     return speech.started_at + hearing.speech_limit + timedelta(seconds=paused_s(speech, now=now))
 
 
 def paused_s(speech: Speech, *, now: datetime) -> int:
-    """Return for how long the clock of a speech has stood still, in whole seconds."""
+    """Return how long a speech has been paused in total, in whole seconds."""
     pause = timedelta(0) if speech.paused_at is None else now - speech.paused_at
     return speech.paused_s + int(pause.total_seconds())
 
 
-def _waits(hearing: Hearing, person: Registration | None) -> bool:
+def _is_waiting(hearing: Hearing, person: Registration | None) -> bool:
     return person is not None and any(
         each.registration_id == person.id and each.started_at is None for each in hearing.speeches
     )

@@ -1,4 +1,4 @@
-"""One function a command: load, decide, save, outbox. No SQL, no broker call."""
+"""Command handlers for the stages of a hearing: each loads, calls a pure step, and saves."""
 
 from operator import attrgetter
 from typing import Any
@@ -6,30 +6,33 @@ from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
-from contracts.governance.commands import hearings as asks
+from contracts.governance.commands import hearings as commands
 from contracts.governance.views.hearings import HearingReceipt, HearingState
 from contracts.governance.views.topics import TopicState
 from services.governance import metrics
-from services.governance.authority import Actor, acting_in, actor
+from services.governance.authority import Actor, actor, authorize
 from services.governance.decided_work.handlers import commission_all
 from services.governance.decided_work.repository import WorkItems
 from services.governance.decided_work.work import Origin, Source
 from services.governance.hearing import stages
 from services.governance.hearing.errors import HearingExists, UnknownHearing, UnknownRegistration
-from services.governance.hearing.guards import Facts
+from services.governance.hearing.guards import GuardInput
 from services.governance.hearing.hearing import Hearing, Registration
 from services.governance.hearing.lifecycle import Step, roles_of
 from services.governance.hearing.repository import Hearings, Registrations
-from services.governance.live_notices import tell_pages
-from services.governance.record import Line, Record
-from services.governance.topic import lifecycle as topics
+from services.governance.live_notices import notify_pages
+from services.governance.record import Record, RecordEntry
+from services.governance.topic import lifecycle as topic_lifecycle
 from services.governance.topic.errors import UnknownTopic
 from services.governance.topic.repository import Topics
-from services.governance.topic.topic import heard
+from services.governance.topic.topic import record_hearing
 
 
-def draft_hearing(message: asks.DraftHearing, uow: UnitOfWork) -> HearingReceipt:
-    """拟定. Raises: Forbidden, UnknownTopic, HearingExists, IllegalTransition, Invalid, a text's length."""
+def draft_hearing(message: commands.DraftHearing, uow: UnitOfWork) -> HearingReceipt:
+    """拟定: draft a hearing.
+
+    Raises: Forbidden, UnknownTopic, HearingExists, IllegalTransition, Invalid, TextTooShort, TextTooLong.
+    """
     topic = uow.store(Topics).get(message.topic_id)
     if topic is None:
         raise UnknownTopic
@@ -41,98 +44,125 @@ def draft_hearing(message: asks.DraftHearing, uow: UnitOfWork) -> HearingReceipt
     return save(hearing, uow, step=Step.DRAFT, by=by)
 
 
-def edit_hearing(message: asks.EditHearing, uow: UnitOfWork) -> HearingReceipt:
-    """修改草案. Raises: Forbidden, UnknownHearing, IllegalTransition, Invalid, a text's length."""
-    hearing, by = to_move(message.hearing_id, Step.EDIT, uow)
-    return save(stages.edit(hearing, message, facts_of(hearing, by, uow)), uow, step=Step.EDIT, by=by)
+def edit_hearing(message: commands.EditHearing, uow: UnitOfWork) -> HearingReceipt:
+    """修改草案: edit the draft.
+
+    Raises: Forbidden, UnknownHearing, IllegalTransition, Invalid, TextTooShort, TextTooLong.
+    """
+    hearing, by = load_for_step(message.hearing_id, Step.EDIT, uow)
+    return save(stages.edit(hearing, message, guard_input(hearing, by, uow)), uow, step=Step.EDIT, by=by)
 
 
-def notice_hearing(message: asks.NoticeHearing, uow: UnitOfWork) -> HearingReceipt:
-    """公告. Raises: Forbidden, UnknownHearing, IllegalTransition, NoticeTooShort, Invalid, a length."""
-    hearing, by = to_move(message.hearing_id, Step.NOTICE, uow)
-    noticed = stages.notice(hearing, message, facts_of(hearing, by, uow, notice=message))
+def notice_hearing(message: commands.NoticeHearing, uow: UnitOfWork) -> HearingReceipt:
+    """公告: give public notice.
+
+    Raises: Forbidden, UnknownHearing, IllegalTransition, NoticeTooShort, Invalid, TextTooShort, TextTooLong.
+    """
+    hearing, by = load_for_step(message.hearing_id, Step.NOTICE, uow)
+    noticed = stages.notice(hearing, message, guard_input(hearing, by, uow, notice=message))
     _store_all(noticed.registrations, uow)
     return save(noticed.hearing, uow, step=Step.NOTICE, by=by)
 
 
-def lock_seats(message: asks.LockSeats, uow: UnitOfWork) -> HearingReceipt:
-    """确定代表. Raises: Forbidden, UnknownHearing, IllegalTransition, what a guard refuses."""
-    hearing, by = to_move(message.hearing_id, Step.LOCK_SEATS, uow)
-    locked = stages.lock_seats(hearing, facts_of(hearing, by, uow, public_value=message.public_value))
+def lock_seats(message: commands.LockSeats, uow: UnitOfWork) -> HearingReceipt:
+    """确定代表: draw the panel.
+
+    Raises: Forbidden, UnknownHearing, IllegalTransition, or a guard's refusal.
+    """
+    hearing, by = load_for_step(message.hearing_id, Step.LOCK_SEATS, uow)
+    locked = stages.lock_seats(hearing, guard_input(hearing, by, uow, public_value=message.public_value))
     _store_all(locked.registrations, uow)
     return save(locked.hearing, uow, step=Step.LOCK_SEATS, by=by)
 
 
-def move_hearing(message: asks.MoveHearing, uow: UnitOfWork) -> HearingReceipt:
-    """Take a step that needs no more than a reason.
+def move_hearing(message: commands.MoveHearing, uow: UnitOfWork) -> HearingReceipt:
+    """Take a step whose only input is a reason.
 
-    Raises: Forbidden, UnknownHearing, IllegalTransition, what a guard refuses, a text's length.
+    Raises: Forbidden, UnknownHearing, IllegalTransition, TextTooShort, TextTooLong, or a guard's refusal.
     """
     step = Step(message.step.value)
-    hearing, by = to_move(message.hearing_id, step, uow)
-    facts = facts_of(hearing, by, uow, work_open=_work_open(hearing, step, uow))
-    return save(stages.take(hearing, message.step, message.reason, facts), uow, step=step, by=by)
+    hearing, by = load_for_step(message.hearing_id, step, uow)
+    facts = guard_input(hearing, by, uow, work_open=_work_open(hearing, step, uow))
+    return save(stages.take_plain_step(hearing, message.step, message.reason, facts), uow, step=step, by=by)
 
 
-def write_minutes(message: asks.WriteMinutes, uow: UnitOfWork) -> HearingReceipt:
-    """制作笔录. Raises: Forbidden, UnknownHearing, IllegalTransition, SignedBefore, a text's length."""
-    hearing, by = to_move(message.hearing_id, Step.WRITE_MINUTES, uow)
-    written = stages.write_minutes(hearing, message.text, facts_of(hearing, by, uow))
+def write_minutes(message: commands.WriteMinutes, uow: UnitOfWork) -> HearingReceipt:
+    """制作笔录: write the minutes.
+
+    Raises: Forbidden, UnknownHearing, IllegalTransition, SignedBefore, TextTooShort, TextTooLong.
+    """
+    hearing, by = load_for_step(message.hearing_id, Step.WRITE_MINUTES, uow)
+    written = stages.write_minutes(hearing, message.text, guard_input(hearing, by, uow))
     _store_all(written.registrations, uow)
     return save(written.hearing, uow, step=Step.WRITE_MINUTES, by=by)
 
 
-def answer_opinion(message: asks.AnswerOpinion, uow: UnitOfWork) -> HearingReceipt:
-    """答复意见. Raises: Forbidden, UnknownHearing, UnknownOpinion, IllegalTransition, a text's length."""
-    hearing, by = to_move(message.hearing_id, Step.ANSWER_OPINION, uow)
-    facts = facts_of(hearing, by, uow)
+def answer_opinion(message: commands.AnswerOpinion, uow: UnitOfWork) -> HearingReceipt:
+    """答复意见: answer an opinion.
+
+    Raises: Forbidden, UnknownHearing, UnknownOpinion, IllegalTransition, TextTooShort, TextTooLong.
+    """
+    hearing, by = load_for_step(message.hearing_id, Step.ANSWER_OPINION, uow)
+    facts = guard_input(hearing, by, uow)
     answered = stages.answer(hearing, message.opinion_id, message.answer, message.reason, facts)
     return save(answered, uow, step=Step.ANSWER_OPINION, by=by)
 
 
-def publish_report(message: asks.PublishReport, uow: UnitOfWork) -> HearingReceipt:
-    """公布报告: from now on the topic may be decided. Raises: Forbidden, OpinionsUnanswered, a length."""
-    hearing, by = to_move(message.hearing_id, Step.PUBLISH_REPORT, uow)
-    published = stages.publish(hearing, message.text, facts_of(hearing, by, uow))
+def publish_report(message: commands.PublishReport, uow: UnitOfWork) -> HearingReceipt:
+    """公布报告: publish the hearing's report, after which its topic may be decided.
+
+    Raises: Forbidden, OpinionsUnanswered, TextTooShort, TextTooLong.
+    """
+    hearing, by = load_for_step(message.hearing_id, Step.PUBLISH_REPORT, uow)
+    published = stages.publish(hearing, message.text, guard_input(hearing, by, uow))
     topic = uow.store(Topics).get(hearing.topic_id)
     if topic is not None and topic.state is TopicState.ADMITTED:
-        role = acting_in(uow.principal, topic.community, *topics.roles_of(topics.Step.HEAR, topic.state))
-        uow.store(Topics).put(topic.id, heard(topic, hearing_id=hearing.id, by=role))
+        role = authorize(
+            uow.principal, topic.community, *topic_lifecycle.roles_of(topic_lifecycle.Step.HEAR, topic.state)
+        )
+        uow.store(Topics).put(topic.id, record_hearing(topic, hearing_id=hearing.id, by=role))
     return save(published, uow, step=Step.PUBLISH_REPORT, by=by)
 
 
-def dispatch_hearing(message: asks.DispatchHearing, uow: UnitOfWork) -> HearingReceipt:
-    """交办. Raises: Forbidden, UnknownHearing, IllegalTransition, UnknownGrid, UnknownCategory, a length."""
-    hearing, by = to_move(message.hearing_id, Step.DISPATCH, uow)
-    dispatched = stages.dispatch(hearing, len(message.actions), facts_of(hearing, by, uow))
+def dispatch_hearing(message: commands.DispatchHearing, uow: UnitOfWork) -> HearingReceipt:
+    """交办: assign the resulting work, as cases.
+
+    Raises: Forbidden, UnknownHearing, IllegalTransition, UnknownGrid, UnknownCategory, TextTooShort,
+    TextTooLong.
+    """
+    hearing, by = load_for_step(message.hearing_id, Step.DISPATCH, uow)
+    dispatched = stages.dispatch(hearing, len(message.actions), guard_input(hearing, by, uow))
     source = Source(Origin.HEARING, hearing.id, hearing.community, by.account_id, uow.now)
     commission_all(message.actions, source, uow)
     return save(dispatched, uow, step=Step.DISPATCH, by=by)
 
 
-def record_follow_up(message: asks.RecordFollowUp, uow: UnitOfWork) -> HearingReceipt:
-    """记录落实情况. Raises: Forbidden, UnknownHearing, IllegalTransition, Invalid, a text's length."""
-    hearing, by = to_move(message.hearing_id, Step.RECORD_FOLLOW_UP, uow)
-    noted = stages.note(hearing, message.text, facts_of(hearing, by, uow))
+def record_follow_up(message: commands.RecordFollowUp, uow: UnitOfWork) -> HearingReceipt:
+    """记录落实情况: add a follow-up note.
+
+    Raises: Forbidden, UnknownHearing, IllegalTransition, Invalid, TextTooShort, TextTooLong.
+    """
+    hearing, by = load_for_step(message.hearing_id, Step.RECORD_FOLLOW_UP, uow)
+    noted = stages.note(hearing, message.text, guard_input(hearing, by, uow))
     return save(noted, uow, step=Step.RECORD_FOLLOW_UP, by=by)
 
 
-def to_move(hearing_id: UUID, step: Step, uow: UnitOfWork) -> tuple[Hearing, Actor]:
-    """Return a hearing, locked, and who takes a step of it. Raises: UnknownHearing, Forbidden."""
+def load_for_step(hearing_id: UUID, step: Step, uow: UnitOfWork) -> tuple[Hearing, Actor]:
+    """Lock a hearing and authorize the caller for a step. Raises: UnknownHearing, Forbidden."""
     hearing = uow.store(Hearings).get(hearing_id)
     if hearing is None:
         raise UnknownHearing
     return hearing, actor(uow.principal, *roles_of(step, hearing.state), community=hearing.community)
 
 
-def facts_of(hearing: Hearing, by: Actor, uow: UnitOfWork, **more: Any) -> Facts:
-    """Return what the guards look at."""
+def guard_input(hearing: Hearing, by: Actor, uow: UnitOfWork, **more: Any) -> GuardInput:
+    """Build the guards' input for a hearing, loading its registrations."""
     registrations = uow.store(Registrations).of(hearing.id)
-    return Facts(by=by.role, now=uow.now, hearing=hearing, registrations=registrations, **more)
+    return GuardInput(by=by.role, now=uow.now, hearing=hearing, registrations=registrations, **more)
 
 
 def registration_of(hearing: Hearing, registration_id: UUID, uow: UnitOfWork) -> Registration:
-    """Return a registration of a hearing that stands. Raises: UnknownRegistration."""
+    """Return a hearing's registration unless it was withdrawn. Raises: UnknownRegistration."""
     found = uow.store(Registrations).get(registration_id)
     if found is None or found.hearing_id != hearing.id or found.withdrawn_at is not None:
         raise UnknownRegistration
@@ -140,11 +170,13 @@ def registration_of(hearing: Hearing, registration_id: UUID, uow: UnitOfWork) ->
 
 
 def save(hearing: Hearing, uow: UnitOfWork, *, step: Step, by: Actor) -> HearingReceipt:
-    """Store a hearing with a line of its record."""
+    """Save a hearing and log the step in the civic record."""
     uow.store(Hearings).put(hearing.id, hearing)
-    line = Line(about=hearing.id, at=uow.now, step=step, state=hearing.state, role=by.role, by=by.account_id)
+    line = RecordEntry(
+        about=hearing.id, at=uow.now, step=step, state=hearing.state, role=by.role, by=by.account_id
+    )
     uow.store(Record).append(line)
-    tell_pages(hearing.id, uow, community=hearing.community, version=hearing.version)
+    notify_pages(hearing.id, uow, community=hearing.community, version=hearing.version)
     uow.after_commit(metrics.CIVIC.labels("hearing", step.value).inc)
     return HearingReceipt(hearing_id=hearing.id, state=hearing.state, version=hearing.version)
 
@@ -155,7 +187,7 @@ def _store_all(registrations: tuple[Registration, ...], uow: UnitOfWork) -> None
 
 
 def _work_open(hearing: Hearing, step: Step, uow: UnitOfWork) -> int:
-    """Return how much of what a hearing has led to is not done."""
+    """Count the unfinished work that resulted from a hearing; only archiving needs this."""
     if step is not Step.ARCHIVE:
         return 0
     if hearing.led_to is HearingState.TO_ASSEMBLY:
@@ -167,14 +199,14 @@ def _work_open(hearing: Hearing, step: Step, uow: UnitOfWork) -> int:
 HEARING = (Hearings, attrgetter("hearing_id"))
 
 COMMANDS: tuple[CommandRoute, ...] = (
-    command(asks.DraftHearing, draft_hearing, loads=((Topics, attrgetter("topic_id")), HEARING)),
-    command(asks.EditHearing, edit_hearing, loads=(HEARING,)),
-    command(asks.NoticeHearing, notice_hearing, loads=(HEARING,)),
-    command(asks.LockSeats, lock_seats, loads=(HEARING,)),
-    command(asks.MoveHearing, move_hearing, loads=(HEARING,)),
-    command(asks.WriteMinutes, write_minutes, loads=(HEARING,)),
-    command(asks.AnswerOpinion, answer_opinion, loads=(HEARING,)),
-    command(asks.PublishReport, publish_report, loads=(HEARING,)),
-    command(asks.DispatchHearing, dispatch_hearing, loads=(HEARING,)),
-    command(asks.RecordFollowUp, record_follow_up, loads=(HEARING,)),
+    command(commands.DraftHearing, draft_hearing, loads=((Topics, attrgetter("topic_id")), HEARING)),
+    command(commands.EditHearing, edit_hearing, loads=(HEARING,)),
+    command(commands.NoticeHearing, notice_hearing, loads=(HEARING,)),
+    command(commands.LockSeats, lock_seats, loads=(HEARING,)),
+    command(commands.MoveHearing, move_hearing, loads=(HEARING,)),
+    command(commands.WriteMinutes, write_minutes, loads=(HEARING,)),
+    command(commands.AnswerOpinion, answer_opinion, loads=(HEARING,)),
+    command(commands.PublishReport, publish_report, loads=(HEARING,)),
+    command(commands.DispatchHearing, dispatch_hearing, loads=(HEARING,)),
+    command(commands.RecordFollowUp, record_follow_up, loads=(HEARING,)),
 )

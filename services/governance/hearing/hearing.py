@@ -18,10 +18,10 @@ REPRESENTING = frozenset({Capacity.INTERESTED, Capacity.PUBLIC})
 
 
 class Registration(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody who wants to take part, by their account or, registered by a clerk, by name.
+    """A person's registration for a hearing: by account, or by name if a clerk entered it.
 
-    `seat` counts from 1, None for people who were not drawn. `signed` is False where somebody refused to.
-    A withdrawn registration counts nowhere; the same person may register again.
+    `seat` starts at 1 and is None for people who were not drawn. `signed` is False if the person refused to
+    sign. A withdrawn registration is ignored, and the person may register again.
     """
 
     id: UUID
@@ -41,7 +41,7 @@ class Registration(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Minutes(msgspec.Struct, frozen=True, kw_only=True):
-    """Minutes that were corrected after somebody had refused to sign them."""
+    """An earlier version of the minutes, replaced after somebody refused to sign it."""
 
     text: str
     sha256: str
@@ -53,7 +53,7 @@ class Minutes(msgspec.Struct, frozen=True, kw_only=True):
 class Speech(msgspec.Struct, frozen=True, kw_only=True):
     """A request for the floor, and the speech that followed.
 
-    `paused_at` is set while the clock of a speech stands still, and `paused_s` counts the pauses before.
+    `paused_at` is set while the speech is paused, and `paused_s` is the total of earlier pauses.
     """
 
     registration_id: UUID
@@ -78,16 +78,16 @@ class Opinion(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Note(msgspec.Struct, frozen=True, kw_only=True):
-    """A note on what the hearing has led to."""
+    """A follow-up note on the results of the hearing."""
 
     at: datetime
     text: str
 
 
 class Hearing(msgspec.Struct, frozen=True, kw_only=True):
-    """A hearing on one topic. `sitting` counts the notices, from 1.
+    """A hearing on one topic; `sitting` counts its notices, starting at 1.
 
-    It decides nothing: `led_to` says whether it leads to cases, to a question for an assembly, or to nothing.
+    A hearing decides nothing. `led_to` records its result: cases, a question for an assembly, or no action.
     """
 
     id: UUID

@@ -1,7 +1,7 @@
-"""The life cycle of a hearing: every step, who may take it, and what it depends on. Pure.
+"""The life cycle of a hearing as a table: each transition, its roles and its guards. Pure.
 
-No stage can be skipped, and no step decides anything: a hearing ends in work for departments, in a question
-to an assembly, or in nothing.
+No stage can be skipped, and no step decides the topic: a hearing ends in work for departments, a question for
+an assembly, or no action.
 """
 
 from enum import StrEnum
@@ -13,11 +13,11 @@ from contracts.governance.events import ResolutionCertified
 from contracts.governance.views.hearings import HearingState as State
 from contracts.vocabulary import Role
 from services.governance.hearing import guards
-from services.governance.hearing.guards import Facts
+from services.governance.hearing.guards import GuardInput
 
 
 class Step(StrEnum):
-    """What is done to a hearing."""
+    """A command that applies to a hearing."""
 
     DRAFT = "draft"  # 拟定
     EDIT = "edit"  # 修改草案
@@ -52,7 +52,7 @@ class Step(StrEnum):
     CANCEL = "cancel"  # 取消
 
 
-Row = lifecycle.Row[State, Step, Role, Facts]
+Row = lifecycle.Row[State, Step, Role, GuardInput]
 command = partial(Row, Trigger.COMMAND)
 
 _COMMITTEE = frozenset({Role.COMMITTEE})

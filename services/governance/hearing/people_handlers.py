@@ -1,17 +1,17 @@
-"""What people do at a hearing: one function a command. No SQL, no broker call."""
+"""Command handlers for the participants of a hearing: registering, checking in, speaking, signing."""
 
 import secrets
 from operator import attrgetter
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
-from contracts.governance.commands import hearings as asks
+from contracts.governance.commands import hearings as commands
 from contracts.governance.views.hearings import HearingReceipt, RegistrationReceipt
 from contracts.vocabulary import Role
 from services.governance.authority import Actor
 from services.governance.hearing import taking_part
 from services.governance.hearing.errors import NotPresent, UnknownRegistration
-from services.governance.hearing.handlers import HEARING, facts_of, registration_of, save, to_move
+from services.governance.hearing.handlers import HEARING, guard_input, load_for_step, registration_of, save
 from services.governance.hearing.hearing import Hearing, Registration
 from services.governance.hearing.lifecycle import Step
 from services.governance.hearing.repository import Registrations
@@ -21,15 +21,18 @@ _LETTERS = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"
 _CODE_LENGTH = 8
 
 
-def register_for_hearing(message: asks.RegisterForHearing, uow: UnitOfWork) -> RegistrationReceipt:
-    """报名. Raises: Forbidden, UnknownHearing, IllegalTransition, RegistrationOver, RegisteredBefore."""
-    hearing, by = to_move(message.hearing_id, Step.REGISTER, uow)
+def register_for_hearing(message: commands.RegisterForHearing, uow: UnitOfWork) -> RegistrationReceipt:
+    """报名: register for a hearing.
+
+    Raises: Forbidden, UnknownHearing, IllegalTransition, RegistrationOver, RegisteredBefore.
+    """
+    hearing, by = load_for_step(message.hearing_id, Step.REGISTER, uow)
     account = by.account_id if by.role is Role.RESIDENT else None
     others = uow.store(Registrations).of(hearing.id)
     registered = account is not None and any(each.account_id == account for each in others)
     code = "".join(secrets.choice(_LETTERS) for _ in range(_CODE_LENGTH))
     attended = taking_part.register(
-        hearing, message, facts_of(hearing, by, uow, registered=registered), account_id=account, code=code
+        hearing, message, guard_input(hearing, by, uow, registered=registered), account_id=account, code=code
     )
     uow.store(Registrations).put(attended.registration.id, attended.registration)
     save(attended.hearing, uow, step=Step.REGISTER, by=by)
@@ -38,68 +41,92 @@ def register_for_hearing(message: asks.RegisterForHearing, uow: UnitOfWork) -> R
     )
 
 
-def withdraw_registration(message: asks.WithdrawRegistration, uow: UnitOfWork) -> HearingReceipt:
-    """取消报名. Raises: Forbidden, UnknownHearing, UnknownRegistration, what a guard refuses."""
-    hearing, by = to_move(message.hearing_id, Step.WITHDRAW, uow)
-    person = _own(registration_of(hearing, message.registration_id, uow), by)
-    left = taking_part.withdraw(hearing, facts_of(hearing, by, uow, person=person))
+def withdraw_registration(message: commands.WithdrawRegistration, uow: UnitOfWork) -> HearingReceipt:
+    """取消报名: withdraw a registration.
+
+    Raises: Forbidden, UnknownHearing, UnknownRegistration, or a guard's refusal.
+    """
+    hearing, by = load_for_step(message.hearing_id, Step.WITHDRAW, uow)
+    person = _check_ownership(registration_of(hearing, message.registration_id, uow), by)
+    left = taking_part.withdraw(hearing, guard_input(hearing, by, uow, person=person))
     uow.store(Registrations).put(left.registration.id, left.registration)
     return save(left.hearing, uow, step=Step.WITHDRAW, by=by)
 
 
-def check_in(message: asks.CheckIn, uow: UnitOfWork) -> HearingReceipt:
-    """签到. Raises: Forbidden, UnknownHearing, IllegalTransition, UnknownRegistration."""
-    hearing, by = to_move(message.hearing_id, Step.CHECK_IN, uow)
-    attended = taking_part.check_in(hearing, message.code, facts_of(hearing, by, uow))
+def check_in(message: commands.CheckIn, uow: UnitOfWork) -> HearingReceipt:
+    """签到: check in a panel member.
+
+    Raises: Forbidden, UnknownHearing, IllegalTransition, UnknownRegistration.
+    """
+    hearing, by = load_for_step(message.hearing_id, Step.CHECK_IN, uow)
+    attended = taking_part.check_in(hearing, message.code, guard_input(hearing, by, uow))
     uow.store(Registrations).put(attended.registration.id, attended.registration)
     return save(attended.hearing, uow, step=Step.CHECK_IN, by=by)
 
 
-def ask_floor(message: asks.AskFloor, uow: UnitOfWork) -> HearingReceipt:
-    """申请发言. Raises: Forbidden, UnknownHearing, UnknownRegistration, IllegalTransition, NotPresent."""
-    hearing, by = to_move(message.hearing_id, Step.ASK_FLOOR, uow)
-    person = _own(registration_of(hearing, message.registration_id, uow), by)
-    asked = taking_part.ask_floor(hearing, facts_of(hearing, by, uow, person=person))
+def ask_floor(message: commands.AskFloor, uow: UnitOfWork) -> HearingReceipt:
+    """申请发言: ask for the floor.
+
+    Raises: Forbidden, UnknownHearing, UnknownRegistration, IllegalTransition, NotPresent.
+    """
+    hearing, by = load_for_step(message.hearing_id, Step.ASK_FLOOR, uow)
+    person = _check_ownership(registration_of(hearing, message.registration_id, uow), by)
+    asked = taking_part.ask_floor(hearing, guard_input(hearing, by, uow, person=person))
     return save(asked, uow, step=Step.ASK_FLOOR, by=by)
 
 
-def give_floor(message: asks.GiveFloor, uow: UnitOfWork) -> HearingReceipt:
-    """请发言. Raises: Forbidden, UnknownHearing, UnknownRegistration, what a guard refuses."""
-    hearing, by = to_move(message.hearing_id, Step.GIVE_FLOOR, uow)
+def give_floor(message: commands.GiveFloor, uow: UnitOfWork) -> HearingReceipt:
+    """请发言: give a participant the floor.
+
+    Raises: Forbidden, UnknownHearing, UnknownRegistration, or a guard's refusal.
+    """
+    hearing, by = load_for_step(message.hearing_id, Step.GIVE_FLOOR, uow)
     person = registration_of(hearing, message.registration_id, uow)
-    given = taking_part.give_floor(hearing, facts_of(hearing, by, uow, person=person))
+    given = taking_part.give_floor(hearing, guard_input(hearing, by, uow, person=person))
     return save(given, uow, step=Step.GIVE_FLOOR, by=by)
 
 
-def submit_evidence(message: asks.SubmitEvidence, uow: UnitOfWork) -> HearingReceipt:
-    """提交材料. Raises: Forbidden, UnknownHearing, IllegalTransition, NotPresent, Invalid."""
-    hearing, by = to_move(message.hearing_id, Step.SUBMIT_EVIDENCE, uow)
+def submit_evidence(message: commands.SubmitEvidence, uow: UnitOfWork) -> HearingReceipt:
+    """提交材料: submit evidence.
+
+    Raises: Forbidden, UnknownHearing, IllegalTransition, NotPresent, Invalid.
+    """
+    hearing, by = load_for_step(message.hearing_id, Step.SUBMIT_EVIDENCE, uow)
     if by.role is Role.RESIDENT and not _is_present(hearing, by, uow):
         raise NotPresent
-    submitted = taking_part.submit_evidence(hearing, message.evidence, facts_of(hearing, by, uow))
+    submitted = taking_part.submit_evidence(hearing, message.evidence, guard_input(hearing, by, uow))
     return save(submitted, uow, step=Step.SUBMIT_EVIDENCE, by=by)
 
 
-def record_opinion(message: asks.RecordOpinion, uow: UnitOfWork) -> HearingReceipt:
-    """记录意见. Raises: Forbidden, UnknownHearing, UnknownRegistration, what a guard refuses, a length."""
-    hearing, by = to_move(message.hearing_id, Step.RECORD_OPINION, uow)
+def record_opinion(message: commands.RecordOpinion, uow: UnitOfWork) -> HearingReceipt:
+    """记录意见: record an opinion.
+
+    Raises: Forbidden, UnknownHearing, UnknownRegistration, TextTooShort, TextTooLong, or a guard's refusal.
+    """
+    hearing, by = load_for_step(message.hearing_id, Step.RECORD_OPINION, uow)
     person = registration_of(hearing, message.registration_id, uow)
-    recorded = taking_part.record_opinion(hearing, message, facts_of(hearing, by, uow, person=person))
+    recorded = taking_part.record_opinion(hearing, message, guard_input(hearing, by, uow, person=person))
     return save(recorded, uow, step=Step.RECORD_OPINION, by=by)
 
 
-def sign_minutes(message: asks.SignMinutes, uow: UnitOfWork) -> HearingReceipt:
-    """签署笔录. Raises: Forbidden, UnknownHearing, UnknownRegistration, what a guard refuses, a length."""
-    hearing, by = to_move(message.hearing_id, Step.SIGN_MINUTES, uow)
-    person = _own(registration_of(hearing, message.registration_id, uow), by)
-    at = facts_of(hearing, by, uow, person=person, signs=message.signs)
+def sign_minutes(message: commands.SignMinutes, uow: UnitOfWork) -> HearingReceipt:
+    """签署笔录: sign the minutes, or refuse to.
+
+    Raises: Forbidden, UnknownHearing, UnknownRegistration, TextTooShort, TextTooLong, or a guard's refusal.
+    """
+    hearing, by = load_for_step(message.hearing_id, Step.SIGN_MINUTES, uow)
+    person = _check_ownership(registration_of(hearing, message.registration_id, uow), by)
+    at = guard_input(hearing, by, uow, person=person, signs=message.signs)
     attended = taking_part.sign(hearing, message, at)
     uow.store(Registrations).put(attended.registration.id, attended.registration)
     return save(attended.hearing, uow, step=Step.SIGN_MINUTES, by=by)
 
 
-def _own(registration: Registration, by: Actor) -> Registration:
-    """Return a registration; a resident's has to be their own. Raises: UnknownRegistration."""
+def _check_ownership(registration: Registration, by: Actor) -> Registration:
+    """Return the registration, which must be the caller's own if they are a resident.
+
+    Raises: UnknownRegistration.
+    """
     if by.role is Role.RESIDENT and registration.account_id != by.account_id:
         raise UnknownRegistration
     return registration
@@ -113,12 +140,12 @@ def _is_present(hearing: Hearing, by: Actor, uow: UnitOfWork) -> bool:
 _REGISTRATION = (Registrations, attrgetter("registration_id"))
 
 COMMANDS: tuple[CommandRoute, ...] = (
-    command(asks.RegisterForHearing, register_for_hearing, loads=(HEARING,)),
-    command(asks.WithdrawRegistration, withdraw_registration, loads=(HEARING, _REGISTRATION)),
-    command(asks.CheckIn, check_in, loads=(HEARING,)),
-    command(asks.AskFloor, ask_floor, loads=(HEARING, _REGISTRATION)),
-    command(asks.GiveFloor, give_floor, loads=(HEARING, _REGISTRATION)),
-    command(asks.SubmitEvidence, submit_evidence, loads=(HEARING,)),
-    command(asks.RecordOpinion, record_opinion, loads=(HEARING, _REGISTRATION)),
-    command(asks.SignMinutes, sign_minutes, loads=(HEARING, _REGISTRATION)),
+    command(commands.RegisterForHearing, register_for_hearing, loads=(HEARING,)),
+    command(commands.WithdrawRegistration, withdraw_registration, loads=(HEARING, _REGISTRATION)),
+    command(commands.CheckIn, check_in, loads=(HEARING,)),
+    command(commands.AskFloor, ask_floor, loads=(HEARING, _REGISTRATION)),
+    command(commands.GiveFloor, give_floor, loads=(HEARING, _REGISTRATION)),
+    command(commands.SubmitEvidence, submit_evidence, loads=(HEARING,)),
+    command(commands.RecordOpinion, record_opinion, loads=(HEARING, _REGISTRATION)),
+    command(commands.SignMinutes, sign_minutes, loads=(HEARING, _REGISTRATION)),
 )

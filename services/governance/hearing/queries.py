@@ -1,4 +1,4 @@
-"""What can be asked about hearings, and who sees what."""
+"""Query handlers for hearings, with their permission checks."""
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
@@ -23,48 +23,50 @@ from contracts.governance.views.hearings import (
 )
 from contracts.vocabulary import Role
 from services.governance import paging
-from services.governance.authority import account_of, acting_in, community_of
+from services.governance.authority import account_of, authorize, community_of
 from services.governance.hearing import reads
-from services.governance.hearing.actions import Known, actions_of, next_of
+from services.governance.hearing.actions import HearingContext, actions_of, next_step
 from services.governance.hearing.errors import UnknownHearing
 from services.governance.hearing.hearing import Hearing, Registration
 
 
-def published(database: Database, query: ListHearings) -> HearingPage:
-    """Return the hearings that were noticed, for everybody. Raises: Invalid, MalformedCursor."""
-    behind, most = paging.decode(query.cursor), paging.checked(query.limit)
+def list_hearings(database: Database, query: ListHearings) -> HearingPage:
+    """Return a public page of announced hearings. Raises: Invalid, MalformedCursor."""
+    behind, limit = paging.decode(query.cursor), paging.checked_limit(query.limit)
     with database.reading() as connection:
-        return reads.page(connection, community=query.community, published=True, behind=behind, limit=most)
+        return reads.page(connection, community=query.community, published=True, behind=behind, limit=limit)
 
 
 def drafts(database: Database, principal: Principal, query: ListHearingDrafts) -> HearingPage:
-    """Return the drafts of one's own community. Raises: Forbidden, Invalid, MalformedCursor."""
+    """Return the draft hearings of the caller's community. Raises: Forbidden, Invalid, MalformedCursor."""
     community = community_of(principal, Role.COMMITTEE)
-    behind, most = paging.decode(query.cursor), paging.checked(query.limit)
+    behind, limit = paging.decode(query.cursor), paging.checked_limit(query.limit)
     with database.reading() as connection:
-        return reads.page(connection, community=community, published=False, behind=behind, limit=most)
+        return reads.page(connection, community=community, published=False, behind=behind, limit=limit)
 
 
-def one(database: Database, query: GetHearing) -> HearingView:
-    """Return a hearing that was noticed, for everybody. Raises: UnknownHearing."""
+def get_hearing(database: Database, query: GetHearing) -> HearingView:
+    """Return the public view of an announced hearing. Raises: UnknownHearing."""
     with database.reading() as connection:
-        return reads.view(connection, _noticed(reads.one(connection, query.hearing_id)))
+        return reads.view(connection, _require_announced(reads.find(connection, query.hearing_id)))
 
 
 def hearing_actions(database: Database, principal: Principal, query: ListHearingActions) -> HearingActions:
-    """Return the steps that the committee may take, of a draft too. Raises: UnknownHearing."""
+    """Return the steps that the committee may take on a hearing or draft. Raises: UnknownHearing."""
     with database.reading() as connection:
-        hearing, now = reads.one(connection, query.hearing_id), cell_now(connection)
+        hearing, now = reads.find(connection, query.hearing_id), cell_now(connection)
         if hearing is None or hearing.community != community_of(principal, Role.COMMITTEE):
             raise UnknownHearing
-        known = Known(reads.registrations(connection, hearing.id), reads.work_open(connection, hearing))
+        context = HearingContext(
+            reads.registrations(connection, hearing.id), reads.work_open(connection, hearing)
+        )
         steps = reads.steps(connection, hearing.id)
     return HearingActions(
         hearing_id=hearing.id,
         title=hearing.title,
         state=hearing.state,
-        next=next_of(hearing),
-        actions=actions_of(hearing, known, principal, now=now),
+        next=next_step(hearing),
+        actions=actions_of(hearing, context, principal, now=now),
         steps=steps,
         draft=_draft(hearing),
     )
@@ -79,21 +81,21 @@ def _draft(hearing: Hearing) -> HearingDraft | None:
 
 
 def draw(database: Database, query: GetDraw) -> Draw:
-    """Return everything by which a hearing's draw is repeated. Raises: UnknownHearing."""
+    """Return the data needed to reproduce a hearing's draw. Raises: UnknownHearing."""
     with database.reading() as connection:
-        return reads.draw(connection, _noticed(reads.one(connection, query.hearing_id)))
+        return reads.draw(connection, _require_announced(reads.find(connection, query.hearing_id)))
 
 
 def registrations(database: Database, principal: Principal, query: ListRegistrations) -> Registrations:
-    """Return a resident's own registration with its code, or to who runs the hearing all with names.
+    """Return all registrations with names to staff, or a resident's own with its check-in code.
 
     Raises: UnknownHearing, Forbidden.
     """
     hearing_id = query.hearing_id
     with database.reading() as connection:
-        hearing = _noticed(reads.one(connection, hearing_id))
+        hearing = _require_announced(reads.find(connection, hearing_id))
         people = reads.registrations(connection, hearing_id)
-    role = acting_in(principal, hearing.community, Role.COMMITTEE, Role.CLERK, Role.RESIDENT)
+    role = authorize(principal, hearing.community, Role.COMMITTEE, Role.CLERK, Role.RESIDENT)
     if role is not Role.RESIDENT:
         items = tuple(_view(each, name=each.name or None) for each in people)
     else:
@@ -102,7 +104,7 @@ def registrations(database: Database, principal: Principal, query: ListRegistrat
     return Registrations(hearing_id=hearing_id, items=items)
 
 
-def _noticed(hearing: Hearing | None) -> Hearing:
+def _require_announced(hearing: Hearing | None) -> Hearing:
     if hearing is None or hearing.noticed_at is None:
         raise UnknownHearing
     return hearing
@@ -123,9 +125,9 @@ def _view(each: Registration, *, name: str | None = None, code: str | None = Non
 
 
 QUERIES = (
-    answer_anyone(ListHearings, published),
+    answer_anyone(ListHearings, list_hearings),
     answer(ListHearingDrafts, drafts),
-    answer_anyone(GetHearing, one),
+    answer_anyone(GetHearing, get_hearing),
     answer(ListHearingActions, hearing_actions),
     answer_anyone(GetDraw, draw),
     answer(ListRegistrations, registrations),

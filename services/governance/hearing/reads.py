@@ -9,7 +9,7 @@ from chassis.data import direct
 from contracts.governance.views import hearings as views
 from contracts.governance.views.hearings import HearingState as State
 from contracts.governance.views.topics import TopicState
-from services.governance.decided_work import reads as work
+from services.governance.decided_work import reads as work_reads
 from services.governance.hearing.hearing import Hearing, Minutes, Registration
 from services.governance.hearing.repository import Hearings, Registrations
 from services.governance.paging import CURSORS, Cursor, page_clause, parameters
@@ -63,24 +63,26 @@ def page(
     """Return a page of published hearings, or of drafts, newest first."""
     given = {**parameters(community, behind, limit), "published": published}
     found = direct.records(connection, _PAGE, given)
-    lines, further = CURSORS.page(found, limit, lambda last: Cursor(last["drafted_at"], last["hearing_id"]))
+    lines, next_cursor = CURSORS.page(
+        found, limit, lambda last: Cursor(last["drafted_at"], last["hearing_id"])
+    )
     items = tuple(msgspec.convert(line, views.HearingSummary) for line in lines)
-    return views.HearingPage(items=items, next_cursor=further)
+    return views.HearingPage(items=items, next_cursor=next_cursor)
 
 
-def one(connection: Connection, hearing_id: UUID) -> Hearing | None:
-    """Return a hearing, published or not."""
+def find(connection: Connection, hearing_id: UUID) -> Hearing | None:
+    """Return a hearing whether or not it is published, or None."""
     return Hearings.find(connection, [hearing_id]).get(hearing_id)
 
 
 def registrations(connection: Connection, hearing_id: UUID) -> tuple[Registration, ...]:
-    """Return a hearing's registrations that stand by seat, followed by those without a seat."""
+    """Return a hearing's active registrations in seat order, then those without a seat."""
     clause = "WHERE hearing_id = %(id)s AND withdrawn_at IS NULL ORDER BY seat, id"
     return tuple(Registrations.read(connection, clause, {"id": hearing_id}))
 
 
 def view(connection: Connection, hearing: Hearing) -> views.HearingView:
-    """Return a hearing for the public, with seats instead of names."""
+    """Return the public view of a hearing, which identifies speakers by seat."""
     people = registrations(connection, hearing.id)
     seats = {each.id: each.seat or 0 for each in people}
     final = hearing.state in _AFTER_SIGNING
@@ -117,14 +119,14 @@ def view(connection: Connection, hearing: Hearing) -> views.HearingView:
         ),
         minutes=hearing.minutes if final else None,
         minutes_sha256=hearing.minutes_sha256 if final else None,
-        earlier_minutes=tuple(map(_earlier, hearing.earlier_minutes)) if final else (),
+        earlier_minutes=tuple(map(_earlier_minutes_view, hearing.earlier_minutes)) if final else (),
         follow_up=tuple(views.FollowUpNote(at=each.at, text=each.text) for each in hearing.notes),
-        work=work.of(connection, [hearing.id]),
+        work=work_reads.for_decisions(connection, [hearing.id]),
         **{name: getattr(hearing, name) for name in _ALIKE},
     )
 
 
-def _earlier(minutes: Minutes) -> views.EarlierMinutes:
+def _earlier_minutes_view(minutes: Minutes) -> views.EarlierMinutes:
     return views.EarlierMinutes(
         text=minutes.text,
         sha256=minutes.sha256,
@@ -140,11 +142,11 @@ def steps(connection: Connection, hearing_id: UUID) -> tuple[views.HearingStep, 
 
 
 def work_open(connection: Connection, hearing: Hearing) -> int:
-    """Return how much of what a hearing has led to is not done."""
+    """Count the unfinished work that resulted from a hearing."""
     if hearing.led_to is State.TO_ASSEMBLY:
         topic = Topics.find(connection, [hearing.topic_id]).get(hearing.topic_id)
         return int(topic is None or topic.state is not TopicState.DECIDED)
-    return sum(not each.done for each in work.of(connection, [hearing.id]))
+    return sum(not each.done for each in work_reads.for_decisions(connection, [hearing.id]))
 
 
 def draw(connection: Connection, hearing: Hearing) -> views.Draw:

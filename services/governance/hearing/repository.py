@@ -31,7 +31,7 @@ class Registrations(TableStore[UUID, Registration], table=hearing_registration):
     """The registrations, protected by the lock on their hearing."""
 
     def of(self, hearing_id: UUID) -> tuple[Registration, ...]:
-        """Return a hearing's registrations that stand, by id, including changes of this unit of work."""
+        """Return a hearing's active registrations in id order, including unsaved changes."""
         new = (*self._kept.values(), *self._staged.values())
         ids = {*self.connection.scalars(_OF_HEARING, {"hearing": hearing_id})}
         ids.update(each.id for each in new if each.hearing_id == hearing_id)

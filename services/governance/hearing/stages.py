@@ -1,4 +1,4 @@
-"""The stages of a hearing, from its draft to its archive. Pure."""
+"""The stages of a hearing, from draft to archive. Pure."""
 
 from datetime import datetime
 from hashlib import sha256
@@ -13,7 +13,7 @@ from contracts.governance.views.hearings import Answered
 from services.governance.authority import Actor
 from services.governance.hearing.drawing import draw
 from services.governance.hearing.errors import UnknownOpinion
-from services.governance.hearing.guards import Facts, ends_at, paused_s, speech_of
+from services.governance.hearing.guards import GuardInput, current_speech, ends_at, paused_s
 from services.governance.hearing.hearing import (
     LARGEST_PANEL,
     LONGEST_NOTICE_DAYS,
@@ -40,8 +40,8 @@ SHORTEST_REASON, LONGEST_REASON = 2, 5_000
 _REASONED = frozenset({Step.ADJOURN, Step.CANCEL, Step.TO_ASSEMBLY, Step.TAKE_NO_ACTION})
 
 
-class Seated(NamedTuple):
-    """A hearing, and its registrations as far as they have changed."""
+class StageOutcome(NamedTuple):
+    """A hearing after a step, and the registrations that the step changed."""
 
     hearing: Hearing
     registrations: tuple[Registration, ...]
@@ -50,35 +50,35 @@ class Seated(NamedTuple):
 def draft(
     command: DraftHearing, topic: Topic, *, under_way: bool = False, by: Actor, now: datetime
 ) -> Hearing:
-    """拟定. `under_way` says that the topic has another hearing.
+    """拟定: draft a hearing; `under_way` means that the topic has another open one.
 
-    Raises: Forbidden, HearingExists, IllegalTransition, Invalid, a text's length.
+    Raises: Forbidden, HearingExists, IllegalTransition, Invalid, TextTooShort, TextTooLong.
     """
-    row = transition(None, Step.DRAFT, Facts(by=by.role, now=now, topic=topic, under_way=under_way))
+    row = transition(None, Step.DRAFT, GuardInput(by=by.role, now=now, topic=topic, under_way=under_way))
     return Hearing(
         id=command.hearing_id,
         topic_id=topic.id,
         community=topic.community,
         state=row.target,
-        **_content(command),
+        **_draft_fields(command),
         drafted_by=by.account_id,
         drafted_at=now,
     )
 
 
-def edit(hearing: Hearing, command: EditHearing, facts: Facts) -> Hearing:
-    """修改草案. Raises: IllegalTransition, Invalid, a text's length."""
+def edit(hearing: Hearing, command: EditHearing, facts: GuardInput) -> Hearing:
+    """修改草案: edit the draft. Raises: IllegalTransition, Invalid, TextTooShort, TextTooLong."""
     row = transition(hearing.state, Step.EDIT, facts)
-    return moved(hearing, row, **_content(command))
+    return apply_row(hearing, row, **_draft_fields(command))
 
 
-def notice(hearing: Hearing, command: NoticeHearing, facts: Facts) -> Seated:
-    """公告, of the first sitting or, after an adjournment, of another. Seats are drawn anew.
+def notice(hearing: Hearing, command: NoticeHearing, facts: GuardInput) -> StageOutcome:
+    """公告: announce the first sitting, or another after an adjournment; seats will be drawn again.
 
-    Raises: IllegalTransition, NoticeTooShort, Invalid, a text's length.
+    Raises: IllegalTransition, NoticeTooShort, Invalid, TextTooShort, TextTooLong.
     """
     row = transition(hearing.state, Step.NOTICE, facts)
-    noticed = moved(
+    noticed = apply_row(
         hearing,
         row,
         sitting=hearing.sitting + 1,
@@ -92,23 +92,26 @@ def notice(hearing: Hearing, command: NoticeHearing, facts: Facts) -> Seated:
         reason=None,
     )
     free = (msgspec.structs.replace(each, seat=None, present=False) for each in facts.registrations)
-    return Seated(noticed, tuple(free))
+    return StageOutcome(noticed, tuple(free))
 
 
-def lock_seats(hearing: Hearing, facts: Facts) -> Seated:
-    """确定代表. Raises: IllegalTransition, RegistrationNotOver, Invalid, TooFewRepresentatives."""
+def lock_seats(hearing: Hearing, facts: GuardInput) -> StageOutcome:
+    """确定代表: draw the panel.
+
+    Raises: IllegalTransition, RegistrationNotOver, Invalid, TooFewRepresentatives.
+    """
     row = transition(hearing.state, Step.LOCK_SEATS, facts)
     drawn = draw(hearing.id, facts.registrations, seats=hearing.seats, value=facts.public_value)
     seats = {registration: seat for seat, registration in enumerate(drawn.panel, start=1)}
     seated = (msgspec.structs.replace(each, seat=seats.get(each.id)) for each in facts.registrations)
-    locked = moved(hearing, row, public_value=facts.public_value.strip(), seed=drawn.seed)
-    return Seated(locked, tuple(seated))
+    locked = apply_row(hearing, row, public_value=facts.public_value.strip(), seed=drawn.seed)
+    return StageOutcome(locked, tuple(seated))
 
 
-def take(hearing: Hearing, step: PlainStep, reason: str, facts: Facts) -> Hearing:
-    """Take a step that needs no more than a reason.
+def take_plain_step(hearing: Hearing, step: PlainStep, reason: str, facts: GuardInput) -> Hearing:
+    """Take a step whose only input is a reason.
 
-    Raises: IllegalTransition, what a guard refuses, a text's length.
+    Raises: IllegalTransition, TextTooShort, TextTooLong, or a guard's refusal.
     """
     named = Step(step.value)
     row = transition(hearing.state, named, facts)
@@ -120,27 +123,27 @@ def take(hearing: Hearing, step: PlainStep, reason: str, facts: Facts) -> Hearin
     if named is Step.OPEN:
         changes["opened_at"] = facts.now
     if named in (Step.PAUSE_SPEECH, Step.RESUME_SPEECH):
-        changes["speeches"] = _paused(hearing, step=named, now=facts.now)
+        changes["speeches"] = _pause_or_resume(hearing, step=named, now=facts.now)
     if named in (Step.END_SPEECH, Step.CLOSE):
-        changes["speeches"] = speeches_ended(hearing, now=facts.now)
+        changes["speeches"] = end_current_speech(hearing, now=facts.now)
     if named is Step.CLOSE:
         changes["closed_at"] = facts.now
-    return moved(hearing, row, **changes)
+    return apply_row(hearing, row, **changes)
 
 
-def write_minutes(hearing: Hearing, text: str, facts: Facts) -> Seated:
-    """制作笔录. Where somebody has refused to sign the minutes before, everybody signs again.
+def write_minutes(hearing: Hearing, text: str, facts: GuardInput) -> StageOutcome:
+    """制作笔录: write the minutes. If they replace a version that was refused, everybody signs again.
 
-    Raises: IllegalTransition, SignedBefore, Invalid, a text's length.
+    Raises: IllegalTransition, SignedBefore, Invalid, TextTooShort, TextTooLong.
     """
     row = transition(hearing.state, Step.WRITE_MINUTES, facts)
     minutes = fit_text(text, "text", SHORTEST_TEXT, LONGEST_TEXT)
     answered = tuple(each for each in facts.registrations if each.signed is not None)
     earlier = hearing.earlier_minutes
     if answered:
-        earlier = (*earlier, _replaced(hearing, answered, now=facts.now))
-        _within(len(earlier), 0, MOST_CORRECTIONS, "text")
-    written = moved(
+        earlier = (*earlier, _superseded_minutes(hearing, answered, now=facts.now))
+        _check_range(len(earlier), 0, MOST_CORRECTIONS, "text")
+    written = apply_row(
         hearing,
         row,
         minutes=minutes,
@@ -148,10 +151,10 @@ def write_minutes(hearing: Hearing, text: str, facts: Facts) -> Seated:
         earlier_minutes=earlier,
     )
     unsigned = (msgspec.structs.replace(each, signed=None, signed_at=None, refusal=None) for each in answered)
-    return Seated(written, tuple(unsigned))
+    return StageOutcome(written, tuple(unsigned))
 
 
-def _replaced(hearing: Hearing, answered: tuple[Registration, ...], *, now: datetime) -> Minutes:
+def _superseded_minutes(hearing: Hearing, answered: tuple[Registration, ...], *, now: datetime) -> Minutes:
     assert hearing.minutes is not None, "nobody signs what is not written"
     return Minutes(
         text=hearing.minutes,
@@ -162,8 +165,11 @@ def _replaced(hearing: Hearing, answered: tuple[Registration, ...], *, now: date
     )
 
 
-def answer(hearing: Hearing, opinion_id: UUID, answer: Answered, reason: str, facts: Facts) -> Hearing:
-    """答复意见; again until the report is out. Raises: IllegalTransition, UnknownOpinion, a length."""
+def answer(hearing: Hearing, opinion_id: UUID, answer: Answered, reason: str, facts: GuardInput) -> Hearing:
+    """答复意见: answer an opinion; the answer can be changed until the report is published.
+
+    Raises: IllegalTransition, UnknownOpinion, TextTooShort, TextTooLong.
+    """
     row = transition(hearing.state, Step.ANSWER_OPINION, facts)
     if not any(each.id == opinion_id for each in hearing.opinions):
         raise UnknownOpinion
@@ -172,33 +178,36 @@ def answer(hearing: Hearing, opinion_id: UUID, answer: Answered, reason: str, fa
         msgspec.structs.replace(each, answer=answer, reason=reason) if each.id == opinion_id else each
         for each in hearing.opinions
     )
-    return moved(hearing, row, opinions=opinions)
+    return apply_row(hearing, row, opinions=opinions)
 
 
-def publish(hearing: Hearing, text: str, facts: Facts) -> Hearing:
-    """公布报告. Raises: IllegalTransition, OpinionsUnanswered, a text's length."""
+def publish(hearing: Hearing, text: str, facts: GuardInput) -> Hearing:
+    """公布报告: publish the report.
+
+    Raises: IllegalTransition, OpinionsUnanswered, TextTooShort, TextTooLong.
+    """
     row = transition(hearing.state, Step.PUBLISH_REPORT, facts)
-    return moved(hearing, row, report=fit_text(text, "text", SHORTEST_TEXT, LONGEST_TEXT))
+    return apply_row(hearing, row, report=fit_text(text, "text", SHORTEST_TEXT, LONGEST_TEXT))
 
 
-def dispatch(hearing: Hearing, number: int, facts: Facts) -> Hearing:
-    """交办, of `number` actions. Raises: IllegalTransition, Invalid."""
+def dispatch(hearing: Hearing, number: int, facts: GuardInput) -> Hearing:
+    """交办: record that the hearing leads to `number` actions. Raises: IllegalTransition, Invalid."""
     row = transition(hearing.state, Step.DISPATCH, facts)
-    _within(number, 1, MOST_ACTIONS, "actions")
-    return moved(hearing, row, led_to=row.target)
+    _check_range(number, 1, MOST_ACTIONS, "actions")
+    return apply_row(hearing, row, led_to=row.target)
 
 
-def note(hearing: Hearing, text: str, facts: Facts) -> Hearing:
-    """记录落实情况. Raises: IllegalTransition, Invalid, a text's length."""
+def note(hearing: Hearing, text: str, facts: GuardInput) -> Hearing:
+    """记录落实情况: add a follow-up note. Raises: IllegalTransition, Invalid, TextTooShort, TextTooLong."""
     row = transition(hearing.state, Step.RECORD_FOLLOW_UP, facts)
-    _within(len(hearing.notes) + 1, 1, MOST_NOTES, "follow_up")
+    _check_range(len(hearing.notes) + 1, 1, MOST_NOTES, "follow_up")
     written = Note(at=facts.now, text=fit_text(text, "text", SHORTEST_REASON, LONGEST_REASON))
-    return moved(hearing, row, notes=(*hearing.notes, written))
+    return apply_row(hearing, row, notes=(*hearing.notes, written))
 
 
-def speeches_ended(hearing: Hearing, *, now: datetime) -> tuple[Speech, ...]:
-    """Return the speeches with the current one ended, at the latest when its time was up."""
-    current = speech_of(hearing)
+def end_current_speech(hearing: Hearing, *, now: datetime) -> tuple[Speech, ...]:
+    """Return the speeches with the current one ended, no later than its time limit."""
+    current = current_speech(hearing)
     if current is None:
         return hearing.speeches
     ended = msgspec.structs.replace(
@@ -210,9 +219,9 @@ def speeches_ended(hearing: Hearing, *, now: datetime) -> tuple[Speech, ...]:
     return tuple(ended if each is current else each for each in hearing.speeches)
 
 
-def _paused(hearing: Hearing, *, step: Step, now: datetime) -> tuple[Speech, ...]:
-    """Return the speeches with the clock of the current one stopped, or running again."""
-    current = speech_of(hearing)
+def _pause_or_resume(hearing: Hearing, *, step: Step, now: datetime) -> tuple[Speech, ...]:
+    """Return the speeches with the current one paused or resumed."""
+    current = current_speech(hearing)
     assert current is not None, "somebody speaks"
     paused_at = (current.paused_at or now) if step is Step.PAUSE_SPEECH else None
     passed = current.paused_s if step is Step.PAUSE_SPEECH else paused_s(current, now=now)
@@ -220,16 +229,16 @@ def _paused(hearing: Hearing, *, step: Step, now: datetime) -> tuple[Speech, ...
     return tuple(changed if each is current else each for each in hearing.speeches)
 
 
-def moved(hearing: Hearing, row: Row, **changes: object) -> Hearing:
-    """Return a hearing after a step."""
+def apply_row(hearing: Hearing, row: Row, **changes: object) -> Hearing:
+    """Return the hearing in the row's target state, with the changes and a new version."""
     return msgspec.structs.replace(hearing, state=row.target, version=hearing.version + 1, **changes)
 
 
-def _content(command: DraftHearing | EditHearing) -> dict[str, Any]:
-    """Return what a draft says. Raises: Invalid, a text's length."""
-    _within(command.seats, SMALLEST_PANEL, LARGEST_PANEL, "seats")
-    _within(command.speech_minutes, SHORTEST_SPEECH, LONGEST_SPEECH, "speech_minutes")
-    _within(command.notice_days, NOTICE_DAYS, LONGEST_NOTICE_DAYS, "notice_days")
+def _draft_fields(command: DraftHearing | EditHearing) -> dict[str, Any]:
+    """Validate and return the fields of a draft. Raises: Invalid, TextTooShort, TextTooLong."""
+    _check_range(command.seats, SMALLEST_PANEL, LARGEST_PANEL, "seats")
+    _check_range(command.speech_minutes, SHORTEST_SPEECH, LONGEST_SPEECH, "speech_minutes")
+    _check_range(command.notice_days, NOTICE_DAYS, LONGEST_NOTICE_DAYS, "notice_days")
     return {
         "title": fit_text(command.title, "title", SHORTEST_TITLE, LONGEST_TITLE),
         "seats": command.seats,
@@ -238,6 +247,6 @@ def _content(command: DraftHearing | EditHearing) -> dict[str, Any]:
     }
 
 
-def _within(number: int, low: int, high: int, field: str) -> None:
+def _check_range(number: int, low: int, high: int, field: str) -> None:
     if not low <= number <= high:
         raise Invalid(f"from {low} to {high}", field=field)

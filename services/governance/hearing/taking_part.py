@@ -1,4 +1,4 @@
-"""What people do at a hearing: register, check in, speak, sign. Pure."""
+"""The steps of a hearing's participants: registering, checking in, speaking, signing. Pure."""
 
 from typing import NamedTuple
 from uuid import UUID
@@ -9,7 +9,7 @@ from chassis.refusal import Invalid
 from contracts.governance.commands.hearings import RecordOpinion, RegisterForHearing, SignMinutes
 from contracts.vocabulary import Evidence
 from services.governance.hearing.errors import RegisteredBefore
-from services.governance.hearing.guards import Facts
+from services.governance.hearing.guards import GuardInput
 from services.governance.hearing.hearing import (
     MOST_EVIDENCE,
     MOST_OPINIONS,
@@ -19,31 +19,26 @@ from services.governance.hearing.hearing import (
     Speech,
 )
 from services.governance.hearing.lifecycle import Step, transition
-from services.governance.hearing.stages import (
-    LONGEST_REASON,
-    SHORTEST_REASON,
-    moved,
-    speeches_ended,
-)
+from services.governance.hearing.stages import LONGEST_REASON, SHORTEST_REASON, apply_row, end_current_speech
 from services.wording import fit_text
 
 SHORTEST_NAME, LONGEST_NAME = 1, 64
 SHORTEST_OPINION, LONGEST_OPINION = 2, 5_000
 
 
-class Attended(NamedTuple):
-    """A hearing after a step of somebody who takes part, and that person's registration."""
+class ParticipantOutcome(NamedTuple):
+    """A hearing after a participant's step, and that participant's registration."""
 
     hearing: Hearing
     registration: Registration
 
 
 def register(
-    hearing: Hearing, command: RegisterForHearing, facts: Facts, *, account_id: UUID | None, code: str
-) -> Attended:
-    """报名, by an account or, where a clerk registers somebody, by name.
+    hearing: Hearing, command: RegisterForHearing, facts: GuardInput, *, account_id: UUID | None, code: str
+) -> ParticipantOutcome:
+    """报名: register a participant by account, or by name if a clerk does it.
 
-    Raises: IllegalTransition, RegistrationOver, RegisteredBefore, a text's length.
+    Raises: IllegalTransition, RegistrationOver, RegisteredBefore, TextTooShort, TextTooLong.
     """
     row = transition(hearing.state, Step.REGISTER, facts)
     name = ""
@@ -61,36 +56,38 @@ def register(
         code=code,
         registered_at=facts.now,
     )
-    return Attended(moved(hearing, row), registration)
+    return ParticipantOutcome(apply_row(hearing, row), registration)
 
 
-def withdraw(hearing: Hearing, facts: Facts) -> Attended:
-    """取消报名. Raises: IllegalTransition, RegistrationOver."""
+def withdraw(hearing: Hearing, facts: GuardInput) -> ParticipantOutcome:
+    """取消报名: withdraw a registration. Raises: IllegalTransition, RegistrationOver."""
     row = transition(hearing.state, Step.WITHDRAW, facts)
-    return Attended(moved(hearing, row), msgspec.structs.replace(_person(facts), withdrawn_at=facts.now))
+    return ParticipantOutcome(
+        apply_row(hearing, row), msgspec.structs.replace(_person(facts), withdrawn_at=facts.now)
+    )
 
 
-def check_in(hearing: Hearing, code: str, facts: Facts) -> Attended:
-    """签到, by the code of a seat. Raises: IllegalTransition, TooEarly, UnknownRegistration."""
+def check_in(hearing: Hearing, code: str, facts: GuardInput) -> ParticipantOutcome:
+    """签到: check in a panel member by code. Raises: IllegalTransition, TooEarly, UnknownRegistration."""
     sought = code.strip().upper()
     seated = (each for each in facts.registrations if each.seat is not None)
     facts = msgspec.structs.replace(
         facts, person=next((each for each in seated if each.code == sought), None)
     )
     row = transition(hearing.state, Step.CHECK_IN, facts)
-    return Attended(moved(hearing, row), msgspec.structs.replace(_person(facts), present=True))
+    return ParticipantOutcome(apply_row(hearing, row), msgspec.structs.replace(_person(facts), present=True))
 
 
-def ask_floor(hearing: Hearing, facts: Facts) -> Hearing:
-    """申请发言. Raises: IllegalTransition, NotPresent, AskedBefore."""
+def ask_floor(hearing: Hearing, facts: GuardInput) -> Hearing:
+    """申请发言: ask for the floor. Raises: IllegalTransition, NotPresent, AskedBefore."""
     row = transition(hearing.state, Step.ASK_FLOOR, facts)
     person = _person(facts)
-    asked = Speech(registration_id=person.id, side=person.side, asked_at=facts.now)
-    return moved(hearing, row, speeches=(*hearing.speeches, asked))
+    speech = Speech(registration_id=person.id, side=person.side, asked_at=facts.now)
+    return apply_row(hearing, row, speeches=(*hearing.speeches, speech))
 
 
-def give_floor(hearing: Hearing, facts: Facts) -> Hearing:
-    """请发言. A speaker whose time is up loses the floor.
+def give_floor(hearing: Hearing, facts: GuardInput) -> Hearing:
+    """请发言: give a participant the floor. A speaker whose time is up loses the floor.
 
     Raises: IllegalTransition, NotPresent, NotAsked, FloorTaken, OtherSideWaits.
     """
@@ -100,23 +97,26 @@ def give_floor(hearing: Hearing, facts: Facts) -> Hearing:
         msgspec.structs.replace(each, started_at=facts.now)
         if each.registration_id == person.id and each.started_at is None
         else each
-        for each in speeches_ended(hearing, now=facts.now)
+        for each in end_current_speech(hearing, now=facts.now)
     ]
-    return moved(hearing, row, speeches=tuple(speeches))
+    return apply_row(hearing, row, speeches=tuple(speeches))
 
 
-def submit_evidence(hearing: Hearing, files: tuple[Evidence, ...], facts: Facts) -> Hearing:
-    """提交材料. Raises: IllegalTransition, Invalid."""
+def submit_evidence(hearing: Hearing, files: tuple[Evidence, ...], facts: GuardInput) -> Hearing:
+    """提交材料: submit evidence. Raises: IllegalTransition, Invalid."""
     row = transition(hearing.state, Step.SUBMIT_EVIDENCE, facts)
     known = {each.media_id for each in hearing.evidence}
     evidence = (*hearing.evidence, *(each for each in files if each.media_id not in known))
     if not files or len(evidence) > MOST_EVIDENCE:
         raise Invalid(f"from 1 to {MOST_EVIDENCE}", field="evidence")
-    return moved(hearing, row, evidence=evidence)
+    return apply_row(hearing, row, evidence=evidence)
 
 
-def record_opinion(hearing: Hearing, command: RecordOpinion, facts: Facts) -> Hearing:
-    """记录意见, until the report. Raises: IllegalTransition, NotPresent, Invalid, a text's length."""
+def record_opinion(hearing: Hearing, command: RecordOpinion, facts: GuardInput) -> Hearing:
+    """记录意见: record an opinion, which is possible until the report is published.
+
+    Raises: IllegalTransition, NotPresent, Invalid, TextTooShort, TextTooLong.
+    """
     row = transition(hearing.state, Step.RECORD_OPINION, facts)
     person = _person(facts)
     if len(hearing.opinions) >= MOST_OPINIONS or any(
@@ -130,13 +130,14 @@ def record_opinion(hearing: Hearing, command: RecordOpinion, facts: Facts) -> He
         text=fit_text(command.text, "text", SHORTEST_OPINION, LONGEST_OPINION),
         recorded_at=facts.now,
     )
-    return moved(hearing, row, opinions=(*hearing.opinions, opinion))
+    return apply_row(hearing, row, opinions=(*hearing.opinions, opinion))
 
 
-def sign(hearing: Hearing, command: SignMinutes, facts: Facts) -> Attended:
-    """签署笔录, or 拒绝签署 with the reason.
+def sign(hearing: Hearing, command: SignMinutes, facts: GuardInput) -> ParticipantOutcome:
+    """签署笔录, 拒绝签署: sign the minutes, or refuse with a reason.
 
-    Raises: IllegalTransition, NotPresent, SignsThemselves, MinutesMissing, SignedBefore, a text's length.
+    Raises: IllegalTransition, NotPresent, SignsThemselves, MinutesMissing, SignedBefore, TextTooShort,
+    TextTooLong.
     """
     row = transition(hearing.state, Step.SIGN_MINUTES, facts)
     refusal = None
@@ -145,9 +146,9 @@ def sign(hearing: Hearing, command: SignMinutes, facts: Facts) -> Attended:
     signed = msgspec.structs.replace(
         _person(facts), signed=command.signs, signed_at=facts.now, refusal=refusal
     )
-    return Attended(moved(hearing, row), signed)
+    return ParticipantOutcome(apply_row(hearing, row), signed)
 
 
-def _person(facts: Facts) -> Registration:
+def _person(facts: GuardInput) -> Registration:
     assert facts.person is not None, "the guards let nobody else through"
     return facts.person

@@ -1,10 +1,10 @@
-"""Why money is not moved. Pure."""
+"""Refusals of ledger commands. Pure."""
 
 from chassis.refusal import Refusal
 
 
 class NotEnoughMoney(Refusal):
-    """A community would pay more than a fund holds."""
+    """The payment would overdraw one of the community's funds."""
 
     code = "not_enough_money"
 

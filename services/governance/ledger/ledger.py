@@ -1,7 +1,7 @@
-"""Transfers between accounts, and the rules for them. Pure.
+"""Transfers between accounts, and their rules. Pure.
 
-A transfer takes one amount from one account and gives it to another, so every entry balances. Accounts
-outside of the communities go below zero: they show where the money has come from.
+A transfer debits one account and credits another by the same amount, so every entry balances. Accounts
+outside the communities go negative, which shows where the money came from.
 """
 
 from collections import Counter
@@ -31,7 +31,7 @@ class Account(NamedTuple):
 
 
 class Transfer(msgspec.Struct, frozen=True, kw_only=True):
-    """A line of an entry. The entry of a reorganisation has its id, and nobody who made it."""
+    """One line of a ledger entry. For a reorganisation, `entry_id` is its id and `made_by` is None."""
 
     entry_id: UUID
     day: date
@@ -52,8 +52,8 @@ class Transfer(msgspec.Struct, frozen=True, kw_only=True):
 Balances = Counter[Account]
 
 
-def of_department(code: str) -> str:
-    """Return a department as the holder of accounts."""
+def department_holder(code: str) -> str:
+    """Return the account holder name of a department."""
     return f"department:{code}"
 
 
@@ -62,22 +62,22 @@ def is_community(holder: str) -> bool:
     return ":" not in holder
 
 
-def checked(amount_fen: int) -> int:
-    """Return an amount that can be moved. Raises: Invalid."""
+def checked_amount(amount_fen: int) -> int:
+    """Return an amount if it is within the allowed range. Raises: Invalid."""
     if not 1 <= amount_fen <= MOST_FEN:
         raise Invalid(field="amount_fen")
     return amount_fen
 
 
 def budget_by_fund(amount_fen: int, party_percent: int) -> dict[Fund, int]:
-    """Divide a work budget; Party-building gets its share rounded up. Raises: Invalid."""
+    """Split a work budget by fund, rounding the Party-building share up. Raises: Invalid."""
     if not PARTY_PERCENT <= party_percent <= 100:  # noqa: PLR2004 - the whole
         raise Invalid(field="party_percent")
-    party = -(-checked(amount_fen) * party_percent // 100)
+    party = -(-checked_amount(amount_fen) * party_percent // 100)
     return {fund: part for fund, part in {Fund.WORK: amount_fen - party, Fund.PARTY: party}.items() if part}
 
 
-def after(balances: Mapping[Account, int], transfers: Iterable[Transfer]) -> Balances:
+def apply_transfers(balances: Mapping[Account, int], transfers: Iterable[Transfer]) -> Balances:
     """Return the balances after transfers."""
     changed = Balances(balances)
     for each in transfers:
@@ -87,14 +87,14 @@ def after(balances: Mapping[Account, int], transfers: Iterable[Transfer]) -> Bal
 
 
 def check_covered(balances: Mapping[Account, int], transfers: Iterable[Transfer]) -> None:
-    """Check that no community pays more than a fund holds. Raises: NotEnoughMoney."""
-    for account, balance in after(balances, transfers).items():
+    """Check that the transfers overdraw no fund of a community. Raises: NotEnoughMoney."""
+    for account, balance in apply_transfers(balances, transfers).items():
         if balance < 0 and is_community(account.holder):
             raise NotEnoughMoney(fund=account.fund, balance_fen=balances.get(account, 0))
 
 
-def divided(amount_fen: int, parts: Mapping[str, int]) -> dict[str, int]:
-    """Divide an amount without losing a fen: those with the largest remainders get one more."""
+def split_amount(amount_fen: int, parts: Mapping[str, int]) -> dict[str, int]:
+    """Split an amount in proportion to `parts`; leftover fen go to the largest remainders."""
     whole = sum(parts.values())
     shares = {taker: amount_fen * part // whole for taker, part in parts.items()}
     by_remainder = sorted(parts, key=lambda taker: (-(amount_fen * parts[taker] % whole), taker))

@@ -9,7 +9,7 @@ from sqlalchemy import Connection
 from chassis.data import direct
 from chassis.data.table_store import TableJournal
 from contracts.governance.views.funds import EntryKind, Fund
-from services.governance.ledger.ledger import Account, Balances, Transfer, after
+from services.governance.ledger.ledger import Account, Balances, Transfer, apply_transfers
 
 metadata = sa.MetaData()
 
@@ -44,23 +44,23 @@ _ABOUT = "WHERE %(id)s IN (entry_id, reverses, task_id) ORDER BY position"
 
 
 class Ledger(TableJournal[Transfer], table=ledger):
-    """The ledger as a command sees it, with the entries of the commands before it."""
+    """The ledger, including the unsaved entries of earlier commands in this unit of work."""
 
     def hold(self) -> None:
-        """Let one transaction at a time move money, tasks or communities."""
+        """Take the lock that serialises all changes to money, tasks and communities."""
         direct.execute(self.connection, _ALONE, {})
 
     def balances(self, holders: Iterable[str]) -> Balances:
         """Return the balances of these holders."""
         wanted = set(holders)
-        now = after(balances_of(self.connection, wanted), (*self._kept, *self._staged))
+        now = apply_transfers(balances_of(self.connection, wanted), (*self._kept, *self._staged))
         return Balances({account: balance for account, balance in now.items() if account.holder in wanted})
 
     def about(self, key: UUID) -> list[Transfer]:
-        """Return the transfers of an entry with those that reverse it, or those of a task."""
+        """Return the transfers of an entry and its reversals, or of a task, by that id."""
         unwritten = (*self._kept, *self._staged)
         new = (each for each in unwritten if key in (each.entry_id, each.reverses, each.task_id))
-        return [*about(self.connection, key), *new]
+        return [*transfers_for(self.connection, key), *new]
 
     def arrived_fen(self, task_id: UUID) -> int:
         """Return how much has arrived for a task."""
@@ -69,13 +69,13 @@ class Ledger(TableJournal[Transfer], table=ledger):
 
 
 def balances_of(connection: Connection, holders: Iterable[str], *, before: UUID | None = None) -> Balances:
-    """Return the stored balances of these holders, or those `before` an entry if it exists."""
+    """Return the stored balances of these holders; with `before`, as they were before that entry."""
     rows = direct.rows(connection, _BALANCES, {"holders": list(holders), "before": before})
     return Balances(
         {Account(holder, Fund(fund), task_id): balance for holder, fund, task_id, balance in rows}
     )
 
 
-def about(connection: Connection, key: UUID | None) -> list[Transfer]:
-    """Return the stored transfers of an entry with those that reverse it, or those of a task."""
+def transfers_for(connection: Connection, key: UUID | None) -> list[Transfer]:
+    """Return the stored transfers of an entry and its reversals, or of a task, by that id."""
     return [] if key is None else Ledger.read(connection, _ABOUT, {"id": key})

@@ -1,1 +1,1 @@
-"""The joint conference 联席会议: escalated cases come on its agenda, one resolution each."""
+"""The joint conference 联席会议, which passes one resolution on each escalated case."""

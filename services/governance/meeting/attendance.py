@@ -14,7 +14,7 @@ MOST_MEMBERS = 1_000
 
 
 class Attendance(msgspec.Struct, frozen=True, kw_only=True):
-    """How many of the members are present, and which departments."""
+    """The number of members present at a meeting, and the departments represented."""
 
     meeting_id: UUID
     members: int
@@ -27,7 +27,7 @@ class Attendance(msgspec.Struct, frozen=True, kw_only=True):
 def take_attendance_of(
     meeting: Meeting | None, command: TakeAttendance, *, by: str, now: datetime
 ) -> Attendance:
-    """登记到会. Raises: UnknownMeeting, AttendanceUnfit."""
+    """登记到会: record a meeting's attendance. Raises: UnknownMeeting, AttendanceUnfit."""
     if meeting is None:
         raise UnknownMeeting("there is no such meeting")
     if not 1 <= command.members <= MOST_MEMBERS:
@@ -47,11 +47,11 @@ def take_attendance_of(
 
 
 def has_quorum(attendance: Attendance) -> bool:
-    """Return whether more than half of the members are present, 2p > m: a rule of this product."""
+    """Return whether more than half of the members are present (this product's own rule)."""
     return 2 * attendance.present > attendance.members
 
 
-def quorate(attendance: Attendance | None) -> None:
-    """Check the quorum where the attendance was recorded. Raises: QuorumMissed."""
+def check_quorum(attendance: Attendance | None) -> None:
+    """Check the quorum, if attendance was recorded. Raises: QuorumMissed."""
     if attendance is not None and not has_quorum(attendance):
         raise QuorumMissed(present=attendance.present, members=attendance.members)

@@ -1,4 +1,4 @@
-"""A resolution that names an action for a department, and so becomes a case. Pure."""
+"""Certification of a resolution that assigns an action to a department, creating a case. Pure."""
 
 from datetime import date, datetime
 from typing import NamedTuple
@@ -28,15 +28,20 @@ class Certification(msgspec.Struct, frozen=True, kw_only=True):
     due_on: date | None = None
 
 
-class Certified(NamedTuple):
+class CertificationOutcome(NamedTuple):
     """A certified resolution and its event."""
 
     certification: Certification
     event: ResolutionCertified
 
 
-def certify(meeting: Meeting | None, command: CertifyResolution, *, by: UUID, now: datetime) -> Certified:
-    """决议交办. Raises: UnknownMeeting, Invalid, TextTooShort, TextTooLong, DueBeforeMeeting."""
+def certify(
+    meeting: Meeting | None, command: CertifyResolution, *, by: UUID, now: datetime
+) -> CertificationOutcome:
+    """决议交办: certify a resolution, so that its action becomes a case.
+
+    Raises: UnknownMeeting, Invalid, TextTooShort, TextTooLong, DueBeforeMeeting.
+    """
     if meeting is None:
         raise UnknownMeeting("there is no such meeting")
     if command.due_on is not None and command.due_on < meeting.held_on:
@@ -61,4 +66,4 @@ def certify(meeting: Meeting | None, command: CertifyResolution, *, by: UUID, no
         owner_id=by,
         at=now,
     )
-    return Certified(certification, event)
+    return CertificationOutcome(certification, event)

@@ -1,4 +1,4 @@
-"""Refusals of the joint conference: one class a cause, each with its public code. Pure."""
+"""Refusals of the joint conference: one class for each cause, with its public code. Pure."""
 
 from chassis.refusal import Conflict, Invalid, NotFound
 
@@ -28,4 +28,4 @@ class AttendanceTaken(Conflict):
 
 
 class AttendanceUnfit(Invalid):
-    """The attendance cannot be right; `field` says what of it."""
+    """The attendance figures are impossible; `field` names the wrong one."""

@@ -1,4 +1,4 @@
-"""One function a message: load, decide, save, outbox. No SQL, no broker call."""
+"""Command and event handlers for the joint conference."""
 
 from uuid import UUID
 
@@ -22,10 +22,10 @@ from contracts.governance.views.conference import (
 )
 from contracts.intake.events import CaseEscalated
 from services.governance import metrics
-from services.governance.decided_work.handlers import follow, known_place
+from services.governance.decided_work.handlers import track_case, validate_action
 from services.governance.decided_work.repository import WorkItems
 from services.governance.decided_work.work import Origin, WorkItem
-from services.governance.meeting.attendance import has_quorum, quorate, take_attendance_of
+from services.governance.meeting.attendance import check_quorum, has_quorum, take_attendance_of
 from services.governance.meeting.certifying import Certification, certify
 from services.governance.meeting.errors import AttendanceTaken, MeetingExists, ResolutionExists
 from services.governance.meeting.lifecycle import By, Step, roles_of
@@ -33,14 +33,14 @@ from services.governance.meeting.meeting import (
     Chair,
     Item,
     Meeting,
-    Recorded,
+    ResolutionOutcome,
     adopt,
     convene,
     decline,
     escalate,
     item_id_of,
-    on_agenda_of,
     put_on_agenda,
+    require_on_agenda,
 )
 from services.governance.meeting.repository import (
     Attendances,
@@ -56,20 +56,23 @@ from services.refusals import UnknownDepartment
 
 
 def case_escalated(event: CaseEscalated, uow: UnitOfWork) -> None:
-    """A case waits for the next conference."""
-    follow(event, uow)
+    """Queue an escalated case for the next meeting."""
+    track_case(event, uow)
     items = uow.store(Items)
-    known = items.get(_item_of_case(event))
-    item = escalate(event, known)
+    existing = items.get(_item_of_case(event))
+    item = escalate(event, existing)
     if item is not None:
         items.put(item.id, item)
-        _note(item, uow, kind=Trigger.FACT, step=Step.CASE_ESCALATED, by=By.INTAKE)
-    elif known is not None:
-        _note(known, uow, kind=Trigger.FACT, step=Step.CASE_ESCALATED, by=By.INTAKE, late=True)
+        _log_step(item, uow, kind=Trigger.FACT, step=Step.CASE_ESCALATED, by=By.INTAKE)
+    elif existing is not None:
+        _log_step(existing, uow, kind=Trigger.FACT, step=Step.CASE_ESCALATED, by=By.INTAKE, late=True)
 
 
 def convene_meeting(message: ConveneMeeting, uow: UnitOfWork) -> MeetingReceipt:
-    """召集: every waiting case comes on the agenda. Raises: Forbidden, MeetingExists, a text's length."""
+    """召集: convene a meeting, and put every waiting case on its agenda.
+
+    Raises: Forbidden, MeetingExists, TextTooShort, TextTooLong.
+    """
     by = _chair(Step.CONVENE, uow)
     if uow.store(Meetings).get(message.meeting_id) is not None:
         raise MeetingExists
@@ -79,13 +82,16 @@ def convene_meeting(message: ConveneMeeting, uow: UnitOfWork) -> MeetingReceipt:
     waiting = [put_on_agenda(item, meeting, by=by) for item in items.waiting()]
     for item in waiting:
         items.put(item.id, item)
-        _note(item, uow, kind=Trigger.COMMAND, step=Step.CONVENE, by=by.account)
+        _log_step(item, uow, kind=Trigger.COMMAND, step=Step.CONVENE, by=by.account)
     uow.after_commit(metrics.MEETINGS.inc)
     return MeetingReceipt(meeting_id=meeting.id, items=tuple(item.id for item in waiting))
 
 
 def take_attendance(message: TakeAttendance, uow: UnitOfWork) -> AttendanceReceipt:
-    """登记到会. Raises: Forbidden, UnknownMeeting, AttendanceTaken, AttendanceUnfit, UnknownDepartment."""
+    """登记到会: record a meeting's attendance.
+
+    Raises: Forbidden, UnknownMeeting, AttendanceTaken, AttendanceUnfit, UnknownDepartment.
+    """
     by = _chair(Step.CONVENE, uow)
     if uow.store(Attendances).get(message.meeting_id) is not None:
         raise AttendanceTaken
@@ -99,39 +105,43 @@ def take_attendance(message: TakeAttendance, uow: UnitOfWork) -> AttendanceRecei
 
 
 def adopt_resolution(message: AdoptResolution, uow: UnitOfWork) -> ResolutionReceipt:
-    """作出决议.
+    """作出决议: adopt a resolution.
 
     Raises: Forbidden, UnknownItem, AlreadyResolved, ResolutionExists, UnknownDepartment, DueBeforeMeeting.
     """
     by = _chair(Step.ADOPT, uow)
-    item, meeting = _on_agenda(message, uow)
+    item, meeting = _load_agenda_item(message, uow)
     if uow.store(Departments).get(message.lead) is None:
         raise UnknownDepartment(lead=message.lead)
-    return _record(adopt(item, meeting, message, by=by, now=uow.now), uow, step=Step.ADOPT)
+    return _save_resolution(adopt(item, meeting, message, by=by, now=uow.now), uow, step=Step.ADOPT)
 
 
 def decline_item(message: DeclineItem, uow: UnitOfWork) -> ResolutionReceipt:
-    """决定不再办理. Raises: Forbidden, UnknownItem, AlreadyResolved, ResolutionExists."""
+    """决定不再办理: decline further work on a case.
+
+    Raises: Forbidden, UnknownItem, AlreadyResolved, ResolutionExists.
+    """
     by = _chair(Step.DECLINE, uow)
-    item, meeting = _on_agenda(message, uow)
-    return _record(decline(item, meeting, message, by=by, now=uow.now), uow, step=Step.DECLINE)
+    item, meeting = _load_agenda_item(message, uow)
+    return _save_resolution(decline(item, meeting, message, by=by, now=uow.now), uow, step=Step.DECLINE)
 
 
 def certify_resolution(message: CertifyResolution, uow: UnitOfWork) -> CertifiedReceipt:
-    """决议交办: what the resolution names becomes a case.
+    """决议交办: certify a resolution, so that its action becomes a case.
 
-    Raises: Forbidden, UnknownMeeting, ResolutionExists, UnknownGrid, UnknownCategory, a text's length.
+    Raises: Forbidden, UnknownMeeting, ResolutionExists, UnknownGrid, UnknownCategory, TextTooShort,
+    TextTooLong.
     """
     by = _account(_chair(Step.CONVENE, uow).account)
     certifications = uow.store(Certifications)
     if any(store.get(message.resolution_id) for store in (certifications, uow.store(Resolutions))):
         raise ResolutionExists
     meeting = uow.store(Meetings).get(message.meeting_id)
-    quorate(uow.store(Attendances).get(message.meeting_id))
+    check_quorum(uow.store(Attendances).get(message.meeting_id))
     certification, event = certify(meeting, message, by=by, now=uow.now)
-    grid = known_place(message, uow)
+    grid = validate_action(message, uow)
     certifications.put(certification.id, certification)
-    _follow(certification, grid.community or "", uow)
+    _add_work_item(certification, grid.community or "", uow)
     uow.outbox.event(
         event, subject=str(certification.id), sequence=1, ordering_key=str(certification.case_id)
     )
@@ -139,8 +149,8 @@ def certify_resolution(message: CertifyResolution, uow: UnitOfWork) -> Certified
     return CertifiedReceipt(resolution_id=certification.id, case_id=certification.case_id)
 
 
-def _follow(certification: Certification, community: str, uow: UnitOfWork) -> None:
-    """Add the work item by which everybody can follow the case."""
+def _add_work_item(certification: Certification, community: str, uow: UnitOfWork) -> None:
+    """Add the work item through which the public can track the case."""
     item = WorkItem(
         case_id=certification.case_id,
         resolution_id=certification.id,
@@ -158,7 +168,7 @@ def _follow(certification: Certification, community: str, uow: UnitOfWork) -> No
 
 
 def _account(subject: str) -> UUID:
-    """Return the account that is responsible for a resolution. Raises: Forbidden where there is none."""
+    """Return the account responsible for a resolution. Raises: Forbidden if the caller has none."""
     try:
         return UUID(subject)
     except ValueError as error:
@@ -166,9 +176,9 @@ def _account(subject: str) -> UUID:
 
 
 def _chair(step: Step, uow: UnitOfWork) -> Chair:
-    """Return who acts for the conference, in a role that may take a step of an item.
+    """Authorize the caller to take a step for the conference. Raises: Forbidden.
 
-    Whoever convenes a meeting also records its attendance and certifies its resolutions. Raises: Forbidden.
+    The role that convenes a meeting also records its attendance and certifies its resolutions.
     """
     for role in roles_of(step, None):
         if uow.principal.has(role):
@@ -176,25 +186,27 @@ def _chair(step: Step, uow: UnitOfWork) -> Chair:
     raise Forbidden("only the district centre runs the joint conference")
 
 
-def _on_agenda(message: AdoptResolution | DeclineItem, uow: UnitOfWork) -> tuple[Item, Meeting]:
-    quorate(uow.store(Attendances).get(message.meeting_id))
-    found = on_agenda_of(uow.store(Items).get(message.item_id), uow.store(Meetings).get(message.meeting_id))
-    known = uow.store(Resolutions).get(message.resolution_id)
-    if known is not None and known.item_id != message.item_id:
+def _load_agenda_item(message: AdoptResolution | DeclineItem, uow: UnitOfWork) -> tuple[Item, Meeting]:
+    check_quorum(uow.store(Attendances).get(message.meeting_id))
+    found = require_on_agenda(
+        uow.store(Items).get(message.item_id), uow.store(Meetings).get(message.meeting_id)
+    )
+    existing = uow.store(Resolutions).get(message.resolution_id)
+    if existing is not None and existing.item_id != message.item_id:
         raise ResolutionExists
     return found
 
 
-def _record(recorded: Recorded, uow: UnitOfWork, *, step: Step) -> ResolutionReceipt:
+def _save_resolution(recorded: ResolutionOutcome, uow: UnitOfWork, *, step: Step) -> ResolutionReceipt:
     item, resolution, event = recorded
     uow.store(Items).put(item.id, item)
     uow.store(Resolutions).put(resolution.id, resolution)
     uow.outbox.event(event, subject=str(item.id), sequence=item.emitted, ordering_key=str(item.case_id))
-    _note(item, uow, kind=Trigger.COMMAND, step=step, by=resolution.recorded_by)
+    _log_step(item, uow, kind=Trigger.COMMAND, step=step, by=resolution.recorded_by)
     return ResolutionReceipt(resolution_id=resolution.id, item_id=item.id, outcome=resolution.outcome)
 
 
-def _note(item: Item, uow: UnitOfWork, *, kind: Trigger, step: Step, by: str, late: bool = False) -> None:
+def _log_step(item: Item, uow: UnitOfWork, *, kind: Trigger, step: Step, by: str, late: bool = False) -> None:
     entry = Entry(
         item_id=item.id,
         at=uow.now,

@@ -1,4 +1,4 @@
-"""The life cycle of an agenda item: every step, who may take it, and what it depends on. Pure."""
+"""The life cycle of an agenda item as a table: each transition, its roles and its guards. Pure."""
 
 from datetime import date
 from enum import StrEnum
@@ -13,7 +13,7 @@ from services.governance.meeting.errors import DueBeforeMeeting
 
 
 class State(StrEnum):
-    """Where an item stands."""
+    """The state of an agenda item."""
 
     WAITING = "waiting"  # 待上会
     ON_AGENDA = "on_agenda"  # 已列入议程
@@ -22,7 +22,7 @@ class State(StrEnum):
 
 
 class Step(StrEnum):
-    """What is done to an item."""
+    """A command or event that applies to an agenda item."""
 
     CASE_ESCALATED = "case.escalated"  # 提交联席会议
     CONVENE = "convene"  # 召集会议
@@ -31,27 +31,27 @@ class Step(StrEnum):
 
 
 class By(StrEnum):
-    """Who moves an item."""
+    """The role in which a step of an agenda item is taken."""
 
     INTAKE = "intake"  # 受理服务
     DISPATCHER = "dispatcher"  # 区指导中心调度员
 
 
-class Facts(msgspec.Struct, frozen=True, kw_only=True):
-    """What the guard looks at: when the lead department is to be done, and when the meeting is held."""
+class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
+    """The values that the guard inspects: the lead department's due date and the meeting's date."""
 
     by: By
     due_on: date | None = None
     held_on: date | None = None
 
 
-def due_after_the_meeting(facts: Facts) -> None:
-    """The lead department has until the day of the meeting at least. Raises: DueBeforeMeeting."""
+def due_after_the_meeting(facts: GuardInput) -> None:
+    """The lead department's due date is not before the meeting. Raises: DueBeforeMeeting."""
     if facts.due_on is not None and facts.held_on is not None and facts.due_on < facts.held_on:
         raise DueBeforeMeeting("the due date is before the meeting", field="due_on")
 
 
-Row = lifecycle.Row[State, Step, By, Facts]
+Row = lifecycle.Row[State, Step, By, GuardInput]
 command = partial(Row, Trigger.COMMAND)
 
 _INTAKE, _DISPATCHER = frozenset({By.INTAKE}), frozenset({By.DISPATCHER})

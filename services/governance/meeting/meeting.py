@@ -1,4 +1,4 @@
-"""Meetings, agenda items and resolutions, and their decisions. Pure."""
+"""Meetings, agenda items and resolutions, and the steps that change them. Pure."""
 
 from datetime import date, datetime
 from typing import NamedTuple
@@ -13,7 +13,7 @@ from contracts.intake.events import CaseEscalated
 from services.governance.decided_work.work import LONGEST_TEXT, SHORTEST_TEXT
 from services.governance.errors import AlreadyResolved
 from services.governance.meeting.errors import UnknownItem
-from services.governance.meeting.lifecycle import RESOLVED, By, Facts, State, Step, transition
+from services.governance.meeting.lifecycle import RESOLVED, By, GuardInput, State, Step, transition
 from services.wording import fit_text
 
 SHORTEST_TITLE, LONGEST_TITLE = 2, 200
@@ -30,9 +30,9 @@ class Meeting(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Item(msgspec.Struct, frozen=True, kw_only=True):
-    """One escalated case before the conference. `emitted` counts the events about it.
+    """An escalated case on the conference's agenda; `emitted` counts its events.
 
-    `conference` counts from 1 how often the case has come before it.
+    `conference` is 1 the first time that the case comes before the conference, and so on.
     """
 
     id: UUID
@@ -51,7 +51,7 @@ class Item(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Resolution(msgspec.Struct, frozen=True, kw_only=True):
-    """What the conference decided of one item. Its text stays in this database."""
+    """The conference's decision on one item. Its text never leaves this database."""
 
     id: UUID
     item_id: UUID
@@ -64,8 +64,8 @@ class Resolution(msgspec.Struct, frozen=True, kw_only=True):
     recorded_by: str
 
 
-class Recorded(NamedTuple):
-    """A decision: the item as it is now, its resolution, and the event about it."""
+class ResolutionOutcome(NamedTuple):
+    """The updated item, its resolution, and the event to publish."""
 
     item: Item
     resolution: Resolution
@@ -73,21 +73,21 @@ class Recorded(NamedTuple):
 
 
 class Chair(NamedTuple):
-    """Who acts for the conference."""
+    """The account and role that act for the conference."""
 
     account: str
     role: By
 
 
 def item_id_of(case_id: UUID, conference: int) -> UUID:
-    """Return the id of a case's item for its first, second, ... conference: always the same."""
+    """Derive the id of a case's agenda item for its nth conference deterministically."""
     return uuid5(case_id, f"conference {conference}")
 
 
-def escalate(event: CaseEscalated, known: Item | None) -> Item | None:
-    """Return the item that waits for a conference; None where this one is known."""
-    state = None if known is None else known.state
-    row = transition(state, Step.CASE_ESCALATED, Facts(by=By.INTAKE), kind=Trigger.FACT)
+def escalate(event: CaseEscalated, existing: Item | None) -> Item | None:
+    """Return a new waiting item for an escalated case; None if it already exists."""
+    state = None if existing is None else existing.state
+    row = transition(state, Step.CASE_ESCALATED, GuardInput(by=By.INTAKE), kind=Trigger.FACT)
     if row is None:
         return None
     return Item(
@@ -104,7 +104,7 @@ def escalate(event: CaseEscalated, known: Item | None) -> Item | None:
 
 
 def convene(command: ConveneMeeting, *, by: Chair, now: datetime) -> Meeting:
-    """召集. Raises: TextTooShort, TextTooLong."""
+    """召集: convene the meeting. Raises: TextTooShort, TextTooLong."""
     title = fit_text(command.title, "title", SHORTEST_TITLE, LONGEST_TITLE)
     return Meeting(
         id=command.meeting_id, held_on=command.held_on, title=title, convened_at=now, convened_by=by.account
@@ -112,17 +112,19 @@ def convene(command: ConveneMeeting, *, by: Chair, now: datetime) -> Meeting:
 
 
 def put_on_agenda(item: Item, meeting: Meeting, *, by: Chair) -> Item:
-    """列入议程. Raises: Forbidden, IllegalTransition."""
-    row = transition(item.state, Step.CONVENE, Facts(by=by.role))
+    """列入议程: put an item on a meeting's agenda. Raises: Forbidden, IllegalTransition."""
+    row = transition(item.state, Step.CONVENE, GuardInput(by=by.role))
     return msgspec.structs.replace(item, state=row.target, meeting_id=meeting.id, version=item.version + 1)
 
 
-def adopt(item: Item, meeting: Meeting, command: AdoptResolution, *, by: Chair, now: datetime) -> Recorded:
-    """作出决议: a lead department and a date.
+def adopt(
+    item: Item, meeting: Meeting, command: AdoptResolution, *, by: Chair, now: datetime
+) -> ResolutionOutcome:
+    """作出决议: adopt a resolution that names a lead department and a due date.
 
     Raises: Forbidden, IllegalTransition, AlreadyResolved, DueBeforeMeeting, TextTooShort, TextTooLong.
     """
-    facts = Facts(by=by.role, due_on=command.due_on, held_on=meeting.held_on)
+    facts = GuardInput(by=by.role, due_on=command.due_on, held_on=meeting.held_on)
     resolution = Resolution(
         id=command.resolution_id,
         item_id=item.id,
@@ -143,11 +145,13 @@ def adopt(item: Item, meeting: Meeting, command: AdoptResolution, *, by: Chair, 
         due_on=command.due_on,
         at=now,
     )
-    return Recorded(_resolved(item, resolution), resolution, event)
+    return ResolutionOutcome(_with_resolution(item, resolution), resolution, event)
 
 
-def decline(item: Item, meeting: Meeting, command: DeclineItem, *, by: Chair, now: datetime) -> Recorded:
-    """决定不再办理, with the reason.
+def decline(
+    item: Item, meeting: Meeting, command: DeclineItem, *, by: Chair, now: datetime
+) -> ResolutionOutcome:
+    """决定不再办理: decline further work on a case, with a reason.
 
     Raises: Forbidden, IllegalTransition, AlreadyResolved, TextTooShort, TextTooLong.
     """
@@ -155,7 +159,7 @@ def decline(item: Item, meeting: Meeting, command: DeclineItem, *, by: Chair, no
         id=command.resolution_id,
         item_id=item.id,
         meeting_id=meeting.id,
-        outcome=_outcome(item, Step.DECLINE, Facts(by=by.role)),
+        outcome=_outcome(item, Step.DECLINE, GuardInput(by=by.role)),
         lead=None,
         due_on=None,
         text=fit_text(command.reason, "reason", SHORTEST_TEXT, LONGEST_TEXT),
@@ -165,23 +169,23 @@ def decline(item: Item, meeting: Meeting, command: DeclineItem, *, by: Chair, no
     event = ResolutionDeclined(
         resolution_id=resolution.id, item_id=item.id, meeting_id=meeting.id, case_id=item.case_id, at=now
     )
-    return Recorded(_resolved(item, resolution), resolution, event)
+    return ResolutionOutcome(_with_resolution(item, resolution), resolution, event)
 
 
-def on_agenda_of(item: Item | None, meeting: Meeting | None) -> tuple[Item, Meeting]:
-    """Return both where the item is on the agenda of this meeting. Raises: UnknownItem."""
+def require_on_agenda(item: Item | None, meeting: Meeting | None) -> tuple[Item, Meeting]:
+    """Return the item and meeting if the item is on that meeting's agenda. Raises: UnknownItem."""
     if item is None or meeting is None or item.meeting_id != meeting.id:
         raise UnknownItem("not on this meeting's agenda")
     return item, meeting
 
 
-def _outcome(item: Item, step: Step, facts: Facts) -> State:
+def _outcome(item: Item, step: Step, facts: GuardInput) -> State:
     if item.state in RESOLVED:
         raise AlreadyResolved
     return transition(item.state, step, facts).target
 
 
-def _resolved(item: Item, resolution: Resolution) -> Item:
+def _with_resolution(item: Item, resolution: Resolution) -> Item:
     return msgspec.structs.replace(
         item,
         state=resolution.outcome,

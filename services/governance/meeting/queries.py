@@ -1,4 +1,4 @@
-"""What can be asked about the conference, and who sees it."""
+"""Query handlers for the joint conference."""
 
 from chassis.data.engine import Database
 from chassis.principal import Principal
@@ -16,7 +16,7 @@ _SEES_AGENDA = (Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR)
 
 
 def agenda(database: Database, principal: Principal, _query: GetAgenda) -> Agenda:
-    """Return what waits for a meeting, and the newest meetings with theirs. Raises: Forbidden."""
+    """Return the waiting items, and the latest meetings with their items. Raises: Forbidden."""
     if not principal.has(*_SEES_AGENDA):
         raise Forbidden("only the district centre can see the agenda")
     with database.reading() as connection:

@@ -50,14 +50,14 @@ def agenda(connection: Connection, *, items: int, meetings: int) -> Agenda:
                 title=row.title,
                 items=tuple(by_meeting[row.id]),
                 certified=tuple(certified[row.id]),
-                **_there(attended.get(row.id)),
+                **_attendance_fields(attended.get(row.id)),
             )
             for row in found
         ),
     )
 
 
-def _there(attendance: Attendance | None) -> dict[str, Any]:
+def _attendance_fields(attendance: Attendance | None) -> dict[str, Any]:
     if attendance is None:
         return {}
     return {

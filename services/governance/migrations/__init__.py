@@ -1,1 +1,1 @@
-"""The steps of governance's database."""
+"""Migrations of governance's database."""

@@ -1,1 +1,1 @@
-"""What registry says of departments, grids and categories, mirrored: what a resolution may name."""
+"""A mirror of the registry data that decisions refer to: departments, places and categories."""

@@ -1,4 +1,4 @@
-"""The reference data that governance keeps from the events of registry."""
+"""Event handlers that copy registry's reference data into the mirror."""
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import EventRoute, on

@@ -1,4 +1,4 @@
-"""Communities as reorganisations have left them, and the SQL by which decisions go to an heir."""
+"""The status of reorganised communities, and the SQL that moves open decisions to an heir."""
 
 import json
 from uuid import UUID
@@ -69,61 +69,63 @@ class ChangedCommunity(msgspec.Struct, frozen=True):
     has_representatives: bool
 
 
-class Changed(TableStore[str, ChangedCommunity], table=_changed):
-    """Those communities, by code."""
+class ChangedCommunities(TableStore[str, ChangedCommunity], table=_changed):
+    """The communities founded or ended by reorganisations, by code."""
 
 
-def is_first_time(connection: Connection, reorganisation_id: UUID) -> bool:
-    """Note a reorganisation, and return whether it is new: a restored registry sends its events again."""
+def record_if_new(connection: Connection, reorganisation_id: UUID) -> bool:
+    """Record a reorganisation; return False for a duplicate, as sent by a restored registry."""
     return bool(direct.rows(connection, _FIRST_TIME, {"id": reorganisation_id}))
 
 
 def is_applied(connection: Connection, reorganisation_id: UUID) -> bool:
-    """Return whether a reorganisation has been followed."""
+    """Return whether a reorganisation has been applied here."""
     return bool(direct.rows(connection, _APPLIED, {"id": reorganisation_id}))
 
 
-def follow(connection: Connection, event: ReorganisationInForce) -> None:
-    """Give tasks and what is under way to the heirs. Votes keep their rolls."""
-    given = _given(event)
+def move_to_heirs(connection: Connection, event: ReorganisationInForce) -> None:
+    """Move tasks and open decisions to the heirs. Votes keep their rolls."""
+    given = _sql_parameters(event)
     for statement in _FOLLOWING:
         direct.execute(connection, statement, given)
 
 
-def under_way(connection: Connection, event: ReorganisationInForce) -> list[UnderWay]:
-    """Return what another committee would have to finish."""
-    return direct.values(connection, UnderWay, f"{_LISTED} ORDER BY community, kind, title", _given(event))
+def open_decisions(connection: Connection, event: ReorganisationInForce) -> list[UnderWay]:
+    """Return the open decisions that a reorganisation would move to another committee."""
+    return direct.values(
+        connection, UnderWay, f"{_LISTED} ORDER BY community, kind, title", _sql_parameters(event)
+    )
 
 
-def note_representatives(connection: Connection, community: str) -> None:
-    """Note that a new community has elected its representatives."""
+def record_representatives(connection: Connection, community: str) -> None:
+    """Record that a new community has elected its representatives."""
     direct.execute(connection, _ELECTED, {"code": community})
 
 
 def has_representatives(connection: Connection, community: str) -> bool:
-    """Return whether a community has representatives, as every one has that no reorganisation has founded."""
+    """Return whether a community has representatives; only a reorganised one can lack them."""
     return all(has for _, has in _rows(connection, _REORGANISED, community))
 
 
 def is_known(connection: Connection, community: str) -> bool:
-    """Return whether there is or was such a community or street office."""
+    """Return whether this community or street office exists or once existed."""
     return bool(_rows(connection, _REORGANISED, community) or _rows(connection, _DEFINED, community))
 
 
-def is_standing(connection: Connection, community: str) -> bool:
-    """Return whether there is such a community or street office, and no reorganisation has ended it."""
+def is_active(connection: Connection, community: str) -> bool:
+    """Return whether this community or street office exists and has not been dissolved."""
     is_over = any(ended for ended, _ in _rows(connection, _REORGANISED, community))
     return not is_over and is_known(connection, community)
 
 
 def has_ended(community: str, uow: UnitOfWork) -> bool:
     """Return whether a reorganisation has ended a community."""
-    found = uow.store(Changed).get(community)
+    found = uow.store(ChangedCommunities).get(community)
     return found is not None and found.has_ended
 
 
 def refuse_if_ended(community: str, uow: UnitOfWork) -> None:
-    """Let nothing begin in a community that has ended: sessions follow seconds later. Raises: Forbidden."""
+    """Refuse new business in a dissolved community, since sessions lag by seconds. Raises: Forbidden."""
     if has_ended(community, uow):
         raise Forbidden("this community has ended")
 
@@ -132,7 +134,7 @@ def _rows(connection: Connection, query: str, code: str) -> list[tuple[bool, ...
     return [] if "\0" in code else direct.rows(connection, query, {"code": code})
 
 
-def _given(event: ReorganisationInForce) -> dict[str, object]:
+def _sql_parameters(event: ReorganisationInForce) -> dict[str, object]:
     heirs = {each.community: each.heir for each in event.ended}
     return {
         "heirs": json.dumps(heirs),

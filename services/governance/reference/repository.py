@@ -43,7 +43,7 @@ _COUNTS = sa.text(
 
 
 class Department(msgspec.Struct, frozen=True):
-    """A department as governance knows it."""
+    """A department's code and names."""
 
     code: str
     name_zh: str

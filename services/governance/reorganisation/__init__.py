@@ -1,1 +1,1 @@
-"""How money, tasks and the decisions under way follow a reorganisation."""
+"""Moves money, tasks and open decisions to their new communities after a reorganisation."""

@@ -1,4 +1,4 @@
-"""The events of reorganisations, and the preview of one."""
+"""Event handlers for reorganisations, and the query that previews their effects."""
 
 from collections import Counter
 
@@ -14,50 +14,52 @@ from contracts.governance.queries import GetCivicEffects
 from contracts.governance.views.funds import CivicEffects, FundsChange
 from contracts.registry.events import ReorganisationInForce, RepresentativesElected
 from contracts.vocabulary import Role
-from services.governance.ledger import repository as funds
-from services.governance.ledger.ledger import Transfer, after
+from services.governance.ledger import repository as ledger_repository
+from services.governance.ledger.ledger import Transfer, apply_transfers
 from services.governance.ledger.repository import Ledger
 from services.governance.reference import reorganisations
 from services.governance.reorganisation.transfers import transfers_of
 
 
-def reorganised(event: ReorganisationInForce, uow: UnitOfWork) -> None:
-    """Move money, tasks and the decisions under way."""
+def apply_reorganisation(event: ReorganisationInForce, uow: UnitOfWork) -> None:
+    """Move money, tasks and open decisions to their new communities."""
     ledger = uow.store(Ledger)
     ledger.hold()
-    if not reorganisations.is_first_time(uow.connection, event.reorganisation_id):
+    if not reorganisations.record_if_new(uow.connection, event.reorganisation_id):
         return
-    undone = _to_give_back(uow.connection, event, ledger.about(event.undoes) if event.undoes else [])
-    for each in transfers_of(event, ledger.balances(_concerned(event, undone)), undone=undone):
+    undone = _reversible_transfers(uow.connection, event, ledger.about(event.undoes) if event.undoes else [])
+    for each in transfers_of(event, ledger.balances(_affected_holders(event, undone)), undone=undone):
         ledger.append(each)
-    reorganisations.follow(uow.connection, event)
+    reorganisations.move_to_heirs(uow.connection, event)
 
 
 def representatives_elected(event: RepresentativesElected, uow: UnitOfWork) -> None:
-    """Let the representatives of a new community meet."""
-    reorganisations.note_representatives(uow.connection, event.community)
+    """Record the election, so that the new community can hold a representative assembly."""
+    reorganisations.record_representatives(uow.connection, event.community)
 
 
 def civic_effects(database: Database, principal: Principal, query: GetCivicEffects) -> CivicEffects:
-    """Return what a reorganisation would do today, or what it has done to money. Raises: Forbidden."""
+    """Preview a reorganisation's effects, or show the money that it has moved. Raises: Forbidden."""
     if not principal.has(Role.DISPATCHER, Role.INSPECTOR):
         raise Forbidden
     event = query.event
     with database.snapshot() as connection:
-        undone = _to_give_back(connection, event, funds.about(connection, event.undoes))
+        undone = _reversible_transfers(
+            connection, event, ledger_repository.transfers_for(connection, event.undoes)
+        )
         concerned, is_applied = (
-            _concerned(event, undone),
+            _affected_holders(event, undone),
             reorganisations.is_applied(connection, event.reorganisation_id),
         )
-        balances = funds.balances_of(connection, concerned, before=event.reorganisation_id)
+        balances = ledger_repository.balances_of(connection, concerned, before=event.reorganisation_id)
         moved = (
-            funds.about(connection, event.reorganisation_id)
+            ledger_repository.transfers_for(connection, event.reorganisation_id)
             if is_applied
             else transfers_of(event, balances, undone=undone)
         )
-        under_way = () if is_applied else tuple(reorganisations.under_way(connection, event))
+        under_way = () if is_applied else tuple(reorganisations.open_decisions(connection, event))
     had, has = Counter[str](), Counter[str]()
-    for held, accounts in ((had, balances), (has, after(balances, moved))):
+    for held, accounts in ((had, balances), (has, apply_transfers(balances, moved))):
         for account, balance in accounts.items():
             held[account.holder] += balance
     return CivicEffects(
@@ -68,18 +70,18 @@ def civic_effects(database: Database, principal: Principal, query: GetCivicEffec
     )
 
 
-def _to_give_back(
+def _reversible_transfers(
     connection: Connection, event: ReorganisationInForce, undone: list[Transfer]
 ) -> list[Transfer]:
-    """Return the transfers whose givers stand, or come back."""
+    """Return the transfers whose givers still exist or are being re-established."""
     return [
         each
         for each in undone
-        if each.giver in event.founded or reorganisations.is_standing(connection, each.giver)
+        if each.giver in event.founded or reorganisations.is_active(connection, each.giver)
     ]
 
 
-def _concerned(event: ReorganisationInForce, undone: list[Transfer]) -> list[str]:
+def _affected_holders(event: ReorganisationInForce, undone: list[Transfer]) -> list[str]:
     giving = {code for each in event.shares for code in (each.giver, each.taker)}
     giving |= {code for each in undone for code in (each.giver, each.taker)}
     return sorted(
@@ -88,7 +90,7 @@ def _concerned(event: ReorganisationInForce, undone: list[Transfer]) -> list[str
 
 
 EVENTS: tuple[EventRoute, ...] = (
-    on(ReorganisationInForce, reorganised),
+    on(ReorganisationInForce, apply_reorganisation),
     on(RepresentativesElected, representatives_elected),
 )
 QUERIES = (answer(GetCivicEffects, civic_effects),)

@@ -1,22 +1,22 @@
-"""财随事走: the transfers of a reorganisation. Pure."""
+"""财随事走: the money transfers that a reorganisation causes. Pure."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
 from contracts.governance.views.funds import EntryKind, Fund
 from contracts.registry.events import ReorganisationInForce
-from services.governance.ledger.ledger import BUDGET, Account, Transfer, after, divided
+from services.governance.ledger.ledger import BUDGET, Account, Transfer, apply_transfers, split_amount
 
 
 def transfers_of(
     event: ReorganisationInForce, balances: Mapping[Account, int], *, undone: Sequence[Transfer] = ()
 ) -> list[Transfer]:
-    """Return the transfers after which no unit that ends holds anything.
+    """Return the transfers of a reorganisation, which leave every dissolved unit without money.
 
-    The `undone` transfers of an earlier reorganisation go back first, as far as the money is still there.
+    The `undone` transfers of an earlier reorganisation are reversed first, as far as the money remains.
     """
-    back = list(_back(event, balances, undone))
-    left, ended = after(balances, back), {each.community: each.heir for each in event.ended}
+    back = list(_reversals(event, balances, undone))
+    left, ended = apply_transfers(balances, back), {each.community: each.heir for each in event.ended}
     parts = defaultdict[str, dict[str, int]](dict)
     for share in event.shares:
         if event.undoes is None or share.giver in ended:
@@ -26,12 +26,12 @@ def transfers_of(
         # The money of a task stays with the task, which goes to the heir.
         heir = {ended[account.holder]: 1} if account.holder in ended else {}
         takers = heir if account.fund is Fund.TASK else parts[account.holder] or heir
-        for taker, amount in divided(left[account], takers).items():
+        for taker, amount in split_amount(left[account], takers).items():
             shared.append(_transfer(event, account, taker, amount))
     return [each for each in (*back, *shared) if each.amount_fen and each.giver != each.taker]
 
 
-def _back(
+def _reversals(
     event: ReorganisationInForce, balances: Mapping[Account, int], undone: Sequence[Transfer]
 ) -> Iterator[Transfer]:
     ended = {each.community for each in event.ended}
@@ -41,7 +41,7 @@ def _back(
             if (each.taker, each.fund) == account[:2] and each.giver not in ended:
                 given[each.giver] += each.amount_fen
         amount = min(sum(given.values()), balances.get(account, 0))
-        for giver, part in divided(amount, given).items():
+        for giver, part in split_amount(amount, given).items():
             yield _transfer(event, account, giver, part)
 
 

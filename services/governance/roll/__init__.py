@@ -1,1 +1,1 @@
-"""Rolls 名册: who may take part in a vote, as registry has answered it, checked and frozen."""
+"""Rolls 名册: the electors of a vote, supplied by registry, then verified and frozen."""

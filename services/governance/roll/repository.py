@@ -63,14 +63,14 @@ class Rolls(TableStore[UUID, Roll], table=roll, lock="UPDATE"):
     flush_order: ClassVar[int] = -2
 
 
-class Entered(NamedTuple):
-    """An entry of a roll."""
+class RollEntryRow(NamedTuple):
+    """A roll entry with the id of its roll."""
 
     roll_id: UUID
     entry: RollEntry
 
 
-class Entries(Journal[Entered]):
+class Entries(Journal[RollEntryRow]):
     """The entries of rolls; they never change."""
 
     def all_of(self, roll_id: UUID) -> list[RollEntry]:
@@ -79,7 +79,7 @@ class Entries(Journal[Entered]):
         new = [each.entry for each in (*self._kept, *self._staged) if each.roll_id == roll_id]
         return [*(msgspec.convert(row, RollEntry) for row in rows), *new]
 
-    def write_many(self, rows: list[Entered]) -> None:
+    def write_many(self, rows: list[RollEntryRow]) -> None:
         """Insert the entries."""
         entries = [{"roll_id": each.roll_id, **msgspec.structs.asdict(each.entry)} for each in rows]
         bulk.insert(self.connection, roll_entry, entries)

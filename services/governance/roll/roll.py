@@ -53,22 +53,23 @@ def request(roll: Roll) -> RollRequested:
     )
 
 
-def for_whom(rule: DecisionRule) -> str:
-    """Return which electors a rule is for, for a message."""
+def describe_electorate(rule: DecisionRule) -> str:
+    """Describe the electorate of a rule, for an error message."""
     if rule.electorates == (Electorate.REPRESENTATIVES,):
         return "for representatives: registry has no roll of them, they decide in an assembly"
     return f"for {', '.join(rule.electorates)}"
 
 
 def is_expected(roll: Roll, answer: RollAnswered) -> bool:
-    """Return whether a chunk is the next of this roll; any other is late."""
+    """Return whether a chunk is the next one of this roll; any other is ignored as late."""
     return answer.chunk == roll.received + 1 and (roll.chunks is None or answer.chunk <= roll.chunks)
 
 
 def receive(roll: Roll, answer: RollAnswered, entries: Iterable[RollEntry], *, now: datetime) -> Roll:
-    """Return the roll with one more chunk; `entries` are all of the roll so far.
+    """Return the roll with one more chunk; `entries` are all its entries so far.
 
-    After the last chunk it is checked. A fault is stored and not raised, as nobody waits for an answer.
+    After the last chunk the totals are verified. A mismatch is stored, not raised, since no caller is
+    waiting.
     """
     received = msgspec.structs.replace(
         roll,
@@ -81,12 +82,12 @@ def receive(roll: Roll, answer: RollAnswered, entries: Iterable[RollEntry], *, n
     if received.received < answer.chunks:
         return received
     return msgspec.structs.replace(
-        received, fault=difference(received, entries, as_of=answer.as_of), answered_at=now
+        received, fault=first_mismatch(received, entries, as_of=answer.as_of), answered_at=now
     )
 
 
-def difference(roll: Roll, entries: Iterable[RollEntry], *, as_of: date | None = None) -> str | None:
-    """Return the first total of a roll that does not match its entries, None where all match."""
+def first_mismatch(roll: Roll, entries: Iterable[RollEntry], *, as_of: date | None = None) -> str | None:
+    """Return the name of the first total that does not match the entries, or None."""
     found = list(entries)
     checks = {
         "as_of": as_of is None or as_of == roll.as_of,

@@ -1,1 +1,1 @@
-"""The rules by which residents and owners decide 议事规则: data, and pure functions over them."""
+"""Decision rules 议事规则 for residents and owners: a table of rules, and pure functions on it."""

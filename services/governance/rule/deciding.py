@@ -1,4 +1,4 @@
-"""Applying a rule to counts: whole numbers are compared, never divided. Pure."""
+"""Applies a decision rule to counts, using integer comparisons and no division. Pure."""
 
 from collections.abc import Callable, Iterable
 from operator import ge, gt, le
@@ -41,51 +41,60 @@ WHOLES = {
 
 
 def decide(rule: DecisionRule, counts: Counts) -> Outcome:
-    """Return whether the decision is valid and, where it is, whether it has passed.
+    """Return whether a decision is valid and, if so, whether it has passed.
 
-    An abstention is in `p` and not in `y`; a tie fails; where too few take part nothing is decided.
-    Raises: MissingCount, ImpossibleCounts.
+    An abstention counts in `p` but not in `y`, a tie fails, and without a quorum nothing is decided. Raises:
+    MissingCount, ImpossibleCounts.
     """
     refuse_impossible(counts)
-    valid_if, passes_if = _judged(rule.valid_if, counts), _judged(rule.passes_if, counts)
+    valid_if, passes_if = _evaluate_all(rule.valid_if, counts), _evaluate_all(rule.passes_if, counts)
     invalid = tuple(each for each in valid_if if not each.holds)
     if invalid:
-        return Outcome(valid=False, passed=None, decided_by=shown(invalid), inequalities=valid_if)
+        return Outcome(
+            valid=False, passed=None, decided_by=format_inequalities(invalid), inequalities=valid_if
+        )
     failed = tuple(each for each in passes_if if not each.holds)
     return Outcome(
         valid=True,
         passed=not failed,
-        decided_by=shown(failed or passes_if),
+        decided_by=format_inequalities(failed or passes_if),
         inequalities=(*valid_if, *passes_if),
     )
 
 
 def is_valid(rule: DecisionRule, counts: Counts) -> Outcome:
-    """Return whether enough take part; `passed` stays None. Raises: MissingCount, ImpossibleCounts."""
+    """Return the outcome of the quorum check only; `passed` stays None.
+
+    Raises: MissingCount, ImpossibleCounts.
+    """
     refuse_impossible(counts)
-    valid_if = _judged(rule.valid_if, counts)
+    valid_if = _evaluate_all(rule.valid_if, counts)
     invalid = tuple(each for each in valid_if if not each.holds)
     return Outcome(
-        valid=not invalid, passed=None, decided_by=shown(invalid or valid_if), inequalities=valid_if
+        valid=not invalid,
+        passed=None,
+        decided_by=format_inequalities(invalid or valid_if),
+        inequalities=valid_if,
     )
 
 
-def demanded(rule: DecisionRule, counts: Counts) -> Demand | None:
-    """Return whether enough people ask; one of the rule's ways is enough. None where it knows no demand.
+def check_demand(rule: DecisionRule, counts: Counts) -> Demand | None:
+    """Return whether enough people demand a decision; None if the rule has no such threshold.
 
-    A way of which nobody was counted is left out. Raises: MissingCount, ImpossibleCounts.
+    Meeting one threshold is enough, and thresholds without a count are skipped. Raises: MissingCount,
+    ImpossibleCounts.
     """
     if not rule.demand:
         return None
     refuse_impossible(counts)
     counted = [each for each in rule.demand if getattr(counts, each.left.name) is not None]
-    ways = _judged(counted or rule.demand, counts)
+    ways = _evaluate_all(counted or rule.demand, counts)
     met = tuple(each for each in ways if each.holds)
-    return Demand(met=bool(met), decided_by=shown(met or ways), inequalities=ways)
+    return Demand(met=bool(met), decided_by=format_inequalities(met or ways), inequalities=ways)
 
 
 def refuse_impossible(counts: Counts) -> None:
-    """Refuse a part that is larger than its whole. Raises: ImpossibleCounts."""
+    """Check that no count exceeds the total that it is part of. Raises: ImpossibleCounts."""
     for part, wholes in WHOLES.items():
         for whole in wholes:
             some, all_of = getattr(counts, part), getattr(counts, whole)
@@ -93,26 +102,26 @@ def refuse_impossible(counts: Counts) -> None:
                 raise ImpossibleCounts(f"{part} is more than {whole}", field=part, whole=whole)
 
 
-def shown(judged: Iterable[Judged]) -> str:
-    """Return inequalities with both sides as they stand: `2p > n: 374 > 280`, `2y > p: 187 = 187`."""
-    return " and ".join(f"{each.inequality}: {_sides(each.left, each.right)}" for each in judged)
+def format_inequalities(judged: Iterable[Judged]) -> str:
+    """Format inequalities with their values: `2p > n: 374 > 280`, `2y > p: 187 = 187`."""
+    return " and ".join(f"{each.inequality}: {_format_sides(each.left, each.right)}" for each in judged)
 
 
-def _sides(left: int, right: int) -> str:
+def _format_sides(left: int, right: int) -> str:
     if right == 0:
         return f"{left} of 0"
     relation = ">" if left > right else "<" if left < right else "="
     return f"{left} {relation} {right}"
 
 
-def _judged(inequalities: Iterable[Inequality], counts: Counts) -> tuple[Judged, ...]:
-    return tuple(_judge(each, counts) for each in inequalities)
+def _evaluate_all(inequalities: Iterable[Inequality], counts: Counts) -> tuple[Judged, ...]:
+    return tuple(_evaluate(each, counts) for each in inequalities)
 
 
-def _judge(inequality: Inequality, counts: Counts) -> Judged:
+def _evaluate(inequality: Inequality, counts: Counts) -> Judged:
     left, right = _value(inequality.left, counts), _value(inequality.right, counts)
     return Judged(
-        inequality=f"{_written(inequality.left)} {inequality.op} {_written(inequality.right)}",
+        inequality=f"{_format_term(inequality.left)} {inequality.op} {_format_term(inequality.right)}",
         left=left,
         right=right,
         # Of nothing there is no share: a rule over an empty roll decides nothing.
@@ -120,7 +129,7 @@ def _judge(inequality: Inequality, counts: Counts) -> Judged:
     )
 
 
-def _written(term: Term) -> str:
+def _format_term(term: Term) -> str:
     return term.name if term.times == 1 else f"{term.times}{term.name}"
 
 
@@ -132,10 +141,10 @@ def _value(term: Term, counts: Counts) -> int:
 
 
 def what_if(rule: DecisionRule, counts: Counts) -> Verdict:
-    """Return what a rule says of the demand, of the outcome or of both, as far as the counts go.
+    """Evaluate a rule's demand, its outcome or both, depending on which counts are given.
 
-    Without a count of yes it says only whether enough take part.
-    Raises: UnusedCount, MissingCount, ImpossibleCounts.
+    Without a count of yes votes, only the quorum is checked. Raises: UnusedCount, MissingCount,
+    ImpossibleCounts.
     """
     named = msgspec.to_builtins(counts).keys()
     demand, outcome = _names(rule.demand), _names((*rule.valid_if, *rule.passes_if))
@@ -149,7 +158,7 @@ def what_if(rule: DecisionRule, counts: Counts) -> Verdict:
     judge = decide if counted else is_valid
     return Verdict(
         rule=rule.code,
-        demand=demanded(rule, counts) if asking else None,
+        demand=check_demand(rule, counts) if asking else None,
         outcome=judge(rule, counts) if deciding else None,
     )
 

@@ -1,10 +1,10 @@
-"""Refusals of the decision rules: one class a cause, each with its public code. Pure."""
+"""Refusals of decision rules: one class for each cause, with its public code. Pure."""
 
 from chassis.refusal import Refusal
 
 
 class RuleRefusal(Refusal):
-    """The base of these refusals."""
+    """The base class of the refusals of decision rules."""
 
 
 class UnknownRule(RuleRefusal):
@@ -20,12 +20,12 @@ class MissingCount(RuleRefusal):
 
 
 class ImpossibleCounts(RuleRefusal):
-    """A part is larger than its whole; `field` names the part, `whole` the whole."""
+    """A count exceeds its total; `field` names the count and `whole` the total."""
 
     code = "invalid"
 
 
 class UnusedCount(RuleRefusal):
-    """The rule has no use for a count; `field` names it."""
+    """The rule does not use one of the given counts; `field` names it."""
 
     code = "invalid"

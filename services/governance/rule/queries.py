@@ -1,4 +1,4 @@
-"""What can be asked about the rules. They are public."""
+"""Public queries on the decision rules."""
 
 from datetime import date
 
@@ -13,14 +13,14 @@ from services.governance.rule.rules import rule_hash, rule_of, rules_in_force
 
 
 def decision_rules(database: Database, query: ListDecisionRules) -> DecisionRules:
-    """Return the rules in force on a day, today by the cell's clock."""
+    """Return the rules in force on a day, by default today."""
     day = query.on or _today(database)
     items = tuple(RuleView(rule=rule, rule_hash=rule_hash(rule)) for rule in rules_in_force(day))
     return DecisionRules(on=day, items=items)
 
 
 def rule_outcome(_database: Database, query: JudgeCounts) -> Verdict:
-    """Return what a rule, in force or not, says of counts.
+    """Evaluate counts under a rule, whether or not it is in force.
 
     Raises: UnknownRule, UnusedCount, MissingCount, ImpossibleCounts.
     """

@@ -44,7 +44,7 @@ _HALF_TAKE_PART, _MAJORITY = ("2p > n",), ("2y > p",)
 _TENTH_OR_THIRD = ("10a >= N", "3r >= reps")
 
 
-def _inequality(written: str) -> Inequality:
+def _parse_inequality(written: str) -> Inequality:
     found = _WRITTEN.fullmatch(written)
     assert found is not None, written
     times, name, op, right_times, right_name = found.groups()
@@ -82,9 +82,9 @@ def _rule(
         ruling_days=ruling_days,
         publication_days=PUBLICATION_DAYS,
         proxies=proxies,
-        demand=tuple(map(_inequality, demand)),
-        valid_if=tuple(map(_inequality, valid_if)),
-        passes_if=tuple(map(_inequality, passes_if)),
+        demand=tuple(map(_parse_inequality, demand)),
+        valid_if=tuple(map(_parse_inequality, valid_if)),
+        passes_if=tuple(map(_parse_inequality, passes_if)),
         sources=sources,
     )
 
@@ -149,8 +149,8 @@ _SINCE_2026 = (
 )
 
 
-class _Way(NamedTuple):
-    """How a committee is elected; a recall votes as the election did (article 20)."""
+class _ElectionMethod(NamedTuple):
+    """A method of electing a committee; a recall uses the same one as the election (article 20)."""
 
     suffix: str
     name_zh: str
@@ -161,9 +161,9 @@ class _Way(NamedTuple):
 
 
 # Representatives give no mandates (article 19).
-_WAYS = (
-    _Way("", "", "", _RESIDENTS, _HALF_TAKE_PART, 3),
-    _Way(
+_METHODS = (
+    _ElectionMethod("", "", "", _RESIDENTS, _HALF_TAKE_PART, 3),
+    _ElectionMethod(
         ".representatives",
         ", 由居民代表投票",
         " by representatives",
@@ -174,7 +174,7 @@ _WAYS = (
 )
 
 
-def _electoral(
+def _electoral_rules(
     code: str,
     names: tuple[str, str],
     subject: Subject,
@@ -187,25 +187,25 @@ def _electoral(
     return tuple(
         _rule(
             CN_2026,
-            code + way.suffix,
-            (names[0] + way.name_zh, names[1] + way.name_en),
-            way.electorates,
+            code + method.suffix,
+            (names[0] + method.name_zh, names[1] + method.name_en),
+            method.electorates,
             subject=subject,
             roll=roll,
-            proxies=way.proxies,
+            proxies=method.proxies,
             demand=demand,
-            valid_if=way.valid_if,
+            valid_if=method.valid_if,
             passes_if=passes_if,
             sources=sources,
         )
-        for way in _WAYS
+        for method in _METHODS
     )
 
 
 # The roll 20 days before, objections within 5 days, rulings within 3.
 _ELECTORAL_ROLL = (20, 5, 3)
 _COMMITTEE = (
-    *_electoral(
+    *_electoral_rules(
         "election",
         ("居委会选举", "committee election"),
         Subject.ELECTION,
@@ -213,7 +213,7 @@ _COMMITTEE = (
         passes_if=_MAJORITY,
         sources=_ELECTION,
     ),
-    *_electoral(
+    *_electoral_rules(
         "run_off",
         ("居委会另行选举", "committee run-off"),
         Subject.RUN_OFF,
@@ -221,7 +221,7 @@ _COMMITTEE = (
         passes_if=("3y >= p",),
         sources=_ELECTION,
     ),
-    *_electoral(
+    *_electoral_rules(
         "recall",
         ("罢免居委会成员", "recall of a committee's member"),
         Subject.RECALL,
@@ -232,7 +232,7 @@ _COMMITTEE = (
 )
 
 
-def _owners(code: str, names: tuple[str, str], *passes_if: str) -> DecisionRule:
+def _owners_rule(code: str, names: tuple[str, str], *passes_if: str) -> DecisionRule:
     return _rule(
         CN_OWNERS,
         code,
@@ -247,13 +247,13 @@ def _owners(code: str, names: tuple[str, str], *passes_if: str) -> DecisionRule:
 
 
 _BY_OWNERS = (
-    _owners(
+    _owners_rule(
         "ordinary",
         ("业主共同决定一般事项", "owners, ordinary matters"),
         "2Y_area > P_area",
         "2Y_heads > P_heads",
     ),
-    _owners(
+    _owners_rule(
         "major",
         ("业主共同决定重大事项 (第六至第八项)", "owners, major matters (items 6 to 8)"),
         "4Y_area >= 3P_area",
@@ -280,5 +280,5 @@ def rule_of(code: str) -> DecisionRule:
 
 
 def rule_hash(rule: DecisionRule) -> str:
-    """Return the SHA-256 (hex) of a rule's canonical JSON (RFC 8785): what a vote is bound to."""
+    """Return the SHA-256 (hex) of a rule's canonical JSON (RFC 8785), to which a vote is bound."""
     return sha256(rfc8785.dumps(msgspec.to_builtins(rule))).hexdigest()

@@ -1,1 +1,1 @@
-"""What departments ask of residents' committees 准入清单: nothing that is not on the list."""
+"""Tasks that departments assign to residents' committees, limited to the entry list 准入清单."""

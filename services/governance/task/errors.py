@@ -1,10 +1,10 @@
-"""Refusals of departments' tasks: one class a cause, each with its public code. Pure."""
+"""Refusals of task commands: one class for each cause, with its public code. Pure."""
 
 from chassis.refusal import Conflict, NotFound, Refusal
 
 
 class NotOnEntryList(Refusal):
-    """The list has no such item, or not for this department."""
+    """The entry list has no such item, or does not allow it for this department."""
 
     code = "not_on_entry_list"
 

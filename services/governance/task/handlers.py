@@ -1,4 +1,4 @@
-"""Tasks of departments: load, decide, save. No SQL, no broker call."""
+"""The command handler for tasks proposed by departments."""
 
 from operator import attrgetter
 
@@ -11,14 +11,17 @@ from contracts.vocabulary import Role
 from services.governance import metrics
 from services.governance.authority import account_of
 from services.governance.ledger.repository import Ledger
-from services.governance.reference.reorganisations import is_standing
+from services.governance.reference.reorganisations import is_active
 from services.governance.task.errors import TaskExists, UnknownCommunity
 from services.governance.task.repository import Tasks
 from services.governance.task.task import propose
 
 
 def propose_task(message: ProposeTask, uow: UnitOfWork) -> TaskReceipt:
-    """准入审核. Raises: Forbidden, NotOnEntryList, UnknownCommunity, TaskExists, Invalid, a length."""
+    """准入审核: accept a task that is on the entry list.
+
+    Raises: Forbidden, NotOnEntryList, UnknownCommunity, TaskExists, Invalid, TextTooShort, TextTooLong.
+    """
     department = uow.principal.scope.get("department")
     if department is None or not uow.principal.has(Role.DEPARTMENT):
         raise Forbidden("only a department can propose a task")
@@ -26,7 +29,7 @@ def propose_task(message: ProposeTask, uow: UnitOfWork) -> TaskReceipt:
         raise TaskExists
     task = propose(message, department=department, by=account_of(uow.principal), now=uow.now)
     uow.store(Ledger).hold()
-    if not is_standing(uow.connection, task.community):
+    if not is_active(uow.connection, task.community):
         raise UnknownCommunity(community=task.community)
     uow.store(Tasks).put(task.id, task)
     uow.after_commit(metrics.CIVIC.labels("task", "propose").inc)

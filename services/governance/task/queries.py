@@ -1,4 +1,4 @@
-"""What everybody may ask about tasks and the entry list."""
+"""Public queries on tasks and the entry list."""
 
 from chassis.data import direct
 from chassis.data.engine import Database
@@ -17,7 +17,7 @@ AND {page_clause("proposed_at")}
 
 
 def entry_list(_database: Database, _query: GetEntryList) -> EntryList:
-    """Return what may be asked of residents' committees, and by whom."""
+    """Return the tasks that committees may be given, and the departments that may assign them."""
     return EntryList(
         items=tuple(
             EntryView(
@@ -33,13 +33,13 @@ def entry_list(_database: Database, _query: GetEntryList) -> EntryList:
 
 
 def tasks(database: Database, query: ListTasks) -> TaskPage:
-    """Return what departments have asked of committees, newest first. Raises: Invalid, MalformedCursor."""
-    behind, most = paging.decode(query.cursor), paging.checked(query.limit)
-    given = parameters(query.community, behind, most) | {"department": query.department}
+    """Return a page of the tasks assigned to committees, newest first. Raises: Invalid, MalformedCursor."""
+    behind, limit = paging.decode(query.cursor), paging.checked_limit(query.limit)
+    given = parameters(query.community, behind, limit) | {"department": query.department}
     with database.reading() as connection:
         found = direct.values(connection, TaskView, _PAGE, given)
-    items, further = CURSORS.page(found, most, lambda last: Cursor(last.proposed_at, last.task_id))
-    return TaskPage(items=items, next_cursor=further)
+    items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.proposed_at, last.task_id))
+    return TaskPage(items=items, next_cursor=next_cursor)
 
 
 QUERIES = (answer_anyone(GetEntryList, entry_list), answer_anyone(ListTasks, tasks))

@@ -20,7 +20,7 @@ MONEY_WITHIN = timedelta(days=30)
 
 
 class Entry(NamedTuple):
-    """An item of the list of allowed tasks, and its departments."""
+    """An item on the entry list, with the departments that may assign it."""
 
     code: str
     name_zh: str
@@ -30,7 +30,7 @@ class Entry(NamedTuple):
 
 
 class Task(msgspec.Struct, frozen=True, kw_only=True):
-    """An accepted task; `paused` by the committee while its money is late."""
+    """An accepted task; the committee may set `paused` while its funding is overdue."""
 
     id: UUID
     department: str
@@ -46,16 +46,19 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def money_due_on(self) -> date:
-        """The last day on which its money arrives in time."""
+        """The date by which the funding is due."""
         return self.funding_on or local_day(self.proposed_at) + MONEY_WITHIN
 
     def is_late(self, arrived_fen: int, today: date) -> bool:
-        """Return whether its day has passed, and money is missing."""
+        """Return whether the funding is overdue and not yet fully paid."""
         return arrived_fen < self.funding_fen and today > self.money_due_on
 
 
 def propose(command: ProposeTask, *, department: str, by: UUID, now: datetime) -> Task:
-    """准入审核. Raises: NotOnEntryList, Invalid, a text's length."""
+    """准入审核: accept a task that is on the entry list.
+
+    Raises: NotOnEntryList, Invalid, TextTooShort, TextTooLong.
+    """
     entry = ENTRY_LIST.get(command.item)
     if entry is None or department not in entry.departments:
         raise NotOnEntryList(item=command.item, department=department)
@@ -80,7 +83,7 @@ def propose(command: ProposeTask, *, department: str, by: UUID, now: datetime) -
     )
 
 
-def _read() -> dict[str, Entry]:
+def _load_entry_list() -> dict[str, Entry]:
     path = resources.files("services.governance").joinpath("data", "entry_list.csv")
     rows = csv.DictReader(path.read_text(encoding="utf-8").splitlines())
     return {
@@ -91,4 +94,4 @@ def _read() -> dict[str, Entry]:
     }
 
 
-ENTRY_LIST = _read()
+ENTRY_LIST = _load_entry_list()

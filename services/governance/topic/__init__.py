@@ -1,1 +1,1 @@
-"""Topics 议题: what residents want to decide, raised by one and signed by many."""
+"""Topics 议题: matters that a resident raises for decision and others support by signing."""

@@ -1,4 +1,4 @@
-"""Refusals of topics: one class a cause, each with its public code. Pure."""
+"""Refusals of topic commands: one class for each cause, with its public code. Pure."""
 
 from chassis.refusal import Conflict, NotFound, Refusal
 
@@ -12,11 +12,11 @@ class UnknownTopic(NotFound):
 
 
 class UnknownCase(NotFound):
-    """There is no such case, or the caller may not promote it."""
+    """There is no such case, or the caller may not raise a topic from it."""
 
 
 class UnknownSubject(Refusal):
-    """The list has no such subject."""
+    """There is no subject with this code."""
 
     code = "unknown_subject"
 

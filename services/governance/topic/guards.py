@@ -1,4 +1,4 @@
-"""What the steps of a topic depend on. Pure."""
+"""Guards for the steps of a topic. Pure."""
 
 from uuid import UUID
 
@@ -9,11 +9,11 @@ from services.governance.topic.errors import HearingRequired, NotSupported, Supp
 from services.governance.topic.subjects import subject_of
 
 
-class Facts(msgspec.Struct, frozen=True, kw_only=True):
-    """What the guards look at; a decision fills in what its step needs.
+class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
+    """The values that guards inspect; each step fills in only the ones that it needs.
 
-    `subject` is the one that the topic is to have, `signed` whether the caller's signature stands,
-    `unknown_case` a case that the caller names and may not promote.
+    `subject` is the topic's new subject. `signed`: the caller currently supports the topic. `unknown_case` is
+    a case that the caller named but may not raise a topic from.
     """
 
     by: Role
@@ -25,25 +25,28 @@ class Facts(msgspec.Struct, frozen=True, kw_only=True):
     unknown_case: UUID | None = None
 
 
-def case_may_be_promoted(facts: Facts) -> None:
-    """A resident promotes a case of their own, the committee one of its community. Raises: UnknownCase."""
+def case_may_be_promoted(facts: GuardInput) -> None:
+    """A resident raises a topic from their own case, the committee from any in its community.
+
+    Raises: UnknownCase.
+    """
     if facts.unknown_case is not None:
         raise UnknownCase(case_id=str(facts.unknown_case))
 
 
-def not_signed(facts: Facts) -> None:
+def not_signed(facts: GuardInput) -> None:
     """One person signs once. Raises: SupportedBefore."""
     if facts.signed:
         raise SupportedBefore
 
 
-def signed(facts: Facts) -> None:
+def signed(facts: GuardInput) -> None:
     """The caller has signed. Raises: NotSupported."""
     if not facts.signed:
         raise NotSupported
 
 
-def hearing_stays_required(facts: Facts) -> None:
+def hearing_stays_required(facts: GuardInput) -> None:
     """A subject that needs a hearing is not exchanged for one that needs none.
 
     Raises: UnknownSubject, HearingRequired.
@@ -53,7 +56,7 @@ def hearing_stays_required(facts: Facts) -> None:
         raise HearingRequired(subject=subject.code)
 
 
-def heard_where_required(facts: Facts) -> None:
+def heard_where_required(facts: GuardInput) -> None:
     """A hearing has been held where the subject needs one. Raises: HearingRequired."""
     if facts.hearing_required and facts.hearing_id is None:
         raise HearingRequired(topic_id=str(facts.topic_id))

@@ -1,4 +1,4 @@
-"""One function a command: load, decide, save. No SQL, no broker call."""
+"""Command handlers for topics: each loads, calls a pure step, and saves."""
 
 from operator import attrgetter
 from uuid import UUID
@@ -19,10 +19,10 @@ from contracts.vocabulary import Role
 from services.governance import metrics
 from services.governance.authority import Actor, actor
 from services.governance.decided_work.repository import ReportedCases
-from services.governance.live_notices import tell_pages
-from services.governance.record import Line, Record
+from services.governance.live_notices import notify_pages
+from services.governance.record import Record, RecordEntry
 from services.governance.reference.reorganisations import refuse_if_ended
-from services.governance.topic import topic as decisions
+from services.governance.topic import topic as topic_steps
 from services.governance.topic.errors import TopicExists, UnknownTopic
 from services.governance.topic.lifecycle import Step, roles_of
 from services.governance.topic.repository import Supports, Topics
@@ -30,61 +30,76 @@ from services.governance.topic.topic import Topic
 
 
 def raise_topic(message: RaiseTopic, uow: UnitOfWork) -> TopicReceipt:
-    """提出. Raises: Forbidden, TopicExists, UnknownCase, UnknownSubject, a text's length."""
+    """提出: raise a topic.
+
+    Raises: Forbidden, TopicExists, UnknownCase, UnknownSubject, TextTooShort, TextTooLong.
+    """
     by = actor(uow.principal, *roles_of(Step.RAISE, None))
     refuse_if_ended(by.community, uow)
     if uow.store(Topics).get(message.topic_id) is not None:
         raise TopicExists
     promotable = message.case_id is None or _may_promote(message.case_id, by, uow)
-    topic = decisions.raise_topic(message, by=by, promotable=promotable, now=uow.now)
+    topic = topic_steps.raise_topic(message, by=by, promotable=promotable, now=uow.now)
     return save(topic, uow, step=Step.RAISE, by=by)
 
 
 def support_topic(message: SupportTopic, uow: UnitOfWork) -> TopicReceipt:
-    """附议签名. Raises: Forbidden, UnknownTopic, IllegalTransition, SupportedBefore."""
-    topic, by = _to_move(message.topic_id, Step.SUPPORT, uow)
-    known = uow.store(Supports).get((topic.id, by.account_id))
-    return _save_signed(decisions.support(topic, known, by=by, now=uow.now), uow)
+    """附议签名: sign in support of a topic.
+
+    Raises: Forbidden, UnknownTopic, IllegalTransition, SupportedBefore.
+    """
+    topic, by = _load_for_step(message.topic_id, Step.SUPPORT, uow)
+    existing = uow.store(Supports).get((topic.id, by.account_id))
+    return _save_signature(topic_steps.support(topic, existing, by=by, now=uow.now), uow)
 
 
 def retract_support(message: RetractSupport, uow: UnitOfWork) -> TopicReceipt:
-    """撤回签名. Raises: Forbidden, UnknownTopic, IllegalTransition, NotSupported."""
-    topic, by = _to_move(message.topic_id, Step.RETRACT, uow)
-    known = uow.store(Supports).get((topic.id, by.account_id))
-    return _save_signed(decisions.retract(topic, known, by=by), uow)
+    """撤回签名: retract a signature. Raises: Forbidden, UnknownTopic, IllegalTransition, NotSupported."""
+    topic, by = _load_for_step(message.topic_id, Step.RETRACT, uow)
+    existing = uow.store(Supports).get((topic.id, by.account_id))
+    return _save_signature(topic_steps.retract(topic, existing, by=by), uow)
 
 
 def withdraw_topic(message: WithdrawTopic, uow: UnitOfWork) -> TopicReceipt:
-    """撤回议题. Raises: Forbidden, UnknownTopic, IllegalTransition."""
-    topic, by = _to_move(message.topic_id, Step.WITHDRAW, uow)
+    """撤回议题: withdraw a topic. Raises: Forbidden, UnknownTopic, IllegalTransition."""
+    topic, by = _load_for_step(message.topic_id, Step.WITHDRAW, uow)
     if by.account_id != topic.raised_by:
         raise Forbidden("only the person who raised a topic may withdraw it")
-    return save(decisions.withdraw(topic, by=by), uow, step=Step.WITHDRAW, by=by)
+    return save(topic_steps.withdraw(topic, by=by), uow, step=Step.WITHDRAW, by=by)
 
 
 def admit_topic(message: AdmitTopic, uow: UnitOfWork) -> TopicReceipt:
-    """受理. Raises: Forbidden, UnknownTopic, IllegalTransition, UnknownSubject, HearingRequired, a length."""
-    topic, by = _to_move(message.topic_id, Step.ADMIT, uow)
-    return save(decisions.admit(topic, message, by=by), uow, step=Step.ADMIT, by=by)
+    """受理: admit a topic.
+
+    Raises: Forbidden, UnknownTopic, IllegalTransition, UnknownSubject, HearingRequired, TextTooShort,
+    TextTooLong.
+    """
+    topic, by = _load_for_step(message.topic_id, Step.ADMIT, uow)
+    return save(topic_steps.admit(topic, message, by=by), uow, step=Step.ADMIT, by=by)
 
 
 def decline_topic(message: DeclineTopic, uow: UnitOfWork) -> TopicReceipt:
-    """不予受理. Raises: Forbidden, UnknownTopic, IllegalTransition, a text's length."""
-    topic, by = _to_move(message.topic_id, Step.DECLINE, uow)
-    return save(decisions.decline(topic, message, by=by), uow, step=Step.DECLINE, by=by)
+    """不予受理: decline a topic.
+
+    Raises: Forbidden, UnknownTopic, IllegalTransition, TextTooShort, TextTooLong.
+    """
+    topic, by = _load_for_step(message.topic_id, Step.DECLINE, uow)
+    return save(topic_steps.decline(topic, message, by=by), uow, step=Step.DECLINE, by=by)
 
 
 def save(topic: Topic, uow: UnitOfWork, *, step: Step, by: Actor) -> TopicReceipt:
-    """Store a topic with a line of its record."""
-    line = Line(about=topic.id, at=uow.now, step=step, state=topic.state, role=by.role, by=by.account_id)
+    """Save a topic and log the step in the civic record."""
+    line = RecordEntry(
+        about=topic.id, at=uow.now, step=step, state=topic.state, role=by.role, by=by.account_id
+    )
     uow.store(Record).append(line)
-    tell_pages(topic.id, uow, community=topic.community, version=topic.version)
+    notify_pages(topic.id, uow, community=topic.community, version=topic.version)
     uow.after_commit(metrics.CIVIC.labels("topic", step.value).inc)
     return _store(topic, uow)
 
 
-def _save_signed(signed: decisions.Signed, uow: UnitOfWork) -> TopicReceipt:
-    """Store a signature; the record does not say who signed."""
+def _save_signature(signed: topic_steps.SignatureOutcome, uow: UnitOfWork) -> TopicReceipt:
+    """Save a signature and its topic, without logging the signer in the civic record."""
     uow.store(Supports).put((signed.topic.id, signed.support.account_id), signed.support)
     return _store(signed.topic, uow)
 
@@ -100,8 +115,8 @@ def _store(topic: Topic, uow: UnitOfWork) -> TopicReceipt:
     )
 
 
-def _to_move(topic_id: UUID, step: Step, uow: UnitOfWork) -> tuple[Topic, Actor]:
-    """Return a topic, locked, and who takes a step of it. Raises: UnknownTopic, Forbidden."""
+def _load_for_step(topic_id: UUID, step: Step, uow: UnitOfWork) -> tuple[Topic, Actor]:
+    """Lock a topic and authorize the caller for a step. Raises: UnknownTopic, Forbidden."""
     topic = uow.store(Topics).get(topic_id)
     if topic is None:
         raise UnknownTopic
@@ -109,7 +124,7 @@ def _to_move(topic_id: UUID, step: Step, uow: UnitOfWork) -> tuple[Topic, Actor]
 
 
 def _may_promote(case_id: UUID, by: Actor, uow: UnitOfWork) -> bool:
-    """Return whether a case is the resident's own, or for the committee one of its community."""
+    """Return whether a case is in the actor's community and, for a resident, their own."""
     case = uow.store(ReportedCases).get(case_id)
     if case is None or case.community != by.community:
         return False

@@ -1,4 +1,4 @@
-"""The life cycle of a topic: every step, who may take it, and what it depends on. Pure."""
+"""The life cycle of a topic as a table: each transition, its roles and its guards. Pure."""
 
 from enum import StrEnum
 from functools import partial
@@ -8,11 +8,11 @@ from chassis.lifecycle import LifeCycle, Trigger
 from contracts.governance.views.topics import TopicState as State
 from contracts.vocabulary import Role
 from services.governance.topic import guards
-from services.governance.topic.guards import Facts
+from services.governance.topic.guards import GuardInput
 
 
 class Step(StrEnum):
-    """What is done to a topic."""
+    """A command that applies to a topic."""
 
     RAISE = "raise"  # 提出
     SUPPORT = "support"  # 附议签名
@@ -24,7 +24,7 @@ class Step(StrEnum):
     DECIDE = "decide"  # 议决
 
 
-Row = lifecycle.Row[State, Step, Role, Facts]
+Row = lifecycle.Row[State, Step, Role, GuardInput]
 command = partial(Row, Trigger.COMMAND)
 
 _RESIDENT, _COMMITTEE = frozenset({Role.RESIDENT}), frozenset({Role.COMMITTEE})

@@ -1,4 +1,4 @@
-"""What can be asked about topics, and who sees which."""
+"""Query handlers for topics, with their permission checks."""
 
 from chassis.data.engine import Database
 from chassis.principal import Principal
@@ -20,7 +20,7 @@ from contracts.governance.views.topics import (
     TopicView,
 )
 from services.governance import paging
-from services.governance.authority import sees
+from services.governance.authority import may_see_unpublished
 from services.governance.topic import reads
 from services.governance.topic.actions import actions_of
 from services.governance.topic.errors import UnknownTopic
@@ -28,7 +28,7 @@ from services.governance.topic.subjects import SUBJECTS
 
 
 def subjects(_database: Database, _query: ListSubjects) -> Subjects:
-    """Return what topics can be about."""
+    """Return the subjects that a topic can have."""
     return Subjects(
         items=tuple(
             SubjectView(code=each.code, name_zh=each.name_zh, name_en=each.name_en, hearing=each.hearing)
@@ -37,49 +37,54 @@ def subjects(_database: Database, _query: ListSubjects) -> Subjects:
     )
 
 
-def published(database: Database, query: ListTopics) -> TopicPage:
-    """Return the topics that were admitted, for everybody. Raises: Invalid, MalformedCursor."""
-    behind, most = paging.decode(query.cursor), paging.checked(query.limit)
+def list_topics(database: Database, query: ListTopics) -> TopicPage:
+    """Return a public page of admitted topics. Raises: Invalid, MalformedCursor."""
+    behind, limit = paging.decode(query.cursor), paging.checked_limit(query.limit)
     with database.reading() as connection:
         return reads.page(
-            connection, community=query.community, states=reads.PUBLISHED, behind=behind, limit=most
+            connection, community=query.community, states=reads.PUBLISHED, behind=behind, limit=limit
         )
 
 
-def one_published(database: Database, query: GetTopic) -> TopicView:
-    """Return one topic that was admitted. Raises: UnknownTopic."""
+def get_topic(database: Database, query: GetTopic) -> TopicView:
+    """Return an admitted topic. Raises: UnknownTopic."""
     with database.reading() as connection:
-        topic = reads.one(connection, query.topic_id, states=reads.PUBLISHED)
+        topic = reads.find(connection, query.topic_id, states=reads.PUBLISHED)
     if topic is None:
         raise UnknownTopic
     return reads.view_of(topic)
 
 
 def topic_actions(database: Database, principal: Principal, query: ListTopicActions) -> TopicActions:
-    """Return what the committee may do with a topic of its community. Raises: UnknownTopic."""
+    """Return the steps that the caller may take on a topic. Raises: UnknownTopic."""
     with database.reading() as connection:
-        topic = reads.one(connection, query.topic_id, states=tuple(TopicState))
-        under_way = reads.is_heard_now(connection, query.topic_id)
-    if topic is None or not sees(principal, topic.community):
+        topic = reads.find(connection, query.topic_id, states=tuple(TopicState))
+        under_way = reads.has_open_hearing(connection, query.topic_id)
+    if topic is None or not may_see_unpublished(principal, topic.community):
         raise UnknownTopic
     return TopicActions(topic_id=topic.id, actions=actions_of(topic, principal, under_way=under_way))
 
 
-def of_community(database: Database, principal: Principal, query: ListTopicsOfCommunity) -> TopicPage:
-    """Return every topic of one's own community. Raises: Forbidden, Invalid, MalformedCursor."""
-    if not sees(principal, query.community):
+def list_community_topics(
+    database: Database, principal: Principal, query: ListTopicsOfCommunity
+) -> TopicPage:
+    """Return a page of a community's topics, including unpublished ones.
+
+    Raises: Forbidden, Invalid, MalformedCursor.
+    """
+    if not may_see_unpublished(principal, query.community):
         raise Forbidden("you do not belong to this community")
-    behind, most = paging.decode(query.cursor), paging.checked(query.limit)
+    behind, limit = paging.decode(query.cursor), paging.checked_limit(query.limit)
     with database.reading() as connection:
         return reads.page(
-            connection, community=query.community, states=tuple(TopicState), behind=behind, limit=most
+            connection, community=query.community, states=tuple(TopicState), behind=behind, limit=limit
         )
 
 
 QUERIES = (
     answer_anyone(ListSubjects, subjects),
-    answer_anyone(ListTopics, published),
-    answer_anyone(GetTopic, one_published),
+    answer_anyone(ListTopics, list_topics),
+    answer_anyone(GetTopic, get_topic),
     answer(ListTopicActions, topic_actions),
-    answer(ListTopicsOfCommunity, of_community),
+    answer(ListTopicsOfCommunity, list_community_topics),
 )

@@ -1,4 +1,4 @@
-"""Reading topics for views: the SQL of the queries. Nothing is locked."""
+"""Read-only queries about topics."""
 
 from uuid import UUID
 
@@ -30,23 +30,23 @@ def page(
     """Return a page of topics, newest first."""
     given = {**parameters(community, behind, limit), "states": list(states)}
     found = Topics.read(connection, _PAGE, given)
-    items, further = CURSORS.page(found, limit, lambda last: Cursor(last.raised_at, last.id))
-    return TopicPage(items=tuple(map(view_of, items)), next_cursor=further)
+    items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.raised_at, last.id))
+    return TopicPage(items=tuple(map(view_of, items)), next_cursor=next_cursor)
 
 
-def one(connection: Connection, topic_id: UUID, *, states: tuple[TopicState, ...]) -> Topic | None:
-    """Return a topic in one of these states."""
+def find(connection: Connection, topic_id: UUID, *, states: tuple[TopicState, ...]) -> Topic | None:
+    """Return a topic if it is in one of these states, or None."""
     topic = Topics.find(connection, [topic_id]).get(topic_id)
     return topic if topic is not None and topic.state in states else None
 
 
-def is_heard_now(connection: Connection, topic_id: UUID) -> bool:
+def has_open_hearing(connection: Connection, topic_id: UUID) -> bool:
     """Return whether a topic has a hearing that is not over."""
     return bool(connection.scalar(_HEARD_NOW, {"topic_id": topic_id}))
 
 
 def view_of(topic: Topic) -> TopicView:
-    """Return a topic without anybody's account."""
+    """Return the public view of a topic, which names no accounts."""
     return TopicView(
         topic_id=topic.id,
         community=topic.community,

@@ -1,4 +1,4 @@
-"""What topics are about, and which subjects need a hearing before a decision: `data/subjects.csv`."""
+"""The subjects of topics, and which of them require a hearing, from `data/subjects.csv`."""
 
 import csv
 from importlib import resources
@@ -8,9 +8,9 @@ from services.governance.topic.errors import UnknownSubject
 
 
 class Subject(NamedTuple):
-    """A subject; `hearing` says that a hearing comes before any decision, `basis` by which rule.
+    """A subject of topics; `hearing` means that it requires one, under the legal source `basis`.
 
-    `major` says that owners decide it, with three quarters.
+    `major` means that the owners decide it, by a three-quarters majority.
     """
 
     code: str
@@ -22,11 +22,11 @@ class Subject(NamedTuple):
 
     @property
     def listed(self) -> bool:
-        """Whether the law or the rules on hearings ask more than an ordinary vote."""
+        """Whether the subject requires a hearing or a special majority."""
         return self.hearing or self.major
 
 
-def _read() -> dict[str, Subject]:
+def _load_subjects() -> dict[str, Subject]:
     text = resources.files("services.governance").joinpath("data", "subjects.csv").read_text(encoding="utf-8")
     rows = csv.DictReader(text.splitlines())
     return {
@@ -42,11 +42,11 @@ def _read() -> dict[str, Subject]:
     }
 
 
-SUBJECTS = _read()
+SUBJECTS = _load_subjects()
 
 
 def subject_of(code: str) -> Subject:
-    """Return a subject of the list. Raises: UnknownSubject."""
+    """Return the subject with this code. Raises: UnknownSubject."""
     subject = SUBJECTS.get(code)
     if subject is None:
         raise UnknownSubject(subject=code)

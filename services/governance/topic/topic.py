@@ -1,4 +1,4 @@
-"""A topic and its decisions. Pure."""
+"""The topic value, and the steps that change it. Pure."""
 
 from datetime import datetime
 from typing import Any, NamedTuple
@@ -12,7 +12,7 @@ from contracts.governance.views.topics import TopicState as State
 from contracts.vocabulary import Role
 from services.governance.authority import Actor
 from services.governance.topic.errors import UnknownTopic
-from services.governance.topic.guards import Facts
+from services.governance.topic.guards import GuardInput
 from services.governance.topic.lifecycle import Row, Step, roles_of, transition
 from services.governance.topic.subjects import subject_of
 from services.wording import fit_text
@@ -51,7 +51,7 @@ class Support(msgspec.Struct, frozen=True, kw_only=True):
     stands: bool = True
 
 
-class Signed(NamedTuple):
+class SignatureOutcome(NamedTuple):
     """A topic and a signature that was added or retracted."""
 
     topic: Topic
@@ -59,12 +59,12 @@ class Signed(NamedTuple):
 
 
 def raise_topic(command: RaiseTopic, *, by: Actor, promotable: bool = True, now: datetime) -> Topic:
-    """提出, from a case where the command names one; `promotable` says whether the caller may promote it.
+    """提出: raise a topic, optionally from a case; `promotable` says whether the caller may use it.
 
-    Raises: Forbidden, UnknownCase, a text's length, UnknownSubject.
+    Raises: Forbidden, UnknownCase, TextTooShort, TextTooLong, UnknownSubject.
     """
     unknown_case = None if promotable else command.case_id
-    row = transition(None, Step.RAISE, Facts(by=by.role, unknown_case=unknown_case))
+    row = transition(None, Step.RAISE, GuardInput(by=by.role, unknown_case=unknown_case))
     return Topic(
         id=command.topic_id,
         community=by.community,
@@ -80,31 +80,34 @@ def raise_topic(command: RaiseTopic, *, by: Actor, promotable: bool = True, now:
     )
 
 
-def support(topic: Topic, known: Support | None, *, by: Actor, now: datetime) -> Signed:
-    """附议签名. Raises: Forbidden, IllegalTransition, SupportedBefore."""
-    row = _row(topic, Step.SUPPORT, by.role, signed=known is not None and known.stands)
+def support(topic: Topic, existing: Support | None, *, by: Actor, now: datetime) -> SignatureOutcome:
+    """附议签名: sign in support of a topic. Raises: Forbidden, IllegalTransition, SupportedBefore."""
+    row = _row(topic, Step.SUPPORT, by.role, signed=existing is not None and existing.stands)
     signature = Support(topic_id=topic.id, account_id=by.account_id, at=now)
-    return Signed(_moved(topic, row, supporters=topic.supporters + 1), signature)
+    return SignatureOutcome(_apply_row(topic, row, supporters=topic.supporters + 1), signature)
 
 
-def retract(topic: Topic, known: Support | None, *, by: Actor) -> Signed:
-    """撤回签名. Raises: Forbidden, IllegalTransition, NotSupported."""
-    row = _row(topic, Step.RETRACT, by.role, signed=known is not None and known.stands)
-    assert known is not None, "only a signature that stands is retracted"
-    retracted = msgspec.structs.replace(known, stands=False)
-    return Signed(_moved(topic, row, supporters=topic.supporters - 1), retracted)
+def retract(topic: Topic, existing: Support | None, *, by: Actor) -> SignatureOutcome:
+    """撤回签名: retract a signature. Raises: Forbidden, IllegalTransition, NotSupported."""
+    row = _row(topic, Step.RETRACT, by.role, signed=existing is not None and existing.stands)
+    assert existing is not None, "only a signature that stands is retracted"
+    retracted = msgspec.structs.replace(existing, stands=False)
+    return SignatureOutcome(_apply_row(topic, row, supporters=topic.supporters - 1), retracted)
 
 
 def withdraw(topic: Topic, *, by: Actor) -> Topic:
-    """撤回议题. Raises: Forbidden, IllegalTransition."""
-    return _moved(topic, _row(topic, Step.WITHDRAW, by.role))
+    """撤回议题: withdraw a topic. Raises: Forbidden, IllegalTransition."""
+    return _apply_row(topic, _row(topic, Step.WITHDRAW, by.role))
 
 
 def admit(topic: Topic, command: AdmitTopic, *, by: Actor) -> Topic:
-    """受理. Raises: Forbidden, IllegalTransition, UnknownSubject, HearingRequired, a text's length."""
+    """受理: admit a topic.
+
+    Raises: Forbidden, IllegalTransition, UnknownSubject, HearingRequired, TextTooShort, TextTooLong.
+    """
     subject = command.subject or topic.subject
     row = _row(topic, Step.ADMIT, by.role, subject=subject)
-    return _moved(
+    return _apply_row(
         topic,
         row,
         subject=subject,
@@ -114,35 +117,38 @@ def admit(topic: Topic, command: AdmitTopic, *, by: Actor) -> Topic:
 
 
 def decline(topic: Topic, command: DeclineTopic, *, by: Actor) -> Topic:
-    """不予受理. Raises: Forbidden, IllegalTransition, a text's length."""
+    """不予受理: decline a topic. Raises: Forbidden, IllegalTransition, TextTooShort, TextTooLong."""
     row = _row(topic, Step.DECLINE, by.role)
     reason = fit_text(command.reason, "reason", SHORTEST_REASON, LONGEST_REASON)
-    return _moved(topic, row, reason=reason)
+    return _apply_row(topic, row, reason=reason)
 
 
-def heard(topic: Topic, *, hearing_id: UUID, by: Role) -> Topic:
-    """听证完成: the report is published. Raises: Forbidden, IllegalTransition."""
-    return _moved(topic, _row(topic, Step.HEAR, by), hearing_id=hearing_id)
+def record_hearing(topic: Topic, *, hearing_id: UUID, by: Role) -> Topic:
+    """听证完成: record that the hearing's report is published. Raises: Forbidden, IllegalTransition."""
+    return _apply_row(topic, _row(topic, Step.HEAR, by), hearing_id=hearing_id)
 
 
 def decide(topic: Topic, *, by: Role) -> Topic:
-    """议决: adopted or not. Raises: Forbidden, HearingRequired, IllegalTransition."""
-    return _moved(topic, _row(topic, Step.DECIDE, by))
+    """议决: mark a topic as decided, adopted or not.
+
+    Raises: Forbidden, HearingRequired, IllegalTransition.
+    """
+    return _apply_row(topic, _row(topic, Step.DECIDE, by))
 
 
-def of_community(topic: Topic | None, community: str) -> Topic:
-    """Return a topic of a community. Raises: UnknownTopic."""
+def require_in_community(topic: Topic | None, community: str) -> Topic:
+    """Return the topic if it exists in this community. Raises: UnknownTopic."""
     if topic is None or topic.community != community:
         raise UnknownTopic
     return topic
 
 
-def decidable(topic: Topic | None, community: str) -> Topic:
-    """Return a topic that can go to a vote or an assembly of a community.
+def require_decidable(topic: Topic | None, community: str) -> Topic:
+    """Return the topic if it can go to a vote or an assembly of this community.
 
     Raises: UnknownTopic, HearingRequired, IllegalTransition.
     """
-    topic = of_community(topic, community)
+    topic = require_in_community(topic, community)
     # Who will decide it is not known yet.
     decide(topic, by=min(roles_of(Step.DECIDE, topic.state)))
     return topic
@@ -151,13 +157,13 @@ def decidable(topic: Topic | None, community: str) -> Topic:
 def may_be_decided(topic: Topic) -> bool:
     """Return whether a topic can go to a vote or an assembly."""
     try:
-        return decidable(topic, topic.community) is topic
+        return require_decidable(topic, topic.community) is topic
     except Refusal:
         return False
 
 
 def _row(topic: Topic, step: Step, by: Role, **more: Any) -> Row:
-    facts = Facts(
+    facts = GuardInput(
         by=by,
         topic_id=topic.id,
         hearing_required=topic.hearing_required,
@@ -167,5 +173,5 @@ def _row(topic: Topic, step: Step, by: Role, **more: Any) -> Row:
     return transition(topic.state, step, facts)
 
 
-def _moved(topic: Topic, row: Row, **changes: object) -> Topic:
+def _apply_row(topic: Topic, row: Row, **changes: object) -> Topic:
     return msgspec.structs.replace(topic, state=row.target, version=topic.version + 1, **changes)

@@ -1,4 +1,4 @@
-"""What a question is about that names no subject, by its own words: `data/subject_words.csv`. Pure."""
+"""Infers the subject of a question from its wording, using `data/subject_words.csv`. Pure."""
 
 import csv
 import re
@@ -10,15 +10,15 @@ from services.governance.topic.subjects import SUBJECTS, Subject, subject_of
 _SENTENCES = re.compile(r"[。?？!！;；\n]")
 
 
-class Recognised(NamedTuple):
-    """The subjects of a question, and the listed ones that it may be about if nobody has named any."""
+class SubjectMatch(NamedTuple):
+    """The subjects of a question; `perhaps` holds possible listed subjects if none is certain."""
 
     subjects: tuple[Subject, ...] = ()
     perhaps: tuple[Subject, ...] = ()
 
 
 class _Phrase(NamedTuple):
-    """Words that together, in one sentence, name a subject; or, if not `certain`, may mean it."""
+    """A verb and an object that, in one sentence, indicate a subject, with or without certainty."""
 
     subject: Subject
     certain: bool
@@ -29,7 +29,7 @@ class _Phrase(NamedTuple):
         return self.verbs.search(sentence) is not None and self.objects.search(sentence) is not None
 
 
-def _read() -> tuple[_Phrase, ...]:
+def _load_phrases() -> tuple[_Phrase, ...]:
     path = resources.files("services.governance").joinpath("data", "subject_words.csv")
     return tuple(
         _Phrase(
@@ -42,34 +42,35 @@ def _read() -> tuple[_Phrase, ...]:
     )
 
 
-_PHRASES = _read()
+_PHRASES = _load_phrases()
 
 
-def named(code: str) -> Recognised:
-    """Return what a question is about whose subject was named. Raises: UnknownSubject."""
-    return Recognised((subject_of(code),))
+def from_code(code: str) -> SubjectMatch:
+    """Return the match for an explicitly named subject. Raises: UnknownSubject."""
+    return SubjectMatch((subject_of(code),))
 
 
-def read(text: str) -> Recognised:
-    """Return the listed subjects that the words name, else the ordinary ones, else what they may mean."""
+def from_text(text: str) -> SubjectMatch:
+    """Infer subjects from a text: certain listed ones, else certain ordinary ones, else possible ones."""
     sentences = _SENTENCES.split(text)
     found = [each for each in _PHRASES if any(map(each.is_in, sentences))]
     certain = {each.subject.code for each in found if each.certain}
     if listed := {code for code in certain if SUBJECTS[code].listed}:
-        return Recognised(_in_order(listed))
+        return SubjectMatch(_in_order(listed))
     if certain:
-        return Recognised(_in_order(certain))
-    return Recognised(perhaps=_in_order({each.subject.code for each in found}))
+        return SubjectMatch(_in_order(certain))
+    return SubjectMatch(perhaps=_in_order({each.subject.code for each in found}))
 
 
-def doubted(text: str, code: str | None) -> tuple[Subject, ...]:
-    """Return the listed subjects that a text suggests and whose rules do not apply to it.
+def doubted_subjects(text: str, code: str | None) -> tuple[Subject, ...]:
+    """Return the listed subjects that a text suggests, but whose rules are not applied to it.
 
-    `code` is the subject that was named. Without one, the subjects that the text clearly names do apply.
+    `code` is the named subject. Without one, the rules of any subject that the text clearly indicates do
+    apply.
     """
     if code is not None and subject_of(code).listed:
         return ()
-    recognised = read(text)
+    recognised = from_text(text)
     suggested = recognised.perhaps if code is None else (*recognised.subjects, *recognised.perhaps)
     return tuple(each for each in suggested if each.listed)
 

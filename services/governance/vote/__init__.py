@@ -1,1 +1,1 @@
-"""Votes 表决: ballots, their count, and the bundle by which anyone recounts them."""
+"""Votes 表决: ballots, counting, and the signed bundle from which anyone can recount."""

@@ -1,4 +1,4 @@
-"""The steps that somebody may take with a vote, and what each still lacks, by the life cycle. Pure."""
+"""The steps that a caller may take on a vote now, and what each still requires. Pure."""
 
 from collections.abc import Iterable
 from datetime import datetime
@@ -14,15 +14,15 @@ from contracts.governance.views.rules import DecisionRule
 from services.governance.errors import AlreadyResolved, ObjectionsOpen, RuleUnfit, TooEarly
 from services.governance.roll.roll import Roll
 from services.governance.rule.rules import rules_in_force
-from services.governance.topic.wording import Recognised
+from services.governance.topic.wording import SubjectMatch
 from services.governance.vote.errors import SlipsMissing, TooFewElectors
-from services.governance.vote.guards import Facts
+from services.governance.vote.guards import GuardInput
 from services.governance.vote.lifecycle import VOTE, State, Step
-from services.governance.vote.results import AllObjected, roll_was_upheld_late
-from services.governance.vote.vote import Vote, facts_of, role_in
+from services.governance.vote.results import ObjectionCounts, roll_was_upheld_late
+from services.governance.vote.vote import Vote, guard_input, role_in
 
 # What leads on from each state; in the others, a vote waits for a time or for registry.
-_LEADS_ON = {
+_NEXT_STEP = {
     State.DRAFT: Step.BIND_RULE,
     State.STUDIED: Step.BIND_RULE,
     State.RULE_BOUND: Step.REQUEST_ROLL,
@@ -35,78 +35,78 @@ _LEADS_ON = {
 }
 
 
-class Known(NamedTuple):
-    """What is stored about a vote beside itself."""
+class VoteContext(NamedTuple):
+    """The related data that guards need: a vote's roll, subject, objections and paper ballots."""
 
     roll: Roll | None = None
-    about: Recognised = Recognised()
+    about: SubjectMatch = SubjectMatch()
     heard: bool = False
-    to_roll: AllObjected = AllObjected()
-    to_result: AllObjected = AllObjected()
+    to_roll: ObjectionCounts = ObjectionCounts()
+    to_result: ObjectionCounts = ObjectionCounts()
     handed_in: int = 0
     settled: int = 0
 
 
-def next_of(vote: Vote, known: Known) -> Step | None:
-    """Return the step that leads on."""
+def next_step(vote: Vote, context: VoteContext) -> Step | None:
+    """Return the step that normally comes next, or None."""
     if vote.state is State.DRAFT and vote.important:
         return Step.RECORD_STUDY
-    if vote.state is State.ROLL_REQUESTED and known.roll is not None and known.roll.fault is not None:
+    if vote.state is State.ROLL_REQUESTED and context.roll is not None and context.roll.fault is not None:
         return Step.REQUEST_ROLL
     if vote.state is State.ROLL_FROZEN and vote.elects and not vote.candidates:
         return Step.NAME_CANDIDATES
-    return _LEADS_ON.get(vote.state)
+    return _NEXT_STEP.get(vote.state)
 
 
 def actions_of(
-    vote: Vote, known: Known, principal: Principal, *, now: datetime
+    vote: Vote, context: VoteContext, principal: Principal, *, now: datetime
 ) -> tuple[DecisionAction, ...]:
-    """Return the steps in the order of the table."""
-    found = (_action(vote, step, known, principal, now) for step in VOTE.commands_in(vote.state))
+    """Return the steps available to the caller, in table order."""
+    found = (_action(vote, step, context, principal, now) for step in VOTE.commands_in(vote.state))
     return tuple(each for each in found if each is not None)
 
 
 def _action(
-    vote: Vote, step: Step, known: Known, principal: Principal, now: datetime
+    vote: Vote, step: Step, context: VoteContext, principal: Principal, now: datetime
 ) -> DecisionAction | None:
     try:
         by = role_in(principal, vote.community, step, vote.state)
     except Forbidden:
         return None
-    facts = facts_of(vote, by=by, now=now, **_more(vote, step, known, now))
+    facts = guard_input(vote, by=by, now=now, **_guard_fields(vote, step, context, now))
     if step is Step.BIND_RULE:
-        return _binding(vote, facts)
+        return _bind_rule_action(vote, facts)
     refusals = VOTE.refusals(vote.state, step, facts)
     if refusals is None or any(isinstance(each, AlreadyResolved) for each in refusals):
         return None
-    if step is Step.FINISH_COUNT and known.settled != known.handed_in:
-        refusals.append(SlipsMissing(handed_in=known.handed_in, settled=known.settled))
-    return _offered(step, refusals, _objections(step, known), facts)
+    if step is Step.FINISH_COUNT and context.settled != context.handed_in:
+        refusals.append(SlipsMissing(handed_in=context.handed_in, settled=context.settled))
+    return _build_action(step, refusals, _objections(step, context), facts)
 
 
-def _more(vote: Vote, step: Step, known: Known, now: datetime) -> dict[str, Any]:
-    """Return what is known before anything is handed in."""
+def _guard_fields(vote: Vote, step: Step, context: VoteContext, now: datetime) -> dict[str, Any]:
+    """Return the guards' input fields for a command whose own fields are still empty."""
     of_result = vote.published_at is not None
-    to_roll, to_result = known.to_roll, known.to_result
+    to_roll, to_result = context.to_roll, context.to_result
     more = {
         "on": local_day(now),
-        "roll": known.roll,
-        "entitlements": 0 if known.roll is None else known.roll.count or 0,
-        "about": known.about if step is Step.BIND_RULE else Recognised(),
-        "heard": known.heard,
+        "roll": context.roll,
+        "entitlements": 0 if context.roll is None else context.roll.count or 0,
+        "about": context.about if step is Step.BIND_RULE else SubjectMatch(),
+        "heard": context.heard,
         "open_objections": to_roll.open + (to_result.open if of_result else 0),
         "upheld_at": to_result.upheld_at if of_result else to_roll.upheld_at,
         "roll_upheld": roll_was_upheld_late(vote, to_roll.upheld_at),
         "answered": not to_roll.open + to_result.open,
-        "papers": known.settled,
+        "papers": context.settled,
     }
     # A notice names the times anew.
     announced = ("opens_at", "closes_at", "extended_until")
     return more | (dict.fromkeys(announced) if step in (Step.GIVE_NOTICE, Step.CORRECT_NOTICE) else {})
 
 
-def _binding(vote: Vote, facts: Facts) -> DecisionAction:
-    """Return the step with the rules that fit, and what all of them ask for."""
+def _bind_rule_action(vote: Vote, facts: GuardInput) -> DecisionAction:
+    """Return the action of binding a rule, with the suitable rules and their common requirements."""
     refusals = {rule.code: _refusals(vote, facts, rule) for rule in rules_in_force(facts.today)}
     fitting = {
         code: found
@@ -114,19 +114,19 @@ def _binding(vote: Vote, facts: Facts) -> DecisionAction:
         if not any(isinstance(each, RuleUnfit) for each in found)
     }
     lacking = next(iter(fitting.values()), [RuleUnfit()])
-    return _offered(Step.BIND_RULE, lacking, AllObjected(), facts, rules=tuple(fitting))
+    return _build_action(Step.BIND_RULE, lacking, ObjectionCounts(), facts, rules=tuple(fitting))
 
 
-def _refusals(vote: Vote, facts: Facts, rule: DecisionRule) -> list[Refusal]:
+def _refusals(vote: Vote, facts: GuardInput, rule: DecisionRule) -> list[Refusal]:
     tried = msgspec.structs.replace(facts, rule=rule, rule_in_force=True)
     return VOTE.refusals(vote.state, Step.BIND_RULE, tried) or []
 
 
-def _offered(
+def _build_action(
     step: Step,
     refusals: Iterable[Refusal],
-    objected: AllObjected,
-    facts: Facts,
+    objections: ObjectionCounts,
+    facts: GuardInput,
     *,
     rules: tuple[str, ...] = (),
 ) -> DecisionAction:
@@ -135,14 +135,16 @@ def _offered(
         for each in refusals
         if isinstance(each, TooEarly)
     ]
-    lacks = [_lack(each, objected, facts) for each in refusals if not isinstance(each, TooEarly)]
+    lacks = [
+        _unmet_requirement(each, objections, facts) for each in refusals if not isinstance(each, TooEarly)
+    ]
     return DecisionAction(step=step, not_before=max(times, default=None), lacks=tuple(lacks), rules=rules)
 
 
-def _lack(refusal: Refusal, objected: AllObjected, facts: Facts) -> DecisionLack:
+def _unmet_requirement(refusal: Refusal, objections: ObjectionCounts, facts: GuardInput) -> DecisionLack:
     there, needed = None, None
     if isinstance(refusal, ObjectionsOpen):
-        there, needed = objected.all - objected.open, objected.all
+        there, needed = objections.all - objections.open, objections.all
     elif isinstance(refusal, TooFewElectors):
         there, needed = facts.entitlements, int(str(refusal.fields["at_least"]))
     elif isinstance(refusal, SlipsMissing):
@@ -150,9 +152,9 @@ def _lack(refusal: Refusal, objected: AllObjected, facts: Facts) -> DecisionLack
     return DecisionLack(code=refusal.code, there=there, needed=needed)
 
 
-def _objections(step: Step, known: Known) -> AllObjected:
-    """Return the objections that a step waits for."""
-    of_roll, of_result = known.to_roll, known.to_result
+def _objections(step: Step, context: VoteContext) -> ObjectionCounts:
+    """Return the counts of the objections that block a step."""
+    of_roll, of_result = context.to_roll, context.to_result
     if step is not Step.CERTIFY:
         return of_roll
-    return AllObjected(of_roll.open + of_result.open, of_roll.all + of_result.all)
+    return ObjectionCounts(of_roll.open + of_result.open, of_roll.all + of_result.all)

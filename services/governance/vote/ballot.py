@@ -1,7 +1,7 @@
-"""A ballot, the leaf that it is in the tree, and the receipt that its voter keeps. Pure.
+"""A ballot, its leaf in the Merkle tree, and the voter's receipt. Pure.
 
-The client makes the id (UUID, version 4) and the nonce (32 random bytes) and computes the receipt itself:
-whoever has it knows what must stand in the published bundle. See docs/reference/bundle.md.
+The client generates the id (UUID version 4) and the nonce (32 random bytes) and computes the receipt itself,
+so the voter knows what the published bundle must contain. See docs/reference/bundle.md.
 """
 
 from typing import Any
@@ -14,10 +14,10 @@ from chassis.crypto import merkle
 
 
 class Ballot(msgspec.Struct, frozen=True, kw_only=True):
-    """What one entitlement has chosen; `nonce` is 64 hex digits.
+    """The choice made with one entitlement; `nonce` is 64 hex digits.
 
-    An open ballot names its entitlement and that one's area; a secret one must not. An empty choice is a
-    paper that said nothing valid: it takes part and is for nothing.
+    An open ballot names its entitlement and area; a secret one must not. An empty choice is a spoilt paper,
+    which counts towards turnout but for no option.
     """
 
     id: UUID
@@ -28,7 +28,7 @@ class Ballot(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def leaf_of(ballot: Ballot) -> bytes:
-    """Return what is hashed and published of a ballot: RFC 8785 JSON."""
+    """Return the published form of a ballot, which is also what is hashed: RFC 8785 JSON."""
     leaf: dict[str, Any] = {
         "ballot_id": str(ballot.id),
         "choice": list(ballot.choice),

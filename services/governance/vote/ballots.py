@@ -63,7 +63,7 @@ _SETTLE = (
     "UPDATE open_ballot SET conflicting = false WHERE vote_id = %(vote_id)s "
     "AND entitlement_id = %(entitlement_id)s"
 )
-_chance = SystemRandom()
+_rng = SystemRandom()
 
 
 class Participations(TableStore[Key, Participation], table=participation, lock="UPDATE"):
@@ -74,31 +74,31 @@ class Participations(TableStore[Key, Participation], table=participation, lock="
         super().save_many(sorted(changes, key=lambda change: str(change.new.entitlement_id)))
 
 
-class InBox(NamedTuple):
-    """A secret ballot and its vote; `on_paper` is None if that is not known any more."""
+class BoxedBallot(NamedTuple):
+    """A secret ballot and its vote; `on_paper` is None for rows that predate that column."""
 
     vote_id: UUID
     ballot: Ballot
     on_paper: bool | None = False
 
 
-class BallotBox(Store[UUID, InBox]):
+class BallotBox(Store[UUID, BoxedBallot]):
     """Secret ballots by id."""
 
-    def load_many(self, keys: list[UUID]) -> dict[UUID, InBox]:
+    def load_many(self, keys: list[UUID]) -> dict[UUID, BoxedBallot]:
         """Read the ballots that have these ids."""
         rows = self.connection.execute(_TAKEN, {"keys": keys}).mappings()
-        return {row["id"]: InBox(row["vote_id"], msgspec.convert(row, Ballot)) for row in rows}
+        return {row["id"]: BoxedBallot(row["vote_id"], msgspec.convert(row, Ballot)) for row in rows}
 
-    def save_many(self, changes: list[Change[UUID, InBox]]) -> None:
+    def save_many(self, changes: list[Change[UUID, BoxedBallot]]) -> None:
         """Insert new ballots in random order."""
-        made = [_laid(change.new) for change in changes]
-        _chance.shuffle(made)
-        bulk.insert(self.connection, ballot_box, made)
+        new = [_box_row(change.new) for change in changes]
+        _rng.shuffle(new)
+        bulk.insert(self.connection, ballot_box, new)
 
 
 class OpenBallots(Store[Key, tuple[OpenBallot, ...]]):
-    """Named ballots by vote and entitlement: none, one, or two that contradict each other."""
+    """Open ballots by vote and entitlement: none, one, or two that contradict each other."""
 
     def load_many(self, keys: list[Key]) -> dict[Key, tuple[OpenBallot, ...]]:
         """Read the ballots of these entitlements."""
@@ -111,61 +111,61 @@ class OpenBallots(Store[Key, tuple[OpenBallot, ...]]):
 
     def save_many(self, changes: list[Change[Key, tuple[OpenBallot, ...]]]) -> None:
         """Insert new ballots."""
-        made = [each for change in changes for each in change.new[len(change.old or ()) :]]
-        bulk.insert(self.connection, open_ballot, [_open(each) for each in made])
+        new = [each for change in changes for each in change.new[len(change.old or ()) :]]
+        bulk.insert(self.connection, open_ballot, [_open_ballot_row(each) for each in new])
 
     def quarantined(self, vote_id: UUID) -> int:
         """Return the number of entitlements whose co-owners contradict each other."""
         return int(self.connection.scalar(_QUARANTINED, {"vote_id": vote_id}) or 0)
 
 
-class Agreed(NamedTuple):
-    """A co-owner who has come to agree with the other one."""
+class CoOwnerAgreement(NamedTuple):
+    """A co-owner's change of vote to agree with the other co-owner."""
 
     vote_id: UUID
     entitlement_id: UUID
     cast_by: UUID
 
 
-class Settled(Journal[Agreed]):
-    """Entitlements whose co-owners have disagreed, and agree now: one ballot remains."""
+class CoOwnerAgreements(Journal[CoOwnerAgreement]):
+    """Resolves disagreements between co-owners, leaving one ballot for the entitlement."""
 
-    def write_many(self, rows: list[Agreed]) -> None:
-        """Delete the ballot of whoever has changed their mind; the other one counts."""
+    def write_many(self, rows: list[CoOwnerAgreement]) -> None:
+        """Delete the ballot of the co-owner who changed their mind; the other ballot counts."""
         for each in rows:
             for statement in (_LOCK, _TAKE_BACK, _SETTLE):
                 direct.execute(self.connection, statement, each._asdict())
 
 
-class Shuffled(Journal[UUID]):
-    """Votes whose secret ballots are moved out of the ballot box in random order."""
+class BallotShuffles(Journal[UUID]):
+    """The votes whose secret ballots this unit of work moves out of the box, in random order."""
 
     flush_order: ClassVar[int] = 20
 
     def write_many(self, rows: list[UUID]) -> None:
         """Write all ballots of these votes again. The votes are locked, so nobody can cast a ballot."""
         for vote_id in rows:
-            laid = [_laid(each) for each in _of_box(self.connection, vote_id)]
-            _chance.shuffle(laid)
+            box_rows = [_box_row(each) for each in _secret_ballots(self.connection, vote_id)]
+            _rng.shuffle(box_rows)
             direct.execute(self.connection, _EMPTY_BOX, {"vote_id": vote_id})
             direct.execute(self.connection, _EMPTY_TABLE, {"vote_id": vote_id})
-            bulk.insert(self.connection, ballot, laid)
+            bulk.insert(self.connection, ballot, box_rows)
 
 
-class Reopened(NamedTuple):
-    """A vote whose paper ballots are read again from a moment on."""
+class PaperRecount(NamedTuple):
+    """A vote whose paper ballots are to be entered again, from the time `at`."""
 
     vote_id: UUID
     at: datetime
 
 
-class TakenOut(Journal[Reopened]):
-    """Paper ballots that no longer count, because their slips are entered anew."""
+class PaperRecounts(Journal[PaperRecount]):
+    """Removes the paper ballots of votes whose slips are to be entered again."""
 
-    flush_order: ClassVar[int] = Shuffled.flush_order + 1
+    flush_order: ClassVar[int] = BallotShuffles.flush_order + 1
 
-    def write_many(self, rows: list[Reopened]) -> None:
-        """Delete them. What was entered of them stays with the slips."""
+    def write_many(self, rows: list[PaperRecount]) -> None:
+        """Delete the paper ballots; the slips keep their earlier entries."""
         for each in rows:
             for statement in (_TAKE_OUT, _TAKE_OUT_OPEN):
                 direct.execute(self.connection, statement, each._asdict())
@@ -174,15 +174,15 @@ class TakenOut(Journal[Reopened]):
 def ballots_of(connection: sa.Connection, vote: Vote) -> tuple[Ballot, ...]:
     """Return the ballots that count, in no particular order."""
     if vote.mode is BallotMode.SECRET:
-        return tuple(each.ballot for each in _of_box(connection, vote.id))
+        return tuple(each.ballot for each in _secret_ballots(connection, vote.id))
     names = ("id", "choice", "nonce", "entitlement_id", "area_hundredths_m2")
     rows = direct.rows(connection, _COUNTED, {"vote_id": vote.id})
     return tuple(_ballot(**dict(zip(names, row, strict=True))) for row in rows)
 
 
-def _of_box(connection: sa.Connection, vote_id: UUID) -> list[InBox]:
+def _secret_ballots(connection: sa.Connection, vote_id: UUID) -> list[BoxedBallot]:
     rows = direct.rows(connection, _BOTH, {"vote_id": vote_id})
-    return [InBox(vote_id, _ballot(id=row[0], choice=row[1], nonce=row[2]), row[3]) for row in rows]
+    return [BoxedBallot(vote_id, _ballot(id=row[0], choice=row[1], nonce=row[2]), row[3]) for row in rows]
 
 
 def _ballot(*, choice: list[str], **fields: Any) -> Ballot:
@@ -193,18 +193,18 @@ def _pairs(keys: list[Key]) -> dict[str, list[UUID]]:
     return {"votes": [key[0] for key in keys], "entitlements": [key[1] for key in keys]}
 
 
-def _laid(each: InBox) -> dict[str, object]:
-    return {**_secret(each.vote_id, each.ballot), "on_paper": each.on_paper}
+def _box_row(each: BoxedBallot) -> dict[str, object]:
+    return {**_ballot_row(each.vote_id, each.ballot), "on_paper": each.on_paper}
 
 
-def _secret(vote_id: UUID, each: Ballot) -> dict[str, object]:
+def _ballot_row(vote_id: UUID, each: Ballot) -> dict[str, object]:
     return {"id": each.id, "vote_id": vote_id, "choice": each.choice, "nonce": each.nonce}
 
 
-def _open(each: OpenBallot) -> dict[str, object]:
+def _open_ballot_row(each: OpenBallot) -> dict[str, object]:
     named = each.ballot
     return {
-        **_secret(each.vote_id, named),
+        **_ballot_row(each.vote_id, named),
         "entitlement_id": named.entitlement_id,
         "area_hundredths_m2": named.area_hundredths_m2,
         "cast_by": each.cast_by,

@@ -56,8 +56,8 @@ class OpenBallot(msgspec.Struct, frozen=True, kw_only=True):
     conflicting: bool = False
 
 
-class Cast(NamedTuple):
-    """What is stored of a ballot; the ballot of a secret vote has no entitlement."""
+class CastOutcome(NamedTuple):
+    """The records to store for a cast ballot; a secret ballot has no link to its entitlement."""
 
     standing: Standing
     participation: Participation | None
@@ -75,12 +75,11 @@ def cast(
     before: Sequence[OpenBallot],
     givers: Collection[UUID] = (),
     now: datetime,
-) -> Cast:
-    """投票, by an elector of the entitlement, between opening and end by the database's clock.
+) -> CastOutcome:
+    """投票: accept a ballot from an elector of the entitlement or the holder of their mandate.
 
-    Or by who holds a mandate of one of its electors: `givers` are those who have given the caller one.
-
-    `used` is the entitlement's participation, `before` its open ballots. Raises: Forbidden, NotOpen,
+    The vote must be open by the database's clock. `givers` have given the caller a mandate. `used` is the
+    entitlement's existing participation, and `before` its open ballots. Raises: Forbidden, NotOpen,
     ProofNeeded, NotOnRoll, BallotUnfit, UnknownOption, Participated.
     """
     account = account_of(principal)
@@ -89,14 +88,14 @@ def cast(
         raise ProofNeeded
     if entry is None or not {account, *givers} & set(entry.electors):
         raise NotOnRoll
-    refuse_unfit(vote, command)
+    check_ballot(vote, command)
     participation = Participation(vote.id, command.entitlement_id, Channel.ONLINE)
     if vote.mode is BallotMode.SECRET:
         if used is not None:
             raise Participated
         ballot = Ballot(id=command.ballot_id, choice=command.choice, nonce=command.nonce)
-        return Cast(Standing.COUNTED, participation, secret=ballot)
-    return _named(vote, entry, command, account, used=used, before=before, now=now)
+        return CastOutcome(Standing.COUNTED, participation, secret=ballot)
+    return _cast_open(vote, entry, command, account, used=used, before=before, now=now)
 
 
 def _agrees(command: CastBallot, account: UUID, before: Sequence[OpenBallot]) -> bool:
@@ -114,24 +113,24 @@ def refuse_unless_open(vote: Vote, now: datetime) -> None:
         raise NotOpen(opens_at=opens_at.isoformat(), closes_at=closes_at.isoformat())
 
 
-def refuse_unfit(vote: Vote, command: CastBallot) -> None:
-    """Refuse a ballot that could not be counted. Raises: BallotUnfit, UnknownOption."""
+def check_ballot(vote: Vote, command: CastBallot) -> None:
+    """Check a ballot's id, nonce and choice. Raises: BallotUnfit, UnknownOption."""
     if command.ballot_id.version != _RANDOM:
         raise BallotUnfit("a random UUID, version 4", field="ballot_id")
     if not _NONCE.fullmatch(command.nonce):
         raise BallotUnfit("32 random bytes, as 64 hex digits", field="nonce")
-    refuse_choice(vote, command.choice)
+    check_choice(vote, command.choice)
 
 
-def refuse_choice(vote: Vote, choice: tuple[str, ...]) -> None:
-    """Refuse a choice that this vote does not have. Raises: UnknownOption."""
+def check_choice(vote: Vote, choice: tuple[str, ...]) -> None:
+    """Check that a choice is valid for this vote. Raises: UnknownOption."""
     if not 1 <= len(choice) <= vote.seats or len(set(choice)) != len(choice):
         raise UnknownOption(f"choose 1 to {vote.seats}, each only once", field="choice")
     if not set(choice) <= set(vote.options):
         raise UnknownOption(f"one of {', '.join(vote.options)}", field="choice")
 
 
-def _named(
+def _cast_open(
     vote: Vote,
     entry: RollEntry,
     command: CastBallot,
@@ -140,16 +139,16 @@ def _named(
     used: Participation | None,
     before: Sequence[OpenBallot],
     now: datetime,
-) -> Cast:
-    """Accept an open ballot; a second one only where a co-owner contradicts the first.
+) -> CastOutcome:
+    """Accept an open ballot; a second one is allowed only if a co-owner contradicts the first.
 
-    Whoever then chooses what the other has chosen agrees, and the other's ballot counts.
+    If either co-owner then switches to the other's choice, the other's ballot counts.
     """
     # A co-owner's ballot may have arrived after the participation was read. Inserting that again fails, and
     # the transaction is retried with both.
     participation = Participation(vote.id, entry.entitlement_id, Channel.ONLINE) if used is None else None
     if _agrees(command, account, before):
-        return Cast(Standing.AGREED, participation)
+        return CastOutcome(Standing.AGREED, participation)
     conflicting = bool(before)
     if (used is not None or conflicting) and not (
         len(before) == 1
@@ -174,13 +173,13 @@ def _named(
         conflicting=conflicting,
     )
     standing = Standing.QUARANTINED if conflicting else Standing.COUNTED
-    return Cast(standing, participation, named=named)
+    return CastOutcome(standing, participation, named=named)
 
 
 class Mandate(msgspec.Struct, frozen=True, kw_only=True):
-    """An elector who is away lets another elector vote; `sha256` (hex) is that of the written mandate's scan.
+    """An absent elector's authorization for another to vote; `sha256` (hex) is the hash of its scan.
 
-    The names are published: the list of mandates is public.
+    Both names are published in the list of mandates.
     """
 
     giver: UUID

@@ -1,4 +1,4 @@
-"""Ballots. Only the ballot itself is stored: no command, no hash, no answer, no timeline, no log."""
+"""The handler for casting a ballot. It stores only the ballot: no command, hash, reply or log."""
 
 from uuid import UUID
 
@@ -11,28 +11,28 @@ from services.governance import metrics
 from services.governance.authority import account_of
 from services.governance.roll.repository import Electorate
 from services.governance.vote.ballots import (
-    Agreed,
     BallotBox,
-    InBox,
+    BoxedBallot,
+    CoOwnerAgreement,
+    CoOwnerAgreements,
     OpenBallots,
     Participations,
-    Settled,
 )
-from services.governance.vote.casting import Cast, cast
+from services.governance.vote.casting import CastOutcome, cast
 from services.governance.vote.errors import BallotExists, UnknownVote
 from services.governance.vote.mandate_repository import MandateStore
 from services.governance.vote.repository import RunningVotes
 
 
 def cast_ballot(command: CastBallot, uow: UnitOfWork) -> BallotReceipt:
-    """投票. Raises: UnknownVote, BallotExists, and as `casting.cast`."""
+    """投票: cast a ballot. Raises: UnknownVote, BallotExists, and the refusals of `casting.cast`."""
     vote = uow.store(RunningVotes).get(command.vote_id)
     if vote is None:
         raise UnknownVote
     key = _key(command)
     before = uow.store(OpenBallots).get(key) or () if vote.mode is BallotMode.OPEN else ()
     entry = uow.store(Electorate).get(key)
-    taken = cast(
+    outcome = cast(
         vote,
         entry,
         command,
@@ -42,28 +42,28 @@ def cast_ballot(command: CastBallot, uow: UnitOfWork) -> BallotReceipt:
         givers=_givers(vote.id, entry, uow),
         now=uow.now,
     )
-    if taken.standing is Standing.AGREED:
-        uow.store(Settled).append(Agreed(*key, account_of(uow.principal)))
-    _put(taken, vote.id, uow)
-    if taken.named is not None:
-        uow.store(OpenBallots).put(key, (*before, taken.named))
+    if outcome.standing is Standing.AGREED:
+        uow.store(CoOwnerAgreements).append(CoOwnerAgreement(*key, account_of(uow.principal)))
+    _save_ballot(outcome, vote.id, uow)
+    if outcome.named is not None:
+        uow.store(OpenBallots).put(key, (*before, outcome.named))
     uow.after_commit(metrics.BALLOTS.labels(vote.mode.value).inc)
-    return BallotReceipt(vote_id=vote.id, entitlement_id=command.entitlement_id, standing=taken.standing)
+    return BallotReceipt(vote_id=vote.id, entitlement_id=command.entitlement_id, standing=outcome.standing)
 
 
-def _put(taken: Cast, vote_id: UUID, uow: UnitOfWork) -> None:
-    if taken.secret is not None:
+def _save_ballot(outcome: CastOutcome, vote_id: UUID, uow: UnitOfWork) -> None:
+    if outcome.secret is not None:
         box = uow.store(BallotBox)
-        if box.get(taken.secret.id) is not None:
+        if box.get(outcome.secret.id) is not None:
             raise BallotExists
-        box.put(taken.secret.id, InBox(vote_id, taken.secret))
-    if taken.participation is not None:
-        used = taken.participation
+        box.put(outcome.secret.id, BoxedBallot(vote_id, outcome.secret))
+    if outcome.participation is not None:
+        used = outcome.participation
         uow.store(Participations).put((used.vote_id, used.entitlement_id), used)
 
 
 def _givers(vote_id: UUID, entry: RollEntry | None, uow: UnitOfWork) -> frozenset[UUID]:
-    """Return whose mandates the caller holds; none are needed for the caller's own entitlement."""
+    """Return the electors whose mandates the caller holds; empty for the caller's own entitlement."""
     account = account_of(uow.principal)
     if entry is None or account in entry.electors:
         return frozenset()

@@ -18,20 +18,20 @@ from services.governance.rule.deciding import decide, is_valid
 from services.governance.vote.ballot import Ballot
 from services.governance.vote.lifecycle import State, Step, transition
 from services.governance.vote.tally import Tally, Total, tally
-from services.governance.vote.vote import YES, Moved, Vote, facts_of, moved, permitted, role_in
+from services.governance.vote.vote import YES, StepOutcome, Vote, apply_row, check_step, guard_input, role_in
 
 
 def elect(rule: DecisionRule, counts: Counts, votes: Mapping[str, Total], *, seats: int) -> Elected:
     """Return who is elected; `counts` has everything but `y`.
 
-    居委会组织法 (2026) article 19: whoever has enough is elected, most ballots first; where as many stand for
-    several at the last seat, those alone are voted on again. Raises: MissingCount, ImpossibleCounts.
+    居委会组织法 (2026) article 19: candidates with enough votes are elected, most votes first; a tie for
+    the last seat goes to a new vote among the tied. Raises: MissingCount, ImpossibleCounts.
     """
     outcomes = {
         code: decide(rule, msgspec.structs.replace(counts, y=total.heads)) for code, total in votes.items()
     }
     enough = [(votes[code].heads, code) for code, outcome in outcomes.items() if outcome.passed]
-    elected, tied = _seated(sorted(enough, key=lambda each: (-each[0], each[1])), seats)
+    elected, tied = _fill_seats(sorted(enough, key=lambda each: (-each[0], each[1])), seats)
     validity = is_valid(rule, counts)
     return Elected(
         valid=validity.valid,
@@ -44,12 +44,12 @@ def elect(rule: DecisionRule, counts: Counts, votes: Mapping[str, Total], *, sea
 
 
 def outcome_of(rule: DecisionRule, counts: Counts, result: Elected) -> Outcome:
-    """Return the outcome of an election: it has passed where somebody is elected."""
+    """Return the outcome of an election, which counts as passed if anyone is elected."""
     passed = bool(result.elected) if result.valid else None
     return msgspec.structs.replace(is_valid(rule, counts), passed=passed)
 
 
-def _seated(ranked: Sequence[tuple[int, str]], seats: int) -> tuple[tuple[str, ...], tuple[str, ...]]:
+def _fill_seats(ranked: Sequence[tuple[int, str]], seats: int) -> tuple[tuple[str, ...], tuple[str, ...]]:
     elected: list[str] = []
     for _, group in groupby(ranked, key=itemgetter(0)):
         equal = [code for _, code in group]
@@ -62,12 +62,12 @@ def _seated(ranked: Sequence[tuple[int, str]], seats: int) -> tuple[tuple[str, .
 
 
 def run_off(rule: DecisionRule, result: Elected, votes: Mapping[str, Total]) -> RunOff | None:
-    """Return the run-off for the seats that an election has left vacant, None where there is none.
+    """Return the run-off for the seats that an election left vacant, or None.
 
-    居委会组织法 (2026) article 19: those with most ballots who were not elected; article 18: more of
-    them than seats. So one more than there are seats, and whoever has as many ballots as the last of them;
-    after a tie at the last seat these are the tied. Candidates without a ballot are not in it. Where too few
-    took part nothing was decided: the election is held again, and there is no run-off.
+    Under 居委会组织法 (2026) articles 18 and 19, the unelected candidates with the most votes stand: one
+    more than there are seats, plus anyone tied with the last of them. After a tie for the last seat, these
+    are the tied candidates. Candidates without a vote are excluded. Without a quorum there is no run-off, and
+    the election is repeated.
     """
     if not result.valid or not result.vacant:
         return None
@@ -78,7 +78,7 @@ def run_off(rule: DecisionRule, result: Elected, votes: Mapping[str, Total]) -> 
 
 
 def run_off_rule(code: str) -> str:
-    """Return the code of the rule by which an election's run-off is decided; a run-off's is its own."""
+    """Return the code of the rule for an election's run-off; a run-off rule maps to itself."""
     return code.replace(".election", ".run_off")
 
 
@@ -89,10 +89,10 @@ def _next_best(votes: Mapping[str, Total], elected: Sequence[str], *, at_least: 
     return tuple(code for heads, code in ranked if heads >= fewest)
 
 
-class Counted(NamedTuple):
-    """The totals that are published, the counts that the rule compares, and its outcome.
+class CountResult(NamedTuple):
+    """The published totals, the counts that the rule compares, and its outcome.
 
-    For an election also who is elected, and who is in the run-off.
+    For an election it also holds who is elected, and any run-off.
     """
 
     totals: Totals
@@ -103,9 +103,9 @@ class Counted(NamedTuple):
 
 
 def counts_of(roll: Roll, counted: Tally) -> Counts:
-    """Return the counts that rules compare: heads, for owners also areas. Abstentions are in `p`, not in `y`.
+    """Return the counts that rules compare: heads, and for owners also areas.
 
-    An election has no `y`: the rule is applied to each candidate.
+    Abstentions count in `p` but not in `y`. An election has no `y`, as the rule applies to each candidate.
     """
     if YES not in counted.options:
         return Counts(n=roll.count, p=counted.all.heads)
@@ -139,16 +139,16 @@ def totals_of(roll: Roll, counted: Tally, *, quarantined: int) -> Totals:
 
 
 def quorum_met(vote: Vote, roll: Roll, ballots: Sequence[Ballot], *, waiting: Total) -> bool:
-    """Return whether enough have taken part so far; `waiting` are paper ballots not entered yet."""
+    """Return whether the turnout so far meets the quorum; `waiting` are papers not yet entered."""
     assert vote.rule is not None, "a vote that was noticed has its rule"
     counted = tally(ballots, vote.options)
     taking_part = msgspec.structs.replace(counted, all=counted.all.and_all(waiting))
     return is_valid(vote.rule, counts_of(roll, taking_part)).valid
 
 
-def begin_count(vote: Vote, principal: Principal, *, now: datetime) -> Moved:
-    """开始计票. Raises: Forbidden, IllegalTransition."""
-    return moved(vote, permitted(vote, Step.BEGIN_COUNT, principal, now=now))
+def begin_count(vote: Vote, principal: Principal, *, now: datetime) -> StepOutcome:
+    """开始计票: begin the count. Raises: Forbidden, IllegalTransition."""
+    return apply_row(vote, check_step(vote, Step.BEGIN_COUNT, principal, now=now))
 
 
 def finish_count(
@@ -159,17 +159,17 @@ def finish_count(
     *,
     quarantined: int,
     now: datetime,
-) -> Moved:
-    """完成计票: the rule says what was decided. Raises: Forbidden, IllegalTransition."""
+) -> StepOutcome:
+    """完成计票: count the ballots and apply the rule. Raises: Forbidden, IllegalTransition."""
     by = role_in(principal, vote.community, Step.FINISH_COUNT, vote.state)
     counted = None
     if vote.state is State.COUNTING:
         counted = _count(vote, roll, ballots, quarantined=quarantined)
     outcome = None if counted is None else counted.outcome
-    row = transition(vote.state, Step.FINISH_COUNT, facts_of(vote, by=by, now=now, outcome=outcome))
+    row = transition(vote.state, Step.FINISH_COUNT, guard_input(vote, by=by, now=now, outcome=outcome))
     assert counted is not None, "no other state has a row"
     ended_at = now if row.target is State.FAILED_QUORUM else None
-    return moved(vote, row, **counted._asdict(), counted_at=now, ended_at=ended_at, swept=False)
+    return apply_row(vote, row, **counted._asdict(), counted_at=now, ended_at=ended_at, swept=False)
 
 
 def recount(
@@ -181,30 +181,28 @@ def recount(
     papers: int,
     marked: bool = True,
     now: datetime,
-) -> Moved:
-    """重新计票, from the ballots; the result is published anew.
+) -> StepOutcome:
+    """重新计票: recount the ballots; the result must then be published again.
 
-    Where there are `papers`, they are read again first, if they are `marked`, and the count is finished
-    afterwards.
-
+    If there are `papers`, they must be `marked` as such and are entered again before the count finishes.
     Raises: Forbidden, IllegalTransition, PapersNotMarked.
     """
-    row = permitted(vote, Step.RECOUNT, principal, now=now, papers=papers, marked=marked)
+    row = check_step(vote, Step.RECOUNT, principal, now=now, papers=papers, marked=marked)
     if row.target is State.COUNTING:
-        return moved(vote, row, readings=vote.readings + 1, published_at=None)
+        return apply_row(vote, row, readings=vote.readings + 1, published_at=None)
     quarantined = 0 if vote.totals is None else vote.totals.quarantined
     counted = _count(vote, roll, ballots, quarantined=quarantined)
-    return moved(vote, row, **counted._asdict(), counted_at=now, published_at=None)
+    return apply_row(vote, row, **counted._asdict(), counted_at=now, published_at=None)
 
 
-def _count(vote: Vote, roll: Roll | None, ballots: Sequence[Ballot], *, quarantined: int) -> Counted:
+def _count(vote: Vote, roll: Roll | None, ballots: Sequence[Ballot], *, quarantined: int) -> CountResult:
     assert vote.rule is not None, "a vote that was noticed has its rule"
     assert roll is not None, "and its roll"
     counted = tally(ballots, vote.options)
     counts = counts_of(roll, counted)
     totals = totals_of(roll, counted, quarantined=quarantined)
     if not vote.elects:
-        return Counted(totals, counts, decide(vote.rule, counts))
+        return CountResult(totals, counts, decide(vote.rule, counts))
     result = elect(vote.rule, counts, counted.options, seats=vote.seats)
     again = run_off(vote.rule, result, counted.options)
-    return Counted(totals, counts, outcome_of(vote.rule, counts, result), result, again)
+    return CountResult(totals, counts, outcome_of(vote.rule, counts, result), result, again)

@@ -1,4 +1,4 @@
-"""What a vote is about, as long as it is a draft, and the way back to that. Pure."""
+"""Drafting and editing a vote, taking a step back, and determining its subject. Pure."""
 
 from datetime import datetime
 from typing import Any, NamedTuple
@@ -8,13 +8,13 @@ import msgspec
 from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
-from contracts.governance.commands import votes as asks
+from contracts.governance.commands import votes as commands
 from contracts.governance.views.elections import ELECTING, RunOff
 from contracts.governance.views.rules import Subject
 from services.governance.topic import wording
 from services.governance.topic.subjects import subject_of
 from services.governance.topic.topic import Topic
-from services.governance.vote.guards import Facts
+from services.governance.vote.guards import GuardInput
 from services.governance.vote.lifecycle import Row, State, Step, transition
 from services.governance.vote.vote import (
     ABSTAIN,
@@ -23,16 +23,16 @@ from services.governance.vote.vote import (
     NO,
     SHORTEST,
     YES,
-    Moved,
+    StepOutcome,
     Vote,
-    moved,
-    permitted,
+    apply_row,
+    check_step,
     role_in,
 )
 from services.wording import fit_text
 
 # What the step that has led to a state leaves behind, and what is there once it is taken back.
-_BROUGHT_ABOUT: dict[State, dict[str, object]] = {
+_FIELDS_TO_RESET: dict[State, dict[str, object]] = {
     State.STUDIED: {"studied_on": None, "study": None},
     State.RULE_BOUND: {"rule": None, "rule_hash": None},
     State.ROLL_REQUESTED: {"roll_id": None},
@@ -41,8 +41,8 @@ _BROUGHT_ABOUT: dict[State, dict[str, object]] = {
 }
 
 
-class Before(NamedTuple):
-    """The vote that a draft repeats, or the election whose run-off it is, and whether that has one."""
+class RelatedVotes(NamedTuple):
+    """The vote that a draft repeats or the election that it follows, and whether a run-off exists."""
 
     repeats: Vote | None = None
     election: Vote | None = None
@@ -50,39 +50,44 @@ class Before(NamedTuple):
 
 
 def draft(
-    command: asks.VoteContent, principal: Principal, *, community: str, before: Before, now: datetime
-) -> Moved:
-    """草拟, for a place in `community`.
+    command: commands.VoteContent,
+    principal: Principal,
+    *,
+    community: str,
+    before: RelatedVotes,
+    now: datetime,
+) -> StepOutcome:
+    """草拟: draft a vote for a place in `community`.
 
-    Raises: Forbidden, NotRepeatable, RuleUnfit, a text's length; for elections TooManySeats, NoElection,
-    NoRunOff, RunOffDiffers, RunOffExists.
+    Raises: Forbidden, NotRepeatable, RuleUnfit, TextTooShort, TextTooLong; for elections also TooManySeats,
+    NoElection, NoRunOff, RunOffDiffers, RunOffExists.
     """
-    row = _draftable(command, principal, None, Step.DRAFT, community, before=before, now=now)
+    row = _check_draft(command, principal, None, Step.DRAFT, community, before=before, now=now)
     vote = Vote(
         id=command.vote_id,
         community=community,
         drafted_at=now,
         drafted_by=principal.subject,
         state=row.target,
-        **_content(command, before),
+        **_draft_fields(command, before),
     )
-    return Moved(vote, row)
+    return StepOutcome(vote, row)
 
 
-def _draftable(
-    command: asks.VoteContent,
+def _check_draft(
+    command: commands.VoteContent,
     principal: Principal,
     state: State | None,
     step: Step,
     community: str,
     *,
-    before: Before,
+    before: RelatedVotes,
     now: datetime,
 ) -> Row:
-    """Return the row by which a draft may say this. Raises: Forbidden, what a guard refuses."""
+    """Run the guards on a draft and return its table row. Raises: Forbidden, or a guard's refusal."""
     if before.repeats is not None and before.repeats.community not in (community, *principal.communities):
         raise Forbidden("this vote belongs to another community")
-    facts = Facts(
+    facts = GuardInput(
         by=role_in(principal, community, step, state),
         now=now,
         today=local_day(now),
@@ -91,16 +96,16 @@ def _draftable(
         roll_kind=command.roll_kind,
         mode=command.mode,
         seats=command.seats,
-        left=left_to_run_off(before.election),
-        differs=_differs(command, before.election),
+        left=required_run_off(before.election),
+        differs=_run_off_mismatch(command, before.election),
         run_off_exists=before.run_off_exists,
     )
     return transition(state, step, facts)
 
 
-def _content(command: asks.VoteContent, before: Before) -> dict[str, Any]:
-    """Return what a draft says. Raises: UnknownSubject, a text's length."""
-    left = left_to_run_off(before.election)
+def _draft_fields(command: commands.VoteContent, before: RelatedVotes) -> dict[str, Any]:
+    """Validate and return the fields of a draft. Raises: UnknownSubject, TextTooShort, TextTooLong."""
+    left = required_run_off(before.election)
     return {
         "place": command.place,
         "subject": command.subject,
@@ -119,28 +124,28 @@ def _content(command: asks.VoteContent, before: Before) -> dict[str, Any]:
 
 
 def edit(
-    vote: Vote, command: asks.EditDraft, principal: Principal, *, before: Before, now: datetime
-) -> Moved:
-    """修改草案: replace what a draft says. Raises: IllegalTransition, and as `draft`."""
-    row = _draftable(command, principal, vote.state, Step.EDIT, vote.community, before=before, now=now)
-    return moved(vote, row, **_content(command, before))
+    vote: Vote, command: commands.EditDraft, principal: Principal, *, before: RelatedVotes, now: datetime
+) -> StepOutcome:
+    """修改草案: replace a draft's content. Raises: IllegalTransition, and the refusals of `draft`."""
+    row = _check_draft(command, principal, vote.state, Step.EDIT, vote.community, before=before, now=now)
+    return apply_row(vote, row, **_draft_fields(command, before))
 
 
-def take_back(vote: Vote, principal: Principal, *, now: datetime) -> Moved:
-    """退回上一步: what the last step has brought about is dropped. Raises: Forbidden, IllegalTransition."""
-    row = permitted(vote, Step.TAKE_BACK, principal, now=now)
+def take_back(vote: Vote, principal: Principal, *, now: datetime) -> StepOutcome:
+    """退回上一步: undo the last preparatory step. Raises: Forbidden, IllegalTransition."""
+    row = check_step(vote, Step.TAKE_BACK, principal, now=now)
     # Candidates are on the roll, so they are named again with it.
     options = () if vote.elects else vote.options
-    return moved(vote, row, candidates=(), options=options, **_BROUGHT_ABOUT[vote.state])
+    return apply_row(vote, row, candidates=(), options=options, **_FIELDS_TO_RESET[vote.state])
 
 
-def left_to_run_off(election: Vote | None) -> RunOff | None:
-    """Return the run-off that an election leads to, None where there is none or the result is not final."""
+def required_run_off(election: Vote | None) -> RunOff | None:
+    """Return the run-off that an election requires; None if there is none or it is not final yet."""
     final = election is not None and election.state in (State.CERTIFIED, State.REJECTED)
     return election.run_off if election is not None and final else None
 
 
-def _differs(command: asks.VoteContent, election: Vote | None) -> str | None:
+def _run_off_mismatch(command: commands.VoteContent, election: Vote | None) -> str | None:
     if election is None:
         return None
     same = {
@@ -151,25 +156,31 @@ def _differs(command: asks.VoteContent, election: Vote | None) -> str | None:
     return next((name for name, holds in same.items() if not holds), None)
 
 
-def about(vote: Vote, topic: Topic | None) -> wording.Recognised:
-    """Return what a question is about: as it was named, else by its topic, else by its own words.
+def subjects_of(vote: Vote, topic: Topic | None) -> wording.SubjectMatch:
+    """Return a question's subject: as named, else its topic's, else inferred from its wording.
 
-    So nobody gets round a hearing or the majority of the law by naming nothing.
+    Leaving the subject out therefore avoids neither a hearing nor a statutory majority.
     """
     if vote.subject is not Subject.QUESTION:
-        return wording.Recognised()
+        return wording.SubjectMatch()
     code = vote.topic_subject or (None if topic is None else topic.subject)
-    return wording.read(f"{vote.title}\n{vote.text}") if code is None else wording.named(code)
+    return wording.from_text(f"{vote.title}\n{vote.text}") if code is None else wording.from_code(code)
 
 
-def newly_about(vote: Vote, command: asks.CorrectNotice, topic: Topic | None) -> wording.Recognised:
-    """Return what corrected words are about; nothing where they stay as they are, and were judged before."""
-    said = msgspec.structs.replace(vote, title=command.title or vote.title, text=command.text or vote.text)
-    return wording.Recognised() if said == vote else about(said, topic)
+def subjects_after_correction(
+    vote: Vote, command: commands.CorrectNotice, topic: Topic | None
+) -> wording.SubjectMatch:
+    """Return the subject of a corrected notice; empty if its wording is unchanged."""
+    corrected = msgspec.structs.replace(
+        vote, title=command.title or vote.title, text=command.text or vote.text
+    )
+    return wording.SubjectMatch() if corrected == vote else subjects_of(corrected, topic)
 
 
-def doubted(vote: Vote) -> tuple[str, ...]:
-    """Return the listed subjects that a question may be about, although it is treated as an ordinary one."""
+def doubted_subjects(vote: Vote) -> tuple[str, ...]:
+    """Return the listed subjects that a question may concern, although it is treated as ordinary."""
     if vote.topic_subject is None and (vote.topic_id is not None or vote.subject is not Subject.QUESTION):
         return ()
-    return tuple(each.code for each in wording.doubted(f"{vote.title}\n{vote.text}", vote.topic_subject))
+    return tuple(
+        each.code for each in wording.doubted_subjects(f"{vote.title}\n{vote.text}", vote.topic_subject)
+    )

@@ -1,4 +1,4 @@
-"""The conditions that elections add to the steps of a vote. Pure."""
+"""Guards that apply only to elections. Pure."""
 
 from contracts.governance.views.elections import ELECTING
 from contracts.governance.views.rules import Subject
@@ -11,12 +11,12 @@ from services.governance.vote.errors import (
     RunOffExists,
     TooManySeats,
 )
-from services.governance.vote.guards import Facts
+from services.governance.vote.guards import GuardInput
 
 MOST_SEATS = 9
 
 
-def seats_are_an_elections(facts: Facts) -> None:
+def seats_valid(facts: GuardInput) -> None:
     """An election has one to nine seats, any other vote none. Raises: TooManySeats, NoElection."""
     if facts.subject is Subject.ELECTION:
         if facts.seats is None or not 1 <= facts.seats <= MOST_SEATS:
@@ -25,8 +25,8 @@ def seats_are_an_elections(facts: Facts) -> None:
         raise NoElection(field="seats")
 
 
-def runs_off_what_was_left(facts: Facts) -> None:
-    """An election has one run-off, for the seats that it has left.
+def run_off_valid(facts: GuardInput) -> None:
+    """An election has at most one run-off, for the seats that it left vacant.
 
     Raises: NoRunOff, RunOffDiffers, RunOffExists.
     """
@@ -40,19 +40,19 @@ def runs_off_what_was_left(facts: Facts) -> None:
         raise RunOffExists
 
 
-def is_an_election(facts: Facts) -> None:
+def is_an_election(facts: GuardInput) -> None:
     """The vote is an election or its run-off. Raises: NoElection."""
     if facts.subject not in ELECTING:
         raise NoElection("this vote has no candidates")
 
 
-def mandate_unused(facts: Facts) -> None:
+def mandate_unused(facts: GuardInput) -> None:
     """Nobody has voted for the giver of the mandate yet. Raises: Participated."""
     if facts.mandate_used:
         raise Participated
 
 
-def candidates_named(facts: Facts) -> None:
+def candidates_named(facts: GuardInput) -> None:
     """The candidates of an election have been named. Raises: NoCandidates."""
     if facts.subject in ELECTING and not facts.options:
         raise NoCandidates

@@ -1,4 +1,4 @@
-"""Refusals of votes and ballots: one class a cause, each with its public code. Pure."""
+"""Refusals of votes and ballots: one class for each cause, with its public code. Pure."""
 
 from chassis.refusal import Conflict, Invalid, NotFound, Refusal
 
@@ -16,23 +16,23 @@ class UnknownObjection(NotFound):
 
 
 class NotYetStudied(Refusal):
-    """The community's Party organisation studies important matters first (CN-2026, article 30)."""
+    """An important matter must first be studied by the Party organisation (CN-2026, article 30)."""
 
     code = "not_studied"
 
 
 class DayTooFar(Invalid):
-    """The roll cannot be made as of a day that lies so far ahead."""
+    """The roll's reference date is too far in the future."""
 
 
 class PleaseConfirm(Refusal):
-    """Something looks mistyped; `field` names it, and with `confirmed` it is accepted."""
+    """A value looks like a typing error; `field` names it, and `confirmed` overrides the check."""
 
     code = "please_confirm"
 
 
 class RollUnderWay(Refusal):
-    """The roll has been requested and is still being made."""
+    """The roll has been requested and is still being compiled."""
 
     code = "roll_under_way"
 
@@ -70,7 +70,7 @@ class ObjectionExists(Conflict):
 
 
 class NothingDecided(Refusal):
-    """A question that has not passed leads to no work."""
+    """Work cannot be assigned for a question that has not passed."""
 
     code = "nothing_decided"
 
@@ -88,7 +88,7 @@ class NotOpen(Refusal):
 
 
 class ProofNeeded(Refusal):
-    """Others share the phone by which the elector signed in, so it is not certain who this is."""
+    """The elector signed in with a shared phone, so their identity is not proven."""
 
     code = "proof_needed"
 
@@ -122,7 +122,7 @@ class BallotExists(Conflict):
 
 
 class SlipUnfit(Invalid):
-    """The slip of a secret vote has a number, an open one an entitlement; `field` says what is wrong."""
+    """A slip needs a number in a secret vote and an entitlement in an open one; see `field`."""
 
 
 class SlipsNotTaken(Refusal):
@@ -144,7 +144,7 @@ class NotHandedIn(Refusal):
 
 
 class EnvelopesOpened(Refusal):
-    """The slips of a secret vote are out of their envelopes, so none of them can be given back."""
+    """The envelopes of a secret vote have been opened, so no slip can be given back."""
 
     code = "envelopes_opened"
 
@@ -162,7 +162,7 @@ class NotDisputed(Refusal):
 
 
 class PapersNotMarked(Refusal):
-    """Version 0.1.0 has mixed the paper ballots of this secret vote with the others for good."""
+    """Version 0.1.0 stored this secret vote's paper ballots indistinguishably from the others."""
 
     code = "papers_not_marked"
 
@@ -190,19 +190,19 @@ class NoElection(Invalid):
 
 
 class NamedAlready(Invalid):
-    """The candidates of a run-off are those whom the election has left; nobody else is named."""
+    """A run-off takes its candidates from the election, so none may be named."""
 
     says = "a run-off takes over its candidates; name nobody"
 
 
 class NoCandidates(Refusal):
-    """The candidates are published before the notice."""
+    """The candidates must be published before the notice."""
 
     code = "no_candidates"
 
 
 class NoRunOff(Refusal):
-    """A run-off is for seats that an election has left vacant, once its result is final."""
+    """A run-off requires a final election result that left seats vacant."""
 
     code = "no_run_off"
 
@@ -254,7 +254,7 @@ class NoMandates(Invalid):
 
 
 class NotWritten(Invalid):
-    """A mandate is given in writing: the SHA-256 of its scan is missing."""
+    """A mandate must be in writing, and the SHA-256 of its scan is missing."""
 
     says = "a mandate is written: add its scan"
 

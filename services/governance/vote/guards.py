@@ -1,6 +1,6 @@
-"""The conditions of a vote's steps: what chooses between rows, and what refuses a step. Pure.
+"""Conditions of a vote's life-cycle table: predicates select a row, guards refuse a step. Pure.
 
-Days are those of the vote's rule, each of 24 hours.
+Periods come from the vote's rule, in days of 24 hours.
 """
 
 from datetime import date, datetime, timedelta
@@ -13,9 +13,9 @@ from contracts.governance.views.rules import DecisionRule, Outcome, Subject
 from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import RollKind
 from services.governance.errors import AlreadyResolved, ObjectionsOpen, RuleUnfit, TooEarly
-from services.governance.roll.roll import Roll, for_whom
+from services.governance.roll.roll import Roll, describe_electorate
 from services.governance.topic.errors import HearingRequired
-from services.governance.topic.wording import Recognised
+from services.governance.topic.wording import SubjectMatch
 from services.governance.vote.errors import (
     NothingDecided,
     NotRepeatable,
@@ -35,14 +35,14 @@ _MAJOR = "CN-OWNERS.major"
 _REPEATABLE = frozenset({"failed_quorum", "rejected", "voided"})
 
 
-class Facts(msgspec.Struct, frozen=True, kw_only=True):
-    """What the guards look at; a decision fills in what its step needs.
+class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
+    """The values that guards inspect; each step fills in only the ones that it needs.
 
-    `by` is who acts, as the table names it; `on` is the day that the step is about, `today` that of Shanghai;
-    `difference` names what of the roll does not match its entries; `upheld_at` is when an objection to the
-    roll or the result was last upheld. `left` is what the election before has left to a run-off, `differs`
-    names what of the run-off is not as it was there; `papers` counts the paper ballots, which can be read
-    again if they are `marked`, `items` the work items that are named.
+    `by` is the acting role, `on` the date that the step refers to, and `today` the date in Shanghai.
+    `difference` names the roll's total that does not match its entries. `upheld_at` is when an objection was
+    last upheld. `left` is the run-off that the earlier election requires, and `differs` names the field in
+    which the draft departs from that election. `papers` counts paper ballots, which can be entered again if
+    they are `marked`. `items` counts the command's work items.
     """
 
     by: str
@@ -63,7 +63,7 @@ class Facts(msgspec.Struct, frozen=True, kw_only=True):
     roll_kind: RollKind | None = None
     rule: DecisionRule | None = None
     rule_in_force: bool = False
-    about: Recognised = Recognised()
+    about: SubjectMatch = SubjectMatch()
     heard: bool = False
     upheld: bool = False
     roll: Roll | None = None
@@ -86,105 +86,105 @@ class Facts(msgspec.Struct, frozen=True, kw_only=True):
     items: int = 0
 
 
-def opening_due(facts: Facts) -> bool:
+def opening_due(facts: GuardInput) -> bool:
     """The announced opening time has come."""
     return facts.opens_at is not None and facts.opens_at <= facts.now
 
 
-def _end_passed(facts: Facts) -> bool:
+def _end_passed(facts: GuardInput) -> bool:
     return facts.closes_at is not None and facts.closes_at <= facts.now
 
 
-def extension_due(facts: Facts) -> bool:
+def extension_due(facts: GuardInput) -> bool:
     """The announced closing time has come, too few have taken part, and an extension was announced."""
     return _end_passed(facts) and not facts.quorum_met and facts.extended_until is not None
 
 
-def closing_due(facts: Facts) -> bool:
+def closing_due(facts: GuardInput) -> bool:
     """The announced closing time has come."""
     return _end_passed(facts)
 
 
-def valid(facts: Facts) -> bool:
-    """Enough have taken part."""
+def quorum_reached(facts: GuardInput) -> bool:
+    """Turnout meets the quorum."""
     return facts.outcome is not None and facts.outcome.valid
 
 
-def not_valid(facts: Facts) -> bool:
-    """Too few have taken part, so nothing is decided."""
-    return not valid(facts)
+def quorum_missed(facts: GuardInput) -> bool:
+    """Turnout misses the quorum, so nothing is decided."""
+    return not quorum_reached(facts)
 
 
-def passed(facts: Facts) -> bool:
+def passed(facts: GuardInput) -> bool:
     """The question has passed."""
     return facts.outcome is not None and facts.outcome.passed is True
 
 
-def not_passed(facts: Facts) -> bool:
+def not_passed(facts: GuardInput) -> bool:
     """The question has not passed."""
     return not passed(facts)
 
 
-def studied(facts: Facts) -> bool:
+def studied(facts: GuardInput) -> bool:
     """The Party organisation has studied the matter."""
     return facts.studied
 
 
-def not_studied(facts: Facts) -> bool:
+def not_studied(facts: GuardInput) -> bool:
     """The Party organisation has not studied the matter."""
     return not facts.studied
 
 
-def voted_on_paper(facts: Facts) -> bool:
+def voted_on_paper(facts: GuardInput) -> bool:
     """There are paper ballots."""
     return facts.papers > 0
 
 
-def not_on_paper(facts: Facts) -> bool:
+def not_on_paper(facts: GuardInput) -> bool:
     """All ballots were cast online."""
     return not voted_on_paper(facts)
 
 
-def papers_marked(facts: Facts) -> None:
-    """The paper ballots can be told from the others, and be read again. Raises: PapersNotMarked."""
+def papers_marked(facts: GuardInput) -> None:
+    """Paper ballots can be told from online ones, and so be entered again. Raises: PapersNotMarked."""
     if not facts.marked:
         raise PapersNotMarked
 
 
-def repeats_what_failed(facts: Facts) -> None:
-    """A vote is held again only where the one before decided nothing. Raises: NotRepeatable."""
+def repeatable(facts: GuardInput) -> None:
+    """A vote is repeated only if the earlier one decided nothing. Raises: NotRepeatable."""
     if facts.repeats is not None and facts.repeats not in _REPEATABLE:
         raise NotRepeatable("the result of that vote stands")
 
 
-def weighed_openly(facts: Facts) -> None:
-    """Ballots that are weighed by area are open: a secret ballot has no weight. Raises: RuleUnfit."""
+def open_if_weighted(facts: GuardInput) -> None:
+    """Ballots weighted by area must be open, since a secret one carries no weight. Raises: RuleUnfit."""
     if facts.roll_kind is RollKind.OWNERS and facts.mode is BallotMode.SECRET:
         raise RuleUnfit("owners vote openly, weighted by area", field="mode")
 
 
-def elects_secretly(facts: Facts) -> None:
+def secret_if_election(facts: GuardInput) -> None:
     """Elections and recalls are decided by secret ballot 无记名投票. Raises: RuleUnfit.
 
-    This product's own rule: nobody answers to a committee for how they voted on it.
+    This is the product's own rule, so that no voter has to fear the committee that they vote on.
     """
     if facts.subject is not Subject.QUESTION and facts.mode is BallotMode.OPEN:
         raise RuleUnfit("elections and recalls are secret", field="mode")
 
 
-def not_in_future(facts: Facts) -> None:
+def not_in_future(facts: GuardInput) -> None:
     """The study was not held in the future. Raises: OccurredInFuture."""
     if facts.on is None or facts.on > facts.today:
         raise OccurredInFuture(field="studied_on")
 
 
-def studied_where_important(facts: Facts) -> None:
+def studied_where_important(facts: GuardInput) -> None:
     """The Party organisation studies important matters first (2026, article 30). Raises: NotYetStudied."""
     if facts.important:
         raise NotYetStudied
 
 
-def rule_fits(facts: Facts) -> None:
+def rule_fits(facts: GuardInput) -> None:
     """The rule is in force, and is for this subject and these electors. Raises: RuleUnfit."""
     rule = facts.rule
     if rule is None or not facts.rule_in_force:
@@ -192,10 +192,10 @@ def rule_fits(facts: Facts) -> None:
     if rule.subject is not facts.subject:
         raise RuleUnfit(f"this rule is for {rule.subject}", field="subject")
     if facts.roll_kind is None or facts.roll_kind.value not in {each.value for each in rule.electorates}:
-        raise RuleUnfit(for_whom(rule), field="roll_kind")
+        raise RuleUnfit(describe_electorate(rule), field="roll_kind")
 
 
-def rule_strict_enough(facts: Facts) -> None:
+def rule_strict_enough(facts: GuardInput) -> None:
     """Owners decide major matters, with three quarters (民法典 278, items 6 to 8). Raises: RuleUnfit."""
     major = next((each.code for each in facts.about.subjects if each.major), None)
     if major is not None and rule_of(facts).code != _MAJOR:
@@ -204,7 +204,7 @@ def rule_strict_enough(facts: Facts) -> None:
         )
 
 
-def heard_where_listed(facts: Facts) -> None:
+def heard_where_listed(facts: GuardInput) -> None:
     """A listed subject has had its hearing. Raises: HearingRequired."""
     listed = next((each.code for each in facts.about.subjects if each.hearing), None)
     if listed is not None and not facts.heard:
@@ -213,42 +213,42 @@ def heard_where_listed(facts: Facts) -> None:
         )
 
 
-def upheld(facts: Facts) -> bool:
+def upheld(facts: GuardInput) -> bool:
     """The objection is justified."""
     return facts.upheld
 
 
-def dismissed(facts: Facts) -> bool:
+def dismissed(facts: GuardInput) -> bool:
     """The objection is not justified."""
     return not upheld(facts)
 
 
-def result_may_be_objected_to(facts: Facts) -> None:
+def result_may_be_objected_to(facts: GuardInput) -> None:
     """The publication period of the result has not ended. Raises: TooLate."""
     until = _published_at(facts) + timedelta(days=rule_of(facts).publication_days)
     if until <= facts.now:
         raise TooLate(until=until.isoformat())
 
 
-def not_answered_before(facts: Facts) -> None:
+def not_answered_before(facts: GuardInput) -> None:
     """The objection has no answer yet. Raises: AlreadyResolved."""
     if facts.answered:
         raise AlreadyResolved
 
 
-def objections_answered(facts: Facts) -> None:
+def objections_answered(facts: GuardInput) -> None:
     """Every objection has been answered. Raises: ObjectionsOpen."""
     if facts.open_objections:
         raise ObjectionsOpen(number=facts.open_objections)
 
 
-def recounted(facts: Facts) -> None:
+def recounted(facts: GuardInput) -> None:
     """The ballots have been recounted since an objection was upheld. Raises: ObjectionUpheld."""
     if facts.upheld_at is not None and (facts.counted_at is None or facts.counted_at <= facts.upheld_at):
         raise ObjectionUpheld("the ballots have to be recounted first")
 
 
-def times_in_order(facts: Facts) -> None:
+def times_in_order(facts: GuardInput) -> None:
     """The vote opens after now, closes after that, and is extended beyond that. Raises: TimesNotInOrder."""
     times = [facts.now, facts.opens_at, facts.closes_at]
     if facts.extended_until is not None:
@@ -260,8 +260,8 @@ def times_in_order(facts: Facts) -> None:
         )
 
 
-def times_usual(facts: Facts) -> None:
-    """The vote is open for an hour or more and ends within half a year, or both is confirmed.
+def times_plausible(facts: GuardInput) -> None:
+    """The vote lasts at least an hour and ends within half a year, unless the times are confirmed.
 
     Raises: PleaseConfirm.
     """
@@ -275,34 +275,34 @@ def times_usual(facts: Facts) -> None:
             raise PleaseConfirm(f"more than {_FAR.days} days ahead", field=name)
 
 
-def noticed_early_enough(facts: Facts) -> None:
+def noticed_early_enough(facts: GuardInput) -> None:
     """The vote is announced as many days ahead as its rule says. Raises: TooEarly."""
     opens_at = facts.now if facts.opens_at is None else facts.opens_at
     not_before(facts.now + timedelta(days=rule_of(facts).notice_days), opens_at)
 
 
-def published_long_enough(facts: Facts) -> None:
+def published_long_enough(facts: GuardInput) -> None:
     """The result has been published for as many days as the rule says. Raises: TooEarly."""
     not_before(_published_at(facts) + timedelta(days=rule_of(facts).publication_days), facts.now)
 
 
-def nothing_to_do(facts: Facts) -> None:
-    """A question that has not passed leads to no work. Raises: NothingDecided."""
+def no_work_items(facts: GuardInput) -> None:
+    """No work is assigned for a question that has not passed. Raises: NothingDecided."""
     if facts.items:
         raise NothingDecided
 
 
 def not_before(earliest: datetime, at: datetime) -> None:
-    """Refuse what comes earlier than that. Raises: TooEarly."""
+    """Check that `at` is not before `earliest`. Raises: TooEarly."""
     if at < earliest:
         raise TooEarly(not_before=earliest.isoformat())
 
 
-def rule_of(facts: Facts) -> DecisionRule:
+def rule_of(facts: GuardInput) -> DecisionRule:
     """Return the rule that the vote is bound to."""
     assert facts.rule is not None, "every later step has the rule"
     return facts.rule
 
 
-def _published_at(facts: Facts) -> datetime:
+def _published_at(facts: GuardInput) -> datetime:
     return facts.now if facts.published_at is None else facts.published_at

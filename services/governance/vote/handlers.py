@@ -1,4 +1,4 @@
-"""One function a message, until a vote opens: load, decide, save. No SQL, no broker call."""
+"""Handlers for the preparation of a vote, up to its opening, and for objections."""
 
 from collections.abc import Callable
 from typing import Any
@@ -11,7 +11,7 @@ from chassis.lifecycle import Trigger
 from chassis.local_time import local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.events import EventRoute, on
-from contracts.governance.commands import votes as asks
+from contracts.governance.commands import votes as commands
 from contracts.governance.events import VoteNoticeVoided
 from contracts.governance.views.votes import About, ObjectionReceipt, VoteReceipt
 from contracts.registry.events import RollAnswered
@@ -19,56 +19,59 @@ from contracts.rpc import Command
 from services.governance.authority import account_of
 from services.governance.reference.reorganisations import has_ended, refuse_if_ended
 from services.governance.reference.repository import Grids
-from services.governance.roll.repository import Entered, Entries, Rolls
-from services.governance.roll.roll import difference, is_expected, receive, request
+from services.governance.roll.repository import Entries, RollEntryRow, Rolls
+from services.governance.roll.roll import first_mismatch, is_expected, receive, request
 from services.governance.rule.rules import rule_of, rules_in_force
 from services.governance.topic.repository import Topics
-from services.governance.topic.topic import Topic, decidable, of_community
+from services.governance.topic.topic import Topic, require_decidable, require_in_community
 from services.governance.vote import drafting, reads, results
-from services.governance.vote import vote as decisions
+from services.governance.vote import vote as vote_steps
 from services.governance.vote.errors import ObjectionExists, UnknownObjection, VoteExists
 from services.governance.vote.lifecycle import By, State, Step, transition
-from services.governance.vote.persistence import keep, known, roll_if_any, tell_voters, wanted
+from services.governance.vote.persistence import load, load_for_command, notify_voters, roll_if_any, save
 from services.governance.vote.repository import Correction, Corrections, ObjectionStore, Votes, notice_of
-from services.governance.vote.vote import Moved, Vote, facts_of, moved
+from services.governance.vote.vote import StepOutcome, Vote, apply_row, guard_input
 from services.refusals import UnknownPlace
 from services.wording import fit_text
 
 
-def draft_vote(command: asks.DraftVote, uow: UnitOfWork) -> VoteReceipt:
-    """草拟.
+def draft_vote(command: commands.DraftVote, uow: UnitOfWork) -> VoteReceipt:
+    """草拟: draft a vote.
 
-    Raises: VoteExists, UnknownPlace, UnknownVote, UnknownTopic, and as `vote.draft`.
+    Raises: VoteExists, UnknownPlace, UnknownVote, UnknownTopic, and the refusals of `drafting.draft`.
     """
     if uow.store(Votes).get(command.vote_id) is not None:
         raise VoteExists
     community = _community_of(command.place, uow)
     refuse_if_ended(community, uow)
-    before = _before(command, community, uow)
-    return keep(drafting.draft(command, uow.principal, community=community, before=before, now=uow.now), uow)
+    before = _related_votes(command, community, uow)
+    return save(drafting.draft(command, uow.principal, community=community, before=before, now=uow.now), uow)
 
 
-def edit_draft(command: asks.EditDraft, uow: UnitOfWork) -> VoteReceipt:
-    """修改草案. Raises: UnknownVote, StaleVersion, UnknownPlace, and as `drafting.edit`."""
-    vote = wanted(command, uow)
+def edit_draft(command: commands.EditDraft, uow: UnitOfWork) -> VoteReceipt:
+    """修改草案: edit the draft.
+
+    Raises: UnknownVote, StaleVersion, UnknownPlace, and the refusals of `drafting.edit`.
+    """
+    vote = load_for_command(command, uow)
     if _community_of(command.place, uow) != vote.community:
         raise UnknownPlace(place=command.place)
-    before = _before(command, vote.community, uow, run_off_of=vote.run_off_of)
-    return keep(drafting.edit(vote, command, uow.principal, before=before, now=uow.now), uow)
+    before = _related_votes(command, vote.community, uow, run_off_of=vote.run_off_of)
+    return save(drafting.edit(vote, command, uow.principal, before=before, now=uow.now), uow)
 
 
-def _before(
-    command: asks.VoteContent, community: str, uow: UnitOfWork, *, run_off_of: UUID | None = None
-) -> drafting.Before:
-    """Return what a draft refers to; it is itself the run-off of the election `run_off_of`.
+def _related_votes(
+    command: commands.VoteContent, community: str, uow: UnitOfWork, *, run_off_of: UUID | None = None
+) -> drafting.RelatedVotes:
+    """Load the votes that a draft refers to; `run_off_of` is the election that it already follows.
 
     Raises: UnknownVote, UnknownTopic.
     """
     if command.topic_id is not None:
-        of_community(uow.store(Topics).get(command.topic_id), community)
-    election = None if command.run_off_of is None else known(command.run_off_of, uow)
-    return drafting.Before(
-        repeats=None if command.repeats is None else known(command.repeats, uow),
+        require_in_community(uow.store(Topics).get(command.topic_id), community)
+    election = None if command.run_off_of is None else load(command.run_off_of, uow)
+    return drafting.RelatedVotes(
+        repeats=None if command.repeats is None else load(command.repeats, uow),
         election=election,
         run_off_exists=election is not None
         and election.id != run_off_of
@@ -76,12 +79,12 @@ def _before(
     )
 
 
-def take_back(command: asks.TakeBack, uow: UnitOfWork) -> VoteReceipt:
-    """退回上一步. People who move may be on the next roll, so a frozen one is open again."""
-    vote = wanted(command, uow)
+def take_back(command: commands.TakeBack, uow: UnitOfWork) -> VoteReceipt:
+    """退回上一步: undo the last step, and unfreeze the roll, since the next one may differ."""
+    vote = load_for_command(command, uow)
     step = drafting.take_back(vote, uow.principal, now=uow.now)
     _unfreeze(vote, uow)
-    return keep(step, uow)
+    return save(step, uow)
 
 
 def _unfreeze(vote: Vote, uow: UnitOfWork) -> None:
@@ -90,54 +93,54 @@ def _unfreeze(vote: Vote, uow: UnitOfWork) -> None:
         uow.store(Rolls).put(roll.id, msgspec.structs.replace(roll, frozen_at=None))
 
 
-def record_study(command: asks.RecordStudy, uow: UnitOfWork) -> VoteReceipt:
-    """党组织研究."""
-    vote = wanted(command, uow)
-    return keep(decisions.record_study(vote, command, uow.principal, now=uow.now), uow)
+def record_study(command: commands.RecordStudy, uow: UnitOfWork) -> VoteReceipt:
+    """党组织研究: record the Party organisation's study."""
+    vote = load_for_command(command, uow)
+    return save(vote_steps.record_study(vote, command, uow.principal, now=uow.now), uow)
 
 
-def bind_rule(command: asks.BindRule, uow: UnitOfWork) -> VoteReceipt:
-    """确定规则. Raises: UnknownRule, HearingRequired where the topic's hearing has not been held."""
-    vote, rule = wanted(command, uow), rule_of(command.rule)
+def bind_rule(command: commands.BindRule, uow: UnitOfWork) -> VoteReceipt:
+    """确定规则: bind a vote to its rule. Raises: UnknownRule, HearingRequired."""
+    vote, rule = load_for_command(command, uow), rule_of(command.rule)
     topic = _topic_of(vote, uow)
     if topic is not None:
-        decidable(topic, topic.community)
-    step = decisions.bind_rule(
+        require_decidable(topic, topic.community)
+    step = vote_steps.bind_rule(
         vote,
         rule,
         uow.principal,
         in_force=rule in rules_in_force(local_day(uow.now)),
-        about=drafting.about(vote, topic),
+        about=drafting.subjects_of(vote, topic),
         heard=topic is not None and topic.hearing_id is not None,
         now=uow.now,
     )
-    return keep(step, uow)
+    return save(step, uow)
 
 
 def _topic_of(vote: Vote, uow: UnitOfWork) -> Topic | None:
     return None if vote.topic_id is None else uow.store(Topics).get(vote.topic_id)
 
 
-def request_roll(command: asks.RequestRoll, uow: UnitOfWork) -> VoteReceipt:
-    """编制名册: an event asks registry for the roll. Raises: UnknownPlace where nobody lives any more."""
-    vote = wanted(command, uow)
-    step, roll = decisions.request_roll(vote, roll_if_any(vote, uow), command, uow.principal, now=uow.now)
+def request_roll(command: commands.RequestRoll, uow: UnitOfWork) -> VoteReceipt:
+    """编制名册: request the roll from registry. Raises: UnknownPlace if the place was dissolved."""
+    vote = load_for_command(command, uow)
+    step, roll = vote_steps.request_roll(vote, roll_if_any(vote, uow), command, uow.principal, now=uow.now)
     grid = uow.store(Grids).get(vote.place)
     if has_ended(vote.place, uow) if grid is None else not grid.exists(uow.now):
         raise UnknownPlace(place=vote.place)
     uow.store(Rolls).put(roll.id, roll)
     uow.outbox.event(request(roll), subject=str(roll.id), sequence=1, ordering_key=str(roll.id))
-    return keep(step, uow)
+    return save(step, uow)
 
 
 def roll_answered(fact: RollAnswered, uow: UnitOfWork) -> None:
-    """名册编成: registry sends the roll in chunks; after the last one it is checked and published."""
+    """名册编成: store a chunk of the roll; after the last one, verify and publish the roll."""
     roll = uow.store(Rolls).get(fact.roll_id)
     if roll is None or not is_expected(roll, fact):
         return
     entries = uow.store(Entries)
     for entry in fact.entries:
-        entries.append(Entered(roll.id, entry))
+        entries.append(RollEntryRow(roll.id, entry))
     last = fact.chunk == fact.chunks
     roll = receive(roll, fact, entries.all_of(roll.id) if last else (), now=uow.now)
     uow.store(Rolls).put(roll.id, roll)
@@ -145,18 +148,18 @@ def roll_answered(fact: RollAnswered, uow: UnitOfWork) -> None:
     # Another roll may have been requested meanwhile.
     if vote is None or vote.roll_id != roll.id:
         return
-    facts = facts_of(vote, by=By.REGISTRY, now=uow.now, roll=roll)
+    facts = guard_input(vote, by=By.REGISTRY, now=uow.now, roll=roll)
     row = transition(vote.state, Step.ROLL_ANSWERED, facts, kind=Trigger.FACT)
     if row is not None:
-        keep(moved(vote, row), uow, by=By.REGISTRY)
+        save(apply_row(vote, row), uow, by=By.REGISTRY)
 
 
-def freeze_roll(command: asks.FreezeRoll, uow: UnitOfWork) -> VoteReceipt:
-    """锁定名册: the stored entries are checked once more."""
-    vote = wanted(command, uow)
+def freeze_roll(command: commands.FreezeRoll, uow: UnitOfWork) -> VoteReceipt:
+    """锁定名册: verify the stored entries once more and freeze the roll."""
+    vote = load_for_command(command, uow)
     roll = roll_if_any(vote, uow)
-    whole = None if roll is None else difference(roll, uow.store(Entries).all_of(roll.id))
-    step, frozen = decisions.freeze_roll(
+    whole = None if roll is None else first_mismatch(roll, uow.store(Entries).all_of(roll.id))
+    step, frozen = vote_steps.freeze_roll(
         vote,
         roll,
         uow.principal,
@@ -165,26 +168,26 @@ def freeze_roll(command: asks.FreezeRoll, uow: UnitOfWork) -> VoteReceipt:
         now=uow.now,
     )
     uow.store(Rolls).put(frozen.id, frozen)
-    return keep(step, uow)
+    return save(step, uow)
 
 
-def give_notice(command: asks.GiveNotice, uow: UnitOfWork) -> VoteReceipt:
-    """公告."""
-    vote = wanted(command, uow)
+def give_notice(command: commands.GiveNotice, uow: UnitOfWork) -> VoteReceipt:
+    """公告: give public notice."""
+    vote = load_for_command(command, uow)
     roll = roll_if_any(vote, uow)
-    return keep(decisions.give_notice(vote, roll, command, uow.principal, now=uow.now), uow)
+    return save(vote_steps.give_notice(vote, roll, command, uow.principal, now=uow.now), uow)
 
 
-def correct_notice(command: asks.CorrectNotice, uow: UnitOfWork) -> VoteReceipt:
-    """更正公告. What was announced before stays on record, with the reason."""
-    vote = wanted(command, uow)
+def correct_notice(command: commands.CorrectNotice, uow: UnitOfWork) -> VoteReceipt:
+    """更正公告: correct the notice; the earlier version stays on record, with the reason."""
+    vote = load_for_command(command, uow)
     topic = _topic_of(vote, uow)
-    step = decisions.correct_notice(
+    step = vote_steps.correct_notice(
         vote,
         roll_if_any(vote, uow),
         command,
         uow.principal,
-        about=drafting.newly_about(vote, command, topic),
+        about=drafting.subjects_after_correction(vote, command, topic),
         heard=topic is not None and topic.hearing_id is not None,
         now=uow.now,
     )
@@ -193,27 +196,27 @@ def correct_notice(command: asks.CorrectNotice, uow: UnitOfWork) -> VoteReceipt:
         notice=notice_of(vote),
         decided_at=uow.now,
         decided_by=By.COMMITTEE,
-        reason=fit_text(command.reason, "reason", decisions.SHORTEST, decisions.LONGEST_TEXT),
+        reason=fit_text(command.reason, "reason", vote_steps.SHORTEST, vote_steps.LONGEST_TEXT),
     )
     uow.store(Corrections).append(correction)
-    return keep(step, uow)
+    return save(step, uow)
 
 
-def object_to(command: asks.ObjectToVote, uow: UnitOfWork) -> ObjectionReceipt:
-    """提出异议. Raises: ObjectionExists."""
-    vote = known(command.vote_id, uow)
+def object_to(command: commands.ObjectToVote, uow: UnitOfWork) -> ObjectionReceipt:
+    """提出异议: raise an objection. Raises: ObjectionExists."""
+    vote = load(command.vote_id, uow)
     if uow.store(ObjectionStore).get(command.objection_id) is not None:
         raise ObjectionExists
     elector = bool(reads.entitlements(uow.connection, vote.id, of=account_of(uow.principal)))
     roll = roll_if_any(vote, uow)
-    return _keep_objection(
+    return _save_objection(
         *results.object_to(vote, roll, command, uow.principal, elector=elector, now=uow.now), uow
     )
 
 
-def answer_objection(command: asks.AnswerObjection, uow: UnitOfWork) -> ObjectionReceipt:
-    """答复异议. Raises: UnknownObjection."""
-    vote = wanted(command, uow)
+def answer_objection(command: commands.AnswerObjection, uow: UnitOfWork) -> ObjectionReceipt:
+    """答复异议: answer an objection. Raises: UnknownObjection."""
+    vote = load_for_command(command, uow)
     objection = uow.store(ObjectionStore).get(command.objection_id)
     if objection is None or objection.vote_id != vote.id:
         raise UnknownObjection
@@ -221,15 +224,15 @@ def answer_objection(command: asks.AnswerObjection, uow: UnitOfWork) -> Objectio
     if step.vote.state is State.ROLL_PUBLISHED:
         _unfreeze(vote, uow)
         if vote.state is State.NOTICED:
-            tell_voters(VoteNoticeVoided, step.vote, uow)
-    event = results.answer_to(answered)
+            notify_voters(VoteNoticeVoided, step.vote, uow)
+    event = results.answered_event(answered)
     uow.outbox.event(event, subject=f"objection:{answered.id}", sequence=1, ordering_key=str(vote.id))
-    return _keep_objection(step, answered, uow)
+    return _save_objection(step, answered, uow)
 
 
-def _keep_objection(step: Moved, objection: results.Objection, uow: UnitOfWork) -> ObjectionReceipt:
+def _save_objection(step: StepOutcome, objection: results.Objection, uow: UnitOfWork) -> ObjectionReceipt:
     uow.store(ObjectionStore).put(objection.id, objection)
-    keep(step, uow)
+    save(step, uow)
     return ObjectionReceipt(
         objection_id=objection.id, vote_id=step.vote.id, about=objection.about, upheld=objection.upheld
     )
@@ -248,14 +251,14 @@ def _community_of(place: str, uow: UnitOfWork) -> str:
 _OF_VOTE = (Votes, lambda command: command.vote_id)
 _OBJECTION = (ObjectionStore, lambda command: command.objection_id)
 _STEPS: tuple[tuple[type[Command[VoteReceipt]], Callable[[Any, UnitOfWork], Any]], ...] = (
-    (asks.EditDraft, edit_draft),
-    (asks.TakeBack, take_back),
-    (asks.RecordStudy, record_study),
-    (asks.BindRule, bind_rule),
-    (asks.RequestRoll, request_roll),
-    (asks.FreezeRoll, freeze_roll),
-    (asks.GiveNotice, give_notice),
-    (asks.CorrectNotice, correct_notice),
+    (commands.EditDraft, edit_draft),
+    (commands.TakeBack, take_back),
+    (commands.RecordStudy, record_study),
+    (commands.BindRule, bind_rule),
+    (commands.RequestRoll, request_roll),
+    (commands.FreezeRoll, freeze_roll),
+    (commands.GiveNotice, give_notice),
+    (commands.CorrectNotice, correct_notice),
 )
 
 EVENTS: tuple[EventRoute, ...] = (
@@ -263,8 +266,8 @@ EVENTS: tuple[EventRoute, ...] = (
 )
 
 COMMANDS: tuple[CommandRoute, ...] = (
-    command(asks.DraftVote, draft_vote, loads=(_OF_VOTE,)),
+    command(commands.DraftVote, draft_vote, loads=(_OF_VOTE,)),
     *(command(message, handler, loads=(_OF_VOTE,)) for message, handler in _STEPS),
-    command(asks.ObjectToVote, object_to, loads=(_OF_VOTE, _OBJECTION)),
-    command(asks.AnswerObjection, answer_objection, loads=(_OF_VOTE, _OBJECTION)),
+    command(commands.ObjectToVote, object_to, loads=(_OF_VOTE, _OBJECTION)),
+    command(commands.AnswerObjection, answer_objection, loads=(_OF_VOTE, _OBJECTION)),
 )

@@ -1,6 +1,6 @@
-"""The life cycle of a vote: every step, who may take it, and what it depends on. Pure.
+"""The life cycle of a vote as a table: each transition, its roles and its guards. Pure.
 
-Casting a ballot is not a step: it changes no state and leaves no line in the vote's timeline.
+Casting a ballot is not a step: it changes no state and adds no entry to the vote's timeline.
 """
 
 from enum import StrEnum
@@ -17,14 +17,12 @@ from contracts.governance.events import (
     VoteResultPublished,
     VoteVoided,
 )
-from services.governance.vote import election_guards as election
-from services.governance.vote import guards
-from services.governance.vote import roll_guards as rolls
-from services.governance.vote.guards import Facts
+from services.governance.vote import election_guards, guards, roll_guards
+from services.governance.vote.guards import GuardInput
 
 
 class State(StrEnum):
-    """Where a vote stands."""
+    """The state of a vote."""
 
     DRAFT = "draft"  # 草拟
     STUDIED = "studied"  # 已经党组织研究
@@ -46,7 +44,7 @@ class State(StrEnum):
 
 
 class Step(StrEnum):
-    """What is done to a vote."""
+    """A command, event or timer action that applies to a vote."""
 
     DRAFT = "draft"  # 草拟
     EDIT = "edit"  # 修改草案
@@ -77,7 +75,7 @@ class Step(StrEnum):
 
 
 class By(StrEnum):
-    """Who moves a vote."""
+    """The role in which a step of a vote is taken."""
 
     COMMITTEE = "committee"  # 居委会
     DISPATCHER = "dispatcher"  # 区指导中心调度员
@@ -86,7 +84,7 @@ class By(StrEnum):
     SYSTEM = "system"  # 系统
 
 
-Row = lifecycle.Row[State, Step, By, Facts]
+Row = lifecycle.Row[State, Step, By, GuardInput]
 command = partial(Row, Trigger.COMMAND)
 fact = partial(Row, Trigger.FACT)
 timer = partial(Row, Trigger.TIMER)
@@ -100,8 +98,8 @@ _SYSTEM = frozenset({By.SYSTEM})
 # fmt: off
 TABLE: tuple[Row, ...] = (
     *list[Row](command(state, step, State.DRAFT, _COMMITTEE,
-                       guard=(guards.repeats_what_failed, guards.weighed_openly, guards.elects_secretly,
-                              election.seats_are_an_elections, election.runs_off_what_was_left))
+                       guard=(guards.repeatable, guards.open_if_weighted, guards.secret_if_election,
+                              election_guards.seats_valid, election_guards.run_off_valid))
                for state, step in ((None, Step.DRAFT), (State.DRAFT, Step.EDIT))),
     command(State.DRAFT, Step.RECORD_STUDY, State.STUDIED, _COMMITTEE, guard=(guards.not_in_future,)),
     command(State.DRAFT, Step.BIND_RULE, State.RULE_BOUND, _COMMITTEE,
@@ -118,24 +116,26 @@ TABLE: tuple[Row, ...] = (
     command(State.ROLL_FROZEN, Step.TAKE_BACK, State.ROLL_PUBLISHED, _COMMITTEE),
     # The roll 名册
     command(State.RULE_BOUND, Step.REQUEST_ROLL, State.ROLL_REQUESTED, _COMMITTEE,
-            guard=(rolls.day_is_near, rolls.day_usual), emits=RollRequested),
+            guard=(roll_guards.day_is_near, roll_guards.day_plausible), emits=RollRequested),
     command(State.ROLL_REQUESTED, Step.REQUEST_ROLL, State.ROLL_REQUESTED, _COMMITTEE,
-            guard=(rolls.day_is_near, rolls.day_usual, rolls.roll_faulty), emits=RollRequested),
+            guard=(roll_guards.day_is_near, roll_guards.day_plausible, roll_guards.roll_faulty),
+            emits=RollRequested),
     command(State.ROLL_PUBLISHED, Step.REQUEST_ROLL, State.ROLL_REQUESTED, _COMMITTEE,
-            guard=(rolls.day_is_near, rolls.day_usual), emits=RollRequested),
+            guard=(roll_guards.day_is_near, roll_guards.day_plausible), emits=RollRequested),
     fact(State.ROLL_REQUESTED, Step.ROLL_ANSWERED, State.ROLL_PUBLISHED, _REGISTRY,
-         when=rolls.roll_complete),
+         when=roll_guards.roll_complete),
     command(State.ROLL_PUBLISHED, Step.OBJECT, State.ROLL_PUBLISHED, _RESIDENT,
-            guard=(rolls.roll_may_be_objected_to,), limit="objection days of the rule"),
+            guard=(roll_guards.roll_may_be_objected_to,), limit="objection days of the rule"),
     command(State.ROLL_PUBLISHED, Step.ANSWER_OBJECTION, State.ROLL_PUBLISHED, _COMMITTEE,
             guard=(guards.not_answered_before,), emits=VoteObjectionAnswered),
     command(State.ROLL_PUBLISHED, Step.FREEZE_ROLL, State.ROLL_FROZEN, _COMMITTEE,
-            guard=(guards.objections_answered, rolls.roll_corrected, rolls.objections_to_roll_over,
-                   rolls.roll_whole, rolls.enough_for_secrecy),
+            guard=(guards.objections_answered, roll_guards.roll_corrected,
+                   roll_guards.objections_to_roll_over, roll_guards.roll_matches_entries,
+                   roll_guards.enough_for_secrecy),
             limit="objection days of the rule"),
     # A roll that was frozen early is still open to objections, and a justified one leads back to it.
     *list[Row](row for state in (State.ROLL_FROZEN, State.NOTICED) for row in (
-        command(state, Step.OBJECT, state, _RESIDENT, guard=(rolls.roll_still_open,),
+        command(state, Step.OBJECT, state, _RESIDENT, guard=(roll_guards.roll_still_open,),
                 limit="objection days of the rule, or five"),
         command(state, Step.ANSWER_OBJECTION, State.ROLL_PUBLISHED, _COMMITTEE, when=guards.upheld,
                 guard=(guards.not_answered_before,), emits=VoteObjectionAnswered),
@@ -143,24 +143,25 @@ TABLE: tuple[Row, ...] = (
                 guard=(guards.not_answered_before,), emits=VoteObjectionAnswered))),
     # The vote 投票
     command(State.ROLL_FROZEN, Step.NAME_CANDIDATES, State.ROLL_FROZEN, _COMMITTEE,
-            guard=(election.is_an_election,)),
+            guard=(election_guards.is_an_election,)),
     # The list of mandates is complete when the vote opens.
-    *list[Row](command(state, Step.GIVE_MANDATE, state, _COMMITTEE, guard=(election.candidates_named,))
+    *list[Row](command(state, Step.GIVE_MANDATE, state, _COMMITTEE, guard=(election_guards.candidates_named,))
                for state in (State.ROLL_FROZEN, State.NOTICED)),
     *list[Row](command(state, Step.REVOKE_MANDATE, state, _COMMITTEE | _RESIDENT,
-                       guard=(election.mandate_unused,))
+                       guard=(election_guards.mandate_unused,))
                for state in (State.ROLL_FROZEN, State.NOTICED, State.OPEN, State.EXTENDED)),
-    *list[Row](command(state, Step.WITHDRAW_CANDIDATE, state, _COMMITTEE, guard=(election.is_an_election,))
+    *list[Row](command(state, Step.WITHDRAW_CANDIDATE, state, _COMMITTEE,
+                       guard=(election_guards.is_an_election,))
                for state in (State.NOTICED, State.OPEN, State.EXTENDED, State.CLOSED, State.COUNTING,
                              State.PRELIMINARY, State.PUBLISHED)),
     command(State.ROLL_FROZEN, Step.GIVE_NOTICE, State.NOTICED, _COMMITTEE,
-            guard=(election.candidates_named, guards.times_in_order, guards.times_usual,
-                   guards.noticed_early_enough, rolls.roll_shown_long_enough),
+            guard=(election_guards.candidates_named, guards.times_in_order, guards.times_plausible,
+                   guards.noticed_early_enough, roll_guards.roll_shown_long_enough),
             limit="notice days and roll days of the rule", emits=VoteAnnounced),
     command(State.NOTICED, Step.CORRECT_NOTICE, State.NOTICED, _COMMITTEE,
             guard=(guards.rule_strict_enough, guards.heard_where_listed,
-                   guards.times_in_order, guards.times_usual, guards.noticed_early_enough,
-                   rolls.roll_shown_long_enough),
+                   guards.times_in_order, guards.times_plausible, guards.noticed_early_enough,
+                   roll_guards.roll_shown_long_enough),
             limit="notice days and roll days of the rule", emits=VoteNoticeCorrected),
     timer(State.NOTICED, Step.OPEN, State.OPEN, _SYSTEM, when=guards.opening_due),
     timer(State.OPEN, Step.EXTEND, State.EXTENDED, _SYSTEM, when=guards.extension_due),
@@ -168,8 +169,8 @@ TABLE: tuple[Row, ...] = (
     timer(State.EXTENDED, Step.CLOSE, State.CLOSED, _SYSTEM, when=guards.closing_due),
     # The result 结果
     command(State.CLOSED, Step.BEGIN_COUNT, State.COUNTING, _COMMITTEE),
-    command(State.COUNTING, Step.FINISH_COUNT, State.PRELIMINARY, _COMMITTEE, when=guards.valid),
-    command(State.COUNTING, Step.FINISH_COUNT, State.FAILED_QUORUM, _COMMITTEE, when=guards.not_valid),
+    command(State.COUNTING, Step.FINISH_COUNT, State.PRELIMINARY, _COMMITTEE, when=guards.quorum_reached),
+    command(State.COUNTING, Step.FINISH_COUNT, State.FAILED_QUORUM, _COMMITTEE, when=guards.quorum_missed),
     command(State.PRELIMINARY, Step.PUBLISH_RESULT, State.PUBLISHED, _COMMITTEE, emits=VoteResultPublished),
     command(State.PUBLISHED, Step.OBJECT, State.PUBLISHED, _RESIDENT,
             guard=(guards.result_may_be_objected_to,), limit="publication days of the rule"),
@@ -182,12 +183,12 @@ TABLE: tuple[Row, ...] = (
         command(state, Step.RECOUNT, State.PRELIMINARY, _COMMITTEE, when=guards.not_on_paper))),
     # What waiting does not mend is refused first: a recount begins the days of publication anew.
     command(State.PUBLISHED, Step.CERTIFY, State.CERTIFIED, _COMMITTEE, when=guards.passed,
-            guard=(guards.objections_answered, rolls.roll_stands, guards.recounted,
+            guard=(guards.objections_answered, roll_guards.roll_stands, guards.recounted,
                    guards.published_long_enough),
             limit="publication days of the rule", emits=ResolutionCertified),
     command(State.PUBLISHED, Step.CERTIFY, State.REJECTED, _COMMITTEE, when=guards.not_passed,
-            guard=(guards.objections_answered, rolls.roll_stands, guards.recounted,
-                   guards.published_long_enough, guards.nothing_to_do),
+            guard=(guards.objections_answered, roll_guards.roll_stands, guards.recounted,
+                   guards.published_long_enough, guards.no_work_items),
             limit="publication days of the rule"),
     command(State.CERTIFIED, Step.ADD_WORK, State.CERTIFIED, _COMMITTEE, emits=ResolutionCertified),
     # A committee may void its own vote until it opens; afterwards only the guidance centre may.

@@ -63,16 +63,16 @@ class MandateStore(Store[UUID, tuple[Mandate, ...]]):
 
 
 class RevokedMandates(Journal[tuple[UUID, UUID]]):
-    """Mandates that were taken back, by vote and giver."""
+    """The mandates that this unit of work revokes, by vote and giver."""
 
     def write_many(self, rows: list[tuple[UUID, UUID]]) -> None:
-        """Delete them."""
+        """Delete the revoked mandates."""
         for vote_id, giver in rows:
             direct.execute(self.connection, _REVOKE, {"vote_id": vote_id, "giver": giver})
 
 
 def has_voted(connection: sa.Connection, vote_id: UUID, elector: UUID) -> bool:
-    """Return whether an elector's entitlement has been used, by whomever."""
+    """Return whether anyone has used an elector's entitlement."""
     return bool(connection.scalar(_VOTED, {"vote_id": vote_id, "elector": elector}))
 
 
@@ -81,6 +81,6 @@ def electors_among(connection: sa.Connection, roll_id: UUID, accounts: Sequence[
     return frozenset(connection.scalars(_ELECTORS, {"roll_id": roll_id, "accounts": list(accounts)}))
 
 
-def published(connection: sa.Connection, vote_id: UUID) -> tuple[MandateView, ...]:
+def public_list(connection: sa.Connection, vote_id: UUID) -> tuple[MandateView, ...]:
     """Return the public list of a vote's mandates."""
     return tuple(direct.values(connection, MandateView, _LIST, {"vote_id": vote_id}))

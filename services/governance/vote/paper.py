@@ -1,7 +1,7 @@
-"""Paper ballots: handed in, entered blindly by two clerks, resolved by a third. Pure.
+"""Paper ballots: handed in, entered independently by two clerks, and resolved by a third. Pure.
 
-The envelope principle: by the envelope it is known who takes part, and by the slip what was chosen; a secret
-vote's slips are taken out, mixed and only then numbered, so nothing here leads from one to the other.
+The envelope shows who voted, and the slip shows the choice. In a secret vote the slips are taken out and
+mixed before they are numbered, so nothing here links a slip to its envelope.
 """
 
 import re
@@ -24,8 +24,8 @@ from contracts.governance.views.paper import SlipStage
 from contracts.governance.views.votes import BallotMode
 from contracts.registry.events import RollEntry
 from contracts.vocabulary import Role
-from services.governance.authority import account_of, acting_in
-from services.governance.vote.casting import Channel, Participation, refuse_choice, refuse_unless_open
+from services.governance.authority import account_of, authorize
+from services.governance.vote.casting import Channel, Participation, check_choice, refuse_unless_open
 from services.governance.vote.errors import (
     AnotherClerk,
     EnvelopesOpened,
@@ -69,7 +69,7 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Reading(msgspec.Struct, frozen=True, kw_only=True):
-    """What the clerks have entered of a slip before a recount."""
+    """The clerks' entries for a slip in one count."""
 
     first: Entry
     second: Entry | None = None
@@ -77,16 +77,16 @@ class Reading(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def counted(self) -> Entry | None:
-        """The entry that counts: that of both clerks where they agree, else the third."""
+        """The entry that counts: the first if both clerks agree, otherwise the third."""
         if self.second is not None and self.first.agrees_with(self.second):
             return self.first
         return self.third
 
 
 class Slip(Reading, frozen=True, kw_only=True):
-    """A paper ballot, with the number stamped after mixing or, in an open vote, with its entitlement.
+    """A paper ballot, identified by the number stamped after mixing or, if open, by its entitlement.
 
-    `reading` is 1 until a recount; `earlier` has what was entered before that.
+    `reading` is 1 until a recount; `earlier` holds the entries of previous counts.
     """
 
     id: UUID
@@ -98,19 +98,19 @@ class Slip(Reading, frozen=True, kw_only=True):
 
     @property
     def stage(self) -> SlipStage:
-        """How far it has come."""
+        """The stage of its double entry."""
         if self.second is None:
             return SlipStage.ENTERED_ONCE
         return SlipStage.DISPUTED if self.counted is None else SlipStage.SETTLED
 
     @property
     def settled(self) -> bool:
-        """Whether it is certain what it says."""
+        """Whether its content is final for this count."""
         return self.stage is SlipStage.SETTLED
 
     @property
     def misread(self) -> bool:
-        """Whether it is certain that the count before has taken it for something else."""
+        """Whether the previous count recorded a different choice."""
         before, now = (self.earlier[-1].counted if self.earlier else None), self.counted
         return before is not None and now is not None and set(before.choice) != set(now.choice)
 
@@ -121,13 +121,16 @@ class Slip(Reading, frozen=True, kw_only=True):
 
 
 def slip_id_of(command: SlipEntry) -> UUID:
-    """Return a slip's id, which is always the same for the same slip."""
+    """Derive a slip's id deterministically from its vote and its number or entitlement."""
     return uuid5(command.vote_id, f"slip {command.entitlement_id or command.number}")
 
 
 def hand_out(vote: Vote, command: RecordHandOut, principal: Principal, *, handed_in: int) -> None:
-    """发出选票. Raises: Forbidden, IllegalTransition, Invalid if more have come back."""
-    acting_in(principal, vote.community, Role.CLERK)
+    """发出选票: check the number of ballots handed out.
+
+    Raises: Forbidden, IllegalTransition, Invalid if more have already been handed in.
+    """
+    authorize(principal, vote.community, Role.CLERK)
     if vote.state not in _HANDED_OUT:
         raise IllegalTransition(
             vote.state, "record_hand_out", life_cycle=VOTE.name, possible=VOTE.ways_on(vote.state)
@@ -145,11 +148,11 @@ def hand_in(
     used: Participation | None,
     now: datetime,
 ) -> Participation:
-    """交票. An entitlement is used once, by whatever channel.
+    """交票: register an envelope. An entitlement is used only once, across all channels.
 
     Raises: Forbidden, NotOpen, NotOnRoll, Participated.
     """
-    acting_in(principal, vote.community, Role.CLERK)
+    authorize(principal, vote.community, Role.CLERK)
     refuse_unless_open(vote, now)
     if entry is None:
         raise NotOnRoll
@@ -168,12 +171,12 @@ def correct_hand_in(
     instead_used: Participation | None,
     opened: bool,
 ) -> Participation | None:
-    """更正交票, until the count begins: return the right participation, None where there is no other.
+    """更正交票: undo a hand-in before the count; return the participation that replaces it, if any.
 
-    `opened` says that slips have been entered. Raises: Forbidden, IllegalTransition, NotHandedIn,
+    `opened` means that slips have been entered. Raises: Forbidden, IllegalTransition, NotHandedIn,
     EnvelopesOpened, NotOnRoll, Participated.
     """
-    acting_in(principal, vote.community, Role.CLERK)
+    authorize(principal, vote.community, Role.CLERK)
     if vote.state not in _UNCOUNTED:
         possible = VOTE.ways_on(vote.state)
         raise IllegalTransition(vote.state, "correct_hand_in", life_cycle=VOTE.name, possible=possible)
@@ -200,13 +203,13 @@ def enter(
     handed_in: int,
     used: Participation | None,
 ) -> Slip:
-    """录票, the first time or, by another clerk, the second time.
+    """录票: record the first entry of a slip, or the second by another clerk.
 
-    `handed_in` counts the envelopes, `used` is the participation of an open slip's entitlement. Raises:
+    `handed_in` counts the envelopes, and `used` is the participation of an open slip's entitlement. Raises:
     Forbidden, SlipsNotTaken, SlipUnfit, UnknownOption, TooManySlips, NotHandedIn, AnotherClerk, NotDisputed.
     """
     entry = _entry(vote, command, principal)
-    _refuse_unknown(command, handed_in=handed_in, used=used)
+    _check_handed_in(command, handed_in=handed_in, used=used)
     if slip is None or slip.reading < vote.readings:
         return Slip(
             id=slip_id_of(command),
@@ -225,7 +228,7 @@ def enter(
 
 
 def resolve(vote: Vote, slip: Slip | None, command: ResolveSlip, principal: Principal) -> Slip:
-    """核定, by a third clerk.
+    """核定: a third clerk resolves a slip whose two entries differ.
 
     Raises: Forbidden, SlipsNotTaken, SlipUnfit, UnknownOption, NotDisputed, AnotherClerk.
     """
@@ -250,7 +253,7 @@ def _reading(slip: Slip) -> Reading:
 
 
 def _entry(vote: Vote, command: SlipEntry, principal: Principal) -> Entry:
-    acting_in(principal, vote.community, Role.CLERK)
+    authorize(principal, vote.community, Role.CLERK)
     if vote.state not in _TAKEN_IN[vote.mode]:
         possible = ", ".join(VOTE.ways_on(vote.state))
         raise SlipsNotTaken(state=vote.state.value, life_cycle=VOTE.name, possible=possible)
@@ -260,11 +263,11 @@ def _entry(vote: Vote, command: SlipEntry, principal: Principal) -> Entry:
     if not _SHA256.fullmatch(command.scan_sha256):
         raise SlipUnfit("64 hex digits", field="scan_sha256")
     if command.choice:
-        refuse_choice(vote, command.choice)
+        check_choice(vote, command.choice)
     return Entry(by=account_of(principal), choice=command.choice, scan_sha256=command.scan_sha256)
 
 
-def _refuse_unknown(command: EnterSlip, *, handed_in: int, used: Participation | None) -> None:
+def _check_handed_in(command: EnterSlip, *, handed_in: int, used: Participation | None) -> None:
     if command.number is not None and not 1 <= command.number <= handed_in:
         raise TooManySlips(field="number", at_most=handed_in)
     if command.entitlement_id is not None and (used is None or used.channel is Channel.ONLINE):

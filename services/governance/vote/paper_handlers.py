@@ -1,4 +1,4 @@
-"""Paper ballots: one function a message: load, decide, save."""
+"""Command handlers for paper ballots."""
 
 from secrets import token_hex
 from uuid import UUID, uuid4
@@ -18,19 +18,22 @@ from services.governance.authority import account_of
 from services.governance.roll.repository import Electorate
 from services.governance.vote import paper, paper_repository
 from services.governance.vote.ballot import Ballot
-from services.governance.vote.ballots import BallotBox, InBox, OpenBallots, Participations
+from services.governance.vote.ballots import BallotBox, BoxedBallot, OpenBallots, Participations
 from services.governance.vote.casting import OpenBallot
 from services.governance.vote.errors import UnknownVote
 from services.governance.vote.paper import Entry, Slip
-from services.governance.vote.persistence import known
+from services.governance.vote.persistence import load
 from services.governance.vote.repository import RunningVotes, Votes
 from services.governance.vote.vote import LONGEST_TEXT, SHORTEST, Vote
 from services.wording import fit_text
 
 
 def record_hand_out(command: RecordHandOut, uow: UnitOfWork) -> HandOutReceipt:
-    """发出选票. Raises: UnknownVote, and as `paper.hand_out`."""
-    vote = known(command.vote_id, uow)
+    """发出选票: record how many ballots were handed out.
+
+    Raises: UnknownVote, and the refusals of `paper.hand_out`.
+    """
+    vote = load(command.vote_id, uow)
     paper.hand_out(
         vote, command, uow.principal, handed_in=paper_repository.progress(uow.connection, vote.id).handed_in
     )
@@ -43,7 +46,7 @@ def record_hand_out(command: RecordHandOut, uow: UnitOfWork) -> HandOutReceipt:
 
 
 def hand_in_paper(command: HandInPaper, uow: UnitOfWork) -> HandInReceipt:
-    """交票. Raises: UnknownVote, and as `paper.hand_in`."""
+    """交票: register a handed-in envelope. Raises: UnknownVote, and the refusals of `paper.hand_in`."""
     vote = uow.store(RunningVotes).get(command.vote_id)
     if vote is None:
         raise UnknownVote
@@ -61,8 +64,8 @@ def hand_in_paper(command: HandInPaper, uow: UnitOfWork) -> HandInReceipt:
 
 
 def correct_hand_in(command: CorrectHandIn, uow: UnitOfWork) -> HandInReceipt:
-    """更正交票. Raises: UnknownVote, and as `paper.correct_hand_in`."""
-    vote, participations = known(command.vote_id, uow), uow.store(Participations)
+    """更正交票: correct a hand-in. Raises: UnknownVote, and the refusals of `paper.correct_hand_in`."""
+    vote, participations = load(command.vote_id, uow), uow.store(Participations)
     wrong, right = (vote.id, command.entitlement_id), (vote.id, command.instead or command.entitlement_id)
     used = participations.get(wrong)
     moved = paper.correct_hand_in(
@@ -75,7 +78,7 @@ def correct_hand_in(command: CorrectHandIn, uow: UnitOfWork) -> HandInReceipt:
         opened=paper_repository.any_entered(uow.connection, vote.id),
     )
     assert used is not None, "it was handed in"
-    uow.store(paper_repository.Undone).append(
+    uow.store(paper_repository.HandInCorrections).append(
         paper_repository.CorrectedHandIn(
             vote_id=vote.id,
             entitlement_id=command.entitlement_id,
@@ -91,8 +94,8 @@ def correct_hand_in(command: CorrectHandIn, uow: UnitOfWork) -> HandInReceipt:
 
 
 def enter_slip(command: EnterSlip, uow: UnitOfWork) -> SlipReceipt:
-    """录票. Raises: UnknownVote, and as `paper.enter`."""
-    vote = known(command.vote_id, uow)
+    """录票: enter a slip. Raises: UnknownVote, and the refusals of `paper.enter`."""
+    vote = load(command.vote_id, uow)
     used = None
     if command.entitlement_id is not None:
         used = uow.store(Participations).get((vote.id, command.entitlement_id))
@@ -104,38 +107,40 @@ def enter_slip(command: EnterSlip, uow: UnitOfWork) -> SlipReceipt:
         handed_in=paper_repository.progress(uow.connection, vote.id).handed_in,
         used=used,
     )
-    return _keep(slip, vote, uow)
+    return _save_slip(slip, vote, uow)
 
 
 def resolve_slip(command: ResolveSlip, uow: UnitOfWork) -> SlipReceipt:
-    """核定. Raises: UnknownVote, and as `paper.resolve`."""
-    vote = known(command.vote_id, uow)
+    """核定: resolve a disputed slip. Raises: UnknownVote, and the refusals of `paper.resolve`."""
+    vote = load(command.vote_id, uow)
     slip = uow.store(paper_repository.Slips).get(paper.slip_id_of(command))
-    return _keep(paper.resolve(vote, slip, command, uow.principal), vote, uow)
+    return _save_slip(paper.resolve(vote, slip, command, uow.principal), vote, uow)
 
 
-def _keep(slip: Slip, vote: Vote, uow: UnitOfWork) -> SlipReceipt:
+def _save_slip(slip: Slip, vote: Vote, uow: UnitOfWork) -> SlipReceipt:
     uow.store(paper_repository.Slips).put(slip.id, slip)
     if slip.counted is not None:
-        _count(slip, slip.counted, vote, uow)
+        _add_ballot(slip, slip.counted, vote, uow)
     return SlipReceipt(
         vote_id=vote.id, number=slip.number, entitlement_id=slip.entitlement_id, stage=slip.stage
     )
 
 
-def _count(slip: Slip, counted: Entry, vote: Vote, uow: UnitOfWork) -> None:
-    """Add a settled slip to the ballots. Its id and nonce are drawn here, not on a voter's device."""
+def _add_ballot(slip: Slip, counted: Entry, vote: Vote, uow: UnitOfWork) -> None:
+    """Add a settled slip to the ballots, with an id and nonce generated on the server."""
     ballot = Ballot(id=uuid4(), choice=counted.choice, nonce=token_hex(32))
     if slip.entitlement_id is None:
-        uow.store(BallotBox).put(ballot.id, InBox(vote.id, ballot, on_paper=True))
+        uow.store(BallotBox).put(ballot.id, BoxedBallot(vote.id, ballot, on_paper=True))
     else:
         uow.store(OpenBallots).put(
-            (vote.id, slip.entitlement_id), (_named(ballot, slip.entitlement_id, counted, vote, uow),)
+            (vote.id, slip.entitlement_id), (_open_ballot(ballot, slip.entitlement_id, counted, vote, uow),)
         )
     uow.after_commit(metrics.BALLOTS.labels(vote.mode.value).inc)
 
 
-def _named(ballot: Ballot, entitlement_id: UUID, counted: Entry, vote: Vote, uow: UnitOfWork) -> OpenBallot:
+def _open_ballot(
+    ballot: Ballot, entitlement_id: UUID, counted: Entry, vote: Vote, uow: UnitOfWork
+) -> OpenBallot:
     entry = uow.store(Electorate).get((vote.id, entitlement_id))
     assert entry is not None, "what was handed in is on the roll"
     weighed = Ballot(

@@ -1,4 +1,4 @@
-"""How far a vote's papers have come, for those who count them and those who watch."""
+"""The query for the progress of paper ballot entry, for counting staff and supervisors."""
 
 from uuid import UUID
 
@@ -18,7 +18,7 @@ _AT_HOME, _EVERYWHERE = (Role.CLERK, Role.COMMITTEE), (Role.DISPATCHER, Role.INS
 
 
 def slips_of(database: Database, principal: Principal, query: ListSlips) -> Slips:
-    """Return the slips that were begun; what was entered is shown where two clerks differ, and only then.
+    """Return the slips entered so far; entries are shown only where two clerks differ.
 
     Raises: UnknownVote, Forbidden.
     """
@@ -31,9 +31,9 @@ def slips_of(database: Database, principal: Principal, query: ListSlips) -> Slip
         if not at_home and not principal.has(*_EVERYWHERE):
             raise Forbidden("only those who count the paper ballots can see them")
         progress = paper_repository.progress(connection, vote_id)
-        found = paper_repository.of_vote(connection, vote_id)
-        handed_out = paper_repository.latest(connection, vote_id)
-        corrected = paper_repository.corrected(connection, vote_id)
+        found = paper_repository.current_slips(connection, vote_id)
+        handed_out = paper_repository.handed_out_count(connection, vote_id)
+        corrected = paper_repository.hand_in_corrections(connection, vote_id)
     return Slips(
         vote_id=vote_id,
         handed_in=progress.handed_in,

@@ -69,8 +69,8 @@ class Slips(TableStore[UUID, Slip], table=paper_slip, lock="UPDATE"):
     flush_order: ClassVar[int] = 1
 
 
-def of_vote(connection: Connection, vote_id: UUID) -> list[Slip]:
-    """Return the slips of a vote's present count by number."""
+def current_slips(connection: Connection, vote_id: UUID) -> list[Slip]:
+    """Return the slips of a vote's current count, in order of number."""
     clause = (
         "WHERE vote_id = %(vote_id)s AND reading = (SELECT readings FROM vote WHERE id = %(vote_id)s) "
         "ORDER BY number, entitlement_id"
@@ -85,22 +85,22 @@ def progress(connection: Connection, vote_id: UUID) -> Progress:
 
 
 def any_entered(connection: Connection, vote_id: UUID) -> bool:
-    """Return whether a slip of a vote has been entered: the envelopes are open."""
+    """Return whether any slip of a vote has been entered, which means the envelopes are open."""
     return bool(connection.scalar(_ANY, {"vote_id": vote_id}))
 
 
-def counted(connection: Connection, vote: Vote) -> Papers:
-    """Return the paper ballots that were counted.
+def counted_papers(connection: Connection, vote: Vote) -> Papers:
+    """Return the number of paper ballots counted, and whether they are marked as such.
 
-    Version 0.1.0 did not mark those of a secret vote, so they cannot be taken out to be read again.
+    Version 0.1.0 did not mark those of a secret vote, so they cannot be removed and entered again.
     """
     settled = progress(connection, vote.id).settled
     marked = vote.mode is BallotMode.OPEN or connection.scalar(_MARKED, {"vote_id": vote.id}) == settled
     return Papers(settled, marked=marked)
 
 
-def waiting(connection: Connection, vote_id: UUID) -> Total:
-    """Return the papers that are not ballots yet but already count towards the quorum."""
+def unentered_papers(connection: Connection, vote_id: UUID) -> Total:
+    """Return the total of papers handed in but not yet entered; they count towards the quorum."""
     row = connection.execute(_WAITING, {"vote_id": vote_id}).one()
     return Total(heads=int(row[0]), area_hundredths_m2=int(row[1]))
 
@@ -112,14 +112,14 @@ class CorrectedHandIn(paper.CorrectedHandIn, frozen=True, kw_only=True):
     by: UUID
 
 
-class Undone(TableJournal[CorrectedHandIn], table=hand_in_correction):
-    """Hand-ins that are undone; each stays on record."""
+class HandInCorrections(TableJournal[CorrectedHandIn], table=hand_in_correction):
+    """The hand-ins that this unit of work undoes; each correction stays on record."""
 
     # Before the right one is written: an envelope can be given back to whom it was taken from.
     flush_order: ClassVar[int] = -1
 
     def write_many(self, rows: list[CorrectedHandIn]) -> None:
-        """Remove the participations, and note why."""
+        """Record the corrections, and delete their participations, open ballots and slips."""
         super().write_many(rows)
         for each in rows:
             for statement in _UNDO:
@@ -127,13 +127,13 @@ class Undone(TableJournal[CorrectedHandIn], table=hand_in_correction):
                 direct.execute(self.connection, statement, given)
 
 
-def corrected(connection: sa.Connection, vote_id: UUID) -> tuple[paper.CorrectedHandIn, ...]:
+def hand_in_corrections(connection: sa.Connection, vote_id: UUID) -> tuple[paper.CorrectedHandIn, ...]:
     """Return the hand-ins of a vote that were corrected, oldest first."""
     return tuple(direct.values(connection, paper.CorrectedHandIn, _OF_VOTE, {"vote_id": vote_id}))
 
 
 class HandOut(msgspec.Struct, frozen=True, kw_only=True):
-    """The number of all ballots that were handed out until then, as a clerk has recorded it."""
+    """A clerk's record of the total number of ballots handed out so far."""
 
     vote_id: UUID
     handed_out: int
@@ -142,10 +142,10 @@ class HandOut(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class HandOuts(TableJournal[HandOut], table=hand_out):
-    """Each number that was recorded; the last one counts."""
+    """The recorded hand-out totals; the latest one counts."""
 
 
-def latest(connection: sa.Connection, vote_id: UUID) -> int | None:
+def handed_out_count(connection: sa.Connection, vote_id: UUID) -> int | None:
     """Return how many ballots of a vote were handed out, or None if nobody has recorded it."""
     found: int | None = connection.scalar(_LATEST, {"vote_id": vote_id})
     return found

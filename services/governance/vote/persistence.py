@@ -1,4 +1,4 @@
-"""Loading and storing votes, for every handler."""
+"""Loading and saving votes, shared by all handlers."""
 
 from typing import Any
 from uuid import UUID
@@ -9,50 +9,50 @@ from contracts.governance.commands.votes import EditDraft, VoteRequest
 from contracts.governance.events import VoterEvent
 from contracts.governance.views.votes import BallotMode, VoteReceipt
 from services.governance import metrics
-from services.governance.live_notices import tell_pages
+from services.governance.live_notices import notify_pages
 from services.governance.roll.repository import Rolls
 from services.governance.roll.roll import Roll
-from services.governance.vote.ballots import Shuffled, ballots_of
+from services.governance.vote.ballots import BallotShuffles, ballots_of
 from services.governance.vote.counting import quorum_met
 from services.governance.vote.errors import UnknownVote
 from services.governance.vote.lifecycle import By, State
-from services.governance.vote.paper_repository import waiting
-from services.governance.vote.repository import Line, Timeline, Votes
-from services.governance.vote.vote import Moved, Vote, extension_undecided, run
+from services.governance.vote.paper_repository import unentered_papers
+from services.governance.vote.repository import Timeline, TimelineEntry, Votes
+from services.governance.vote.vote import StepOutcome, Vote, extension_undecided, take_timed_step
 
 
-def known(vote_id: UUID, uow: UnitOfWork) -> Vote:
-    """Return a vote, locked, after the steps that are due: the timer may be late. Raises: UnknownVote."""
+def load(vote_id: UUID, uow: UnitOfWork) -> Vote:
+    """Lock a vote and apply any overdue timed steps, as the timer may lag. Raises: UnknownVote."""
     vote = uow.store(Votes).get(vote_id)
     if vote is None:
         raise UnknownVote
     return advance(vote, uow)
 
 
-def wanted(command: VoteRequest[Any] | EditDraft, uow: UnitOfWork) -> Vote:
-    """Return the vote of a command. Raises: UnknownVote, StaleVersion if the caller has seen an older one."""
-    vote = known(command.vote_id, uow)
+def load_for_command(command: VoteRequest[Any] | EditDraft, uow: UnitOfWork) -> Vote:
+    """Load a command's vote and check its expected version. Raises: UnknownVote, StaleVersion."""
+    vote = load(command.vote_id, uow)
     if command.expected_version not in (None, vote.version):
         raise StaleVersion(expected=command.expected_version, actual=vote.version)
     return vote
 
 
 def advance(vote: Vote, uow: UnitOfWork) -> Vote:
-    """Open, extend and close a vote as far as its announced times have come."""
+    """Open, extend and close a vote according to the announced times that have passed."""
     while True:
         enough = not extension_undecided(vote, uow.now) or quorum_met(
             vote,
             roll_of(vote, uow),
             ballots_of(uow.connection, vote),
-            waiting=waiting(uow.connection, vote.id),
+            waiting=unentered_papers(uow.connection, vote.id),
         )
-        step = run(vote, quorum_met=enough, now=uow.now)
+        step = take_timed_step(vote, quorum_met=enough, now=uow.now)
         if step is None:
             return vote
         vote = step.vote
-        keep(step, uow, by=By.SYSTEM)
+        save(step, uow, by=By.SYSTEM)
         if vote.state is State.CLOSED and vote.mode is BallotMode.SECRET:
-            uow.store(Shuffled).append(vote.id)
+            uow.store(BallotShuffles).append(vote.id)
 
 
 def roll_of(vote: Vote, uow: UnitOfWork) -> Roll:
@@ -63,22 +63,22 @@ def roll_of(vote: Vote, uow: UnitOfWork) -> Roll:
 
 
 def roll_if_any(vote: Vote, uow: UnitOfWork) -> Roll | None:
-    """Return a vote's roll, None where none has been requested."""
+    """Return a vote's roll, or None if none has been requested."""
     return None if vote.roll_id is None else uow.store(Rolls).get(vote.roll_id)
 
 
-def tell_voters(kind: type[VoterEvent], vote: Vote, uow: UnitOfWork) -> None:
-    """Send one event for everybody on the roll: notify knows who they are."""
+def notify_voters(kind: type[VoterEvent], vote: Vote, uow: UnitOfWork) -> None:
+    """Publish one event for the whole roll; notify resolves the recipients."""
     assert vote.roll_id is not None, "a vote is announced with its roll"
     event = kind(vote_id=vote.id, roll_id=vote.roll_id, at=uow.now)
     uow.outbox.event(event, subject=f"vote:{vote.id}:{vote.version}", sequence=1, ordering_key=str(vote.id))
 
 
-def keep(step: Moved, uow: UnitOfWork, *, by: str | None = None) -> VoteReceipt:
-    """Store a vote after a step, with a line of its timeline; `by` names who moved it if nobody asked."""
+def save(step: StepOutcome, uow: UnitOfWork, *, by: str | None = None) -> VoteReceipt:
+    """Save a vote after a step, with a timeline entry; `by` defaults to the caller."""
     vote, row = step
     uow.store(Votes).put(vote.id, vote)
-    line = Line(
+    line = TimelineEntry(
         vote_id=vote.id,
         at=uow.now,
         kind=row.kind.value,
@@ -88,7 +88,7 @@ def keep(step: Moved, uow: UnitOfWork, *, by: str | None = None) -> VoteReceipt:
     )
     uow.store(Timeline).append(line)
     if row.emits is not None and issubclass(row.emits, VoterEvent):
-        tell_voters(row.emits, vote, uow)
-    tell_pages(vote.id, uow, community=vote.community, version=vote.version)
+        notify_voters(row.emits, vote, uow)
+    notify_pages(vote.id, uow, community=vote.community, version=vote.version)
     uow.after_commit(metrics.VOTE_STEPS.labels(row.step.value).inc)
     return VoteReceipt(vote_id=vote.id, state=vote.state.value, version=vote.version)

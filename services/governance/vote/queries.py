@@ -1,4 +1,4 @@
-"""What can be asked about votes, and who sees what of them."""
+"""Query handlers for votes, with their permission checks."""
 
 from datetime import datetime
 from uuid import UUID
@@ -35,17 +35,17 @@ from contracts.governance.views.votes import (
 )
 from contracts.vocabulary import Role
 from services.governance.authority import account_of
-from services.governance.decided_work import reads as works
-from services.governance.paging import checked, decode
+from services.governance.decided_work import reads as work_reads
+from services.governance.paging import checked_limit, decode
 from services.governance.roll.repository import Rolls
 from services.governance.topic.repository import Topics
 from services.governance.vote import reads, repository
-from services.governance.vote.actions import Known, actions_of, next_of
-from services.governance.vote.drafting import about, doubted
+from services.governance.vote.actions import VoteContext, actions_of, next_step
+from services.governance.vote.drafting import doubted_subjects, subjects_of
 from services.governance.vote.errors import UnknownVote
 from services.governance.vote.lifecycle import State
 from services.governance.vote.paper_repository import progress
-from services.governance.vote.results import AllObjected
+from services.governance.vote.results import ObjectionCounts
 from services.governance.vote.roll_guards import roll_objections_until
 from services.governance.vote.vote import Vote
 
@@ -90,50 +90,52 @@ ORDER BY v.drafted_at DESC, v.id, e.entitlement_id
 
 
 def list_votes(database: Database, query: ListVotes) -> VotePage:
-    """Return a page of votes, newest first; asked by anybody. Raises: Invalid, MalformedCursor."""
-    behind, most = decode(query.cursor), checked(query.limit)
+    """Return a public page of votes, newest first. Raises: Invalid, MalformedCursor."""
+    behind, limit = decode(query.cursor), checked_limit(query.limit)
     if query.state is not None and query.state not in list(State):
         raise Invalid(field="state", reason="not_one_of_these")
     with database.reading() as connection:
-        return reads.page(connection, community=query.community, state=query.state, behind=behind, limit=most)
+        return reads.page(
+            connection, community=query.community, state=query.state, behind=behind, limit=limit
+        )
 
 
 def votes_for_caller(database: Database, principal: Principal, query: ListVotesForCaller) -> VotePage:
     """Return a page of the votes that concern the caller. Raises: Forbidden, Invalid, MalformedCursor."""
-    behind, most, home = decode(query.cursor), checked(query.limit), principal.scope.get("community")
+    behind, limit, home = decode(query.cursor), checked_limit(query.limit), principal.scope.get("community")
     with database.reading() as connection:
-        return reads.page_for(connection, account_of(principal), home=home, behind=behind, limit=most)
+        return reads.page_for(connection, account_of(principal), home=home, behind=behind, limit=limit)
 
 
 def get_vote(database: Database, query: GetVote) -> VoteView:
-    """Return a vote as everybody may know it. Raises: UnknownVote."""
+    """Return the public view of a vote. Raises: UnknownVote."""
     with database.reading() as connection:
-        return _view(connection, _known(connection, query.vote_id))
+        return _view(connection, _require_vote(connection, query.vote_id))
 
 
 def vote_actions(database: Database, principal: Principal, query: ListVoteActions) -> VoteActions:
     """Return the steps that the caller may take with a vote. Raises: UnknownVote."""
     with database.reading() as connection:
-        vote, now = _known(connection, query.vote_id), cell_now(connection)
-        known = _beside(connection, vote)
+        vote, now = _require_vote(connection, query.vote_id), cell_now(connection)
+        context = _load_context(connection, vote)
     return VoteActions(
         vote_id=vote.id,
         version=vote.version,
-        next=next_of(vote, known),
-        actions=actions_of(vote, known, principal, now=now),
+        next=next_step(vote, context),
+        actions=actions_of(vote, context, principal, now=now),
     )
 
 
-def _beside(connection: sa.Connection, vote: Vote) -> Known:
+def _load_context(connection: sa.Connection, vote: Vote) -> VoteContext:
     roll = None if vote.roll_id is None else Rolls.find(connection, [vote.roll_id]).get(vote.roll_id)
     topic = None if vote.topic_id is None else Topics.find(connection, [vote.topic_id]).get(vote.topic_id)
-    objected = reads.objected(connection, vote.id)
-    return Known(
+    objected = reads.objection_counts(connection, vote.id)
+    return VoteContext(
         roll=roll,
-        about=about(vote, topic),
+        about=subjects_of(vote, topic),
         heard=topic is not None and topic.hearing_id is not None,
-        to_roll=objected.get(About.ROLL, AllObjected()),
-        to_result=objected.get(About.RESULT, AllObjected()),
+        to_roll=objected.get(About.ROLL, ObjectionCounts()),
+        to_result=objected.get(About.RESULT, ObjectionCounts()),
         **progress(connection, vote.id)._asdict(),
     )
 
@@ -142,7 +144,7 @@ def entitlements(database: Database, principal: Principal, query: ListEntitlemen
     """Return the caller's own entitlements in a vote. Raises: Forbidden, UnknownVote."""
     account = account_of(principal)
     with database.reading() as connection:
-        vote = _known(connection, query.vote_id)
+        vote = _require_vote(connection, query.vote_id)
         return Entitlements(vote_id=vote.id, items=reads.entitlements(connection, vote.id, of=account))
 
 
@@ -150,7 +152,7 @@ def objections(database: Database, principal: Principal, query: ListObjections) 
     """Return the objections to a vote that the caller may read. Raises: Forbidden, UnknownVote."""
     account = account_of(principal)
     with database.reading() as connection:
-        vote = _known(connection, query.vote_id)
+        vote = _require_vote(connection, query.vote_id)
         at_home = principal.scope.get("community") == vote.community
         answers = at_home and principal.has(*_ANSWERS_OBJECTIONS)
         everything = principal.has(*_READS_OBJECTIONS) or answers
@@ -158,7 +160,7 @@ def objections(database: Database, principal: Principal, query: ListObjections) 
     return Objections(items=tuple(items))
 
 
-def _known(connection: sa.Connection, vote_id: UUID) -> Vote:
+def _require_vote(connection: sa.Connection, vote_id: UUID) -> Vote:
     vote = reads.vote(connection, vote_id)
     if vote is None:
         raise UnknownVote
@@ -168,7 +170,7 @@ def _known(connection: sa.Connection, vote_id: UUID) -> Vote:
 def _view(connection: sa.Connection, vote: Vote) -> VoteView:
     # What was counted is told once it is published, and never of a vote that is void before that.
     shown = vote.published_at is not None or vote.state is State.FAILED_QUORUM
-    items = works.of(connection, [vote.id])
+    items = work_reads.for_decisions(connection, [vote.id])
     roll = None if vote.roll_id is None else reads.roll(connection, vote.roll_id)
     return VoteView(
         vote_id=vote.id,
@@ -177,8 +179,8 @@ def _view(connection: sa.Connection, vote: Vote) -> VoteView:
         rule_data=vote.rule,
         roll=roll,
         roll_objections_until=_objections_until(vote, roll),
-        doubted_subjects=doubted(vote),
-        participated=reads.participated(connection, vote.id),
+        doubted_subjects=doubted_subjects(vote),
+        participated=reads.count_participations(connection, vote.id),
         totals=vote.totals if shown else None,
         outcome=vote.outcome if shown else None,
         candidates=tuple(_candidate(each, vote) for each in vote.candidates),
@@ -190,7 +192,7 @@ def _view(connection: sa.Connection, vote: Vote) -> VoteView:
         ),
         objections=reads.answered_objections(connection, vote.id),
         steps=reads.steps(connection, vote.id),
-        corrections=repository.of_vote(connection, vote.id),
+        corrections=repository.corrections_of(connection, vote.id),
         **{name: getattr(vote, name) for name in _SAME},
     )
 
@@ -212,7 +214,7 @@ def _candidate(candidate: Candidate, vote: Vote) -> CandidateView:
 
 
 def own_votes(database: Database, principal: Principal, _query: ListOwnVotes) -> OwnVotes:
-    """Return the votes that the caller is on the roll of. Raises: Forbidden."""
+    """Return the votes whose roll includes the caller. Raises: Forbidden."""
     given = {"account": account_of(principal)}
     with database.reading() as connection:
         return OwnVotes(items=tuple(direct.values(connection, OwnVote, _VOTES, given)))

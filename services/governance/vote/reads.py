@@ -19,7 +19,7 @@ from contracts.governance.views.votes import (
 )
 from services.governance.paging import CURSORS, Cursor, page_clause, parameters
 from services.governance.vote.repository import Votes
-from services.governance.vote.results import AllObjected
+from services.governance.vote.results import ObjectionCounts
 from services.governance.vote.vote import Vote
 
 _SUMMARIES = """
@@ -80,20 +80,20 @@ def page(
 ) -> VotePage:
     """Return a page of votes, newest first."""
     given = {**parameters(community, behind, limit), "state": state}
-    return _paged(direct.values(connection, VoteSummary, _PAGE, given), limit)
+    return _to_page(direct.values(connection, VoteSummary, _PAGE, given), limit)
 
 
 def page_for(
     connection: Connection, account: UUID, *, home: str | None, behind: Cursor | None, limit: int
 ) -> VotePage:
-    """Return a page of the votes of the community `home` and of those with `account` on their roll."""
+    """Return a page of the votes in the community `home` or with `account` on their roll."""
     given = {**parameters(None, behind, limit), "home": home, "account": account}
-    return _paged(direct.values(connection, VoteSummary, _PAGE_FOR, given), limit)
+    return _to_page(direct.values(connection, VoteSummary, _PAGE_FOR, given), limit)
 
 
-def _paged(found: list[VoteSummary], limit: int) -> VotePage:
-    items, further = CURSORS.page(found, limit, lambda last: Cursor(last.drafted_at, last.vote_id))
-    return VotePage(items=items, next_cursor=further)
+def _to_page(found: list[VoteSummary], limit: int) -> VotePage:
+    items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.drafted_at, last.vote_id))
+    return VotePage(items=items, next_cursor=next_cursor)
 
 
 def roll(connection: Connection, roll_id: UUID) -> RollView | None:
@@ -106,7 +106,7 @@ def steps(connection: Connection, vote_id: UUID) -> tuple[VoteStep, ...]:
     return tuple(direct.values(connection, VoteStep, _STEPS, {"vote_id": vote_id}))
 
 
-def participated(connection: Connection, vote_id: UUID) -> int:
+def count_participations(connection: Connection, vote_id: UUID) -> int:
     """Return the number of entitlements that were used."""
     return int(connection.scalar(_PARTICIPATED, {"vote_id": vote_id}) or 0)
 
@@ -116,16 +116,16 @@ def answered_objections(connection: Connection, vote_id: UUID) -> tuple[Answered
     return tuple(direct.values(connection, AnsweredObjection, _OBJECTIONS, {"vote_id": vote_id}))
 
 
-def objected(connection: Connection, vote_id: UUID) -> dict[About, AllObjected]:
-    """Return the state of the objections to a vote's roll and to its result."""
+def objection_counts(connection: Connection, vote_id: UUID) -> dict[About, ObjectionCounts]:
+    """Return the counts of the objections to a vote's roll and to its result."""
     rows = connection.execute(_OBJECTED, {"vote_id": vote_id})
-    return {About(about): AllObjected(*rest) for about, *rest in rows}
+    return {About(about): ObjectionCounts(*rest) for about, *rest in rows}
 
 
 def objections(
     connection: Connection, vote_id: UUID, *, of: UUID, all_of_them: bool, answers: bool
 ) -> list[ObjectionView]:
-    """Return the caller's own objections, or all of them, oldest first; who `answers` sees whose they are."""
+    """Return the caller's objections or all of them, oldest first; `answers` reveals the objectors."""
     rows = direct.records(connection, _OBJECTIONS, {"vote_id": vote_id})
     return [
         msgspec.convert(

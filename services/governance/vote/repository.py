@@ -11,7 +11,7 @@ from chassis.data.table_store import TableJournal, TableStore
 from contracts.governance.views.votes import About, EarlierCount, EarlierNotice, VoteCorrection
 from services.governance.vote.models import correction, objection, vote, vote_timeline
 from services.governance.vote.results import Objection
-from services.governance.vote.vote import Objected, Vote
+from services.governance.vote.vote import ObjectionStatus, Vote
 
 _DUE = sa.text(
     "SELECT id FROM vote WHERE (state = 'noticed' AND opens_at <= cell_now()) "
@@ -54,7 +54,7 @@ class RunningVotes(TableStore[UUID, Vote], table=vote, lock="SHARE"):
     """Votes while ballots are cast: the shared lock keeps them from being closed."""
 
 
-class Upheld(NamedTuple):
+class UpheldObjection(NamedTuple):
     """An objection that was upheld, and the reason that was published."""
 
     objection_id: UUID | None = None
@@ -64,8 +64,8 @@ class Upheld(NamedTuple):
 class ObjectionStore(TableStore[UUID, Objection], table=objection, lock="UPDATE"):
     """The objections of one unit of work, locked."""
 
-    def objected(self, vote_id: UUID, about: About) -> Objected:
-        """Return the state of a vote's objections to one thing, including new ones of this unit of work.
+    def objected(self, vote_id: UUID, about: About) -> ObjectionStatus:
+        """Summarise the objections to a roll or result, including unsaved new ones.
 
         Objections answered in this unit of work still count as open, so the caller has to try again.
         """
@@ -74,16 +74,16 @@ class ObjectionStore(TableStore[UUID, Objection], table=objection, lock="UPDATE"
             self._loaded[key] is None and (each.vote_id, each.about) == (vote_id, about)
             for key, each in {**self._kept, **self._staged}.items()
         )
-        return Objected(open=int(row[0]) + made, upheld_at=row[1])
+        return ObjectionStatus(open=int(row[0]) + made, upheld_at=row[1])
 
-    def upheld(self, vote_id: UUID, *, since: datetime | None) -> Upheld:
-        """Return the last objection to a result that was upheld since its count, empty if there is none."""
+    def upheld(self, vote_id: UUID, *, since: datetime | None) -> UpheldObjection:
+        """Return the last objection to the result upheld since `since`; an empty value if none."""
         row = self.connection.execute(_UPHELD, {"vote_id": vote_id, "since": since}).one_or_none()
-        return Upheld() if row is None else Upheld(*row)
+        return UpheldObjection() if row is None else UpheldObjection(*row)
 
 
-class Line(NamedTuple):
-    """A line of a vote's timeline."""
+class TimelineEntry(NamedTuple):
+    """An entry in a vote's timeline."""
 
     vote_id: UUID
     at: datetime
@@ -93,7 +93,7 @@ class Line(NamedTuple):
     by: str
 
 
-class Timeline(TableJournal[Line], table=vote_timeline):
+class Timeline(TableJournal[TimelineEntry], table=vote_timeline):
     """The timelines of votes."""
 
 
@@ -107,13 +107,13 @@ class Corrections(TableJournal[Correction], table=correction):
     """The corrections of votes; none is ever removed."""
 
 
-def of_vote(connection: sa.Connection, vote_id: UUID) -> tuple[VoteCorrection, ...]:
+def corrections_of(connection: sa.Connection, vote_id: UUID) -> tuple[VoteCorrection, ...]:
     """Return the corrections of a vote, oldest first."""
     return tuple(direct.values(connection, VoteCorrection, _OF_VOTE, {"vote_id": vote_id}))
 
 
 def count_of(vote: Vote, *, digest: str | None) -> EarlierCount:
-    """Return the count of a vote that is about to be replaced."""
+    """Return a snapshot of a vote's count, to keep on record when it is replaced."""
     assert vote.counted_at is not None, "only what was counted is counted again"
     return EarlierCount(
         counted_at=vote.counted_at,
@@ -125,7 +125,7 @@ def count_of(vote: Vote, *, digest: str | None) -> EarlierCount:
 
 
 def notice_of(vote: Vote) -> EarlierNotice:
-    """Return the notice of a vote that is about to be replaced."""
+    """Return a snapshot of a vote's notice, to keep on record when it is replaced."""
     assert vote.opens_at is not None, "a vote that was announced has its times"
     assert vote.closes_at is not None, "a vote that was announced has its times"
     return EarlierNotice(

@@ -1,11 +1,11 @@
-"""One function a message, from the end of a vote on: load, decide, save. No SQL, no broker call."""
+"""Command handlers for a closed vote: counting, publishing, certifying and voiding."""
 
 from collections.abc import Sequence
 from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
-from contracts.governance.commands import votes as asks
+from contracts.governance.commands import votes as commands
 from contracts.governance.commands.assemblies import Action
 from contracts.governance.views.votes import About, BallotMode, CertifiedVote, VoteReceipt
 from services.governance.authority import account_of, actor
@@ -13,27 +13,36 @@ from services.governance.decided_work.handlers import commission_all
 from services.governance.decided_work.work import Origin, Source
 from services.governance.reference.repository import Categories, Grids
 from services.governance.topic.errors import UnknownTopic
-from services.governance.topic.handlers import save
+from services.governance.topic.handlers import save as save_topic
 from services.governance.topic.lifecycle import Step, roles_of
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import decide
 from services.governance.vote import counting, paper, paper_repository, results
-from services.governance.vote.ballots import OpenBallots, Reopened, Shuffled, TakenOut, ballots_of
+from services.governance.vote.ballots import (
+    BallotShuffles,
+    OpenBallots,
+    PaperRecount,
+    PaperRecounts,
+    ballots_of,
+)
 from services.governance.vote.bundle import repository
 from services.governance.vote.lifecycle import By
-from services.governance.vote.persistence import keep, roll_if_any, wanted
+from services.governance.vote.persistence import load_for_command, roll_if_any, save
 from services.governance.vote.repository import Correction, Corrections, ObjectionStore, Votes, count_of
-from services.governance.vote.vote import Moved, Vote
+from services.governance.vote.vote import StepOutcome, Vote
 
 
-def begin_count(command: asks.BeginCount, uow: UnitOfWork) -> VoteReceipt:
-    """开始计票."""
-    return keep(counting.begin_count(wanted(command, uow), uow.principal, now=uow.now), uow)
+def begin_count(command: commands.BeginCount, uow: UnitOfWork) -> VoteReceipt:
+    """开始计票: begin the count."""
+    return save(counting.begin_count(load_for_command(command, uow), uow.principal, now=uow.now), uow)
 
 
-def finish_count(command: asks.FinishCount, uow: UnitOfWork) -> VoteReceipt:
-    """完成计票. Paper ballots entered since the end are shuffled among the others. Raises: SlipsMissing."""
-    vote = wanted(command, uow)
+def finish_count(command: commands.FinishCount, uow: UnitOfWork) -> VoteReceipt:
+    """完成计票: finish the count.
+
+    Paper ballots entered since the end are shuffled among the others. Raises: SlipsMissing.
+    """
+    vote = load_for_command(command, uow)
     roll = roll_if_any(vote, uow)
     step = counting.finish_count(
         vote,
@@ -45,36 +54,36 @@ def finish_count(command: asks.FinishCount, uow: UnitOfWork) -> VoteReceipt:
     )
     paper.refuse_unfinished(**paper_repository.progress(uow.connection, vote.id)._asdict())
     if vote.mode is BallotMode.SECRET:
-        uow.store(Shuffled).append(vote.id)
-    return keep(step, uow)
+        uow.store(BallotShuffles).append(vote.id)
+    return save(step, uow)
 
 
-def publish_result(command: asks.PublishResult, uow: UnitOfWork) -> VoteReceipt:
-    """公示结果."""
-    return keep(results.publish_result(wanted(command, uow), uow.principal, now=uow.now), uow)
+def publish_result(command: commands.PublishResult, uow: UnitOfWork) -> VoteReceipt:
+    """公示结果: publish the result."""
+    return save(results.publish_result(load_for_command(command, uow), uow.principal, now=uow.now), uow)
 
 
-def recount(command: asks.RecountVote, uow: UnitOfWork) -> VoteReceipt:
-    """重新计票. Paper ballots are taken out, until their slips have been entered anew."""
-    vote = wanted(command, uow)
+def recount(command: commands.RecountVote, uow: UnitOfWork) -> VoteReceipt:
+    """重新计票: recount a vote. Paper ballots are removed until their slips have been entered again."""
+    vote = load_for_command(command, uow)
     step = counting.recount(
         vote,
         roll_if_any(vote, uow),
         uow.principal,
         ballots_of(uow.connection, vote),
-        **paper_repository.counted(uow.connection, vote)._asdict(),
+        **paper_repository.counted_papers(uow.connection, vote)._asdict(),
         now=uow.now,
     )
     if step.vote.readings > vote.readings:
-        uow.store(TakenOut).append(Reopened(vote.id, uow.now))
-        uow.store(Corrections).append(_recounted(vote, command, uow))
-    return keep(step, uow)
+        uow.store(PaperRecounts).append(PaperRecount(vote.id, uow.now))
+        uow.store(Corrections).append(_recount_correction(vote, command, uow))
+    return save(step, uow)
 
 
-def _recounted(vote: Vote, command: asks.RecountVote, uow: UnitOfWork) -> Correction:
-    """Return what stays on record of the count before."""
+def _recount_correction(vote: Vote, command: commands.RecountVote, uow: UnitOfWork) -> Correction:
+    """Return the correction that keeps the previous count on record."""
     objection_id, reason = uow.store(ObjectionStore).upheld(vote.id, since=vote.counted_at)
-    signed = repository.signed(uow.connection, vote.id)
+    signed = repository.latest_summary(uow.connection, vote.id)
     return Correction(
         vote_id=vote.id,
         count=count_of(vote, digest=None if signed is None else signed.digest),
@@ -85,9 +94,12 @@ def _recounted(vote: Vote, command: asks.RecountVote, uow: UnitOfWork) -> Correc
     )
 
 
-def certify_vote(command: asks.CertifyVote, uow: UnitOfWork) -> CertifiedVote:
-    """确认结果: the decided work becomes cases. Raises: UnknownGrid, UnknownCategory, a text's length."""
-    vote = wanted(command, uow)
+def certify_vote(command: commands.CertifyVote, uow: UnitOfWork) -> CertifiedVote:
+    """确认结果: certify the result, and create a case for each work item.
+
+    Raises: UnknownGrid, UnknownCategory, TextTooShort, TextTooLong.
+    """
+    vote = load_for_command(command, uow)
     objections = uow.store(ObjectionStore).objected(vote.id, About.RESULT)
     to_roll = uow.store(ObjectionStore).objected(vote.id, About.ROLL)
     step = results.certify(vote, command, uow.principal, objections=objections, to_roll=to_roll, now=uow.now)
@@ -96,21 +108,24 @@ def certify_vote(command: asks.CertifyVote, uow: UnitOfWork) -> CertifiedVote:
     return _commission(step, command.items, uow)
 
 
-def add_work(command: asks.AddWork, uow: UnitOfWork) -> CertifiedVote:
-    """增加交办事项. Raises: as `results.add_work`, UnknownGrid, UnknownCategory, a text's length."""
-    step = results.add_work(wanted(command, uow), uow.principal, now=uow.now)
+def add_work(command: commands.AddWork, uow: UnitOfWork) -> CertifiedVote:
+    """增加交办事项: add work to a certified vote.
+
+    Raises: the refusals of `results.add_work`, UnknownGrid, UnknownCategory, TextTooShort, TextTooLong.
+    """
+    step = results.add_work(load_for_command(command, uow), uow.principal, now=uow.now)
     return _commission(step, command.items, uow, added_by=command.command_id)
 
 
 def _commission(
-    step: Moved, work: Sequence[asks.WorkItem], uow: UnitOfWork, *, added_by: UUID | None = None
+    step: StepOutcome, work: Sequence[commands.WorkItem], uow: UnitOfWork, *, added_by: UUID | None = None
 ) -> CertifiedVote:
-    """Store a certified vote, and make a case of each piece of work."""
+    """Save a certified vote, and create a case for each work item."""
     vote = step.vote
     source = Source(Origin.VOTE, vote.id, vote.community, account_of(uow.principal), uow.now)
     actions = [Action(grid=each.grid, category=each.category, text=each.text) for each in work]
     items = commission_all(actions, source, uow, added_by=added_by)
-    receipt = keep(step, uow)
+    receipt = save(step, uow)
     return CertifiedVote(
         vote_id=vote.id,
         state=receipt.state,
@@ -120,25 +135,25 @@ def _commission(
 
 
 def _decide_topic(topic_id: UUID, community: str, uow: UnitOfWork) -> None:
-    """Mark a topic as decided, adopted or not, by the committee that holds its vote.
+    """Mark a topic as decided, adopted or not, on behalf of the committee that holds the vote.
 
-    That is another community's if the vote has gone there with its grid.
-    Raises: UnknownTopic, Forbidden, IllegalTransition.
+    That may be another community's, if the vote moved there with its grid. Raises: UnknownTopic, Forbidden,
+    IllegalTransition.
     """
     topic = uow.store(Topics).get(topic_id)
     if topic is None:
         raise UnknownTopic
     by = actor(uow.principal, *roles_of(Step.DECIDE, topic.state), community=community)
-    save(decide(topic, by=by.role), uow, step=Step.DECIDE, by=by)
+    save_topic(decide(topic, by=by.role), uow, step=Step.DECIDE, by=by)
 
 
-def void_vote(command: asks.VoidVote, uow: UnitOfWork) -> VoteReceipt:
-    """宣告无效. The ballots lapse, and stay as secret as if they had been counted."""
-    vote = wanted(command, uow)
+def void_vote(command: commands.VoidVote, uow: UnitOfWork) -> VoteReceipt:
+    """宣告无效: void a vote. Its secret ballots are still shuffled, as after a count."""
+    vote = load_for_command(command, uow)
     step = results.void(vote, command, uow.principal, now=uow.now)
     if vote.mode is BallotMode.SECRET:
-        uow.store(Shuffled).append(vote.id)
-    return keep(step, uow)
+        uow.store(BallotShuffles).append(vote.id)
+    return save(step, uow)
 
 
 _OF_VOTE = (Votes, lambda command: command.vote_id)
@@ -149,11 +164,11 @@ _OF_WORK = (
 )
 
 COMMANDS: tuple[CommandRoute, ...] = (
-    command(asks.BeginCount, begin_count, loads=(_OF_VOTE,)),
-    command(asks.FinishCount, finish_count, loads=(_OF_VOTE,)),
-    command(asks.PublishResult, publish_result, loads=(_OF_VOTE,)),
-    command(asks.RecountVote, recount, loads=(_OF_VOTE,)),
-    command(asks.CertifyVote, certify_vote, loads=_OF_WORK),
-    command(asks.AddWork, add_work, loads=_OF_WORK),
-    command(asks.VoidVote, void_vote, loads=(_OF_VOTE,)),
+    command(commands.BeginCount, begin_count, loads=(_OF_VOTE,)),
+    command(commands.FinishCount, finish_count, loads=(_OF_VOTE,)),
+    command(commands.PublishResult, publish_result, loads=(_OF_VOTE,)),
+    command(commands.RecountVote, recount, loads=(_OF_VOTE,)),
+    command(commands.CertifyVote, certify_vote, loads=_OF_WORK),
+    command(commands.AddWork, add_work, loads=_OF_WORK),
+    command(commands.VoidVote, void_vote, loads=(_OF_VOTE,)),
 )

@@ -7,7 +7,7 @@ from uuid import UUID
 import msgspec
 
 from chassis.principal import Principal
-from contracts.governance.commands import votes as asks
+from contracts.governance.commands import votes as commands
 from contracts.governance.events import VoteObjectionAnswered
 from contracts.governance.views.votes import About
 from services.governance.authority import account_of
@@ -16,12 +16,12 @@ from services.governance.vote.lifecycle import By, State, Step, transition
 from services.governance.vote.vote import (
     LONGEST_TEXT,
     SHORTEST,
-    Moved,
-    Objected,
+    ObjectionStatus,
+    StepOutcome,
     Vote,
-    facts_of,
-    moved,
-    permitted,
+    apply_row,
+    check_step,
+    guard_input,
     role_in,
 )
 from services.wording import fit_text
@@ -50,33 +50,33 @@ class Objection(msgspec.Struct, frozen=True, kw_only=True):
     answered_by: UUID | None = None
 
 
-class AllObjected(NamedTuple):
-    """The objections to a roll or a result: those without an answer, all, and when one was last upheld."""
+class ObjectionCounts(NamedTuple):
+    """The objections to a roll or result: unanswered, total, and when one was last upheld."""
 
     open: int = 0
     all: int = 0
     upheld_at: datetime | None = None
 
 
-def publish_result(vote: Vote, principal: Principal, *, now: datetime) -> Moved:
-    """公示结果. Raises: Forbidden, IllegalTransition."""
-    return moved(vote, permitted(vote, Step.PUBLISH_RESULT, principal, now=now), published_at=now)
+def publish_result(vote: Vote, principal: Principal, *, now: datetime) -> StepOutcome:
+    """公示结果: publish the result. Raises: Forbidden, IllegalTransition."""
+    return apply_row(vote, check_step(vote, Step.PUBLISH_RESULT, principal, now=now), published_at=now)
 
 
 def certify(
     vote: Vote,
-    command: asks.CertifyVote,
+    command: commands.CertifyVote,
     principal: Principal,
     *,
-    objections: Objected,
-    to_roll: Objected,
+    objections: ObjectionStatus,
+    to_roll: ObjectionStatus,
     now: datetime,
-) -> Moved:
-    """确认结果: certified where it has passed, rejected where not.
+) -> StepOutcome:
+    """确认结果: finalise the result, as certified if the question passed and rejected otherwise.
 
     Raises: Forbidden, IllegalTransition, TooEarly, ObjectionsOpen, ObjectionUpheld, NothingDecided.
     """
-    row = permitted(
+    row = check_step(
         vote,
         Step.CERTIFY,
         principal,
@@ -86,7 +86,7 @@ def certify(
         roll_upheld=roll_was_upheld_late(vote, to_roll.upheld_at),
         items=len(command.items),
     )
-    return moved(vote, row, ended_at=now)
+    return apply_row(vote, row, ended_at=now)
 
 
 def roll_was_upheld_late(vote: Vote, upheld_at: datetime | None) -> bool:
@@ -94,33 +94,36 @@ def roll_was_upheld_late(vote: Vote, upheld_at: datetime | None) -> bool:
     return upheld_at is not None and vote.opens_at is not None and upheld_at > vote.opens_at
 
 
-def add_work(vote: Vote, principal: Principal, *, now: datetime) -> Moved:
-    """增加交办事项, to a vote that was certified. Raises: Forbidden, IllegalTransition."""
-    return moved(vote, permitted(vote, Step.ADD_WORK, principal, now=now))
+def add_work(vote: Vote, principal: Principal, *, now: datetime) -> StepOutcome:
+    """增加交办事项: add work to a certified vote. Raises: Forbidden, IllegalTransition."""
+    return apply_row(vote, check_step(vote, Step.ADD_WORK, principal, now=now))
 
 
-def void(vote: Vote, command: asks.VoidVote, principal: Principal, *, now: datetime) -> Moved:
-    """宣告无效, with the reason. Raises: Forbidden, IllegalTransition, a text's length."""
-    row = permitted(vote, Step.VOID, principal, now=now)
+def void(vote: Vote, command: commands.VoidVote, principal: Principal, *, now: datetime) -> StepOutcome:
+    """宣告无效: void a vote, with a reason.
+
+    Raises: Forbidden, IllegalTransition, TextTooShort, TextTooLong.
+    """
+    row = check_step(vote, Step.VOID, principal, now=now)
     reason = fit_text(command.reason, "reason", SHORTEST, LONGEST_TEXT)
-    return moved(vote, row, void_reason=reason, ended_at=now, swept=False)
+    return apply_row(vote, row, void_reason=reason, ended_at=now, swept=False)
 
 
 def object_to(
     vote: Vote,
     roll: Roll | None,
-    command: asks.ObjectToVote,
+    command: commands.ObjectToVote,
     principal: Principal,
     *,
     elector: bool,
     now: datetime,
-) -> tuple[Moved, Objection]:
-    """提出异议, to roll or result, by a resident of the place or an elector who lives elsewhere.
+) -> tuple[StepOutcome, Objection]:
+    """提出异议: a local resident or any elector objects to the roll or the result.
 
-    Raises: Forbidden, IllegalTransition, TooLate, a text's length.
+    Raises: Forbidden, IllegalTransition, TooLate, TextTooShort, TextTooLong.
     """
     by = By.RESIDENT if elector else role_in(principal, vote.community, Step.OBJECT, vote.state)
-    row = transition(vote.state, Step.OBJECT, facts_of(vote, by=by, now=now, roll=roll))
+    row = transition(vote.state, Step.OBJECT, guard_input(vote, by=by, now=now, roll=roll))
     objection = Objection(
         id=command.objection_id,
         vote_id=vote.id,
@@ -129,17 +132,22 @@ def object_to(
         raised_at=now,
         raised_by=account_of(principal),
     )
-    return moved(vote, row), objection
+    return apply_row(vote, row), objection
 
 
 def answer_objection(
-    vote: Vote, objection: Objection, command: asks.AnswerObjection, principal: Principal, *, now: datetime
-) -> tuple[Moved, Objection]:
-    """答复异议. If one to a frozen roll is upheld, the vote is back at its roll, and its notice void.
+    vote: Vote,
+    objection: Objection,
+    command: commands.AnswerObjection,
+    principal: Principal,
+    *,
+    now: datetime,
+) -> tuple[StepOutcome, Objection]:
+    """答复异议: answer an objection. Upholding one against a frozen roll reopens it and voids the notice.
 
-    Raises: Forbidden, IllegalTransition, AlreadyResolved, a text's length.
+    Raises: Forbidden, IllegalTransition, AlreadyResolved, TextTooShort, TextTooLong.
     """
-    row = permitted(
+    row = check_step(
         vote,
         Step.ANSWER_OBJECTION,
         principal,
@@ -155,11 +163,11 @@ def answer_objection(
         answered_by=account_of(principal),
     )
     back = row.target is State.ROLL_PUBLISHED and row.source is not row.target
-    return moved(vote, row, **(_UNANNOUNCED if back else {})), answered
+    return apply_row(vote, row, **(_UNANNOUNCED if back else {})), answered
 
 
-def answer_to(objection: Objection) -> VoteObjectionAnswered:
-    """Return the event that tells whoever objected that there is an answer."""
+def answered_event(objection: Objection) -> VoteObjectionAnswered:
+    """Return the event that notifies the objector of the answer."""
     assert objection.upheld is not None, "it has been answered"
     assert objection.answered_at is not None, "it has been answered"
     return VoteObjectionAnswered(

@@ -1,4 +1,4 @@
-"""What the steps of a vote ask of its roll. Pure."""
+"""Guards on the roll of a vote. Pure."""
 
 from datetime import datetime, timedelta
 
@@ -13,7 +13,7 @@ from services.governance.vote.errors import (
     TooFewElectors,
     TooLate,
 )
-from services.governance.vote.guards import Facts, not_before, rule_of
+from services.governance.vote.guards import GuardInput, not_before, rule_of
 
 FEWEST_ELECTORS = 10
 # A roll is published at least twenty days before the vote, and can be made again.
@@ -24,83 +24,83 @@ _PAST = timedelta(days=31)
 OBJECTION_DAYS = 5
 
 
-def roll_complete(facts: Facts) -> bool:
+def roll_complete(facts: GuardInput) -> bool:
     """All chunks of the roll have arrived, and they match its count, area and root."""
     return facts.roll is not None and facts.roll.complete
 
 
-def roll_still_open(facts: Facts) -> None:
-    """The days for objections to the roll have not ended, whether or not it is frozen. Raises: TooLate."""
-    until = roll_objections_until(rule_of(facts), _shown_at(facts))
+def roll_still_open(facts: GuardInput) -> None:
+    """The roll's objection period has not ended, even if the roll is frozen. Raises: TooLate."""
+    until = roll_objections_until(rule_of(facts), _published_at(facts))
     if until <= facts.now:
         raise TooLate(until=until.isoformat())
 
 
 def roll_objections_until(rule: DecisionRule, shown_at: datetime) -> datetime:
-    """Return when the time for objections to a roll ends that was published at `shown_at`."""
+    """Return the end of the objection period for a roll published at `shown_at`."""
     return shown_at + timedelta(days=rule.objection_days or OBJECTION_DAYS)
 
 
-def roll_stands(facts: Facts) -> None:
+def roll_stands(facts: GuardInput) -> None:
     """No objection to the roll was upheld after it had been frozen. Raises: ObjectionUpheld."""
     if facts.roll_upheld:
         raise ObjectionUpheld("the roll was wrong: the guidance centre voids the vote, and it is repeated")
 
 
-def day_is_near(facts: Facts) -> None:
-    """The roll is made as of the day of the vote, which may lie ahead. Raises: DayTooFar."""
+def day_is_near(facts: GuardInput) -> None:
+    """The roll's reference date is at most 90 days ahead. Raises: DayTooFar."""
     if facts.on is None or facts.on > facts.today + _AHEAD:
         raise DayTooFar(f"at most {_AHEAD.days} days ahead", field="as_of")
 
 
-def day_usual(facts: Facts) -> None:
-    """The roll is not made as of a day long past, unless that is confirmed. Raises: PleaseConfirm."""
+def day_plausible(facts: GuardInput) -> None:
+    """The roll's reference date is at most 31 days ago, unless confirmed. Raises: PleaseConfirm."""
     if facts.on is not None and facts.on < facts.today - _PAST and not facts.confirmed:
         raise PleaseConfirm(f"more than {_PAST.days} days ago", field="as_of")
 
 
-def roll_faulty(facts: Facts) -> None:
+def roll_faulty(facts: GuardInput) -> None:
     """The roll that registry has sent is faulty. Raises: RollUnderWay."""
     if facts.roll is not None and facts.roll.fault is None:
         raise RollUnderWay("the roll is still being compiled")
 
 
-def roll_may_be_objected_to(facts: Facts) -> None:
+def roll_may_be_objected_to(facts: GuardInput) -> None:
     """The objection period of the roll has not ended. Raises: TooLate."""
     days = rule_of(facts).objection_days
-    if days and _shown_at(facts) + timedelta(days=days) <= facts.now:
-        raise TooLate(until=(_shown_at(facts) + timedelta(days=days)).isoformat())
+    if days and _published_at(facts) + timedelta(days=days) <= facts.now:
+        raise TooLate(until=(_published_at(facts) + timedelta(days=days)).isoformat())
 
 
-def objections_to_roll_over(facts: Facts) -> None:
+def objections_to_roll_over(facts: GuardInput) -> None:
     """The objection period of the roll has ended. Raises: TooEarly."""
-    not_before(_shown_at(facts) + timedelta(days=rule_of(facts).objection_days), facts.now)
+    not_before(_published_at(facts) + timedelta(days=rule_of(facts).objection_days), facts.now)
 
 
-def roll_corrected(facts: Facts) -> None:
+def roll_corrected(facts: GuardInput) -> None:
     """The roll has been made again since an objection to it was upheld. Raises: ObjectionUpheld."""
     if facts.upheld_at is not None and (facts.roll is None or facts.roll.requested_at <= facts.upheld_at):
         raise ObjectionUpheld("the roll has to be compiled again first")
 
 
-def roll_whole(facts: Facts) -> None:
+def roll_matches_entries(facts: GuardInput) -> None:
     """Count, area and root of the roll match its entries. Raises: RollDiffers."""
     if facts.difference is not None:
         raise RollDiffers(field=facts.difference)
 
 
-def enough_for_secrecy(facts: Facts) -> None:
+def enough_for_secrecy(facts: GuardInput) -> None:
     """The roll of a secret vote has at least ten entries. Raises: TooFewElectors."""
     if facts.mode is BallotMode.SECRET and facts.entitlements < FEWEST_ELECTORS:
         raise TooFewElectors(at_least=FEWEST_ELECTORS)
 
 
-def roll_shown_long_enough(facts: Facts) -> None:
+def roll_shown_long_enough(facts: GuardInput) -> None:
     """The vote opens as many days after the roll was published as its rule says. Raises: TooEarly."""
     opens_at = facts.now if facts.opens_at is None else facts.opens_at
-    not_before(_shown_at(facts) + timedelta(days=rule_of(facts).roll_days), opens_at)
+    not_before(_published_at(facts) + timedelta(days=rule_of(facts).roll_days), opens_at)
 
 
-def _shown_at(facts: Facts) -> datetime:
+def _published_at(facts: GuardInput) -> datetime:
     assert facts.roll is not None, "a published roll exists"
     return facts.roll.requested_at if facts.roll.answered_at is None else facts.roll.answered_at

@@ -1,4 +1,4 @@
-"""Counting ballots: whole numbers, once in heads and once in area. Pure."""
+"""Tallies ballots by heads and by area, in whole numbers. Pure."""
 
 from collections.abc import Iterable, Sequence
 
@@ -28,7 +28,7 @@ class Total(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Tally(msgspec.Struct, frozen=True, kw_only=True):
-    """The count: all ballots, those of each option in the options' order, those that chose nothing valid."""
+    """The totals of a count: all ballots, each option in order, and invalid ballots."""
 
     all: Total
     options: dict[str, Total]
@@ -36,7 +36,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def tally(ballots: Iterable[Ballot], options: Sequence[str]) -> Tally:
-    """Count ballots. Raises: KeyError where one chooses an unknown option, which casting refuses."""
+    """Count ballots. Raises: KeyError for an unknown option, which casting has already ruled out."""
     whole, invalid = Total(), Total()
     by_option = dict.fromkeys(options, Total())
     for ballot in ballots:

@@ -9,7 +9,7 @@ from chassis.data.engine import Database
 from chassis.principal import the_system
 from contracts.envelope import uuid7
 from contracts.governance.events import VoteNotCounted
-from services.governance.vote.persistence import known
+from services.governance.vote.persistence import load
 from services.governance.vote.repository import Votes
 
 # As long as an older transaction can still see the dead rows, even a new file keeps them. With
@@ -57,11 +57,11 @@ def run_all(database: Database) -> None:
 
 def _run(database: Database, vote_id: UUID) -> None:
     with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
-        known(vote_id, uow)
+        load(vote_id, uow)
 
 
 def sweep_boxes(database: Database) -> None:
-    """Remove from the disk what votes that are over have taken out of the ballot box."""
+    """Rewrite the ballot box table, so that no deleted row of a finished vote remains on disk."""
     with database.engine.connect() as opened:
         connection = opened.execution_options(isolation_level="AUTOCOMMIT")
         seen = connection.execute(_UNSWEPT).all()
@@ -72,7 +72,7 @@ def sweep_boxes(database: Database) -> None:
 
 
 def remind_all(database: Database) -> None:
-    """Remind the committee, once, of every vote that closed a day ago and that nobody counts."""
+    """Remind the committee once of each vote that closed a day ago and is still uncounted."""
     with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
         for vote_id, community, closed_at in uow.connection.execute(_REMIND).all():
             event = VoteNotCounted(vote_id=vote_id, community=community, closed_at=closed_at, at=uow.now)

@@ -1,4 +1,4 @@
-"""A vote, its steps until it opens, and those that time brings. Pure."""
+"""The vote value, its preparatory steps, and its timed opening and closing. Pure."""
 
 from datetime import date, datetime
 from typing import Any, NamedTuple
@@ -9,17 +9,17 @@ import msgspec
 from chassis.lifecycle import Trigger
 from chassis.local_time import local_day
 from chassis.principal import Principal
-from contracts.governance.commands import votes as asks
+from contracts.governance.commands import votes as commands
 from contracts.governance.commands.elections import Candidate
 from contracts.governance.views.elections import ELECTING, Elected, RunOff
 from contracts.governance.views.rules import Counts, DecisionRule, Outcome, Subject
 from contracts.governance.views.votes import BallotMode, Totals
 from contracts.vocabulary import RollKind
-from services.governance.authority import account_of, acting_in
+from services.governance.authority import account_of, authorize
 from services.governance.roll.roll import Roll
 from services.governance.rule.rules import rule_hash
-from services.governance.topic.wording import Recognised
-from services.governance.vote.guards import Facts
+from services.governance.topic.wording import SubjectMatch
+from services.governance.vote.guards import GuardInput
 from services.governance.vote.lifecycle import By, Row, State, Step, roles_of, transition
 from services.wording import fit_text
 
@@ -30,11 +30,11 @@ _TIMED = (Step.OPEN, Step.EXTEND, Step.CLOSE)
 
 
 class Vote(msgspec.Struct, frozen=True, kw_only=True):
-    """One question put to one roll. Its texts stay in this database.
+    """One question put to one roll. Its texts never leave this database.
 
-    `withdrawn` has the codes of candidates who stand no longer, although ballots name them. `rolls` counts
-    how often the roll was requested, `readings` how often the paper ballots were opened; `swept` says that
-    the box's file has no trace of it left.
+    `withdrawn` holds the codes of candidates who withdrew but are still on the ballot. `rolls` counts
+    requests for the roll, and `readings` the times that the paper ballots were entered. `swept` means that
+    the ballot box's file holds no trace of this vote.
     """
 
     id: UUID
@@ -85,23 +85,23 @@ class Vote(msgspec.Struct, frozen=True, kw_only=True):
         return self.subject in ELECTING
 
 
-class Objected(NamedTuple):
-    """The objections to a roll or a result: how many have no answer, and when one was last upheld."""
+class ObjectionStatus(NamedTuple):
+    """The objections to a roll or result: how many are unanswered, and when one was last upheld."""
 
     open: int = 0
     upheld_at: datetime | None = None
 
 
-class Moved(NamedTuple):
-    """A vote after a step, and the row that allowed it."""
+class StepOutcome(NamedTuple):
+    """A vote after a step, and the table row that was applied."""
 
     vote: Vote
     row: Row
 
 
-def facts_of(vote: Vote, *, by: str, now: datetime, **more: Any) -> Facts:
-    """Return what the guards look at: the vote's own facts, and `more` of what a step adds or changes."""
-    facts = Facts(
+def guard_input(vote: Vote, *, by: str, now: datetime, **more: Any) -> GuardInput:
+    """Build the guards' input from a vote; `more` adds or overrides fields."""
+    facts = GuardInput(
         by=by,
         now=now,
         today=local_day(now),
@@ -122,32 +122,37 @@ def facts_of(vote: Vote, *, by: str, now: datetime, **more: Any) -> Facts:
     return msgspec.structs.replace(facts, **more)
 
 
-def permitted(vote: Vote, step: Step, principal: Principal, *, now: datetime, **more: Any) -> Row:
-    """Return the row by which somebody takes a step of a vote.
+def check_step(vote: Vote, step: Step, principal: Principal, *, now: datetime, **more: Any) -> Row:
+    """Authorize the caller, run the guards of a step, and return its table row.
 
-    Raises: Forbidden, IllegalTransition, what a guard refuses.
+    Raises: Forbidden, IllegalTransition, or a guard's refusal.
     """
     by = role_in(principal, vote.community, step, vote.state)
-    return transition(vote.state, step, facts_of(vote, by=by, now=now, **more))
+    return transition(vote.state, step, guard_input(vote, by=by, now=now, **more))
 
 
 def role_in(principal: Principal, community: str, step: Step, state: State | None) -> By:
-    """Return the role in which somebody takes a step of a community's vote. Raises: Forbidden."""
+    """Return the role in which the caller may take a step of a community's vote. Raises: Forbidden."""
     account_of(principal)
-    return acting_in(principal, community, *roles_of(step, state))
+    return authorize(principal, community, *roles_of(step, state))
 
 
-def moved(vote: Vote, row: Row, **changes: Any) -> Moved:
-    """Return a vote in the state that a row leads to."""
+def apply_row(vote: Vote, row: Row, **changes: Any) -> StepOutcome:
+    """Return the vote in the row's target state, with the changes and a new version."""
     changed = msgspec.structs.replace(vote, state=row.target, version=vote.version + 1, **changes)
-    return Moved(changed, row)
+    return StepOutcome(changed, row)
 
 
-def record_study(vote: Vote, command: asks.RecordStudy, principal: Principal, *, now: datetime) -> Moved:
-    """党组织研究. Raises: Forbidden, IllegalTransition, OccurredInFuture, a text's length."""
-    row = permitted(vote, Step.RECORD_STUDY, principal, now=now, on=command.studied_on)
+def record_study(
+    vote: Vote, command: commands.RecordStudy, principal: Principal, *, now: datetime
+) -> StepOutcome:
+    """党组织研究: record the Party organisation's study.
+
+    Raises: Forbidden, IllegalTransition, OccurredInFuture, TextTooShort, TextTooLong.
+    """
+    row = check_step(vote, Step.RECORD_STUDY, principal, now=now, on=command.studied_on)
     study = fit_text(command.text, "text", SHORTEST, LONGEST_TEXT)
-    return moved(vote, row, studied_on=command.studied_on, study=study)
+    return apply_row(vote, row, studied_on=command.studied_on, study=study)
 
 
 def bind_rule(
@@ -156,16 +161,15 @@ def bind_rule(
     principal: Principal,
     *,
     in_force: bool,
-    about: Recognised,
+    about: SubjectMatch,
     heard: bool,
     now: datetime,
-) -> Moved:
-    """确定规则, by what the vote is `about`; `heard` says that its topic has had a hearing.
+) -> StepOutcome:
+    """确定规则: bind a vote to a rule that suits its subject; `heard` means its topic had a hearing.
 
-    Raises: Forbidden, IllegalTransition, NotYetStudied, RuleUnfit,
-    HearingRequired.
+    Raises: Forbidden, IllegalTransition, NotYetStudied, RuleUnfit, HearingRequired.
     """
-    row = permitted(
+    row = check_step(
         vote,
         Step.BIND_RULE,
         principal,
@@ -175,14 +179,17 @@ def bind_rule(
         about=about,
         heard=heard,
     )
-    return moved(vote, row, rule=rule, rule_hash=rule_hash(rule))
+    return apply_row(vote, row, rule=rule, rule_hash=rule_hash(rule))
 
 
 def request_roll(
-    vote: Vote, roll: Roll | None, command: asks.RequestRoll, principal: Principal, *, now: datetime
-) -> tuple[Moved, Roll]:
-    """编制名册. `roll` is the one before. Raises: Forbidden, IllegalTransition, DayTooFar, RollUnderWay."""
-    row = permitted(
+    vote: Vote, roll: Roll | None, command: commands.RequestRoll, principal: Principal, *, now: datetime
+) -> tuple[StepOutcome, Roll]:
+    """编制名册: request a new roll; `roll` is the previous one, if any.
+
+    Raises: Forbidden, IllegalTransition, DayTooFar, RollUnderWay.
+    """
+    row = check_step(
         vote, Step.REQUEST_ROLL, principal, now=now, on=command.as_of, roll=roll, confirmed=command.confirmed
     )
     rolls = vote.rolls + 1
@@ -194,7 +201,7 @@ def request_roll(
         as_of=command.as_of,
         requested_at=now,
     )
-    return moved(vote, row, roll_id=requested.id, rolls=rolls), requested
+    return apply_row(vote, row, roll_id=requested.id, rolls=rolls), requested
 
 
 def freeze_roll(
@@ -203,15 +210,15 @@ def freeze_roll(
     principal: Principal,
     *,
     difference: str | None,
-    objections: Objected,
+    objections: ObjectionStatus,
     now: datetime,
-) -> tuple[Moved, Roll]:
-    """锁定名册.
+) -> tuple[StepOutcome, Roll]:
+    """锁定名册: freeze the roll.
 
     Raises: Forbidden, IllegalTransition, TooEarly, ObjectionsOpen, ObjectionUpheld, RollDiffers,
     TooFewElectors.
     """
-    row = permitted(
+    row = check_step(
         vote,
         Step.FREEZE_ROLL,
         principal,
@@ -223,73 +230,79 @@ def freeze_roll(
         upheld_at=objections.upheld_at,
     )
     assert roll is not None, "a published roll exists"
-    return moved(vote, row), msgspec.structs.replace(roll, frozen_at=now)
+    return apply_row(vote, row), msgspec.structs.replace(roll, frozen_at=now)
 
 
 def give_notice(
-    vote: Vote, roll: Roll | None, command: asks.GiveNotice, principal: Principal, *, now: datetime
-) -> Moved:
-    """公告. Raises: Forbidden, IllegalTransition, TimesNotInOrder, PleaseConfirm, TooEarly."""
+    vote: Vote, roll: Roll | None, command: commands.GiveNotice, principal: Principal, *, now: datetime
+) -> StepOutcome:
+    """公告: give public notice.
+
+    Raises: Forbidden, IllegalTransition, TimesNotInOrder, PleaseConfirm, TooEarly.
+    """
     return _announce(vote, Step.GIVE_NOTICE, roll, command, principal, now=now)
 
 
 def correct_notice(
     vote: Vote,
     roll: Roll | None,
-    command: asks.CorrectNotice,
+    command: commands.CorrectNotice,
     principal: Principal,
     *,
-    about: Recognised,
+    about: SubjectMatch,
     heard: bool,
     now: datetime,
-) -> Moved:
-    """更正公告: its days begin anew. Raises: as `give_notice` and `bind_rule`, a text's length."""
+) -> StepOutcome:
+    """更正公告: correct the notice, which restarts the notice period.
+
+    Raises: TextTooShort, TextTooLong, and the refusals of `give_notice` and `bind_rule`.
+    """
     step = _announce(vote, Step.CORRECT_NOTICE, roll, command, principal, now=now, about=about, heard=heard)
-    said = {
+    texts = {
         "title": fit_text(command.title or vote.title, "title", SHORTEST, LONGEST_TITLE),
         "text": fit_text(command.text or vote.text, "text", SHORTEST, LONGEST_TEXT),
     }
-    return Moved(msgspec.structs.replace(step.vote, **said), step.row)
+    return StepOutcome(msgspec.structs.replace(step.vote, **texts), step.row)
 
 
 def _announce(
     vote: Vote,
     step: Step,
     roll: Roll | None,
-    command: asks.GiveNotice,
+    command: commands.GiveNotice,
     principal: Principal,
     *,
     now: datetime,
     **more: Any,
-) -> Moved:
+) -> StepOutcome:
     announced = {
         "opens_at": command.opens_at,
         "closes_at": command.closes_at,
         "extended_until": command.extended_until,
     }
-    row = permitted(
+    row = check_step(
         vote, step, principal, now=now, roll=roll, confirmed=command.confirmed, **announced, **more
     )
-    return moved(vote, row, **announced)
+    return apply_row(vote, row, **announced)
 
 
 def extension_undecided(vote: Vote, now: datetime) -> bool:
-    """Return whether the quorum decides now between an extension and the end."""
+    """Return whether closing time has come and the turnout must decide on an announced extension."""
     over = vote.closes_at is not None and vote.closes_at <= now
     return vote.state is State.OPEN and over and vote.extended_until is not None
 
 
-def run(vote: Vote, *, quorum_met: bool, now: datetime) -> Moved | None:
-    """Open, extend or close a vote; None where no announced time has come."""
-    facts = facts_of(vote, by=By.SYSTEM, now=now, quorum_met=quorum_met)
+def take_timed_step(vote: Vote, *, quorum_met: bool, now: datetime) -> StepOutcome | None:
+    """Open, extend or close a vote if an announced time has come; otherwise return None."""
+    facts = guard_input(vote, by=By.SYSTEM, now=now, quorum_met=quorum_met)
     for step in _TIMED:
         row = transition(vote.state, step, facts, kind=Trigger.TIMER)
         if row is not None:
-            return moved(vote, row, **_announced(vote, row.target))
+            return apply_row(vote, row, **_timed_changes(vote, row.target))
     return None
 
 
-def _announced(vote: Vote, target: State) -> dict[str, object]:
+def _timed_changes(vote: Vote, target: State) -> dict[str, object]:
     if target is State.EXTENDED:
         return {"closes_at": vote.extended_until}
     return {"swept": False} if target is State.CLOSED else {}

@@ -122,7 +122,7 @@ def test_an_assembly_decides_a_topic_and_what_it_resolved_becomes_a_case(room: R
     assert room.move("certify")["code"] == "objections_open"
     room.ask(asks.AnswerAssemblyObjection, objection_id=OBJECTION, answer="已与签到册核对")
     assert room.move("certify")["state"] == "certified"
-    assert topics.one_published(room.database, GetTopic(topic_id=an_id("topic"))).state == "decided"
+    assert topics.get_topic(room.database, GetTopic(topic_id=an_id("topic"))).state == "decided"
     assert room.ask(asks.DispatchPoint, point_id=POINT, actions=(ACTION,))["state"] == "certified"
     (event,) = sent(room.database)
     assert (event.type, data_of(event)["meeting_id"]) == ("governance.resolution.certified.v1", str(POINT))

@@ -161,7 +161,7 @@ def of_case(cls: type[Any], case_id: UUID, **fields: Any) -> Any:
 
 def test_a_hearing_goes_from_its_draft_to_cases_and_is_followed_until_they_are_done(hall: Hall) -> None:
     hall.report()
-    assert topics.one_published(hall.database, GetTopic(topic_id=an_id("topic"))).may_be_decided
+    assert topics.get_topic(hall.database, GetTopic(topic_id=an_id("topic"))).may_be_decided
     assert sent(hall.database) == []
     actions = (
         Action(grid="c01-g01", category="1101", text="三十日内答复办园条件"),
@@ -183,7 +183,7 @@ def test_a_hearing_goes_from_its_draft_to_cases_and_is_followed_until_they_are_d
         tell(hall.database, of_case(told.CaseClosed, case_id, **closed), sequence=2)
         assert sum(each.done for each in works.decided_work(hall.database, ListDecidedWork()).items) == number
     assert hall.move(PlainStep.ARCHIVE)["state"] == "archived"
-    view = queries.one(hall.database, GetHearing(hearing_id=HEARING))
+    view = queries.get_hearing(hall.database, GetHearing(hearing_id=HEARING))
     assert [(each.case_state, each.number) for each in view.work] == [
         ("closed", "140303-20260402-000007")
     ] * 2
@@ -196,7 +196,7 @@ def test_nobodys_name_account_or_code_is_in_what_everybody_reads_or_hears(hall: 
     codes = [row[0] for row in rows(hall.database, "SELECT code FROM hearing_registration")]
     public = repr(
         (
-            queries.one(hall.database, GetHearing(hearing_id=HEARING)),
+            queries.get_hearing(hall.database, GetHearing(hearing_id=HEARING)),
             queries.draw(hall.database, GetDraw(hearing_id=HEARING)),
         )
     )
@@ -240,7 +240,7 @@ def test_too_few_come_and_the_hearing_is_called_again(hall: Hall) -> None:
     assert hall.move(PlainStep.ADJOURN, reason="到会不足三分之二")["state"] == "adjourned"
     assert hall.move(PlainStep.OPEN)["code"] == "illegal_transition"
     assert hall.notice()["state"] == "noticed"
-    view = queries.one(hall.database, GetHearing(hearing_id=HEARING))
+    view = queries.get_hearing(hall.database, GetHearing(hearing_id=HEARING))
     assert (view.sitting, view.present, view.panel, view.registered) == (2, 0, 0, 4)
 
 
@@ -253,9 +253,9 @@ def test_a_topic_has_one_hearing_at_a_time(hall: Hall) -> None:
 
 
 def test_a_draft_is_its_committees_alone(hall: Hall) -> None:
-    assert queries.published(hall.database, ListHearings()).items == ()
+    assert queries.list_hearings(hall.database, ListHearings()).items == ()
     with pytest.raises(UnknownHearing):
-        queries.one(hall.database, GetHearing(hearing_id=HEARING))
+        queries.get_hearing(hall.database, GetHearing(hearing_id=HEARING))
     with pytest.raises(UnknownHearing):
         queries.draw(hall.database, GetDraw(hearing_id=HEARING))
     assert [
@@ -264,7 +264,7 @@ def test_a_draft_is_its_committees_alone(hall: Hall) -> None:
     assert queries.drafts(hall.database, OTHER_COMMITTEE, ListHearingDrafts()).items == ()
     hall.notice()
     assert [
-        each.hearing_id for each in queries.published(hall.database, ListHearings(community="c01")).items
+        each.hearing_id for each in queries.list_hearings(hall.database, ListHearings(community="c01")).items
     ] == [HEARING]
 
 
@@ -313,7 +313,7 @@ def test_who_cannot_come_withdraws_and_may_register_again(hall: Hall) -> None:
     for one, who in ((ids[0], RESIDENT), (ids[1], CLERK)):
         assert hall.ask(asks.WithdrawRegistration, who, registration_id=one)["state"] == "registration"
         assert hall.ask(asks.WithdrawRegistration, who, registration_id=one)["code"] == "not_found"
-    assert queries.one(hall.database, GetHearing(hearing_id=HEARING)).registered == 2
+    assert queries.get_hearing(hall.database, GetHearing(hearing_id=HEARING)).registered == 2
     again = registering(command_id=an_id("again"), registration_id=an_id("again"))
     assert "code" in ask(hall.database, again, RESIDENT)
     hall.later(days=6)
@@ -340,7 +340,7 @@ def test_minutes_that_somebody_refuses_to_sign_are_corrected_and_signed_again(ha
     assert hall.move(PlainStep.COMPLETE_MINUTES)["state"] == "minutes_signed"
     added = {"opinion_id": an_id("late"), "registration_id": panel[1], "text": "消防通道须保持畅通"}
     assert hall.ask(asks.RecordOpinion, CLERK, **added)["state"] == "minutes_signed"
-    view = queries.one(hall.database, GetHearing(hearing_id=HEARING))
+    view = queries.get_hearing(hall.database, GetHearing(hearing_id=HEARING))
     assert (view.minutes, view.signed, view.refused_to_sign) == ("两人同意, 一人反对", 3, 0)
     (earlier,) = view.earlier_minutes
     assert (earlier.text, earlier.signed, earlier.refused_to_sign) == ("全体代表一致同意", 1, 1)
@@ -374,7 +374,7 @@ def test_an_action_that_is_not_right_makes_no_case_of_any(
     assert hall.ask(asks.DispatchHearing, actions=actions)["code"] == code
     assert sent(hall.database) == []
     assert rows(hall.database, "SELECT 1 FROM work_item") == []
-    assert queries.one(hall.database, GetHearing(hearing_id=HEARING)).state == "report_published"
+    assert queries.get_hearing(hall.database, GetHearing(hearing_id=HEARING)).state == "report_published"
 
 
 def test_everything_of_a_batch_sees_what_came_before_it(hall: Hall) -> None:
@@ -384,7 +384,7 @@ def test_everything_of_a_batch_sees_what_came_before_it(hall: Hall) -> None:
     twice = registering("第0人", command_id=an_id("twice"), registration_id=an_id("twice"))
     bodies = COMMANDS.process(hall.database, [a_command(each, CLERK) for each in (*names, twice)])
     assert [answer_of(body).get("code") == "registered_before" for body in bodies] == [False] * 4 + [True]
-    assert queries.one(hall.database, GetHearing(hearing_id=HEARING)).registered == 4
+    assert queries.get_hearing(hall.database, GetHearing(hearing_id=HEARING)).registered == 4
 
 
 def test_who_takes_part_is_told_of_all_that_they_have_written(hall: Hall) -> None:

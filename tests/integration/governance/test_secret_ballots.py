@@ -20,7 +20,7 @@ from ops.servers.postgres import PostgresServer
 from ops.waiting import wait_until
 from services.governance.vote import timers
 from services.governance.vote.ballot import Ballot, receipt_of
-from services.governance.vote.ballots import Shuffled
+from services.governance.vote.ballots import BallotShuffles
 from tests.support.messages import rows, sent, told_to_pages
 from tests.support.voting import ask, count, open_vote, view
 from tests.unit.governance.a_vote import VOTE, a_ballot, elector, entitlement
@@ -106,7 +106,7 @@ def test_two_shuffles_are_not_alike(voted: Database) -> None:
     count(voted)
     first = order_of(voted, "ballot", "ctid")
     with voted.writing(Context(correlation_id="again")) as uow:
-        uow.store(Shuffled).append(VOTE)
+        uow.store(BallotShuffles).append(VOTE)
     assert order_of(voted, "ballot", "ctid") != first
 
 

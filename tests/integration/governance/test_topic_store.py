@@ -63,20 +63,22 @@ def reported(community: str = "c01", reporter: UUID | None = None) -> CaseReport
 
 def test_a_topic_goes_from_a_resident_to_the_public(database: Database) -> None:
     assert ask(database, raising(), RESIDENT)["state"] == "raised"
-    assert queries.published(database, ListTopics()).items == ()
+    assert queries.list_topics(database, ListTopics()).items == ()
     with pytest.raises(UnknownTopic):
-        queries.one_published(database, GetTopic(topic_id=TOPIC))
-    (raised,) = queries.of_community(database, NEIGHBOUR, ListTopicsOfCommunity(community="c01")).items
+        queries.get_topic(database, GetTopic(topic_id=TOPIC))
+    (raised,) = queries.list_community_topics(
+        database, NEIGHBOUR, ListTopicsOfCommunity(community="c01")
+    ).items
     assert (raised.text, raised.raised_by, raised.hearing_required) == (WORDS, "resident", True)
     assert ask(database, signing(), NEIGHBOUR)["supporters"] == 1
     admitted = ask(database, admitting(), COMMITTEE)
     assert (admitted["state"], admitted["supporters"], admitted["version"]) == ("admitted", 1, 3)
-    shown = queries.one_published(database, GetTopic(topic_id=TOPIC))
+    shown = queries.get_topic(database, GetTopic(topic_id=TOPIC))
     assert (shown.reason, shown.may_be_decided) == (WHY, False)
-    assert [each.topic_id for each in queries.published(database, ListTopics(community="c01")).items] == [
+    assert [each.topic_id for each in queries.list_topics(database, ListTopics(community="c01")).items] == [
         TOPIC
     ]
-    assert queries.published(database, ListTopics(community="c02")).items == ()
+    assert queries.list_topics(database, ListTopics(community="c02")).items == ()
     record = rows(database, "SELECT step, state, role FROM civic_record ORDER BY position")
     assert record == [("raise", "raised", "resident"), ("admit", "admitted", "committee")]
     assert sent(database) == []
@@ -162,17 +164,17 @@ def test_topics_come_in_pages_newest_first(database: Database) -> None:
         topic_id = an_id(f"topic {number}")
         ask(database, raising(command_id=an_id(f"raise {number}"), topic_id=topic_id), RESIDENT)
         ask(database, admitting(command_id=an_id(f"admit {number}"), topic_id=topic_id), COMMITTEE)
-    first = queries.published(database, ListTopics(limit=3))
-    second = queries.published(database, ListTopics(cursor=first.next_cursor, limit=3))
+    first = queries.list_topics(database, ListTopics(limit=3))
+    second = queries.list_topics(database, ListTopics(cursor=first.next_cursor, limit=3))
     seen = [each.topic_id for each in (*first.items, *second.items)]
     assert seen == [an_id(f"topic {number}") for number in (4, 3, 2, 1, 0)]
     assert second.next_cursor is None
     for cursor in ("", "x", "é", "a" * 201, "W10"):
         with pytest.raises(MalformedCursor):
-            queries.published(database, ListTopics(cursor=cursor))
+            queries.list_topics(database, ListTopics(cursor=cursor))
     for limit in (0, 101):
         with pytest.raises(Invalid):
-            queries.published(database, ListTopics(limit=limit))
+            queries.list_topics(database, ListTopics(limit=limit))
 
 
 @pytest.mark.parametrize("principal", [STRANGER, OTHER_COMMITTEE, NO_PLACE, somebody("h", "hotline")])
@@ -181,6 +183,9 @@ def test_what_was_only_raised_is_seen_at_home_and_by_the_district(
 ) -> None:
     ask(database, raising(), RESIDENT)
     with pytest.raises(Forbidden):
-        queries.of_community(database, principal, ListTopicsOfCommunity(community="c01"))
+        queries.list_community_topics(database, principal, ListTopicsOfCommunity(community="c01"))
     for reader in (RESIDENT, COMMITTEE, CLERK, DISPATCHER):
-        assert len(queries.of_community(database, reader, ListTopicsOfCommunity(community="c01")).items) == 1
+        assert (
+            len(queries.list_community_topics(database, reader, ListTopicsOfCommunity(community="c01")).items)
+            == 1
+        )

@@ -19,7 +19,7 @@ from services.governance.vote.casting import Channel, Participation
 from services.governance.vote.lifecycle import Step
 from services.governance.vote.paper import Slip
 from services.governance.vote.results import Objection
-from services.governance.vote.vote import Moved, Objected, Vote, run
+from services.governance.vote.vote import ObjectionStatus, StepOutcome, Vote, take_timed_step
 from tests.unit.governance.a_vote import COMMITTEE, VOTE, a_roll, a_vote, elector, entitlement, entries
 from tests.unit.governance.builders import NOW, somebody
 
@@ -80,7 +80,7 @@ class ACount(RuleBasedStateMachine):
 
     def pass_time(self, until: datetime) -> None:
         self.now = until
-        step = run(self.vote, quorum_met=True, now=self.now)
+        step = take_timed_step(self.vote, quorum_met=True, now=self.now)
         if step is not None:
             self.vote = step.vote
 
@@ -156,7 +156,7 @@ class ACount(RuleBasedStateMachine):
         read = [Ballot(id=each.id, choice=each.counted.choice, nonce="") for each in self.settled()]
         return [*self.online.values(), *read]
 
-    def finish_count(self) -> Moved:
+    def finish_count(self) -> StepOutcome:
         given = {"quarantined": 0, "now": self.now}
         moved = counting.finish_count(self.vote, ROLL, COMMITTEE, self.ballots(), **given)
         paper.refuse_unfinished(handed_in=len(self.envelopes), settled=len(self.settled()))
@@ -183,24 +183,24 @@ class ACount(RuleBasedStateMachine):
                 self.noticed.append(self.about[objection.id])
         self.now += timedelta(minutes=1)
 
-    def objected(self, about: About) -> Objected:
+    def objected(self, about: About) -> ObjectionStatus:
         found = [each for each in self.objections.values() if each.about is about]
         upheld = [each.answered_at for each in found if each.upheld]
-        return Objected(sum(each.upheld is None for each in found), max(upheld, default=None))
+        return ObjectionStatus(sum(each.upheld is None for each in found), max(upheld, default=None))
 
 
-def certified(one: ACount) -> Moved:
+def certified(one: ACount) -> StepOutcome:
     command = asks.CertifyVote(command_id=uuid4(), vote_id=VOTE)
     objected = {"objections": one.objected(About.RESULT), "to_roll": one.objected(About.ROLL)}
     return results.certify(one.vote, command, COMMITTEE, **objected, now=one.now)
 
 
-def recounted(one: ACount) -> Moved:
+def recounted(one: ACount) -> StepOutcome:
     papers = len(one.settled())
     return counting.recount(one.vote, ROLL, COMMITTEE, one.ballots(), papers=papers, now=one.now)
 
 
-STEPS: dict[Step, Callable[[ACount], Moved]] = {
+STEPS: dict[Step, Callable[[ACount], StepOutcome]] = {
     Step.BEGIN_COUNT: lambda one: counting.begin_count(one.vote, COMMITTEE, now=one.now),
     Step.FINISH_COUNT: ACount.finish_count,
     Step.PUBLISH_RESULT: lambda one: results.publish_result(one.vote, COMMITTEE, now=one.now),

@@ -10,7 +10,7 @@ from contracts.governance.commands import hearings as asks
 from contracts.governance.commands.hearings import PlainStep
 from contracts.governance.views.hearings import Capacity, HearingState, Side
 from contracts.vocabulary import Role
-from services.governance.hearing.guards import Facts
+from services.governance.hearing.guards import GuardInput
 from services.governance.hearing.hearing import Hearing, Registration
 from tests.unit.governance.builders import an_id
 from tests.unit.governance.neighbours import NOW
@@ -96,8 +96,8 @@ def facts(
     by: Role = Role.COMMITTEE,
     now: datetime = NOW,
     **more: Any,
-) -> Facts:
-    return Facts(by=by, now=now, hearing=hearing, registrations=registrations, **more)
+) -> GuardInput:
+    return GuardInput(by=by, now=now, hearing=hearing, registrations=registrations, **more)
 
 
 def speeches_of(hearing: Hearing) -> list[tuple[UUID, bool, bool]]:

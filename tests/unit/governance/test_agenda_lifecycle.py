@@ -4,7 +4,16 @@ import pytest
 
 from chassis.lifecycle import Trigger
 from chassis.refusal import IllegalTransition
-from services.governance.meeting.lifecycle import OPEN, RESOLVED, TABLE, By, Facts, State, Step, transition
+from services.governance.meeting.lifecycle import (
+    OPEN,
+    RESOLVED,
+    TABLE,
+    By,
+    GuardInput,
+    State,
+    Step,
+    transition,
+)
 
 ALLOWED = {(row.source, row.kind, row.step) for row in TABLE}
 COMMANDS_NOT_ALLOWED = [
@@ -38,12 +47,12 @@ def test_only_a_resolution_is_told() -> None:
 @pytest.mark.parametrize(("state", "step"), COMMANDS_NOT_ALLOWED)
 def test_a_command_without_a_row_is_refused(state: State | None, step: Step) -> None:
     with pytest.raises(IllegalTransition):
-        transition(state, step, Facts(by=By.DISPATCHER))
+        transition(state, step, GuardInput(by=By.DISPATCHER))
 
 
 @pytest.mark.parametrize(("state", "step"), FACTS_NOT_ALLOWED)
 def test_a_fact_without_a_row_is_late_and_raises_nothing(state: State | None, step: Step) -> None:
-    assert transition(state, step, Facts(by=By.INTAKE), kind=Trigger.FACT) is None
+    assert transition(state, step, GuardInput(by=By.INTAKE), kind=Trigger.FACT) is None
 
 
 def test_every_state_is_either_open_or_resolved() -> None:

@@ -14,7 +14,7 @@ from contracts.governance.views.rules import Counts
 from contracts.vocabulary import Role
 from services.governance.assembly import deciding, errors
 from services.governance.assembly.assembly import Assembly
-from services.governance.assembly.guards import Facts
+from services.governance.assembly.guards import GuardInput
 from services.governance.assembly.lifecycle import TABLE, Step, transition
 from services.governance.assembly.repository import Assemblies
 from services.governance.errors import (
@@ -58,7 +58,7 @@ def called(**changes: Any) -> Assembly:
 
 
 def taken(assembly: Assembly, step: str, reason: str = "", *, now: datetime = HELD_AT) -> Assembly:
-    return deciding.take(assembly, PlainAssemblyStep(step), reason, by=THE_COMMITTEE, now=now)
+    return deciding.take_plain_step(assembly, PlainAssemblyStep(step), reason, by=THE_COMMITTEE, now=now)
 
 
 def an_open_one(present: int = 187, **changes: Any) -> Assembly:
@@ -90,7 +90,7 @@ def published(**changes: Any) -> Assembly:
 def test_a_step_without_a_row_is_refused() -> None:
     for state, step in REFUSED:
         with pytest.raises(IllegalTransition):
-            transition(state, step, Facts(by=Role.COMMITTEE, now=NOW))
+            transition(state, step, GuardInput(by=Role.COMMITTEE, now=NOW))
 
 
 def test_no_chair_can_skip_a_stage() -> None:

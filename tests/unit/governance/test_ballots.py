@@ -11,7 +11,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from services.governance.vote.ballot import Ballot, leaf_of, receipt_of
-from services.governance.vote.bundle.format import MARK, bundle, digest_of, root_of, without_ballots, written
+from services.governance.vote.bundle.format import MARK, bundle, digest_of, encode, root_of, without_ballots
 from services.governance.vote.tally import Total, tally
 from tests.support.ballots import (
     DISTRICT,
@@ -123,7 +123,7 @@ def test_a_secret_bundle_names_no_entitlement_beside_a_ballot() -> None:
 
 def test_what_the_public_has_of_an_open_vote_has_the_same_signature_and_no_ballot() -> None:
     whole = bundle(an_open_vote(), district=DISTRICT, key=public_of(KEY), sign=sign)
-    public = json.loads(written(without_ballots(whole)))
+    public = json.loads(encode(without_ballots(whole)))
     assert "ballots" not in public
     assert public["signature"] == whole["signature"]
     assert digest_of(public) == digest_of(whole)

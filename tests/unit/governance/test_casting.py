@@ -9,7 +9,7 @@ from chassis.principal import SHARED_PHONE, the_system
 from chassis.refusal import Forbidden
 from contracts.governance.commands.votes import CastBallot
 from contracts.governance.views.votes import BallotMode, Standing
-from services.governance.vote.casting import Cast, Channel, OpenBallot, Participation, cast
+from services.governance.vote.casting import CastOutcome, Channel, OpenBallot, Participation, cast
 from services.governance.vote.errors import (
     BallotUnfit,
     NotOnRoll,
@@ -28,14 +28,14 @@ SHARED = entries(1, area=8_000, electors=3)[0]
 MOMENT = timedelta(microseconds=1)
 
 
-def take(vote: Vote | None = None, command: CastBallot | None = None, **changes: Any) -> Cast:
+def take(vote: Vote | None = None, command: CastBallot | None = None, **changes: Any) -> CastOutcome:
     given: dict[str, Any] = {"used": None, "before": (), "now": NOW, "by": elector(0), "entry": OWN}
     given |= changes
     by, entry = given.pop("by"), given.pop("entry")
     return cast(vote or a_vote(), entry, command or a_ballot(0), by, **given)
 
 
-def named(taken: Cast) -> OpenBallot:
+def named(taken: CastOutcome) -> OpenBallot:
     assert taken.named is not None
     return taken.named
 
@@ -134,7 +134,7 @@ def test_a_second_secret_ballot_is_refused_whatever_it_says(choice: str) -> None
 
 def second(
     choice: str, *, by: int, before: tuple[OpenBallot, ...], channel: Channel = Channel.ONLINE
-) -> Cast:
+) -> CastOutcome:
     vote = a_vote(mode=BallotMode.OPEN)
     used_by = used(channel)
     return take(vote, a_ballot(0, choice), by=elector(by), entry=SHARED, used=used_by, before=before)

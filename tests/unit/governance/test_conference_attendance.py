@@ -3,7 +3,7 @@ from typing import Any
 import pytest
 
 from services.governance.errors import QuorumMissed
-from services.governance.meeting.attendance import Attendance, has_quorum, quorate, take_attendance_of
+from services.governance.meeting.attendance import Attendance, check_quorum, has_quorum, take_attendance_of
 from services.governance.meeting.errors import AttendanceUnfit, UnknownMeeting
 from tests.unit.governance.builders import NOW, a_meeting, taking_attendance
 
@@ -20,14 +20,14 @@ def test_more_than_half_of_the_members_are_a_quorum(members: int, present: int, 
     attendance = taken(members=members, present=present)
     assert has_quorum(attendance) == enough
     if enough:
-        quorate(attendance)
+        check_quorum(attendance)
     else:
         with pytest.raises(QuorumMissed):
-            quorate(attendance)
+            check_quorum(attendance)
 
 
 def test_a_meeting_whose_attendance_nobody_recorded_decides_as_it_did() -> None:
-    quorate(None)
+    check_quorum(None)
 
 
 @pytest.mark.parametrize(

@@ -13,8 +13,8 @@ from services.governance.meeting.meeting import (
     convene,
     decline,
     item_id_of,
-    on_agenda_of,
     put_on_agenda,
+    require_on_agenda,
 )
 from services.refusals import TextTooLong, TextTooShort
 from tests.unit.governance.builders import (
@@ -101,7 +101,7 @@ def test_what_is_not_on_this_meetings_agenda_is_unknown_to_it() -> None:
         (an_item(State.ON_AGENDA), another),
     ]:
         with pytest.raises(UnknownItem):
-            on_agenda_of(item, meeting)
+            require_on_agenda(item, meeting)
 
 
 @pytest.mark.parametrize(

@@ -5,7 +5,7 @@ import msgspec
 import pytest
 
 from contracts.governance.views.rules import Counts, Electorate, Subject
-from services.governance.rule.deciding import decide, demanded, is_valid
+from services.governance.rule.deciding import check_demand, decide, is_valid
 from services.governance.rule.errors import ImpossibleCounts, MissingCount, UnknownRule
 from services.governance.rule.rules import RULES, rule_hash, rule_of, rules_in_force
 
@@ -155,7 +155,7 @@ def test_enough_ask_from_exactly_this_number_on(edge: Edge) -> None:
         demand.met
         for half in _around(edge)
         for counts in half
-        if (demand := demanded(rule_of(edge.code), counts)) is not None
+        if (demand := check_demand(rule_of(edge.code), counts)) is not None
     ]
     assert met == [False, False, True, True]
 
@@ -238,7 +238,7 @@ def test_of_nobody_nothing_is_decided_or_demanded(rule: object) -> None:
     outcome = decide(rule, nothing)
     assert (outcome.valid, outcome.passed) == (False, None)
     assert outcome.decided_by.endswith(": 0 of 0")
-    demand = demanded(rule, nothing)
+    demand = check_demand(rule, nothing)
     assert demand is None or not demand.met
 
 
@@ -250,13 +250,13 @@ def test_owners_without_area_decide_nothing_though_their_heads_agree() -> None:
 
 def test_one_way_of_demanding_is_enough_and_may_stand_alone() -> None:
     rule = rule_of("CN-2026.residents")
-    both = demanded(rule, Counts(a=10, N=6000, r=34, reps=100))
+    both = check_demand(rule, Counts(a=10, N=6000, r=34, reps=100))
     assert both is not None
     assert (both.met, both.decided_by) == (True, "3r >= reps: 102 > 100")
-    neither = demanded(rule, Counts(a=10, N=6000, r=33, reps=100))
+    neither = check_demand(rule, Counts(a=10, N=6000, r=33, reps=100))
     assert neither is not None
     assert neither.decided_by == "10a >= N: 100 < 6000 and 3r >= reps: 99 < 100"
-    assert demanded(rule_of("CN-2026.election"), Counts()) is None
+    assert check_demand(rule_of("CN-2026.election"), Counts()) is None
 
 
 @pytest.mark.parametrize("missing", ["n", "p", "y"])
@@ -266,7 +266,7 @@ def test_a_count_that_is_missing_is_named(missing: str) -> None:
         decide(rule_of("CN-2026.residents"), counts)
     assert refused.value.fields == {"field": missing}
     with pytest.raises(MissingCount):
-        demanded(rule_of("CN-2026.residents"), Counts())
+        check_demand(rule_of("CN-2026.residents"), Counts())
 
 
 @pytest.mark.parametrize(

@@ -7,13 +7,13 @@ from contracts.governance.commands.elections import Candidate
 from contracts.governance.views.elections import NominatedBy, RunOff
 from contracts.governance.views.rules import Counts, Subject
 from services.governance.election.candidates import slate
-from services.governance.election.mandates import give
+from services.governance.election.mandates import validate_mandate
 from services.governance.rule.rules import RULES, rule_of
 from services.governance.vote import errors
 from services.governance.vote.casting import Mandate
 from services.governance.vote.counting import elect, run_off, run_off_rule
-from services.governance.vote.election_guards import seats_are_an_elections
-from services.governance.vote.guards import Facts
+from services.governance.vote.election_guards import seats_valid
+from services.governance.vote.guards import GuardInput
 from services.governance.vote.tally import Total
 from tests.unit.governance.builders import NOW
 
@@ -101,10 +101,10 @@ def test_more_stand_than_there_are_seats() -> None:
 
 @pytest.mark.parametrize("seats", [None, 0, 10])
 def test_a_committee_has_at_most_nine_seats(seats: int | None) -> None:
-    facts = Facts(by="committee", now=NOW, today=NOW.date(), subject=Subject.ELECTION, seats=seats)
+    facts = GuardInput(by="committee", now=NOW, today=NOW.date(), subject=Subject.ELECTION, seats=seats)
     with pytest.raises(errors.TooManySeats):
-        seats_are_an_elections(facts)
-    seats_are_an_elections(msgspec.structs.replace(facts, seats=9))
+        seats_valid(facts)
+    seats_valid(msgspec.structs.replace(facts, seats=9))
 
 
 def test_nobody_stands_twice() -> None:
@@ -143,7 +143,7 @@ def a_mandate(*, giver: UUID, holder: UUID, sha256: str) -> Mandate:
 
 
 def mandated(giver: int, holder: int, *given: tuple[int, int], rule: str = "CN-2026.election") -> Mandate:
-    return give(
+    return validate_mandate(
         a_mandate(giver=ELECTORS[giver], holder=ELECTORS[holder], sha256=SCAN),
         rule_of(rule),
         given=[a_mandate(giver=ELECTORS[a], holder=ELECTORS[b], sha256=SCAN) for a, b in given],
@@ -173,7 +173,7 @@ def test_a_mandate_is_given_once_to_another_elector_who_does_not_stand() -> None
 )
 def test_both_are_on_the_roll(giver: UUID, holder: UUID) -> None:
     with pytest.raises(errors.HolderUnfit):
-        give(
+        validate_mandate(
             a_mandate(giver=giver, holder=holder, sha256=SCAN),
             rule_of("CN-2026.election"),
             given=(),
@@ -185,7 +185,7 @@ def test_both_are_on_the_roll(giver: UUID, holder: UUID) -> None:
 @pytest.mark.parametrize("sha256", ["", "A" * 64, "a" * 63])
 def test_a_mandate_is_written(sha256: str) -> None:
     with pytest.raises(errors.NotWritten):
-        give(
+        validate_mandate(
             a_mandate(giver=ELECTORS[8], holder=ELECTORS[9], sha256=sha256),
             rule_of("CN-2026.election"),
             given=(),

@@ -8,7 +8,7 @@ from contracts.governance.commands.hearings import PlainStep, RecordOpinion, Sig
 from contracts.governance.views.hearings import HearingState, Side
 from contracts.vocabulary import Evidence, MediaKind, Role
 from services.governance.hearing import errors, stages, taking_part
-from services.governance.hearing.guards import Facts
+from services.governance.hearing.guards import GuardInput
 from services.governance.hearing.hearing import Hearing, Registration, Speech
 from services.refusals import TextTooShort
 from tests.unit.governance.builders import an_id
@@ -43,10 +43,12 @@ def giving(hearing: Hearing, one: Registration, *, minutes: float) -> Hearing:
 
 
 def ending(hearing: Hearing, *, minutes: float) -> Hearing:
-    return stages.take(hearing, PlainStep.END_SPEECH, "", facts(hearing, now=NOW + minutes * A_MINUTE))
+    return stages.take_plain_step(
+        hearing, PlainStep.END_SPEECH, "", facts(hearing, now=NOW + minutes * A_MINUTE)
+    )
 
 
-def at_the_desk(hearing: Hearing, *registrations: Registration, **more: Any) -> Facts:
+def at_the_desk(hearing: Hearing, *registrations: Registration, **more: Any) -> GuardInput:
     return facts(hearing, *registrations, by=Role.CLERK, **more)
 
 
@@ -111,10 +113,10 @@ def test_one_speaks_at_a_time_and_no_longer_than_the_limit() -> None:
     with pytest.raises(errors.FloorTaken):
         giving(hearing, CON, minutes=4.9)
     with pytest.raises(errors.FloorTaken):
-        stages.take(hearing, PlainStep.CLOSE, "", facts(hearing, now=NOW + A_MINUTE))
+        stages.take_plain_step(hearing, PlainStep.CLOSE, "", facts(hearing, now=NOW + A_MINUTE))
     after = giving(hearing, CON, minutes=9)
     assert after.speeches[0].ended_at == NOW + 5 * A_MINUTE
-    closed = stages.take(after, PlainStep.CLOSE, "", facts(after, now=NOW + 20 * A_MINUTE))
+    closed = stages.take_plain_step(after, PlainStep.CLOSE, "", facts(after, now=NOW + 20 * A_MINUTE))
     assert closed.speeches[1].ended_at == NOW + 14 * A_MINUTE
     with pytest.raises(errors.FloorFree):
         ending(a_hearing(State.OPEN), minutes=0)
@@ -129,10 +131,12 @@ def test_a_pause_takes_no_time_from_a_speaker() -> None:
         (PlainStep.RESUME_SPEECH, 13),
         (PlainStep.PAUSE_SPEECH, 14),
     ):
-        hearing = stages.take(hearing, step, "", facts(hearing, now=NOW + minute * A_MINUTE))
+        hearing = stages.take_plain_step(hearing, step, "", facts(hearing, now=NOW + minute * A_MINUTE))
     with pytest.raises(errors.FloorTaken):
         giving(hearing, CON, minutes=60)
-    hearing = stages.take(hearing, PlainStep.RESUME_SPEECH, "", facts(hearing, now=NOW + 15 * A_MINUTE))
+    hearing = stages.take_plain_step(
+        hearing, PlainStep.RESUME_SPEECH, "", facts(hearing, now=NOW + 15 * A_MINUTE)
+    )
     after = giving(hearing, CON, minutes=20)
     assert after.speeches[0].ended_at == NOW + 16 * A_MINUTE
 
@@ -204,14 +208,14 @@ def test_the_minutes_are_complete_when_everybody_has_signed_or_refused() -> None
     hearing = a_hearing(State.CLOSED, minutes="听证会笔录")
     away = changed(CON, present=False)
     with pytest.raises(errors.SignaturesMissing) as refused:
-        stages.take(hearing, PlainStep.COMPLETE_MINUTES, "", facts(hearing, PRO, OTHER_PRO, away))
+        stages.take_plain_step(hearing, PlainStep.COMPLETE_MINUTES, "", facts(hearing, PRO, OTHER_PRO, away))
     assert refused.value.fields == {"missing": 2}
     everybody = (changed(PRO, signed=True), changed(OTHER_PRO, signed=False), away)
-    complete = stages.take(hearing, PlainStep.COMPLETE_MINUTES, "", facts(hearing, *everybody))
+    complete = stages.take_plain_step(hearing, PlainStep.COMPLETE_MINUTES, "", facts(hearing, *everybody))
     assert complete.state is State.MINUTES_SIGNED
     without = a_hearing(State.CLOSED)
     with pytest.raises(errors.MinutesMissing):
-        stages.take(without, PlainStep.COMPLETE_MINUTES, "", facts(without, *everybody))
+        stages.take_plain_step(without, PlainStep.COMPLETE_MINUTES, "", facts(without, *everybody))
 
 
 def opinion(name: str = "opinion", text: str = "赞成兴办") -> RecordOpinion:

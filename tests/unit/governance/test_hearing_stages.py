@@ -15,7 +15,7 @@ from contracts.vocabulary import Role
 from services.governance.errors import NoticeTooShort, QuorumMissed, TooEarly
 from services.governance.hearing import errors, stages
 from services.governance.hearing.drawing import draw, seed_of
-from services.governance.hearing.guards import Facts
+from services.governance.hearing.guards import GuardInput
 from services.governance.hearing.hearing import Hearing, Opinion, Registration
 from services.governance.hearing.lifecycle import OVER, TABLE, Step, transition
 from services.refusals import TextTooLong, TextTooShort
@@ -53,7 +53,7 @@ IN_ORDER = [
 def test_a_step_without_a_row_is_refused() -> None:
     for state, step in REFUSED:
         with pytest.raises(IllegalTransition):
-            transition(state, step, Facts(by=Role.COMMITTEE, now=NOW))
+            transition(state, step, GuardInput(by=Role.COMMITTEE, now=NOW))
 
 
 def test_no_chair_can_skip_a_stage() -> None:
@@ -147,7 +147,7 @@ def test_a_hearing_that_is_called_again_draws_its_panel_anew() -> None:
     assert [(each.seat, each.present) for each in again.registrations] == [(None, False)]
 
 
-def drawing(hearing: Hearing, people: list[Registration], value: str = VALUE) -> stages.Seated:
+def drawing(hearing: Hearing, people: list[Registration], value: str = VALUE) -> stages.StageOutcome:
     return stages.lock_seats(hearing, facts(hearing, *people, now=UNTIL, public_value=value))
 
 
@@ -212,13 +212,15 @@ def test_two_thirds_of_the_panel_are_a_quorum(here: int, panel: int, *, enough: 
     hearing = a_hearing(State.CHECK_IN)
     at = facts(hearing, *people, now=HELD_AT)
     if enough:
-        assert stages.take(hearing, PlainStep.OPEN, "", at).state is State.OPEN
+        assert stages.take_plain_step(hearing, PlainStep.OPEN, "", at).state is State.OPEN
     else:
         with pytest.raises(QuorumMissed) as refused:
-            stages.take(hearing, PlainStep.OPEN, "", at)
+            stages.take_plain_step(hearing, PlainStep.OPEN, "", at)
         assert refused.value.fields == {"present": here, "panel": panel}
     with pytest.raises(TooEarly):
-        stages.take(hearing, PlainStep.OPEN, "", facts(hearing, *people, now=HELD_AT - timedelta(seconds=1)))
+        stages.take_plain_step(
+            hearing, PlainStep.OPEN, "", facts(hearing, *people, now=HELD_AT - timedelta(seconds=1))
+        )
 
 
 @pytest.mark.parametrize(
@@ -234,8 +236,8 @@ def test_whoever_stops_or_ends_a_hearing_says_why(state: State, step: PlainStep)
     hearing = a_hearing(state)
     for reason, refusal in ((" ", TextTooShort), ("长" * 5_001, TextTooLong)):
         with pytest.raises(refusal):
-            stages.take(hearing, step, reason, facts(hearing))
-    assert stages.take(hearing, step, "事出有因", facts(hearing)).reason == "事出有因"
+            stages.take_plain_step(hearing, step, reason, facts(hearing))
+    assert stages.take_plain_step(hearing, step, "事出有因", facts(hearing)).reason == "事出有因"
 
 
 def test_no_report_without_an_answer_to_every_opinion() -> None:
@@ -257,8 +259,8 @@ def test_no_report_without_an_answer_to_every_opinion() -> None:
 def test_a_hearing_is_archived_once_everything_it_led_to_is_done() -> None:
     hearing = a_hearing(State.FOLLOW_UP)
     with pytest.raises(errors.WorkNotDone):
-        stages.take(hearing, PlainStep.ARCHIVE, "", facts(hearing, work_open=1))
-    assert stages.take(hearing, PlainStep.ARCHIVE, "", facts(hearing)).state is State.ARCHIVED
+        stages.take_plain_step(hearing, PlainStep.ARCHIVE, "", facts(hearing, work_open=1))
+    assert stages.take_plain_step(hearing, PlainStep.ARCHIVE, "", facts(hearing)).state is State.ARCHIVED
 
 
 @pytest.mark.parametrize("number", [0, 21])

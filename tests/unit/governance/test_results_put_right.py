@@ -18,7 +18,7 @@ from services.governance.vote.ballot import Ballot
 from services.governance.vote.errors import ObjectionUpheld, SlipsMissing
 from services.governance.vote.lifecycle import FINAL, State, Step
 from services.governance.vote.results import Objection
-from services.governance.vote.vote import Objected
+from services.governance.vote.vote import ObjectionStatus
 from tests.support.examples import examples
 from tests.unit.governance.a_count import CLERKS, ELECTORATE, ACount, Envelope
 from tests.unit.governance.a_vote import DAY, VOTE, a_vote, entitlement
@@ -103,7 +103,7 @@ class Count(ACount):
     def nothing_that_was_noticed_is_certified(self) -> None:
         if self.vote.state in {State.CERTIFIED, State.REJECTED}:
             assert self.objected(About.RESULT).open == 0
-            assert self.objected(About.ROLL) == Objected()
+            assert self.objected(About.ROLL) == ObjectionStatus()
             for envelope in self.noticed:
                 assert self.slips[self.slip_id(envelope)].counted.choice == (envelope.choice,)
             counted = [each.choice for each in self.ballots()]

@@ -6,7 +6,7 @@ import msgspec
 import pytest
 
 from contracts.registry.events import RollEntry
-from services.governance.roll.roll import Roll, difference, is_expected, receive
+from services.governance.roll.roll import Roll, first_mismatch, is_expected, receive
 from tests.unit.governance.a_vote import a_roll, answers, entries
 from tests.unit.governance.builders import NOW
 
@@ -59,14 +59,14 @@ def test_a_roll_that_says_something_else_of_itself_is_faulty_and_raises_nothing(
 
 def test_an_entry_changed_added_or_dropped_afterwards_is_seen() -> None:
     roll = a_roll(area=7_550)
-    assert difference(roll, ROLL_OF_12) is None
-    assert difference(roll, reversed(ROLL_OF_12)) is None
+    assert first_mismatch(roll, ROLL_OF_12) is None
+    assert first_mismatch(roll, reversed(ROLL_OF_12)) is None
     bought = msgspec.structs.replace(ROLL_OF_12[0], electors=(uuid4(),))
-    assert difference(roll, (bought, *ROLL_OF_12[1:])) == "root"
-    assert difference(roll, ROLL_OF_12[1:]) == "count"
-    assert difference(roll, (*ROLL_OF_12, ROLL_OF_12[0])) == "count"
+    assert first_mismatch(roll, (bought, *ROLL_OF_12[1:])) == "root"
+    assert first_mismatch(roll, ROLL_OF_12[1:]) == "count"
+    assert first_mismatch(roll, (*ROLL_OF_12, ROLL_OF_12[0])) == "count"
     bigger = msgspec.structs.replace(ROLL_OF_12[0], area_hundredths_m2=7_551)
-    assert difference(roll, (bigger, *ROLL_OF_12[1:])) == "area_hundredths_m2"
+    assert first_mismatch(roll, (bigger, *ROLL_OF_12[1:])) == "area_hundredths_m2"
 
 
 def test_a_chunk_that_came_before_or_is_of_no_such_number_is_late() -> None:

@@ -15,7 +15,7 @@ from services.governance.topic.errors import (
     UnknownSubject,
     UnknownTopic,
 )
-from services.governance.topic.guards import Facts
+from services.governance.topic.guards import GuardInput
 from services.governance.topic.lifecycle import TABLE, Step, transition
 from services.governance.topic.subjects import SUBJECTS
 from services.refusals import TextTooLong, TextTooShort
@@ -32,7 +32,7 @@ RAISED, ADMITTED = TopicState.RAISED, TopicState.ADMITTED
 @pytest.mark.parametrize(("state", "step"), REFUSED)
 def test_a_step_without_a_row_is_refused(state: TopicState | None, step: Step) -> None:
     with pytest.raises(IllegalTransition):
-        transition(state, step, Facts(by=Role.COMMITTEE))
+        transition(state, step, GuardInput(by=Role.COMMITTEE))
 
 
 def test_a_topic_that_is_over_is_over() -> None:
@@ -51,10 +51,10 @@ def test_a_listed_topic_never_skips_its_hearing() -> None:
     assert topic.hearing_required
     assert not decisions.may_be_decided(topic)
     with pytest.raises(HearingRequired):
-        decisions.decidable(topic, "c01")
+        decisions.require_decidable(topic, "c01")
     with pytest.raises(HearingRequired):
         decisions.decide(topic, by=Role.COMMITTEE)
-    heard = decisions.heard(topic, hearing_id=an_id("hearing"), by=Role.COMMITTEE)
+    heard = decisions.record_hearing(topic, hearing_id=an_id("hearing"), by=Role.COMMITTEE)
     assert decisions.may_be_decided(heard)
     assert decisions.decide(heard, by=Role.COMMITTEE).state is TopicState.DECIDED
 
@@ -73,10 +73,10 @@ def test_only_an_admitted_topic_is_decided(state: TopicState) -> None:
 
 def test_a_topic_is_decided_where_it_belongs() -> None:
     topic = a_topic(ADMITTED, hearing_id=an_id("hearing"))
-    assert decisions.decidable(topic, "c01") is topic
+    assert decisions.require_decidable(topic, "c01") is topic
     for found, community in ((topic, "c02"), (None, "c01")):
         with pytest.raises(UnknownTopic):
-            decisions.decidable(found, community)
+            decisions.require_decidable(found, community)
 
 
 def test_the_committee_corrects_a_subject_but_takes_no_hearing_away() -> None:

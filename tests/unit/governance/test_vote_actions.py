@@ -7,16 +7,16 @@ import pytest
 
 from contracts.governance.views.actions import DecisionAction, DecisionLack
 from services.governance.topic import wording
-from services.governance.vote.actions import Known, actions_of, next_of
+from services.governance.vote.actions import VoteContext, actions_of, next_step
 from services.governance.vote.lifecycle import State, Step
-from services.governance.vote.results import AllObjected
+from services.governance.vote.results import ObjectionCounts
 from services.governance.vote.vote import Vote
 from tests.unit.governance.a_vote import COMMITTEE, DAY, a_roll, a_vote
 from tests.unit.governance.builders import NOW, somebody
 
 
 def offered(vote: Vote, step: Step, **known: Any) -> DecisionAction:
-    found = actions_of(vote, Known(**{"roll": a_roll(), **known}), COMMITTEE, now=NOW)
+    found = actions_of(vote, VoteContext(**{"roll": a_roll(), **known}), COMMITTEE, now=NOW)
     return next(each for each in found if each.step == step)
 
 
@@ -28,18 +28,18 @@ def test_a_draft_is_offered_the_rules_that_fit_it() -> None:
 
 def test_an_important_draft_is_studied_before_it_has_a_rule() -> None:
     vote = a_vote(State.DRAFT, rule=None, important=True)
-    assert next_of(vote, Known()) is Step.RECORD_STUDY
+    assert next_step(vote, VoteContext()) is Step.RECORD_STUDY
     assert offered(vote, Step.BIND_RULE).lacks == (DecisionLack(code="not_studied"),)
 
 
 def test_a_listed_subject_lacks_its_hearing() -> None:
-    vote, about = a_vote(State.DRAFT, rule=None), wording.named("public_facility")
+    vote, about = a_vote(State.DRAFT, rule=None), wording.from_code("public_facility")
     assert offered(vote, Step.BIND_RULE, about=about).lacks == (DecisionLack(code="hearing_required"),)
     assert not offered(vote, Step.BIND_RULE, about=about, heard=True).lacks
 
 
 def test_a_roll_is_frozen_once_every_objection_has_an_answer() -> None:
-    found = offered(a_vote(State.ROLL_PUBLISHED), Step.FREEZE_ROLL, to_roll=AllObjected(open=1, all=3))
+    found = offered(a_vote(State.ROLL_PUBLISHED), Step.FREEZE_ROLL, to_roll=ObjectionCounts(open=1, all=3))
     assert found.lacks == (DecisionLack(code="objections_open", there=2, needed=3),)
 
 
@@ -66,16 +66,16 @@ def test_a_result_is_certified_after_its_days() -> None:
 
 def test_answering_is_offered_while_an_objection_waits() -> None:
     vote = a_vote(State.ROLL_PUBLISHED)
-    steps = [each.step for each in actions_of(vote, Known(roll=a_roll()), COMMITTEE, now=NOW)]
+    steps = [each.step for each in actions_of(vote, VoteContext(roll=a_roll()), COMMITTEE, now=NOW)]
     assert Step.ANSWER_OBJECTION not in steps
-    assert offered(vote, Step.ANSWER_OBJECTION, to_roll=AllObjected(open=1, all=1))
+    assert offered(vote, Step.ANSWER_OBJECTION, to_roll=ObjectionCounts(open=1, all=1))
 
 
 def test_another_committee_is_offered_nothing() -> None:
     stranger = somebody("other", "committee", community="c02")
-    assert not actions_of(a_vote(State.DRAFT), Known(), stranger, now=NOW)
+    assert not actions_of(a_vote(State.DRAFT), VoteContext(), stranger, now=NOW)
 
 
 @pytest.mark.parametrize("state", [State.NOTICED, State.OPEN, State.CERTIFIED, State.VOIDED])
 def test_a_vote_that_waits_or_has_ended_has_no_next_step(state: State) -> None:
-    assert next_of(a_vote(state, opens_at=NOW + timedelta(days=1)), Known()) is None
+    assert next_step(a_vote(state, opens_at=NOW + timedelta(days=1)), VoteContext()) is None

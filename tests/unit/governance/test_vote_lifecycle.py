@@ -4,7 +4,7 @@ import pytest
 
 from chassis.lifecycle import Trigger
 from chassis.refusal import Forbidden, IllegalTransition
-from services.governance.vote.guards import Facts
+from services.governance.vote.guards import GuardInput
 from services.governance.vote.lifecycle import (
     CASTING,
     FINAL,
@@ -25,7 +25,7 @@ NOT_ALLOWED = [
     for state, kind, step in product((None, *State), Trigger, Step)
     if (state, kind, step) not in ALLOWED
 ]
-FACTS = Facts(by=By.SYSTEM, now=NOW, today=NOW.date())
+FACTS = GuardInput(by=By.SYSTEM, now=NOW, today=NOW.date())
 WALK = [
     (Step.DRAFT, "draft"),
     (Step.RECORD_STUDY, "studied"),
@@ -89,7 +89,7 @@ def test_a_ballot_is_taken_from_the_notice_to_the_end_and_the_clock_decides_betw
 def test_a_row_is_for_its_roles_alone(row: Row) -> None:
     for by in set(By) - row.roles:
         with pytest.raises(Forbidden):
-            transition(row.source, row.step, Facts(by=by, now=NOW, today=NOW.date()))
+            transition(row.source, row.step, GuardInput(by=by, now=NOW, today=NOW.date()))
 
 
 def test_only_the_centre_stops_a_vote_that_has_opened() -> None:

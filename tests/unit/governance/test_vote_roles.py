@@ -21,18 +21,18 @@ from services.governance.election.mandates import give_mandate, revoke_mandate
 from services.governance.election.naming import name_candidates, withdraw_candidate
 from services.governance.roll.repository import Entries, Rolls
 from services.governance.rule.rules import rule_of
-from services.governance.topic.wording import Recognised
+from services.governance.topic.wording import SubjectMatch
 from services.governance.vote import counting, results
 from services.governance.vote import drafting as drafts
 from services.governance.vote import vote as decisions
 from services.governance.vote.ballot import Ballot
 from services.governance.vote.casting import Mandate
-from services.governance.vote.drafting import Before
+from services.governance.vote.drafting import RelatedVotes
 from services.governance.vote.handlers import roll_answered
 from services.governance.vote.lifecycle import TABLE, VOTE, State, Step
 from services.governance.vote.repository import Votes
 from services.governance.vote.results import Objection
-from services.governance.vote.vote import Objected, Vote
+from services.governance.vote.vote import ObjectionStatus, Vote
 from tests.support.electing import a_candidate
 from tests.support.memory import MemoryService
 from tests.support.roles import check_roles_count
@@ -86,17 +86,17 @@ def all_of(store: Any, _: Any) -> list[Any]:
 
 
 def timed(vote: Vote, _: Principal) -> None:
-    assert decisions.run(vote, quorum_met=vote.extended_until is None, now=NOW + DAY) is not None
+    assert decisions.take_timed_step(vote, quorum_met=vote.extended_until is None, now=NOW + DAY) is not None
 
 
 Move = Callable[[Vote, Principal], object]
 MOVES: dict[Step, Move] = {
-    Step.DRAFT: lambda _, who: drafts.draft(drafting(), who, community="c01", before=Before(), now=NOW),
+    Step.DRAFT: lambda _, who: drafts.draft(drafting(), who, community="c01", before=RelatedVotes(), now=NOW),
     Step.EDIT: lambda vote, who: drafts.edit(
         vote,
         msgspec.convert({**msgspec.to_builtins(drafting()), "title": "建设托儿所"}, asks.EditDraft),
         who,
-        before=Before(),
+        before=RelatedVotes(),
         now=NOW,
     ),
     Step.TAKE_BACK: lambda vote, who: drafts.take_back(vote, who, now=NOW),
@@ -104,7 +104,7 @@ MOVES: dict[Step, Move] = {
         vote, asks.RecordStudy(**IT, studied_on=AS_OF, text=TEXT), who, now=NOW
     ),
     Step.BIND_RULE: lambda vote, who: decisions.bind_rule(
-        vote, rule_of("CN-2026.residents"), who, in_force=True, about=Recognised(), heard=False, now=NOW
+        vote, rule_of("CN-2026.residents"), who, in_force=True, about=SubjectMatch(), heard=False, now=NOW
     ),
     Step.REQUEST_ROLL: lambda vote, who: decisions.request_roll(
         vote, a_roll(fault="root"), asks.RequestRoll(**IT, as_of=AS_OF), who, now=NOW
@@ -115,7 +115,7 @@ MOVES: dict[Step, Move] = {
         vote, OBJECTION, asks.AnswerObjection(**ANSWER, upheld=vote.void_reason is not None), who, now=NOW
     ),
     Step.FREEZE_ROLL: lambda vote, who: decisions.freeze_roll(
-        vote, a_roll(), who, difference=None, objections=Objected(), now=NOW + 30 * DAY
+        vote, a_roll(), who, difference=None, objections=ObjectionStatus(), now=NOW + 30 * DAY
     ),
     Step.NAME_CANDIDATES: lambda vote, who: name_candidates(
         vote, NameCandidates(**IT), who, electors=(), holders=(), election=None, now=NOW
@@ -133,7 +133,7 @@ MOVES: dict[Step, Move] = {
         a_roll(),
         asks.CorrectNotice(**IT, **TIMES, reason="时间有误"),
         who,
-        about=Recognised(),
+        about=SubjectMatch(),
         heard=False,
         now=NOW,
     ),
@@ -149,7 +149,12 @@ MOVES: dict[Step, Move] = {
         vote, a_roll(), who, BALLOTS, papers=vote.readings - 1, now=NOW
     ),
     Step.CERTIFY: lambda vote, who: results.certify(
-        vote, asks.CertifyVote(**IT), who, objections=Objected(), to_roll=Objected(), now=NOW + 30 * DAY
+        vote,
+        asks.CertifyVote(**IT),
+        who,
+        objections=ObjectionStatus(),
+        to_roll=ObjectionStatus(),
+        now=NOW + 30 * DAY,
     ),
     Step.ADD_WORK: lambda vote, who: results.add_work(vote, who, now=NOW),
     Step.VOID: lambda vote, who: results.void(vote, asks.VoidVote(**IT, reason="程序有误"), who, now=NOW),

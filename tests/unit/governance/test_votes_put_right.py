@@ -17,12 +17,12 @@ from services.governance.errors import ObjectionsOpen, RuleUnfit, TooEarly
 from services.governance.roll.repository import Entries
 from services.governance.rule.rules import rule_of
 from services.governance.topic.errors import HearingRequired
-from services.governance.vote.drafting import doubted
+from services.governance.vote.drafting import doubted_subjects
 from services.governance.vote.errors import ObjectionUpheld, PleaseConfirm
 from services.governance.vote.handlers import COMMANDS, roll_answered
 from services.governance.vote.lifecycle import State
 from services.governance.vote.repository import Corrections, ObjectionStore, Votes
-from services.governance.vote.vote import Objected, Vote, freeze_roll
+from services.governance.vote.vote import ObjectionStatus, Vote, freeze_roll
 from tests.support.memory import MemoryService
 from tests.unit.governance.a_vote import COMMITTEE, DAY, VOTE, a_roll, a_vote, answers, drafting, entries
 from tests.unit.governance.builders import NOW
@@ -36,7 +36,7 @@ class Committee:
 
     def __init__(self) -> None:
         self.now = NOW
-        self.objected = Objected()
+        self.objected = ObjectionStatus()
 
         def all_of(store: Any, roll_id: Any) -> list[Any]:
             written = [*self.service.journals[Entries], *store._kept, *store._staged]
@@ -142,19 +142,19 @@ def test_what_may_be_a_listed_subject_is_accepted_and_marked(
 ) -> None:
     committee.edit(title="库房", text="平时空着, 给谁用?", topic_subject=subject)
     assert committee.take(asks.BindRule, rule="CN-2026.residents").state is State.RULE_BOUND
-    assert doubted(committee.vote) == ("public_space",)
+    assert doubted_subjects(committee.vote) == ("public_space",)
 
 
 def test_a_vote_on_free_haircuts_needs_no_subject(committee: Committee) -> None:
     committee.edit(title="义务理发", text="是否免费为老人理发")
     assert committee.take(asks.BindRule, rule="CN-2026.residents").state is State.RULE_BOUND
-    assert doubted(committee.vote)
+    assert doubted_subjects(committee.vote)
 
 
 @pytest.mark.parametrize("text", ["是否成立合唱团?", "是否同意兴办一所幼儿园?"])
 def test_a_question_whose_words_are_clear_is_not_marked(committee: Committee, text: str) -> None:
     committee.edit(title="议题", text=text)
-    assert doubted(committee.vote) == ()
+    assert doubted_subjects(committee.vote) == ()
 
 
 def test_a_corrected_notice_leads_round_no_hearing(committee: Committee) -> None:
@@ -184,7 +184,7 @@ MISTAKES = {
         asks.CorrectNotice, opens_at=one.now + 12 * DAY, closes_at=one.now + 14 * DAY, reason="日期有误"
     ),
     "a day": lambda one: setattr(one, "now", one.now + DAY),
-    "an objection is upheld": lambda one: setattr(one, "objected", Objected(upheld_at=one.now)),
+    "an objection is upheld": lambda one: setattr(one, "objected", ObjectionStatus(upheld_at=one.now)),
 }
 
 
@@ -215,7 +215,7 @@ def refused_with(one: Committee, step: str) -> Refusal | None:
 def test_a_roll_to_which_an_objection_was_upheld_is_not_frozen(committee: Committee) -> None:
     committee.freeze()
     committee.take(asks.TakeBack)
-    committee.objected = Objected(upheld_at=NOW)
+    committee.objected = ObjectionStatus(upheld_at=NOW)
     with pytest.raises(ObjectionUpheld):
         committee.take(asks.FreezeRoll)
 
@@ -224,9 +224,9 @@ def test_a_roll_that_has_to_be_made_anew_is_not_waited_for() -> None:
     """An election's roll is open to objections for five days, and a new one begins them anew."""
     vote, roll = a_vote(State.ROLL_PUBLISHED, rule=rule_of("CN-2026.election")), a_roll()
     for objections, refusal in (
-        (Objected(open=1), ObjectionsOpen),
-        (Objected(upheld_at=NOW), ObjectionUpheld),
-        (Objected(), TooEarly),
+        (ObjectionStatus(open=1), ObjectionsOpen),
+        (ObjectionStatus(upheld_at=NOW), ObjectionUpheld),
+        (ObjectionStatus(), TooEarly),
     ):
         with pytest.raises(refusal):
             freeze_roll(vote, roll, COMMITTEE, difference=None, objections=objections, now=NOW)

@@ -1,4 +1,4 @@
-"""What a counted vote's bundle is made of, and the files that are handed out. Pure."""
+"""Assembles the content of a counted vote's bundle, and its downloadable files. Pure."""
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime
@@ -12,15 +12,15 @@ from contracts.registry.events import RollEntry
 from services.governance.roll.roll import Roll
 from services.governance.vote.ballot import Ballot
 from services.governance.vote.bundle.format import (
-    Closed,
-    Named,
+    BundleContent,
+    CandidateName,
     Object,
     Question,
     digest_of,
+    encode,
     without_ballots,
-    written,
 )
-from services.governance.vote.bundle.format import Roll as Frozen
+from services.governance.vote.bundle.format import Roll as FrozenRoll
 from services.governance.vote.tally import tally
 from services.governance.vote.vote import Vote
 
@@ -28,7 +28,7 @@ PART_BYTES = 512 * 1024
 
 
 class File(NamedTuple):
-    """A bundle as it is kept for one audience: what stands on the notice board, and its bytes."""
+    """The bundle file for one audience, with the digest and root for the notice board."""
 
     vote_id: UUID
     audience: Audience
@@ -45,12 +45,12 @@ class File(NamedTuple):
 
     @property
     def parts(self) -> Iterator[bytes]:
-        """The bytes in pieces that a message carries."""
+        """The content in chunks small enough for a message."""
         for at in range(0, len(self.content), PART_BYTES):
             yield self.content[at : at + PART_BYTES]
 
 
-def closed(
+def bundle_content(
     vote: Vote,
     roll: Roll,
     entries: Sequence[RollEntry],
@@ -58,26 +58,26 @@ def closed(
     *,
     participated: int,
     corrections: Sequence[VoteCorrection] = (),
-) -> Closed:
-    """Return a counted vote as its bundle tells it."""
+) -> BundleContent:
+    """Collect the data of a counted vote for its bundle."""
     assert vote.rule is not None, "a vote that was counted has its rule"
     assert vote.opens_at is not None, "its times"
     assert vote.closes_at is not None, "its times"
     assert vote.totals is not None, "and what was counted"
     assert vote.counts is not None, "and what was counted"
     assert vote.outcome is not None, "and what was counted"
-    return Closed(
+    return BundleContent(
         id=vote.id,
         place=vote.place,
         mode=vote.mode,
         question=Question(title=vote.title, text=vote.text),
         options=vote.options,
         seats=vote.seats,
-        candidates=tuple(Named(code=each.code, name=each.name) for each in vote.candidates),
+        candidates=tuple(CandidateName(code=each.code, name=each.name) for each in vote.candidates),
         opened_at=vote.opens_at,
         closed_at=vote.closes_at,
         rule=vote.rule,
-        roll=_frozen(roll, entries),
+        roll=_frozen_roll(roll, entries),
         ballots=tuple(ballots),
         participated=participated,
         quarantined=vote.totals.quarantined,
@@ -89,7 +89,7 @@ def closed(
 
 
 def files(vote: Vote, whole: Object) -> list[File]:
-    """Return the files of a bundle: of an open vote one with the ballots and one without."""
+    """Return a bundle's files; an open vote has one with the ballots and a public one without."""
     assert vote.counted_at is not None, "a bundle is of a vote that was counted"
     contents = {Audience.PUBLIC: whole}
     if vote.mode is BallotMode.OPEN:
@@ -102,14 +102,14 @@ def files(vote: Vote, whole: Object) -> list[File]:
             digest=digest_of(whole),
             ballots_root=str(whole["ballots_root"]),
             key=str(whole["key"]),
-            content=written(content),
+            content=encode(content),
         )
         for audience, content in contents.items()
     ]
 
 
-def _frozen(roll: Roll, entries: Sequence[RollEntry]) -> Frozen:
-    return Frozen(
+def _frozen_roll(roll: Roll, entries: Sequence[RollEntry]) -> FrozenRoll:
+    return FrozenRoll(
         kind=roll.kind,
         as_of=roll.as_of,
         count=roll.count or 0,

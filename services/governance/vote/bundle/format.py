@@ -1,8 +1,8 @@
-"""The bundle of a closed vote: everything by which anyone recounts it, signed. Pure.
+"""The format of a vote's bundle: the signed data from which anyone can recount it. Pure.
 
-The signature is over the head: the bundle without its two lists of leaves, which the head binds by number and
-root. So the public has an open vote's bundle without the ballots under the same signature. Its form is told
-in docs/reference/bundle.md, and `clients/verifier` reads it by rules of its own.
+The signature covers the head: the bundle without its two lists of leaves, which the head binds by count and
+root. The public version of an open vote can therefore omit the ballots and keep the same signature.
+docs/reference/bundle.md specifies the format, and `clients/verifier` implements it independently.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -32,21 +32,21 @@ _LINE = msgspec.json.Encoder()
 
 
 class Question(msgspec.Struct, frozen=True, kw_only=True):
-    """What was asked, as it was published before opening."""
+    """The question as it was published before the vote opened."""
 
     title: str
     text: str
 
 
-class Named(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody who stands, as ballots name them and as everybody knows them."""
+class CandidateName(msgspec.Struct, frozen=True, kw_only=True):
+    """A candidate's code on the ballot, and their name."""
 
     code: str
     name: str
 
 
 class Roll(msgspec.Struct, frozen=True, kw_only=True):
-    """The frozen roll: its leaves by contracts.roll, in their order; area in 0.01 m2, root in hex."""
+    """The frozen roll with its ordered leaves (see `contracts.roll`); area in 0.01 m2, root in hex."""
 
     kind: RollKind
     as_of: date
@@ -56,12 +56,12 @@ class Roll(msgspec.Struct, frozen=True, kw_only=True):
     leaves: tuple[bytes, ...]
 
 
-class Closed(msgspec.Struct, frozen=True, kw_only=True):
-    """A vote that is closed and counted.
+class BundleContent(msgspec.Struct, frozen=True, kw_only=True):
+    """The data of a closed and counted vote that its bundle publishes.
 
-    `participated` counts the entitlements that were used, `quarantined` those of them whose co-owners
-    contradicted each other: their ballots are not among `ballots`. `seats` is the most that a ballot may
-    choose: 1 where nobody is elected. `corrections` has the counts that this one replaces.
+    `participated` counts the entitlements used. `quarantined` counts those whose co-owners disagreed; their
+    ballots are not in `ballots`. `seats` is the most options that a ballot may choose, 1 outside elections.
+    `corrections` lists the counts that this one replaces.
     """
 
     id: UUID
@@ -70,7 +70,7 @@ class Closed(msgspec.Struct, frozen=True, kw_only=True):
     question: Question
     options: tuple[str, ...]
     seats: int
-    candidates: tuple[Named, ...]
+    candidates: tuple[CandidateName, ...]
     opened_at: datetime
     closed_at: datetime
     rule: DecisionRule
@@ -84,38 +84,38 @@ class Closed(msgspec.Struct, frozen=True, kw_only=True):
     corrections: tuple[VoteCorrection, ...] = ()
 
 
-def bundle(closed: Closed, *, district: str, key: str, sign: Sign) -> Object:
-    """Return the whole bundle; its leaves are raw JSON, for `written`.
+def bundle(content: BundleContent, *, district: str, key: str, sign: Sign) -> Object:
+    """Build and sign the complete bundle; its leaves are raw JSON, ready for `encode`.
 
-    Ballots stand in the order of their receipts, which says nothing of when or by whom they were cast.
+    Ballots are sorted by receipt, which reveals nothing about when or by whom they were cast.
     """
-    leaves = in_order(closed.ballots)
-    head = _head(closed, leaves, district=district) | {"key": key}
+    leaves = sorted_leaves(content.ballots)
+    head = _head(content, leaves, district=district) | {"key": key}
     signed = head | {"signature": sign(MARK, head)}
-    roll = head["roll"] | {"leaves": [msgspec.Raw(each) for each in closed.roll.leaves]}
+    roll = head["roll"] | {"leaves": [msgspec.Raw(each) for each in content.roll.leaves]}
     return signed | {"roll": roll, "ballots": [msgspec.Raw(each) for each in leaves]}
 
 
 def without_ballots(whole: Object) -> Object:
-    """Return what the public has of an open vote: the same signature, and nobody's ballot."""
+    """Return the public version of an open vote's bundle: the same signature, but no ballots."""
     return {name: value for name, value in whole.items() if name != "ballots"}
 
 
-def written(whole: Object) -> bytes:
-    """Return a bundle as its file."""
+def encode(whole: Object) -> bytes:
+    """Encode a bundle as the bytes of its file."""
     return _LINE.encode(whole)
 
 
 def digest_of(whole: Object) -> str:
-    """Return the hash of the head 公示码: one number for the notice board by which all can be checked."""
+    """Return the hash of the head 公示码, which is posted on the notice board to verify the bundle."""
     roll = {name: value for name, value in whole["roll"].items() if name != "leaves"}
     apart = ("ballots", "signature")
     head = {name: value for name, value in whole.items() if name not in apart} | {"roll": roll}
     return merkle.leaf_hash(rfc8785.dumps(head)).hex()
 
 
-def in_order(ballots: Iterable[Ballot]) -> list[bytes]:
-    """Return the leaves of ballots in the order of their receipts."""
+def sorted_leaves(ballots: Iterable[Ballot]) -> list[bytes]:
+    """Return the leaves of ballots, sorted by receipt."""
     return sorted((leaf_of(each) for each in ballots), key=merkle.leaf_hash)
 
 
@@ -127,57 +127,57 @@ def root_of(leaves: Iterable[bytes]) -> str:
     return tree.root.hex()
 
 
-def _head(closed: Closed, leaves: Sequence[bytes], *, district: str) -> Object:
+def _head(content: BundleContent, leaves: Sequence[bytes], *, district: str) -> Object:
     return {
         "format": FORMAT,
         "district": district,
         "vote": {
-            "id": str(closed.id),
-            "place": closed.place,
-            "mode": closed.mode.value,
-            "question": _question(closed.question),
-            "options": list(closed.options),
-            "seats": closed.seats,
-            "candidates": msgspec.to_builtins(closed.candidates),
-            "opened_at": _moment(closed.opened_at),
-            "closed_at": _moment(closed.closed_at),
+            "id": str(content.id),
+            "place": content.place,
+            "mode": content.mode.value,
+            "question": _question(content.question),
+            "options": list(content.options),
+            "seats": content.seats,
+            "candidates": msgspec.to_builtins(content.candidates),
+            "opened_at": _format_time(content.opened_at),
+            "closed_at": _format_time(content.closed_at),
         },
-        "rule": msgspec.to_builtins(closed.rule),
-        "rule_hash": rule_hash(closed.rule),
+        "rule": msgspec.to_builtins(content.rule),
+        "rule_hash": rule_hash(content.rule),
         "roll": {
-            "kind": closed.roll.kind.value,
-            "as_of": closed.roll.as_of.isoformat(),
-            "count": closed.roll.count,
-            "area_hundredths_m2": closed.roll.area_hundredths_m2,
-            "root": closed.roll.root,
+            "kind": content.roll.kind.value,
+            "as_of": content.roll.as_of.isoformat(),
+            "count": content.roll.count,
+            "area_hundredths_m2": content.roll.area_hundredths_m2,
+            "root": content.roll.root,
         },
-        "participated": closed.participated,
-        "quarantined": closed.quarantined,
+        "participated": content.participated,
+        "quarantined": content.quarantined,
         "ballots_count": len(leaves),
         "ballots_root": root_of(leaves),
-        "totals": msgspec.to_builtins(closed.tally),
-        "counts": msgspec.to_builtins(closed.counts),
-        "outcome": msgspec.to_builtins(closed.outcome),
-        "corrections": [_correction(each) for each in closed.corrections],
+        "totals": msgspec.to_builtins(content.tally),
+        "counts": msgspec.to_builtins(content.counts),
+        "outcome": msgspec.to_builtins(content.outcome),
+        "corrections": [_correction(each) for each in content.corrections],
     }
 
 
 def _correction(correction: VoteCorrection) -> Object:
-    told, count, notice = msgspec.to_builtins(correction), correction.count, correction.notice
+    fields, count, notice = msgspec.to_builtins(correction), correction.count, correction.notice
     if correction.decided_at is not None:
-        told["decided_at"] = _moment(correction.decided_at)
+        fields["decided_at"] = _format_time(correction.decided_at)
     if count is not None:
-        told["count"]["counted_at"] = _moment(count.counted_at)
+        fields["count"]["counted_at"] = _format_time(count.counted_at)
     if notice is not None:
         times = {name: getattr(notice, name) for name in ("opens_at", "closes_at", "extended_until")}
-        told["notice"] |= {name: None if at is None else _moment(at) for name, at in times.items()}
-    return dict(told)
+        fields["notice"] |= {name: None if at is None else _format_time(at) for name, at in times.items()}
+    return dict(fields)
 
 
 def _question(question: Question) -> Object:
-    asked = msgspec.to_builtins(question)
-    return {**asked, "sha256": sha256(rfc8785.dumps(asked)).hexdigest()}
+    fields = msgspec.to_builtins(question)
+    return {**fields, "sha256": sha256(rfc8785.dumps(fields)).hexdigest()}
 
 
-def _moment(at: datetime) -> str:
+def _format_time(at: datetime) -> str:
     return at.strftime("%Y-%m-%dT%H:%M:%S.%fZ")

@@ -1,4 +1,4 @@
-"""Who is given a vote's bundle: the public once the result is published, of open ballots its electors."""
+"""Queries for a vote's bundle: public once the result is, but open ballots are restricted."""
 
 from sqlalchemy import Connection
 
@@ -21,22 +21,24 @@ _EVERYWHERE = (Role.DISPATCHER, Role.INSPECTOR)
 
 
 def bundle(database: Database, context: Context, query: GetBundle) -> BundleView:
-    """Return what a vote's bundle is. Raises: UnknownVote, Forbidden, NotFound until it is published."""
+    """Return a bundle's metadata. Raises: UnknownVote, Forbidden, NotFound until it is published."""
     with database.reading() as connection:
-        return _shown(connection, context, query)
+        return _authorized_view(connection, context, query)
 
 
 def part(database: Database, context: Context, query: GetBundlePart) -> BundlePart:
     """Return a part of a bundle's file. Raises: UnknownVote, Forbidden, NotFound."""
     with database.reading() as connection:
-        _shown(connection, context, query)
+        _authorized_view(connection, context, query)
         content = repository.part(connection, query.vote_id, query.audience, query.number)
     if content is None:
         raise NotFound
     return BundlePart(content=content)
 
 
-def _shown(connection: Connection, context: Context, query: GetBundle | GetBundlePart) -> BundleView:
+def _authorized_view(
+    connection: Connection, context: Context, query: GetBundle | GetBundlePart
+) -> BundleView:
     vote = reads.vote(connection, query.vote_id)
     if vote is None:
         raise UnknownVote

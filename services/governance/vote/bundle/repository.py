@@ -1,4 +1,4 @@
-"""Signed bundles in PostgreSQL: the only SQL that touches them."""
+"""Signed bundles in PostgreSQL."""
 
 from datetime import datetime
 from typing import NamedTuple
@@ -36,27 +36,27 @@ _PART = sa.text(
 )
 
 
-class Signed(NamedTuple):
-    """The newest bundle of a vote: its count, and what the notice board shows of it."""
+class BundleSummary(NamedTuple):
+    """The count time, digest and ballot root of a vote's newest bundle."""
 
     counted_at: datetime
     digest: str
     ballots_root: str
 
 
-def signed(connection: Connection, vote_id: UUID) -> Signed | None:
-    """Return the newest bundle that a vote has, None where there is none."""
+def latest_summary(connection: Connection, vote_id: UUID) -> BundleSummary | None:
+    """Return the summary of a vote's newest bundle, or None."""
     row = connection.execute(_SIGNED, {"vote_id": vote_id}).one_or_none()
-    return None if row is None else Signed(*row)
+    return None if row is None else BundleSummary(*row)
 
 
 def unsigned(connection: Connection) -> list[UUID]:
-    """Return the votes that wait for the bundle of their newest count, whoever has waited longest first."""
+    """Return the votes whose newest count has no bundle yet, oldest first."""
     return list(connection.scalars(_UNSIGNED))
 
 
-def keep(connection: Connection, files: list[File]) -> None:
-    """Write the files of one vote, in place of those of an earlier count."""
+def save(connection: Connection, files: list[File]) -> None:
+    """Save the files of one vote, replacing those of an earlier count."""
     for statement in _DROP:
         connection.execute(statement, {"vote_id": files[0].vote_id})
     bulk.insert(connection, bundle, [_row(each) for each in files])
@@ -67,7 +67,7 @@ def keep(connection: Connection, files: list[File]) -> None:
 
 
 def view(connection: Connection, vote_id: UUID, audience: Audience) -> BundleView | None:
-    """Return what a bundle is, None until the newest count of the vote has been signed."""
+    """Return a bundle's metadata; None until the vote's newest count has been signed."""
     given = {"vote_id": vote_id, "audience": audience.value}
     row = connection.execute(_VIEW, given).mappings().one_or_none()
     return None if row is None else msgspec.convert(row, BundleView)

@@ -15,12 +15,12 @@ from contracts.envelope import uuid7
 from contracts.governance.views.votes import EarlierCount, VoteCorrection
 from services.governance.roll.repository import Entries
 from services.governance.vote import reads
-from services.governance.vote import repository as corrections
+from services.governance.vote import repository as vote_repository
 from services.governance.vote.ballot import Ballot
 from services.governance.vote.ballots import ballots_of
 from services.governance.vote.bundle import repository
-from services.governance.vote.bundle.content import File, closed, files
-from services.governance.vote.bundle.format import bundle, in_order, root_of
+from services.governance.vote.bundle.content import File, bundle_content, files
+from services.governance.vote.bundle.format import bundle, root_of, sorted_leaves
 from services.governance.vote.persistence import roll_of
 from services.governance.vote.repository import Votes
 from services.governance.vote.vote import Vote
@@ -29,21 +29,21 @@ log = structlog.get_logger()
 
 
 def sign_all(database: Database, key: SigningKey) -> int:
-    """Make the bundle of every count that has none, each in a transaction of its own; return how many.
+    """Build and sign every missing bundle, each in its own transaction; return how many.
 
-    One that cannot be made, because somebody has changed ballots, does not hold up the others.
+    A bundle that fails, for example because ballots were tampered with, does not block the others.
     """
     with database.reading() as connection:
         waiting = repository.unsigned(connection)
-    return sum(_signed(database, key, vote_id) for vote_id in waiting)
+    return sum(_try_sign(database, key, vote_id) for vote_id in waiting)
 
 
-def _signed(database: Database, key: SigningKey, vote_id: UUID) -> bool:
+def _try_sign(database: Database, key: SigningKey, vote_id: UUID) -> bool:
     try:
         with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
             vote = uow.store(Votes).get(vote_id)
             assert vote is not None, "a vote is never removed"
-            repository.keep(uow.connection, _files(vote, uow, key))
+            repository.save(uow.connection, _files(vote, uow, key))
     except Exception as error:
         if is_infrastructure_error(error):
             raise
@@ -55,23 +55,26 @@ def _signed(database: Database, key: SigningKey, vote_id: UUID) -> bool:
 
 def _files(vote: Vote, uow: UnitOfWork, key: SigningKey) -> list[File]:
     roll, ballots = roll_of(vote, uow), ballots_of(uow.connection, vote)
-    content = closed(
+    content = bundle_content(
         vote,
         roll,
         uow.store(Entries).all_of(roll.id),
         ballots,
-        participated=reads.participated(uow.connection, vote.id),
+        participated=reads.count_participations(uow.connection, vote.id),
         corrections=_corrections(vote, ballots, uow),
     )
     return files(vote, bundle(content, district=key.district, key=key.public, sign=key.sign))
 
 
 def _corrections(vote: Vote, ballots: Sequence[Ballot], uow: UnitOfWork) -> tuple[VoteCorrection, ...]:
-    """Return what was corrected, with other ballots than were signed before even if nobody decided that."""
-    found, before = corrections.of_vote(uow.connection, vote.id), repository.signed(uow.connection, vote.id)
+    """Return a vote's corrections, adding one if the ballots changed unexplained since last signed."""
+    found, before = (
+        vote_repository.corrections_of(uow.connection, vote.id),
+        repository.latest_summary(uow.connection, vote.id),
+    )
     known = {each.count.counted_at for each in found if each.count is not None}
-    if before is None or before.counted_at in known or root_of(in_order(ballots)) == before.ballots_root:
+    if before is None or before.counted_at in known or root_of(sorted_leaves(ballots)) == before.ballots_root:
         return found
     replaced = EarlierCount(counted_at=before.counted_at, digest=before.digest)
-    uow.store(corrections.Corrections).append(corrections.Correction(vote_id=vote.id, count=replaced))
+    uow.store(vote_repository.Corrections).append(vote_repository.Correction(vote_id=vote.id, count=replaced))
     return (*found, VoteCorrection(count=replaced))
