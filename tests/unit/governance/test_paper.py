@@ -126,7 +126,7 @@ def test_a_slip_that_says_nothing_valid_is_entered_as_such() -> None:
 
 
 @pytest.mark.parametrize(
-    ("asked", "vote", "refusal"),
+    ("command", "vote", "refusal"),
     [
         (saying("maybe"), CLOSED, UnknownOption),
         (saying("yes", "no"), CLOSED, UnknownOption),
