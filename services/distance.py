@@ -1,4 +1,4 @@
-"""How far two points lie apart. Pure."""
+"""Distances between geographic points. Pure."""
 
 from math import asin, cos, degrees, radians, sin, sqrt
 
@@ -18,7 +18,7 @@ def distance_m(one: Point, other: Point) -> float:
 
 
 def square(around: Point, metres: float) -> tuple[float, float, float, float]:
-    """Return west, east, south and north (degrees) of a square that holds every point so near."""
+    """Return the west, east, south and north bounds (degrees) of a box that extends `metres` each way."""
     north = degrees(metres / EARTH_RADIUS_M)
     east = north / cos(radians(around.latitude_deg))
     longitude, latitude = around.longitude_deg, around.latitude_deg

@@ -1,4 +1,4 @@
-"""When a step counts as taken that was taken without a connection and arrives later. Pure."""
+"""The effective time of a step that was taken offline and reached the server later. Pure."""
 
 from datetime import UTC, datetime, timedelta
 
@@ -10,11 +10,9 @@ LONGEST_AGO = timedelta(hours=72)
 
 
 def counted_at(done_at: datetime | UnsetType | None, *, after: datetime, now: datetime) -> datetime | None:
-    """Return when a step was done if that was after the step before it and at most 72 hours ago.
+    """Return `done_at` if it follows the previous step and is at most 72 hours old.
 
-    None: the time of arrival counts.
-
-    Raises: Invalid for a time without a zone.
+    None means that the time of arrival applies. Raises: Invalid for a time without a zone.
     """
     if not isinstance(done_at, datetime):
         return None

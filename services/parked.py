@@ -1,4 +1,4 @@
-"""What every service answers about messages that it has parked."""
+"""The query and command, shared by all services, that list and replay parked messages."""
 
 from datetime import datetime
 
@@ -48,8 +48,8 @@ class _Row(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def list_parked(database: Database, principal: Principal, _query: ListParked) -> ParkedMessages:
-    """Return what is parked, the oldest first. Raises: Forbidden."""
-    _check(principal)
+    """Return the parked messages, oldest first. Raises: Forbidden."""
+    _require_operator(principal)
     with database.reading() as connection:
         found = direct.values(connection, _Row, _OPEN)
     return ParkedMessages(
@@ -67,10 +67,13 @@ def list_parked(database: Database, principal: Principal, _query: ListParked) ->
     )
 
 
-def replay_parked(asked: ReplayParked, uow: UnitOfWork) -> ReplayReceipt:
-    """Put a message on record and have it handled again. Raises: Forbidden, NotFound, IllegalTransition."""
-    _check(uow.principal)
-    rows = direct.values(uow.connection, _Row, _ONE, {"key": asked.key})
+def replay_parked(command: ReplayParked, uow: UnitOfWork) -> ReplayReceipt:
+    """Request that a parked message be handled again, and record who asked.
+
+    Raises: Forbidden, NotFound, IllegalTransition.
+    """
+    _require_operator(uow.principal)
+    rows = direct.values(uow.connection, _Row, _ONE, {"key": command.key})
     if not rows:
         raise NotFound
     [parked] = rows
@@ -79,16 +82,16 @@ def replay_parked(asked: ReplayParked, uow: UnitOfWork) -> ReplayReceipt:
     if (found := _obstacle(uow.source, parked)) is not None:
         raise IllegalTransition(found, "replay")
     by = uow.principal.subject
-    settling.record(direct.driver(uow.connection), parked, action=_REPLAYED, by=by, because=asked.because)
-    direct.execute(uow.connection, _ASK, {"asked": REPLAY_REQUESTED, "by": by, "key": asked.key})
-    return ReplayReceipt(key=asked.key)
+    settling.record(direct.driver(uow.connection), parked, action=_REPLAYED, by=by, because=command.because)
+    direct.execute(uow.connection, _ASK, {"asked": REPLAY_REQUESTED, "by": by, "key": command.key})
+    return ReplayReceipt(key=command.key)
 
 
 def _obstacle(service: str, parked: _Row) -> str | None:
     return _ALREADY if parked.reason == REPLAY_REQUESTED else settling.replay_obstacle(service, parked)
 
 
-def _check(principal: Principal) -> None:
+def _require_operator(principal: Principal) -> None:
     if not principal.has(Role.OPERATOR):
         raise Forbidden
 

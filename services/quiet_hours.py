@@ -1,4 +1,4 @@
-"""The hours in which people are not disturbed. Pure."""
+"""The quiet hours, during which people are not notified. Pure."""
 
 from datetime import datetime, time, timedelta
 
@@ -8,17 +8,17 @@ NIGHT, MORNING = time(21, 0), time(7, 30)
 
 
 def is_day(moment: datetime) -> bool:
-    """Return whether people may be disturbed at this moment."""
+    """Return whether a moment is outside the quiet hours."""
     return MORNING <= moment.astimezone(SHANGHAI).time() < NIGHT
 
 
 def by_day(moment: datetime) -> datetime:
-    """Return the moment, or the next morning if it is at night."""
+    """Return the moment itself, or the next morning if it falls in the quiet hours."""
     return moment if is_day(moment) else next_at(MORNING, moment)
 
 
 def next_at(at: time, after: datetime) -> datetime:
-    """Return the next moment with this local time, `after` or later."""
+    """Return the first moment at or after `after` that has the local time `at`."""
     local = after.astimezone(SHANGHAI)
     found = datetime.combine(local.date(), at, SHANGHAI)
     return found if found >= local else found + timedelta(days=1)

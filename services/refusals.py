@@ -1,4 +1,4 @@
-"""Refusals that several services share: one class a cause, each with its public code. Pure."""
+"""Refusals shared by several services: one class for each cause, with its public code. Pure."""
 
 from chassis.refusal import Refusal
 
@@ -22,19 +22,19 @@ class UnknownDepartment(Refusal):
 
 
 class OccurredInFuture(Refusal):
-    """It cannot have happened in the future."""
+    """The given time is in the future."""
 
     code = "occurred_in_future"
 
 
 class TextTooShort(Refusal):
-    """A text says too little; a field says how many characters are enough."""
+    """A text is too short; a field gives the minimum length."""
 
     code = "text_too_short"
 
 
 class TextTooLong(Refusal):
-    """A text is too long; a field says how many characters are allowed."""
+    """A text is too long; a field gives the maximum length."""
 
     code = "text_too_long"
 
@@ -46,6 +46,6 @@ class EvidenceMissing(Refusal):
 
 
 class UnknownPlace(Refusal):
-    """No such place exists on this day, or it is not of a tier that is possible here."""
+    """No such place exists on this day, or its tier is not allowed here."""
 
     code = "unknown_place"

@@ -1,4 +1,4 @@
-"""Deletes what has been kept for as long as contracts/retention.py says."""
+"""Deletes rows whose retention period, defined in contracts/retention.py, has ended."""
 
 from datetime import datetime
 
@@ -22,7 +22,7 @@ _DELETE = (
 
 
 def every_night(database: Database) -> None:
-    """Delete what is too old, if it is the hour for it."""
+    """Delete expired rows, but only during the nightly hour set aside for it."""
     with database.reading() as connection:
         now = cell_now(connection)
     if now.astimezone(SHANGHAI).hour == _HOUR:
@@ -30,7 +30,7 @@ def every_night(database: Database) -> None:
 
 
 def delete_old(database: Database, *, now: datetime) -> None:
-    """Delete what the service has kept for long enough by `now`, in short transactions."""
+    """Delete this service's rows that have expired by `now`, in short transactions."""
     for each in RETENTION:
         is_ours = each.database == database.source and each.since
         if is_ours and (number := _delete(database, each, now)):

@@ -1,4 +1,4 @@
-"""What every service answers about the messages that belong to a case."""
+"""The queries, shared by all services, that trace the messages of a case."""
 
 from datetime import datetime
 
@@ -49,22 +49,22 @@ class _Row(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def list_sent(database: Database, principal: Principal, query: ListSent) -> SentMessages:
-    """Return what was sent about a case, without what it says. Raises: Forbidden."""
-    _check(principal)
+    """Return the messages sent about a case, without their content. Raises: Forbidden."""
+    _require_operator(principal)
     with database.reading() as connection:
         rows = direct.values(connection, _Row, _SENT, {"case": str(query.case_id)})
-    return SentMessages(items=tuple(map(_sent, rows)))
+    return SentMessages(items=tuple(map(_sent_view, rows)))
 
 
 def list_received(database: Database, principal: Principal, query: ListReceived) -> ReceivedMessages:
-    """Return what this service has done with messages of another. Raises: Forbidden."""
-    _check(principal)
+    """Return the processing status of messages received from another service. Raises: Forbidden."""
+    _require_operator(principal)
     given = {"source": query.source, "subjects": list(query.subjects)}
     with database.reading() as connection:
         return ReceivedMessages(items=tuple(direct.values(connection, ReceivedMessage, _RECEIVED, given)))
 
 
-def _sent(row: _Row) -> SentMessage:
+def _sent_view(row: _Row) -> SentMessage:
     event = decode(row.body)
     return SentMessage(
         id=event.id,
@@ -77,7 +77,7 @@ def _sent(row: _Row) -> SentMessage:
     )
 
 
-def _check(principal: Principal) -> None:
+def _require_operator(principal: Principal) -> None:
     if not principal.has(Role.OPERATOR):
         raise Forbidden
 

@@ -1,11 +1,11 @@
-"""The length of texts that people write. Pure."""
+"""Validation of the length of user-written texts. Pure."""
 
 from chassis.refusal import Invalid
 from services.refusals import TextTooLong, TextTooShort
 
 
 def fit_text(text: str, field: str, at_least: int, at_most: int) -> str:
-    """Return a text without blanks around it. Raises: Invalid, TextTooShort, TextTooLong."""
+    """Strip a text and check its length. Raises: Invalid, TextTooShort, TextTooLong."""
     if "\0" in text:
         raise Invalid("contains a null character", field=field)
     text = text.strip()
@@ -19,5 +19,5 @@ def fit_text(text: str, field: str, at_least: int, at_most: int) -> str:
 
 
 def is_words(text: str, longest: int) -> bool:
-    """Return whether `text` is a printable line of limited length without surrounding blanks."""
+    """Return whether `text` is one printable line of limited length, without surrounding spaces."""
     return 1 <= len(text) <= longest and text == text.strip() and text.isprintable()

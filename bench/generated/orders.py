@@ -12,7 +12,7 @@ from services.dispatch.deadline.deadline import Deadline, Term
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.party import Ending, PartState, Party, Request, RequestKind
 from services.dispatch.work_order.result import Result
-from services.dispatch.work_order.work_order import CaseMemory, WorkOrder, order_id_of
+from services.dispatch.work_order.work_order import CaseRecord, WorkOrder, order_id_of
 from services.intake.case.case import Case
 from services.intake.case.lifecycle import State as CaseState
 
@@ -40,7 +40,7 @@ class Task(NamedTuple):
     """An order with everything that dispatch keeps of it."""
 
     order: WorkOrder
-    memory: CaseMemory
+    memory: CaseRecord
     deadline: Deadline
     result: Result | None
 
@@ -90,8 +90,8 @@ def task_of(case: Case, limit: str, random: Random) -> Task | None:
     return Task(order, _memory(order, case), _deadline(order, term), _result(order, case) if done else None)
 
 
-def _memory(order: WorkOrder, case: Case) -> CaseMemory:
-    return CaseMemory(
+def _memory(order: WorkOrder, case: Case) -> CaseRecord:
+    return CaseRecord(
         case_id=order.case_id,
         reporter_id=case.reporter_id,
         number=order.number,

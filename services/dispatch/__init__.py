@@ -1,1 +1,1 @@
-"""Dispatch 派遣: work orders, the departments that hold them, and who is responsible for what."""
+"""The dispatch service 派遣: work orders for departments, their deadlines, and responsibilities."""

@@ -52,27 +52,27 @@ REPLIES = Counter(
 
 
 def signed_after(waited: timedelta) -> None:
-    """Count how long an order lay before it was signed."""
+    """Record how long an order waited to be signed."""
     SECONDS.labels("sign").observe(max(0.0, waited.total_seconds()))
 
 
 def completed_after(worked: timedelta) -> None:
-    """Count how long an order was worked on."""
+    """Record how long an order took from signing to completion."""
     SECONDS.labels("complete").observe(max(0.0, worked.total_seconds()))
 
 
 def answered(department: str, *, in_time: bool) -> None:
-    """Count a department's answer, the lead's or a co-handler's."""
+    """Count a result from a lead or co-handler, as on time or late."""
     ANSWERS.labels(department, "yes" if in_time else "no").inc()
 
 
 def show_open(counts: Mapping[str, int]) -> None:
-    """Show how many orders are in each open state."""
+    """Set the gauge of open orders by state."""
     for state, number in counts.items():
         OPEN.labels(state).set(number)
 
 
 def show_waiting(counts: Mapping[str, int]) -> None:
-    """Show how many orders wait for each thing at the dispatcher's desk."""
+    """Set the gauge of orders waiting for the dispatcher, by what they need."""
     for waits_for, number in counts.items():
         WAITING.labels(waits_for).set(number)

@@ -1,4 +1,4 @@
-"""Dispatch on the bus: every entrypoint, each one line of delegation."""
+"""The entrypoints of the dispatch service; each only delegates."""
 
 from collections.abc import Sequence
 
@@ -18,25 +18,24 @@ from chassis.processing.events import EventProcessor
 from chassis.processing.queries import QueryProcessor
 from services import parked, traces
 from services.dispatch import metrics
-from services.dispatch.responsibility import handlers as responsibility
-from services.dispatch.responsibility import queries as reference
-from services.dispatch.work_order import deadline_queries as deadline
-from services.dispatch.work_order import desk_counts, queries, routes, timer_handlers
-from services.dispatch.work_order import handlers as work_order
+from services.dispatch.responsibility import handlers as responsibility_handlers
+from services.dispatch.responsibility import queries as responsibility_queries
+from services.dispatch.work_order import deadline_queries, desk_counts, queries, routes, timer_handlers
+from services.dispatch.work_order import handlers as order_handlers
 from services.dispatch.work_order.replies import outcomes
 from services.dispatch.work_order.replies.handlers import ReplyProcessor
 
 NAME = "dispatch"
 COMMANDS = CommandProcessor(NAME, (*routes.COMMANDS, *parked.COMMANDS))
-EVENTS = EventProcessor(NAME, (*work_order.EVENTS, *responsibility.EVENTS))
+EVENTS = EventProcessor(NAME, (*order_handlers.EVENTS, *responsibility_handlers.EVENTS))
 QUERIES = QueryProcessor(
     NAME,
     (
         *queries.QUERIES,
         *outcomes.QUERIES,
         *desk_counts.QUERIES,
-        *deadline.QUERIES,
-        *reference.QUERIES,
+        *deadline_queries.QUERIES,
+        *responsibility_queries.QUERIES,
         *parked.QUERIES,
         *traces.QUERIES,
     ),
@@ -47,19 +46,19 @@ REPLIES_AT_A_TIME = 16
 
 
 class DispatchService:
-    """派遣: work orders, their deadlines, and messages to and from departments."""
+    """Manages work orders 工单, their deadlines, and the messages to and from departments."""
 
     name = NAME
     database = DatabaseDependency()
 
     @command_batch
     def execute(self, batch: Sequence[Inbound]) -> list[bytes]:
-        """Carry out commands."""
+        """Execute a batch of commands."""
         return COMMANDS.process(self.database, batch)
 
     @event_batch(linger_s=0.04)
     def receive(self, batch: Sequence[Inbound]) -> None:
-        """Apply the events of intake and registry."""
+        """Apply a batch of events from intake and registry."""
         EVENTS.process(self.database, batch)
 
     @after_changes(seconds=5.0, eager=True)
@@ -67,9 +66,9 @@ class DispatchService:
         """Apply events that were parked because an older build could not read their version."""
         EVENTS.replay_unknown_versions(self.database)
 
-    @reply_batch(find=reference.reply_queues, window=REPLIES_AT_A_TIME, linger_s=0.04)
+    @reply_batch(find=responsibility_queries.reply_queues, window=REPLIES_AT_A_TIME, linger_s=0.04)
     def departments(self, batch: Sequence[Inbound]) -> None:
-        """Carry out the messages of departments and answer them."""
+        """Execute and answer a batch of messages from departments."""
         REPLIES.process(self.database, batch)
 
     @answer_queries
@@ -79,11 +78,11 @@ class DispatchService:
 
     @every(seconds=5.0, first_only=True)
     def count_open(self) -> None:
-        """Show how many orders are open, and how many wait for the guidance centre."""
+        """Refresh the gauges of open orders and of orders waiting for the guidance centre."""
         metrics.show_open(queries.count_open(self.database))
         metrics.show_waiting(queries.count_waiting(self.database))
 
     @when_due
     def watch_the_clock(self) -> None:
-        """Offer orders again, show cards and resume suspended orders when their time has come."""
-        timer_handlers.do_all_that_is_due(self.database)
+        """Run due timers: offer unsigned orders again, issue cards and resume suspended orders."""
+        timer_handlers.run_all_due(self.database)

@@ -1,1 +1,1 @@
-"""Notify: tells users what happens to cases that concern them. It is driven by events only."""
+"""The notify service, which turns events into messages for the users concerned."""

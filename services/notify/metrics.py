@@ -12,6 +12,6 @@ _OF_TEMPLATE = {each: NOTIFICATIONS.labels(each.value) for each in TEMPLATES}
 
 
 def count(templates: Iterable[AnyTemplate]) -> None:
-    """Count messages by their text."""
+    """Count messages by template."""
     for template in templates:
         _OF_TEMPLATE[template].inc()

@@ -1,4 +1,4 @@
-"""The events that nobody is told of, each with the reason. A test finds missing ones."""
+"""The events that cause no message, each with the reason. A test checks that none is missing."""
 
 from contracts.dispatch import events as dispatch
 from contracts.envelope import Payload

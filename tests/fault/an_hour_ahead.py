@@ -8,7 +8,7 @@ import pytest
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from contracts.vocabulary import Urgency
-from services.dispatch.work_order.timer_handlers import do_all_that_is_due
+from services.dispatch.work_order.timer_handlers import run_all_due
 from tests.integration.dispatch.district import events_of, hear, let_pass
 from tests.support.messages import rows
 from tests.support.voting import cast, freeze, notice, now, pass_time, view
@@ -40,12 +40,12 @@ def test_an_order_is_offered_again_when_the_databases_time_has_come(own: Callabl
     """Urgent ones are signed within thirty minutes: by the process's own clock that has passed at once."""
     database = own("dispatch")
     hear(database, classified(urgency=Urgency.URGENT))
-    do_all_that_is_due(database)
+    run_all_due(database)
     assert events_of(database) == ["offered"]
     within = "SELECT min(at) < cell_now() + interval '31 minutes' FROM due"
     assert rows(database, within) == [(True,)]
     let_pass(database, timedelta(minutes=31))
-    do_all_that_is_due(database)
+    run_all_due(database)
     assert events_of(database) == ["offered", "offered_again"]
 
 

@@ -1,1 +1,1 @@
-"""Deadlines 时限: the clock of each party, the ledger of what was granted, and what falls due."""
+"""Deadlines 时限: each department's due time, the ledger of granted deadlines, and timers."""

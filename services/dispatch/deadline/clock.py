@@ -1,4 +1,4 @@
-"""The clock of one unit of work."""
+"""Builds the clock for a unit of work."""
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.data.working_years import WorkingYears
@@ -6,5 +6,5 @@ from services.dispatch.deadline.deadline import Clock
 
 
 def clock_of(uow: UnitOfWork) -> Clock:
-    """Return the cell's time and the calendar as this unit of work sees them."""
+    """Return the current cell time and working calendar of a unit of work."""
     return Clock(uow.now, uow.store(WorkingYears).calendar)

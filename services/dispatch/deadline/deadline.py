@@ -1,4 +1,4 @@
-"""A party's deadline: granted, put off, stopped and resumed. Pure."""
+"""A department's deadline: granting, extending, pausing and resuming it. Pure."""
 
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
@@ -16,22 +16,22 @@ _SIGN_URGENT_WITHIN = Limit.parse("30min")
 
 
 class Clock(NamedTuple):
-    """The cell's time, and the calendar by which time is counted."""
+    """The cell's current time, and the working calendar for computing deadlines."""
 
     now: datetime
     calendar: Calendar
 
     @property
     def today(self) -> date:
-        """The day on the district's own clock."""
+        """The current date in the district's time zone."""
         return self.now.astimezone(self.calendar.zone).date()
 
 
 class Term(msgspec.Struct, frozen=True, kw_only=True):
-    """What a party was granted last: the newest row of the ledger, as its order carries it.
+    """A department's current deadline: the copy of the newest ledger row that its order carries.
 
-    `card` is what was shown for this row. `left_s` are the seconds left when the clock was stopped,
-    None while it runs.
+    `card` is the last card issued for it. `left_s` holds the remaining seconds while the deadline is paused,
+    and is None while it runs.
     """
 
     due_at: datetime
@@ -42,7 +42,7 @@ class Term(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Deadline(msgspec.Struct, frozen=True, kw_only=True):
-    """One row of the ledger. It never changes; the latest of a case, cycle and party holds."""
+    """An immutable row of the deadline ledger; the latest for a case, cycle and party applies."""
 
     case_id: UUID
     cycle: int
@@ -55,11 +55,10 @@ class Deadline(msgspec.Struct, frozen=True, kw_only=True):
     granted_at: datetime
 
 
-def afresh(limit: Limit, clock: Clock, *, due_on: date | None = None) -> Due:
-    """Return the end of the whole `limit`, begun now; or of the working hours of `due_on`.
+def new_due_time(limit: Limit, clock: Clock, *, due_on: date | None = None) -> Due:
+    """Return the due time of a full `limit` starting now, or closing time on the day `due_on`.
 
-    A day that somebody has named stands, whether it is a working day or not; one that has passed
-    is no limit.
+    An explicit day applies even if it is not a working day, but is ignored if it has passed.
     """
     if due_on is None or due_on < clock.today:
         return working_time.due(clock.now, limit, clock.calendar)
@@ -67,31 +66,31 @@ def afresh(limit: Limit, clock: Clock, *, due_on: date | None = None) -> Due:
     return Due(end, provisional=False, calendar_version=clock.calendar.version)
 
 
-def put_off(term: Term, limit: Limit, clock: Clock, *, days: int) -> Due:
-    """Return the end put off by `days` of the limit's own kind."""
+def extended_due_time(term: Term, limit: Limit, clock: Clock, *, days: int) -> Due:
+    """Return the due time extended by `days`, counted in the limit's own kind of days."""
     return working_time.extended(term.due_at, days, limit, clock.calendar)
 
 
-def stopped(term: Term, limit: Limit, clock: Clock) -> Term:
-    """挂起: return the term with its clock standing."""
+def pause(term: Term, limit: Limit, clock: Clock) -> Term:
+    """挂起: return the term paused, with its remaining time stored."""
     left = working_time.remaining(clock.now, term.due_at, limit, clock.calendar)
     return msgspec.structs.replace(term, left_s=left.total_seconds())
 
 
-def resumed(term: Term, limit: Limit, clock: Clock) -> Due:
-    """恢复: return the end of what was left, counted from now."""
+def resumed_due_time(term: Term, limit: Limit, clock: Clock) -> Due:
+    """恢复: return the due time that the remaining time gives when counted from now."""
     left = timedelta(seconds=term.left_s or 0)
     return working_time.resumed(clock.now, left, limit, clock.calendar)
 
 
-def granted(due: Due, limit: Limit, clock: Clock) -> Term:
-    """Return the running term of a new row; yellow is when a quarter is left of what the row gives."""
+def new_term(due: Due, limit: Limit, clock: Clock) -> Term:
+    """Return a running term for a new deadline; it turns yellow when a quarter of the time remains."""
     yellow_at = working_time.yellow_at(clock.now, due.at, limit, clock.calendar)
     return Term(due_at=due.at, provisional=due.provisional, yellow_at=yellow_at)
 
 
 def next_card(term: Term) -> tuple[Card, datetime] | None:
-    """Return the card that is to be shown next and when; each is shown once a row."""
+    """Return the next card and its time, or None; each card is issued once per deadline."""
     match term.card:
         case None:
             return Card.YELLOW, term.yellow_at
@@ -102,14 +101,14 @@ def next_card(term: Term) -> tuple[Card, datetime] | None:
 
 
 def sign_by(urgency: Urgency, clock: Clock) -> datetime:
-    """Return when an order that is not signed is offered again."""
+    """Return the time by which an order must be signed before it is offered again."""
     limit = _SIGN_URGENT_WITHIN if urgency is Urgency.URGENT else _SIGN_WITHIN
     return working_time.due(clock.now, limit, clock.calendar).at
 
 
 def review_at(day: date, calendar: Calendar) -> datetime:
-    """Return when a suspension is looked at again: at the opening of the day, worked or not.
+    """Return when a suspension is reviewed: at opening time on that day, working day or not.
 
-    Nobody's clock then runs through the night before.
+    This keeps deadlines from running through the preceding night.
     """
     return calendar.moment(day.toordinal(), calendar.hours.shifts[0].opens)

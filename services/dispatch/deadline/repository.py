@@ -1,4 +1,4 @@
-"""Deadlines and due actions in PostgreSQL."""
+"""Deadlines and timers in PostgreSQL."""
 
 from typing import ClassVar, NamedTuple
 from uuid import UUID
@@ -52,19 +52,19 @@ class Ledger(TableJournal[Deadline], table=deadline):
 
 
 class Schedule(NamedTuple):
-    """All future actions for one order."""
+    """All pending timers of one order."""
 
     order_id: UUID
     timers: tuple[Timer, ...]
 
 
 class Timetable(Journal[Schedule]):
-    """The future actions, order by order."""
+    """The pending timers, by order."""
 
     flush_order: ClassVar[int] = 20
 
     def write_many(self, rows: list[Schedule]) -> None:
-        """Replace the actions of each order by its latest schedule."""
+        """Replace each order's timers with its latest schedule."""
         newest = dict(rows)
         direct.execute(self.connection, _CLEAR, {"orders": list(newest)})
         falling = [

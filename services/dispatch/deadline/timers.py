@@ -1,4 +1,4 @@
-"""The timers of an order, derived from the order, so that none outlives its reason. Pure."""
+"""The timer values of an order. They are derived from its state, so none can become stale. Pure."""
 
 from datetime import datetime
 from enum import StrEnum
@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 
 class TimerKind(StrEnum):
-    """What a timer does."""
+    """The action that a timer triggers."""
 
     OFFER_AGAIN = "offer_again"  # 催签
     YELLOW = "yellow"  # 黄牌

@@ -1,1 +1,1 @@
-"""The steps of dispatch's database."""
+"""Migrations of dispatch's database."""

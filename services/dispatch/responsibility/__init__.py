@@ -1,1 +1,1 @@
-"""Who is responsible for what: registry's categories, departments and calendar as dispatch mirrors them."""
+"""The responsibility matrix 责任清单, departments and calendar, mirrored from registry."""

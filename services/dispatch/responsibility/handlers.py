@@ -1,4 +1,4 @@
-"""The reference data that dispatch keeps from the events of registry."""
+"""Event handlers that copy registry's reference data into the mirror."""
 
 import msgspec
 
@@ -17,23 +17,23 @@ from services.dispatch.responsibility.repository import Department, Departments,
 
 
 def category_defined(event: CategoryDefined, uow: UnitOfWork) -> None:
-    """A category is a department's task from a day on; what held before stays on record."""
+    """Assign a category to a department from a given day, keeping earlier assignments."""
     matrices = uow.store(Responsibilities)
     matrices.put(event.code, assign(matrices.get(event.code), assignment(event)))
 
 
 def department_defined(event: DepartmentDefined, uow: UnitOfWork) -> None:
-    """A department exists."""
+    """Save a department."""
     uow.store(Departments).put(event.code, Department(event.code, event.name_zh, event.name_en))
 
 
 def calendar_published(event: CalendarPublished, uow: UnitOfWork) -> None:
-    """A year is worked so from now on; the deadlines that were counted stay as they are."""
+    """Save a year's working calendar; existing deadlines do not change."""
     uow.store(WorkingYears).put(event.year, msgspec.convert(event, Year, from_attributes=True))
 
 
 def working_hours_defined(event: WorkingHoursDefined, uow: UnitOfWork) -> None:
-    """Deadlines are counted by these hours from now on; those that exist stay as they are."""
+    """Save the district's working hours; existing deadlines do not change."""
     uow.store(WorkingHours).put(DISTRICT, DistrictHours(DISTRICT, event.hours))
 
 

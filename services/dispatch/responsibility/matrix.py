@@ -1,4 +1,4 @@
-"""The responsibility matrix: category -> department, by the day. Pure."""
+"""The responsibility matrix: which department handles a category on a given day. Pure."""
 
 from datetime import date
 
@@ -22,7 +22,7 @@ _LONGEST_LIMITS = {
 
 
 class Assignment(msgspec.Struct, frozen=True, kw_only=True):
-    """A category is a department's task from a day on, until another assignment begins."""
+    """The assignment of a category to a department, valid until the next one begins."""
 
     category: str
     valid_from: date
@@ -33,13 +33,13 @@ class Assignment(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Matrix(msgspec.Struct, frozen=True, kw_only=True):
-    """Every assignment that one category has had, oldest first. None is ever dropped."""
+    """All assignments of one category, oldest first; none is ever deleted."""
 
     assignments: tuple[Assignment, ...] = ()
 
 
 def assignment(event: CategoryDefined) -> Assignment:
-    """Return what registry says of a category."""
+    """Build an assignment from registry's definition of a category."""
     return Assignment(
         category=event.code,
         valid_from=event.valid_from,
@@ -51,13 +51,13 @@ def assignment(event: CategoryDefined) -> Assignment:
 
 
 def assign(matrix: Matrix | None, new: Assignment) -> Matrix:
-    """Return the matrix with `new`, which replaces an assignment of the same day alone."""
+    """Return the matrix with `new` added, replacing any assignment that starts on the same day."""
     others = [each for each in matrix.assignments if each.valid_from != new.valid_from] if matrix else []
     return Matrix(assignments=tuple(sorted([*others, new], key=lambda each: each.valid_from)))
 
 
 def assigned_on(matrix: Matrix | None, day: date) -> Assignment | None:
-    """Return the assignment that held on `day`."""
+    """Return the assignment in force on `day`, or None."""
     begun = [each for each in matrix.assignments if each.valid_from <= day] if matrix else []
     return begun[-1] if begun else None
 
@@ -69,6 +69,6 @@ def responsible_on(matrix: Matrix | None, day: date) -> str:
 
 
 def limit_on(matrix: Matrix | None, day: date, urgency: Urgency) -> str:
-    """Return the limit that held on `day`, else the longest of the urgency."""
+    """Return the time limit in force on `day`, or else the longest one for the urgency."""
     held = assigned_on(matrix, day)
     return _LONGEST_LIMITS[urgency] if held is None else held.limit

@@ -1,4 +1,4 @@
-"""What can be asked about the mirror."""
+"""Queries on the responsibility matrix and the mirrored reference data."""
 
 import msgspec
 import sqlalchemy as sa
@@ -46,9 +46,9 @@ def reference_counts(database: Database, _query: CountReferences) -> ReferenceCo
 
 
 def responsibility(database: Database, query: GetResponsibilities) -> Responsibilities:
-    """Return the matrix as it was on a day of the district, today's where None; of all categories or of one.
+    """Return the matrix on a day, by default today, for one category or all. Raises: NotFound.
 
-    Where nobody is named, the guidance centre takes the matter in hand. Raises: NotFound.
+    A category without a department falls to the guidance centre.
     """
     with database.reading() as connection:
         day = query.on or local_day(cell_now(connection))
@@ -59,7 +59,7 @@ def responsibility(database: Database, query: GetResponsibilities) -> Responsibi
 
 
 def responsibility_history(database: Database, query: GetResponsibilityHistory) -> Responsibilities:
-    """Return whose task a category has been, oldest first. Raises: NotFound."""
+    """Return all assignments of a category, oldest first. Raises: NotFound."""
     with database.reading() as connection:
         items = _history(connection, query.category)
     if not items:
@@ -76,7 +76,7 @@ def _history(connection: Connection, category: str) -> tuple[ResponsibilityView,
 
 
 def reply_queues(database: Database) -> list[str]:
-    """Return the queue of what each department says, of those that may have none too."""
+    """Return the names of all reply queues: the shared one, and one for each department."""
     with database.reading() as connection:
         return [SHARED_REPLIES_QUEUE, *map(reply_queue, connection.scalars(_CODES))]
 

@@ -64,7 +64,7 @@ class Responsibilities(Store[str, Matrix]):
 
 
 class Department(msgspec.Struct, frozen=True):
-    """A department as dispatch knows it."""
+    """A department's code and names."""
 
     code: str
     name_zh: str

@@ -1,4 +1,4 @@
-"""The steps that somebody may take with an order now, and what each needs, by the life cycle. Pure."""
+"""The steps that a caller may take on an order now, and the input that each requires. Pure."""
 
 from datetime import datetime
 
@@ -6,13 +6,13 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, Refusal
 from contracts.dispatch.views import OrderAction
 from services.dispatch.work_order.callers import Caller, caller_of
-from services.dispatch.work_order.decision import facts
+from services.dispatch.work_order.decision import guard_input
 from services.dispatch.work_order.errors import UnknownResult, UnknownStatement
-from services.dispatch.work_order.guards import Facts
+from services.dispatch.work_order.guards import GuardInput
 from services.dispatch.work_order.handling import part_of
 from services.dispatch.work_order.lifecycle import ORDER, By, Step
 from services.dispatch.work_order.party import PartState
-from services.dispatch.work_order.reads import Found
+from services.dispatch.work_order.reads import OrderDetails
 from services.dispatch.work_order.work_order import WorkOrder
 from services.refusals import EvidenceMissing, TextTooShort
 
@@ -31,36 +31,36 @@ _ALSO_NEEDED: dict[Step, tuple[str, ...]] = {
 }
 
 
-def actions_of(found: Found, principal: Principal, *, now: datetime) -> tuple[OrderAction, ...]:
-    """Return the steps in the order of the table."""
+def actions_of(found: OrderDetails, principal: Principal, *, now: datetime) -> tuple[OrderAction, ...]:
+    """Return the steps available to the caller, in table order."""
     steps = (_action(found, step, principal, now) for step in ORDER.commands_in(found.order.state))
     return tuple(each for each in steps if each is not None)
 
 
-def _action(found: Found, step: Step, principal: Principal, now: datetime) -> OrderAction | None:
+def _action(found: OrderDetails, step: Step, principal: Principal, now: datetime) -> OrderAction | None:
     try:
         by = caller_of(principal, step)
     except Forbidden:
         return None
-    if not _concerns(found.order, by):
+    if not _may_act_on(found.order, by):
         return None
-    refusals = ORDER.refusals(found.order.state, step, _facts(found, by, now))
+    refusals = ORDER.refusals(found.order.state, step, _guard_input(found, by, now))
     if refusals is None:
         return None
-    needs = [_needs(each) for each in refusals]
+    needs = [_missing_inputs(each) for each in refusals]
     if not all(needs):
         return None
     every = (*(name for each in needs for name in each), *_ALSO_NEEDED.get(step, ()))
     return OrderAction(step=step, needs=tuple(dict.fromkeys(every)))
 
 
-def _concerns(order: WorkOrder, by: Caller) -> bool:
-    """Return whether somebody acts on an order: its departments do, and the centre unless it is a test."""
+def _may_act_on(order: WorkOrder, by: Caller) -> bool:
+    """Return whether the caller may act on an order: its departments, or the centre unless a test."""
     return by.department in order.departments if by.role is By.DEPARTMENT else not order.sandbox
 
 
-def _needs(refusal: Refusal) -> tuple[str, ...]:
-    """Return what the refused person can hand in, nothing where that does not help."""
+def _missing_inputs(refusal: Refusal) -> tuple[str, ...]:
+    """Return the names of the inputs that would avoid a refusal; empty if none would."""
     if isinstance(refusal, EvidenceMissing):
         return (str(refusal.fields["missing"]),)
     if isinstance(refusal, Invalid):
@@ -68,12 +68,12 @@ def _needs(refusal: Refusal) -> tuple[str, ...]:
     return _NEEDS.get(type(refusal), ())
 
 
-def _facts(found: Found, by: Caller, now: datetime) -> Facts:
-    """Return what is known before anything is handed in."""
+def _guard_input(found: OrderDetails, by: Caller, now: datetime) -> GuardInput:
+    """Return the guards' input for a command whose own fields are still empty."""
     order = found.order
     has_open_parts = any(party.is_open for party in order.parties[1:])
     of_centre = PartState.OPEN if has_open_parts else None
-    return facts(
+    return guard_input(
         order,
         by=by,
         now=now,

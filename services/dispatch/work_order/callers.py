@@ -1,4 +1,4 @@
-"""Who takes a step of a work order. Pure."""
+"""The caller of a work order step, and its authorization. Pure."""
 
 from typing import NamedTuple
 
@@ -8,7 +8,7 @@ from services.dispatch.work_order.lifecycle import By, Step, roles_of
 
 
 class Caller(NamedTuple):
-    """The role in which somebody takes a step, and the department that they belong to."""
+    """The role and department of whoever takes a step."""
 
     role: By
     department: str = ""
@@ -23,7 +23,7 @@ INTAKE, CENTRE, SYSTEM = Caller(By.INTAKE), Caller(By.DISPATCHER), Caller(By.SYS
 
 
 def caller_of(principal: Principal, step: Step) -> Caller:
-    """Return who takes a step. Raises: Forbidden."""
+    """Authorize the principal for a step and return it as a caller. Raises: Forbidden."""
     department = principal.scope.get("department", "") if principal.has(By.DEPARTMENT) else ""
     for role in sorted(roles_of(step, None)):
         if principal.has(role) and (department or role is not By.DEPARTMENT):
@@ -32,7 +32,7 @@ def caller_of(principal: Principal, step: Step) -> Caller:
 
 
 def department_of(principal: Principal) -> str:
-    """Return the department that is asking. Raises: Forbidden."""
+    """Return the code of the caller's department. Raises: Forbidden."""
     code = principal.scope.get("department")
     if code is None or not principal.has(By.DEPARTMENT):
         raise Forbidden("only a department may do this")

@@ -1,4 +1,4 @@
-"""What can be asked about deadlines, and who sees which."""
+"""The query for the deadline ledger of a case."""
 
 import msgspec
 import sqlalchemy as sa
@@ -18,7 +18,7 @@ _LEDGER = sa.text(
 
 
 def deadlines_of_case(database: Database, principal: Principal, query: GetLedger) -> Ledger:
-    """Return a case's deadlines, oldest first, as far as the caller may see their orders and parties."""
+    """Return a case's deadlines, oldest first, for the orders and parties that the caller may see."""
     with database.reading() as connection:
         found = {each.order.id: each for each in reads.of_case(connection, query.case_id)}
         rows = connection.execute(_LEDGER, {"case_id": query.case_id}).mappings().all()

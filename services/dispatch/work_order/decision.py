@@ -1,4 +1,4 @@
-"""What decisions about an order have in common: facts, changes, events, messages and deadlines. Pure."""
+"""Helpers shared by the steps of an order: guards, events, messages and deadlines. Pure."""
 
 from collections.abc import Callable
 from datetime import datetime
@@ -10,9 +10,9 @@ from chassis.working_time import Due
 from contracts.department import Change, OrderChanged, OrderOffered, Part
 from contracts.dispatch.events import WorkOrderEvent
 from contracts.vocabulary import DeadlineReason
-from services.dispatch.deadline.deadline import Clock, Deadline, granted
+from services.dispatch.deadline.deadline import Clock, Deadline, new_term
 from services.dispatch.work_order.callers import Caller
-from services.dispatch.work_order.guards import Facts
+from services.dispatch.work_order.guards import GuardInput
 from services.dispatch.work_order.lifecycle import OPEN, Row, Step, transition
 from services.dispatch.work_order.party import Party
 from services.dispatch.work_order.work_order import WorkOrder
@@ -27,8 +27,8 @@ class ToDepartment(NamedTuple):
     message: OrderOffered | OrderChanged
 
 
-class Decided(msgspec.Struct, frozen=True):
-    """The outcome of a decision: the order as it is now, its events, messages, deadlines and details."""
+class StepOutcome(msgspec.Struct, frozen=True):
+    """The result of a step: the new order, its events, deadlines, messages and timeline details."""
 
     order: WorkOrder
     events: tuple[WorkOrderEvent, ...] = ()
@@ -37,17 +37,17 @@ class Decided(msgspec.Struct, frozen=True):
     detail: dict[str, str] = {}
 
 
-def permitted(order: WorkOrder, step: Step, *, by: Caller, now: datetime, **more: Any) -> Row:
-    """Return the row by which somebody takes a step of an order; `more` are the facts of this step.
+def check_step(order: WorkOrder, step: Step, *, by: Caller, now: datetime, **more: Any) -> Row:
+    """Run the guards of a step and return its table row; `more` adds to their input.
 
-    Raises: IllegalTransition, Forbidden, what a guard or evidence refuses.
+    Raises: IllegalTransition, Forbidden, or a guard's refusal.
     """
-    return transition(order.state, step, facts(order, by=by, now=now, **more))
+    return transition(order.state, step, guard_input(order, by=by, now=now, **more))
 
 
-def facts(order: WorkOrder, *, by: Caller, now: datetime, **more: Any) -> Facts:
-    """Return what the guards look at: the order's own facts, and `more` of what a step adds."""
-    return Facts(
+def guard_input(order: WorkOrder, *, by: Caller, now: datetime, **more: Any) -> GuardInput:
+    """Build the guards' input from an order; `more` adds the step's own fields."""
+    return GuardInput(
         by=by.role,
         asking=by.department,
         order_id=order.id,
@@ -62,8 +62,8 @@ def facts(order: WorkOrder, *, by: Caller, now: datetime, **more: Any) -> Facts:
     )
 
 
-def moved(order: WorkOrder, row: Row, **changes: Any) -> WorkOrder:
-    """Return the order after the step of `row`."""
+def apply_row(order: WorkOrder, row: Row, **changes: Any) -> WorkOrder:
+    """Return the order in the row's target state, with the changes and a new version."""
     emits = row.emits is not None and not order.sandbox
     return msgspec.structs.replace(
         order, state=row.target, emitted=order.emitted + emits, version=order.version + 1, **changes
@@ -71,7 +71,7 @@ def moved(order: WorkOrder, row: Row, **changes: Any) -> WorkOrder:
 
 
 def event(kind: type[E], order: WorkOrder, *, at: datetime, **more: Any) -> tuple[E, ...]:
-    """Return the event about an order; none about a sandbox order."""
+    """Return a tuple with one event about the order; empty for a sandbox order."""
     if order.sandbox:
         return ()
     made = kind(
@@ -92,7 +92,7 @@ def event(kind: type[E], order: WorkOrder, *, at: datetime, **more: Any) -> tupl
 
 
 def grant(order: WorkOrder, party: Party, *, due: Due, reason: DeadlineReason, clock: Clock) -> Deadline:
-    """Return the deadline that is granted to `party`."""
+    """Return the ledger row for a deadline granted to `party`."""
     return Deadline(
         case_id=order.case_id,
         cycle=order.cycle,
@@ -106,7 +106,7 @@ def grant(order: WorkOrder, party: Party, *, due: Due, reason: DeadlineReason, c
     )
 
 
-def renewed(
+def renew_deadlines(
     order: WorkOrder,
     clock: Clock,
     *,
@@ -114,12 +114,12 @@ def renewed(
     whose: Callable[[Party], bool],
     due_of: Callable[[Party], Due],
 ) -> tuple[tuple[Party, ...], tuple[Deadline, ...]]:
-    """Return the parties, with new terms for those that `whose` selects, and the deadlines granted."""
+    """Give new deadlines to the parties that `whose` selects; return all parties and the ledger rows."""
     parties, rows = [], []
     for party in order.parties:
         if whose(party):
             due = due_of(party)
-            term = granted(due, order.whole, clock)
+            term = new_term(due, order.whole, clock)
             parties.append(msgspec.structs.replace(party, term=term))
             rows.append(grant(order, party, due=due, reason=reason, clock=clock))
         else:
@@ -127,7 +127,7 @@ def renewed(
     return tuple(parties), tuple(rows)
 
 
-def offered(order: WorkOrder, department: str) -> ToDepartment:
+def offer_message(order: WorkOrder, department: str) -> ToDepartment:
     """Return the message that offers an order to `department`."""
     party = order.party(department)
     message = OrderOffered(
@@ -151,8 +151,8 @@ def offered(order: WorkOrder, department: str) -> ToDepartment:
     return ToDepartment(department, message)
 
 
-def changed(order: WorkOrder, change: Change, *departments: str) -> tuple[ToDepartment, ...]:
-    """Return the message about a decision to each of `departments`, with its own due time."""
+def change_messages(order: WorkOrder, change: Change, *departments: str) -> tuple[ToDepartment, ...]:
+    """Return a change notice for each of `departments`, with that department's due time."""
     return tuple(
         ToDepartment(
             department,
@@ -171,12 +171,12 @@ def changed(order: WorkOrder, change: Change, *departments: str) -> tuple[ToDepa
 
 
 def due_of(order: WorkOrder, department: str) -> datetime | None:
-    """Return when a department's part is due, None while the order is suspended or the part is not open."""
+    """Return a department's due time; None if the order is suspended or its part is not open."""
     party = order.party(department)
     return party.term.due_at if party and party.is_open and order.is_running else None
 
 
 def is_open_to(order: WorkOrder, department: str) -> bool:
-    """Return whether a department still has something to do in an order, suspended or not."""
+    """Return whether a department still has work to do on an order, even a suspended one."""
     party = order.party(department)
     return party is not None and party.is_open and order.state in OPEN

@@ -1,4 +1,4 @@
-"""The commands of departments, by officers over RPC or by software on the bus."""
+"""Handlers for departments' commands, sent by officers over RPC or by software on the bus."""
 
 from uuid import UUID
 
@@ -22,51 +22,51 @@ from services.dispatch.work_order import handling, requests, result
 from services.dispatch.work_order.callers import department_of
 from services.dispatch.work_order.errors import ResultConflict, StatementConflict, UnknownOrder
 from services.dispatch.work_order.lifecycle import Step
-from services.dispatch.work_order.persistence import settle, to_move
+from services.dispatch.work_order.persistence import load_for_step, save_outcome
 from services.dispatch.work_order.repository import Cases, Orders, Results, Statements
 from services.dispatch.work_order.result import NamedStatement
-from services.dispatch.work_order.work_order import known_to
+from services.dispatch.work_order.work_order import require_party
 
 
 def sign_order(command: SignOrder, uow: UnitOfWork) -> OrderReceipt:
-    """签收."""
-    order, move = to_move(command, Step.SIGN, uow)
-    decided = handling.sign(order, by=move.by, now=uow.now, done_at=command.done_at)
-    return settle(decided, uow, move)
+    """签收: sign for an order."""
+    order, move = load_for_step(command, Step.SIGN, uow)
+    outcome = handling.sign(order, by=move.by, now=uow.now, done_at=command.done_at)
+    return save_outcome(outcome, uow, move)
 
 
 def return_order(command: ReturnOrder, uow: UnitOfWork) -> OrderReceipt:
-    """退回."""
-    order, move = to_move(command, Step.RETURN, uow)
+    """退回: return an order to the guidance centre."""
+    order, move = load_for_step(command, Step.RETURN, uow)
     cases = uow.store(Cases)
-    memory = cases.get(order.case_id)
-    if memory is None:
+    record = cases.get(order.case_id)
+    if record is None:
         raise UnknownOrder
-    decided, remembered = handling.return_order(
+    outcome, remembered = handling.return_order(
         order,
-        memory,
+        record,
         _named_statement(command.statement_id, command.statement_sha256, uow),
         suggested=command.suggested,
         suggested_is_known=is_department(command.suggested, uow),
         by=move.by,
         now=uow.now,
     )
-    cases.put(memory.case_id, remembered)
-    return settle(decided, uow, move)
+    cases.put(record.case_id, remembered)
+    return save_outcome(outcome, uow, move)
 
 
 def ask_extension(command: AskExtension, uow: UnitOfWork) -> OrderReceipt:
-    """申请延期."""
-    order, move = to_move(command, Step.ASK_EXTENSION, uow)
+    """申请延期: request an extension."""
+    order, move = load_for_step(command, Step.ASK_EXTENSION, uow)
     named = _named_statement(command.statement_id, command.statement_sha256, uow)
-    decided = requests.ask_extension(order, named, days=command.days, by=move.by, now=uow.now)
-    return settle(decided, uow, move)
+    outcome = requests.ask_extension(order, named, days=command.days, by=move.by, now=uow.now)
+    return save_outcome(outcome, uow, move)
 
 
 def ask_suspension(command: AskSuspension, uow: UnitOfWork) -> OrderReceipt:
-    """申请挂起."""
-    order, move = to_move(command, Step.ASK_SUSPENSION, uow)
-    decided = requests.ask_suspension(
+    """申请挂起: request a suspension."""
+    order, move = load_for_step(command, Step.ASK_SUSPENSION, uow)
+    outcome = requests.ask_suspension(
         order,
         _named_statement(command.statement_id, command.statement_sha256, uow),
         reason=command.reason,
@@ -74,13 +74,13 @@ def ask_suspension(command: AskSuspension, uow: UnitOfWork) -> OrderReceipt:
         by=move.by,
         clock=clock_of(uow),
     )
-    return settle(decided, uow, move)
+    return save_outcome(outcome, uow, move)
 
 
 def complete_part(command: CompletePart, uow: UnitOfWork) -> OrderReceipt:
-    """协办办结."""
-    order, move = to_move(command, Step.COMPLETE_PART, uow)
-    decided = handling.complete_part(
+    """协办办结: complete a co-handler's part."""
+    order, move = load_for_step(command, Step.COMPLETE_PART, uow)
+    outcome = handling.complete_part(
         order,
         uow.store(Results).get(command.result_id),
         result_sha256=command.result_sha256,
@@ -88,13 +88,13 @@ def complete_part(command: CompletePart, uow: UnitOfWork) -> OrderReceipt:
         now=uow.now,
         done_at=command.done_at,
     )
-    return settle(decided, uow, move)
+    return save_outcome(outcome, uow, move)
 
 
 def complete_order(command: CompleteOrder, uow: UnitOfWork) -> OrderReceipt:
-    """办结反馈."""
-    order, move = to_move(command, Step.COMPLETE, uow)
-    decided = handling.complete(
+    """办结反馈: complete an order with its result."""
+    order, move = load_for_step(command, Step.COMPLETE, uow)
+    outcome = handling.complete(
         order,
         uow.store(Results).get(command.result_id),
         result_sha256=command.result_sha256,
@@ -102,19 +102,19 @@ def complete_order(command: CompleteOrder, uow: UnitOfWork) -> OrderReceipt:
         now=uow.now,
         done_at=command.done_at,
     )
-    return settle(decided, uow, move)
+    return save_outcome(outcome, uow, move)
 
 
 def hand_in_result(command: HandInResult, uow: UnitOfWork) -> ResultReceipt:
-    """Keep a department's result and answer its hash; the same result again gets the same answer."""
+    """Save a department's result and return its hash. Repeating the same result is harmless."""
     department = department_of(uow.principal)
-    order = known_to(uow.store(Orders).get(command.order_id), department)
+    order = require_party(uow.store(Orders).get(command.order_id), department)
     results = uow.store(Results)
     new = result.hand_in(command, department=department, by=uow.principal.account, now=uow.now)
-    known = results.get(new.id)
-    if known is not None and (known.sha256, known.department) != (new.sha256, new.department):
+    existing = results.get(new.id)
+    if existing is not None and (existing.sha256, existing.department) != (new.sha256, new.department):
         raise ResultConflict
-    if known is None:
+    if existing is None:
         handling.check_takes_result(order, by=department)
         results.put(new.id, new)
         uow.after_commit(metrics.RESULTS.labels(department).inc)
@@ -122,22 +122,22 @@ def hand_in_result(command: HandInResult, uow: UnitOfWork) -> ResultReceipt:
 
 
 def hand_in_statement(command: HandInStatement, uow: UnitOfWork) -> StatementReceipt:
-    """Keep a lead's statement and answer its hash; the same statement again gets the same answer."""
+    """Save a lead's statement and return its hash. Repeating the same statement is harmless."""
     department = department_of(uow.principal)
-    order = known_to(uow.store(Orders).get(command.order_id), department)
+    order = require_party(uow.store(Orders).get(command.order_id), department)
     statements = uow.store(Statements)
     new = result.hand_in_statement(command, department=department, by=uow.principal.account, now=uow.now)
-    known = statements.get(new.id)
-    if known is not None and (known.sha256, known.department) != (new.sha256, new.department):
+    existing = statements.get(new.id)
+    if existing is not None and (existing.sha256, existing.department) != (new.sha256, new.department):
         raise StatementConflict
-    if known is None:
+    if existing is None:
         handling.check_takes_statement(order, by=department)
         statements.put(new.id, new)
     return StatementReceipt(statement_id=new.id, order_id=order.id, sha256=new.sha256)
 
 
 def is_department(code: str | None, uow: UnitOfWork) -> bool:
-    """Return whether real cases can be given to a department of this code."""
+    """Return whether a code names an existing department other than the sandbox."""
     if code is None or code == SANDBOX:
         return False
     # PostgreSQL takes no null character even to compare.

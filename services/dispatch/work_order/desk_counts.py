@@ -1,4 +1,4 @@
-"""How many work orders wait at the caller's desks, and in each grid."""
+"""Counts of work orders waiting at the caller's desks, and open in each grid."""
 
 from typing import Any
 
@@ -29,18 +29,18 @@ _DECIDED_BY_THE_CENTRE = [Waiting.APPROVAL, Waiting.REDIRECT]
 
 
 def desk_counts(database: Database, principal: Principal, _query: CountDesks) -> DeskCounts:
-    """Return what waits at each of the caller's desks."""
-    asked: dict[Desk, tuple[str, dict[str, Any]]] = {}
+    """Return the number of orders waiting at each of the caller's desks."""
+    statements: dict[Desk, tuple[str, dict[str, Any]]] = {}
     if principal.has(Role.DISPATCHER):
-        asked[Desk.APPROVALS] = (_APPROVALS, {"waits": _DECIDED_BY_THE_CENTRE})
+        statements[Desk.APPROVALS] = (_APPROVALS, {"waits": _DECIDED_BY_THE_CENTRE})
     if principal.has(Role.DEPARTMENT):
-        asked[Desk.ORDERS] = (_ORDERS, {"department": principal.scope.get("department")})
+        statements[Desk.ORDERS] = (_ORDERS, {"department": principal.scope.get("department")})
     with database.reading() as connection:
-        counted = direct.rows_of_each(connection, list(asked.values()))
+        counted = direct.rows_of_each(connection, list(statements.values()))
     return DeskCounts(
         items=tuple(
             DeskCount(desk=desk, waiting=waiting, oldest=oldest, late=late)
-            for desk, ((waiting, oldest, late),) in zip(asked, counted, strict=True)
+            for desk, ((waiting, oldest, late),) in zip(statements, counted, strict=True)
         )
     )
 

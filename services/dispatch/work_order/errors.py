@@ -1,4 +1,4 @@
-"""Refusals of work orders: one class a cause, each with its public code. Pure."""
+"""Refusals of work order commands: one class for each cause, with its public code. Pure."""
 
 from chassis.refusal import Conflict, Invalid, Refusal
 
@@ -86,7 +86,7 @@ class DaysInvalid(Invalid):
 
 
 class NotAsked(Refusal):
-    """There is no such request."""
+    """No such request is pending."""
 
     code = "not_asked"
 
@@ -108,7 +108,7 @@ class UnknownStatement(Refusal):
 
 
 class StatementDiffers(Refusal):
-    """The hash is not that of the statement."""
+    """The given hash does not match the statement."""
 
     code = "statement_differs"
 
@@ -138,7 +138,7 @@ class UnknownResult(Refusal):
 
 
 class ResultDiffers(Refusal):
-    """The hash is not that of the result."""
+    """The given hash does not match the result."""
 
     code = "result_differs"
 

@@ -1,4 +1,4 @@
-"""签收, 退回, 办结: the steps of departments. Pure."""
+"""The steps of departments: sign 签收, return 退回 and complete 办结. Pure."""
 
 from datetime import datetime
 
@@ -16,47 +16,49 @@ from contracts.dispatch.events import (
     WorkOrderSigned,
 )
 from services.dispatch.work_order.callers import Caller
-from services.dispatch.work_order.decision import Decided, changed, event, moved, permitted
+from services.dispatch.work_order.decision import StepOutcome, apply_row, change_messages, check_step, event
 from services.dispatch.work_order.errors import NotTheLead, PartNotOpen
 from services.dispatch.work_order.lifecycle import OPEN, State, Step
 from services.dispatch.work_order.party import Ending, PartState, Party
 from services.dispatch.work_order.result import CLOCK_TOLERANCE, NamedStatement, Result
-from services.dispatch.work_order.work_order import CaseMemory, WorkOrder
+from services.dispatch.work_order.work_order import CaseRecord, WorkOrder
 from services.offline import counted_at
 
 # When a client says that a step was done, if it says so.
 DoneAt = datetime | UnsetType | None
 
 
-def sign(order: WorkOrder, *, by: Caller, now: datetime, done_at: DoneAt = None) -> Decided:
-    """签收. Raises: IllegalTransition, NotTheLead."""
-    row = permitted(order, Step.SIGN, by=by, now=now)
-    done = _counted(order, done_at, now)
-    signed = moved(order, row, signed_at=done or now)
-    return Decided(signed, event(WorkOrderSigned, signed, at=now, done_at=done), detail=_told(done))
+def sign(order: WorkOrder, *, by: Caller, now: datetime, done_at: DoneAt = None) -> StepOutcome:
+    """签收: sign for an order. Raises: IllegalTransition, NotTheLead."""
+    row = check_step(order, Step.SIGN, by=by, now=now)
+    done = _offline_time(order, done_at, now)
+    signed = apply_row(order, row, signed_at=done or now)
+    return StepOutcome(
+        signed, event(WorkOrderSigned, signed, at=now, done_at=done), detail=_done_at_detail(done)
+    )
 
 
 def return_order(
     order: WorkOrder,
-    memory: CaseMemory,
+    record: CaseRecord,
     named: NamedStatement,
     *,
     suggested: str | None,
     suggested_is_known: bool,
     by: Caller,
     now: datetime,
-) -> tuple[Decided, CaseMemory]:
-    """退回 with the statement that the lead handed in.
+) -> tuple[StepOutcome, CaseRecord]:
+    """退回: the lead returns an order, citing a statement that it has handed in.
 
-    Raises: IllegalTransition, NotTheLead, Designated, ReturnedBefore, UnknownStatement,
-    StatementDiffers, UnknownDepartment.
+    Raises: IllegalTransition, NotTheLead, Designated, ReturnedBefore, UnknownStatement, StatementDiffers,
+    UnknownDepartment.
     """
-    row = permitted(
+    row = check_step(
         order,
         Step.RETURN,
         by=by,
         now=now,
-        returned_by=memory.returned_by,
+        returned_by=record.returned_by,
         statement=named.statement,
         statement_kind=StatementKind.RETURN,
         statement_sha256=named.sha256,
@@ -64,9 +66,9 @@ def return_order(
         named_is_known=suggested_is_known,
     )
     ending = Ending(at=now, statement_id=named.id, suggested=suggested)
-    returned = moved(order, row, ended_at=now, ending=ending)
-    decided = Decided(returned, event(WorkOrderReturned, returned, at=now, suggested=suggested))
-    return decided, msgspec.structs.replace(memory, returned_by=(*memory.returned_by, by.department))
+    returned = apply_row(order, row, ended_at=now, ending=ending)
+    outcome = StepOutcome(returned, event(WorkOrderReturned, returned, at=now, suggested=suggested))
+    return outcome, msgspec.structs.replace(record, returned_by=(*record.returned_by, by.department))
 
 
 def complete_part(
@@ -77,12 +79,12 @@ def complete_part(
     by: Caller,
     now: datetime,
     done_at: DoneAt = None,
-) -> Decided:
-    """协办办结 with the result that the co-handler handed in.
+) -> StepOutcome:
+    """协办办结: a co-handler completes its part, citing a result that it has handed in.
 
     Raises: IllegalTransition, NotACoHandler, PartNotOpen, UnknownResult, ResultDiffers, EvidenceMissing.
     """
-    row = permitted(
+    row = check_step(
         order,
         Step.COMPLETE_PART,
         by=by,
@@ -91,8 +93,8 @@ def complete_part(
         result=result,
         result_sha256=result_sha256,
     )
-    parties = _settled(order, by.department, state=PartState.DONE, result_id=result and result.id)
-    done = moved(order, row, parties=parties)
+    parties = _update_party(order, by.department, state=PartState.DONE, result_id=result and result.id)
+    done = apply_row(order, row, parties=parties)
     events = event(
         WorkOrderPartCompleted,
         done,
@@ -102,22 +104,22 @@ def complete_part(
         result_sha256=result_sha256,
         evidence=result.evidence if result else (),
     )
-    detail = {"party": by.department} | _told(_counted(order, done_at, now))
-    return Decided(done, events, detail=detail)
+    detail = {"party": by.department} | _done_at_detail(_offline_time(order, done_at, now))
+    return StepOutcome(done, events, detail=detail)
 
 
-def excuse_part(order: WorkOrder, *, department: str, reason: str, by: Caller, now: datetime) -> Decided:
-    """协办免办 by the dispatcher.
+def excuse_part(order: WorkOrder, *, department: str, reason: str, by: Caller, now: datetime) -> StepOutcome:
+    """协办免办: the dispatcher excuses a co-handler from its part.
 
     Raises: IllegalTransition, PartNotOpen, TextTooShort, TextTooLong, Invalid.
     """
     part = part_of(order, department)
-    row = permitted(order, Step.EXCUSE_PART, by=by, now=now, named=department, part=part, reason=reason)
-    excused = moved(order, row, parties=_settled(order, department, state=PartState.EXCUSED))
-    return Decided(
+    row = check_step(order, Step.EXCUSE_PART, by=by, now=now, named=department, part=part, reason=reason)
+    excused = apply_row(order, row, parties=_update_party(order, department, state=PartState.EXCUSED))
+    return StepOutcome(
         excused,
         event(WorkOrderPartExcused, excused, at=now, party=department),
-        messages=changed(excused, Change.PART_EXCUSED, department, excused.lead),
+        messages=change_messages(excused, Change.PART_EXCUSED, department, excused.lead),
         detail={"party": department},
     )
 
@@ -130,12 +132,12 @@ def complete(
     by: Caller,
     now: datetime,
     done_at: DoneAt = None,
-) -> Decided:
-    """办结反馈 with the result that the lead handed in.
+) -> StepOutcome:
+    """办结反馈: the lead completes an order, citing a result that it has handed in.
 
     Raises: IllegalTransition, NotTheLead, PartsOpen, UnknownResult, ResultDiffers, EvidenceMissing.
     """
-    row = permitted(
+    row = check_step(
         order,
         Step.COMPLETE,
         by=by,
@@ -144,11 +146,11 @@ def complete(
         result=result,
         result_sha256=result_sha256,
     )
-    done = _counted(order, done_at, now)
-    completed = moved(
+    done = _offline_time(order, done_at, now)
+    completed = apply_row(
         order,
         row,
-        parties=_settled(order, by.department, state=PartState.DONE),
+        parties=_update_party(order, by.department, state=PartState.DONE),
         completed_at=done or now,
         ended_at=now,
         result_id=result and result.id,
@@ -165,7 +167,7 @@ def complete(
         contacted_at=_contacted_at(order, result),
         done_at=done,
     )
-    return Decided(completed, events, detail=_told(done))
+    return StepOutcome(completed, events, detail=_done_at_detail(done))
 
 
 def check_takes_result(order: WorkOrder, *, by: str) -> None:
@@ -185,7 +187,7 @@ def check_takes_statement(order: WorkOrder, *, by: str) -> None:
         raise IllegalTransition(order.state, "hand_in_statement")
 
 
-def _counted(order: WorkOrder, done_at: DoneAt, now: datetime) -> datetime | None:
+def _offline_time(order: WorkOrder, done_at: DoneAt, now: datetime) -> datetime | None:
     return counted_at(done_at, after=order.signed_at or order.offered_at, now=now)
 
 
@@ -196,18 +198,18 @@ def _contacted_at(order: WorkOrder, result: Result | None) -> datetime | None:
     return result.contact.at
 
 
-def _told(done: datetime | None) -> dict[str, str]:
-    """Return what an order's timeline says beside the time of arrival."""
+def _done_at_detail(done: datetime | None) -> dict[str, str]:
+    """Return the timeline detail that records when an offline step was taken."""
     return {} if done is None else {"done_at": done.isoformat()}
 
 
 def part_of(order: WorkOrder, department: str) -> PartState | None:
-    """Return the state of a co-handler's part; the lead has none apart from the order's."""
+    """Return the state of a co-handler's part; None for the lead and other departments."""
     party = order.party(department)
     return party.state if party is not None and party.part is Part.CO_HANDLER else None
 
 
-def _settled(order: WorkOrder, department: str, **changes: object) -> tuple[Party, ...]:
+def _update_party(order: WorkOrder, department: str, **changes: object) -> tuple[Party, ...]:
     return tuple(
         msgspec.structs.replace(party, **changes) if party.department == department else party
         for party in order.parties

@@ -1,4 +1,4 @@
-"""The life cycle of a work order: every step, who may take it, and what it depends on. Pure."""
+"""The life cycle of a work order as a table: each transition, its roles and its guards. Pure."""
 
 from enum import StrEnum
 from functools import partial
@@ -7,11 +7,11 @@ from chassis import lifecycle
 from chassis.lifecycle import LifeCycle, Trigger
 from contracts.dispatch import events
 from services.dispatch.work_order import guards
-from services.dispatch.work_order.guards import Facts
+from services.dispatch.work_order.guards import GuardInput
 
 
 class State(StrEnum):
-    """Where a work order stands."""
+    """The state of a work order."""
 
     OFFERED = "offered"  # 待签收
     SIGNED = "signed"  # 已签收
@@ -22,7 +22,7 @@ class State(StrEnum):
 
 
 class Step(StrEnum):
-    """What is done to an order."""
+    """A command, event or timer action that applies to a work order."""
 
     CASE_CLASSIFIED = "case.classified"  # 派遣
     CASE_REWORKED = "case.reworked"  # 返工
@@ -46,7 +46,7 @@ class Step(StrEnum):
 
 
 class By(StrEnum):
-    """Who moves an order."""
+    """The role in which a step of a work order is taken."""
 
     INTAKE = "intake"  # 受理服务
     DEPARTMENT = "department"  # 区直部门
@@ -54,11 +54,11 @@ class By(StrEnum):
     SYSTEM = "system"  # 系统
 
 
-Row = lifecycle.Row[State, Step, By, Facts]
+Row = lifecycle.Row[State, Step, By, GuardInput]
 _department = partial(Row, Trigger.COMMAND, roles=frozenset({By.DEPARTMENT}))
 _dispatcher = partial(Row, Trigger.COMMAND, roles=frozenset({By.DISPATCHER}))
 _fact = partial(Row, Trigger.FACT, roles=frozenset({By.INTAKE}))  # an event of intake
-_timer = partial(Row, Trigger.TIMER, roles=frozenset({By.SYSTEM}), when=guards.time_has_come)
+_timer = partial(Row, Trigger.TIMER, roles=frozenset({By.SYSTEM}), when=guards.timer_due)
 
 # fmt: off
 TABLE: tuple[Row, ...] = (
@@ -74,12 +74,14 @@ TABLE: tuple[Row, ...] = (
     # 退回 returning, 收回 recalling, 改派 redirecting to another department, which gets a new order
     _department(State.OFFERED, Step.RETURN, State.RETURNED,
                 guard=(guards.by_the_lead, guards.not_designated, guards.not_returned_before),
-                evidence=(guards.statement_handed_in, guards.named_known),
+                evidence=(guards.statement_handed_in, guards.named_department_exists),
                 limit="1h urgent; else 1wd", emits=events.WorkOrderReturned),
     _dispatcher(State.RETURNED, Step.REDIRECT, State.OFFERED,
-                guard=(guards.not_merged, guards.current, guards.named_known), emits=events.WorkOrderOffered),
+                guard=(guards.not_merged, guards.is_latest_order, guards.named_department_exists),
+            emits=events.WorkOrderOffered),
     _dispatcher(State.RECALLED, Step.REDIRECT, State.OFFERED,
-                guard=(guards.not_merged, guards.current, guards.named_known), emits=events.WorkOrderOffered),
+                guard=(guards.not_merged, guards.is_latest_order, guards.named_department_exists),
+            emits=events.WorkOrderOffered),
     _dispatcher(State.OFFERED, Step.RECALL, State.RECALLED, evidence=(guards.reason_given,),
                 emits=events.WorkOrderRecalled),
     _dispatcher(State.SIGNED, Step.RECALL, State.RECALLED, evidence=(guards.reason_given,),
@@ -100,10 +102,10 @@ TABLE: tuple[Row, ...] = (
     # 挂起 suspending
     _department(State.SIGNED, Step.ASK_SUSPENSION, State.SIGNED,
                 guard=(guards.by_the_lead, guards.nothing_requested),
-                evidence=(guards.review_within_reach, guards.statement_if_named),
+                evidence=(guards.review_date_valid, guards.statement_if_named),
                 emits=events.WorkOrderSuspensionAsked),
     _dispatcher(State.SIGNED, Step.GRANT_SUSPENSION, State.SUSPENDED,
-                guard=(guards.suspension_requested, guards.review_within_reach),
+                guard=(guards.suspension_requested, guards.review_date_valid),
                 emits=events.WorkOrderSuspended),
     _dispatcher(State.SIGNED, Step.DENY_SUSPENSION, State.SIGNED, guard=(guards.suspension_requested,),
                 evidence=(guards.reason_given,), emits=events.WorkOrderSuspensionDenied),

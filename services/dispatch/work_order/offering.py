@@ -12,42 +12,42 @@ from contracts.department import Change, Part
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderOfferedAgain, WorkOrderRecalled
 from contracts.intake.events import AcceptedCaseEvent
 from contracts.vocabulary import DeadlineReason
-from services.dispatch.deadline.deadline import Clock, afresh, granted, sign_by
+from services.dispatch.deadline.deadline import Clock, new_due_time, new_term, sign_by
 from services.dispatch.work_order.callers import INTAKE, SYSTEM, Caller
 from services.dispatch.work_order.decision import (
-    Decided,
-    changed,
+    StepOutcome,
+    apply_row,
+    change_messages,
+    check_step,
     event,
-    facts,
     grant,
-    moved,
-    offered,
-    permitted,
+    guard_input,
+    offer_message,
 )
-from services.dispatch.work_order.guards import Facts
+from services.dispatch.work_order.guards import GuardInput
 from services.dispatch.work_order.lifecycle import By, Row, Step, transition
 from services.dispatch.work_order.party import Ending, Party
-from services.dispatch.work_order.work_order import CaseMemory, WorkOrder, order_id_of
+from services.dispatch.work_order.work_order import CaseRecord, WorkOrder, order_id_of
 
 RETURNS_BEFORE_DESIGNATION = 2
 
 
 class Terms(NamedTuple):
-    """The terms of a cycle: the case's limit, why it is granted, and a date that was agreed."""
+    """The deadline terms of a cycle: the case's time limit, the reason, and any agreed date."""
 
     limit: str
     reason: DeadlineReason
     due_on: date | None = None
 
     def due(self, clock: Clock) -> Due:
-        """Return the end, counted afresh: of half the limit where the cycle is a rework."""
+        """Return the due time counted from now; a rework gets half the limit."""
         whole = Limit.parse(self.limit)
         given = whole.half() if self.reason is DeadlineReason.REWORK else whole
-        return afresh(given, clock, due_on=self.due_on)
+        return new_due_time(given, clock, due_on=self.due_on)
 
 
 class Handlers(NamedTuple):
-    """Who handles a cycle. `designated` bars returning it."""
+    """The departments that handle a cycle; a `designated` lead cannot return the order."""
 
     lead: str
     co_handlers: tuple[str, ...] = ()
@@ -57,25 +57,25 @@ class Handlers(NamedTuple):
 def offer(
     case: AcceptedCaseEvent,
     step: Step,
-    known: WorkOrder | None,
+    existing: WorkOrder | None,
     *,
     handlers: Handlers,
     terms: Terms,
     clock: Clock,
     sandbox_id: UUID | None = None,
-) -> Decided | None:
-    """派遣: return the order of a case's new cycle, None where the cycle has the order `known` already.
+) -> StepOutcome | None:
+    """派遣: create the order for a case's new cycle; None if the cycle already has one.
 
-    A test order has its own id, `sandbox_id`.
+    A test order uses `sandbox_id` as its id.
     """
-    facts = Facts(
+    facts = GuardInput(
         by=By.INTAKE,
         order_id=sandbox_id or order_id_of(case.case_id, case.cycle),
         lead=handlers.lead,
         kind=case.kind,
         urgency=case.urgency,
     )
-    row = transition(None if known is None else known.state, step, facts, kind=Trigger.FACT)
+    row = transition(None if existing is None else existing.state, step, facts, kind=Trigger.FACT)
     if row is None:
         return None
     due = terms.due(clock)
@@ -89,12 +89,14 @@ def offer(
         clock=clock,
         sandbox_id=sandbox_id,
     )
-    return _offered(order, parties, due=due, reason=terms.reason, clock=clock)
+    return _offer_outcome(order, parties, due=due, reason=terms.reason, clock=clock)
 
 
-def remember(order: WorkOrder, terms: Terms, last: CaseMemory | None, case: AcceptedCaseEvent) -> CaseMemory:
-    """Return what dispatch remembers of a case whose new cycle has begun with `order`."""
-    return CaseMemory(
+def case_record(
+    order: WorkOrder, terms: Terms, last: CaseRecord | None, case: AcceptedCaseEvent
+) -> CaseRecord:
+    """Return dispatch's record of a case whose new cycle starts with `order`."""
+    return CaseRecord(
         case_id=order.case_id,
         reporter_id=case.reporter_id,
         number=order.number,
@@ -115,53 +117,51 @@ def remember(order: WorkOrder, terms: Terms, last: CaseMemory | None, case: Acce
     )
 
 
-def offer_again(order: WorkOrder, clock: Clock) -> Decided | None:
+def offer_again(order: WorkOrder, clock: Clock) -> StepOutcome | None:
     """催签: offer an order again that was not signed in time; None where it is not due."""
-    due = facts(order, by=SYSTEM, now=clock.now, falls_due_at=order.again_at)
+    due = guard_input(order, by=SYSTEM, now=clock.now, falls_due_at=order.again_at)
     row = transition(order.state, Step.OFFER_AGAIN, due, kind=Trigger.TIMER)
     if row is None:
         return None
-    again = moved(order, row, again=order.again + 1, again_at=sign_by(order.urgency, clock))
-    return Decided(
+    again = apply_row(order, row, again=order.again + 1, again_at=sign_by(order.urgency, clock))
+    return StepOutcome(
         again,
         event(WorkOrderOfferedAgain, again, at=clock.now, again=again.again),
-        messages=(offered(again, again.lead),),
+        messages=(offer_message(again, again.lead),),
     )
 
 
-class Redirected(NamedTuple):
-    """The old order, the new one that replaces it, and what is remembered of their case."""
+class RedirectOutcome(NamedTuple):
+    """The old order, the outcome for its replacement, and the updated record of the case."""
 
     old: WorkOrder
-    new: Decided
-    memory: CaseMemory
+    new: StepOutcome
+    memory: CaseRecord
 
 
 def redirect(
-    order: WorkOrder, memory: CaseMemory, *, to: str, is_known: bool, by: Caller, clock: Clock
-) -> Redirected:
-    """改派: offer a returned or recalled order's task to the department `to`.
+    order: WorkOrder, record: CaseRecord, *, to: str, is_known: bool, by: Caller, clock: Clock
+) -> RedirectOutcome:
+    """改派: offer a returned or recalled order to the department `to`, as a new order.
 
-    The new department has the whole limit, however much time the last one used; how long the case takes in
-    all is measured on the case. After the second return the order is designated: it cannot be returned
-    again. Parts that were done or excused stay so.
-
+    The new department gets the full time limit; total duration is measured on the case. After the second
+    return the lead is designated and cannot return the order. Parts that were done or excused stay so.
     Raises: IllegalTransition, CaseIsMerged, NotCurrent, UnknownDepartment.
     """
-    row = permitted(
+    row = check_step(
         order,
         Step.REDIRECT,
         by=by,
         now=clock.now,
         named=to,
         named_is_known=is_known,
-        is_current=memory.order_id == order.id,
-        is_merged=memory.merged,
+        is_current=record.order_id == order.id,
+        is_merged=record.merged,
     )
-    handlers = Handlers(to, order.co_handlers, len(memory.returned_by) >= RETURNS_BEFORE_DESIGNATION)
-    terms = Terms(memory.limit, memory.reason, memory.due_on)
+    handlers = Handlers(to, order.co_handlers, len(record.returned_by) >= RETURNS_BEFORE_DESIGNATION)
+    terms = Terms(record.limit, record.reason, record.due_on)
     due = terms.due(clock)
-    parties = _as_they_stood(order, parties_of(handlers, terms, due=due, clock=clock))
+    parties = _carry_over_parts(order, parties_of(handlers, terms, due=due, clock=clock))
     new = new_order(
         order,
         row,
@@ -169,35 +169,40 @@ def redirect(
         parties=parties,
         limit=terms.limit,
         clock=clock,
-        redirect=memory.redirects + 1,
+        redirect=record.redirects + 1,
     )
     concerned = tuple(party for party in parties if party.is_open)
-    return Redirected(
+    return RedirectOutcome(
         old=mark_followed(order),
-        new=_offered(new, concerned, due=due, reason=terms.reason, clock=clock),
-        memory=_remember_redirect(memory, new),
+        new=_offer_outcome(new, concerned, due=due, reason=terms.reason, clock=clock),
+        memory=_record_redirect(record, new),
     )
 
 
 def mark_followed(order: WorkOrder) -> WorkOrder:
-    """Mark a returned or recalled order as one that the dispatcher need not redirect any more."""
+    """Mark a returned or recalled order as no longer needing a redirect."""
     return msgspec.structs.replace(order, followed=True)
 
 
-def recall(order: WorkOrder, *, reason: str, by: Caller, now: datetime) -> Decided:
-    """收回 by the dispatcher. Raises: IllegalTransition, TextTooShort, TextTooLong, Invalid."""
-    row = permitted(order, Step.RECALL, by=by, now=now, reason=reason)
-    return _recalled(order, row, text=reason, followed=False, now=now)
+def recall(order: WorkOrder, *, reason: str, by: Caller, now: datetime) -> StepOutcome:
+    """收回: the dispatcher recalls an order.
+
+    Raises: IllegalTransition, TextTooShort, TextTooLong, Invalid.
+    """
+    row = check_step(order, Step.RECALL, by=by, now=now, reason=reason)
+    return _apply_recall(order, row, text=reason, followed=False, now=now)
 
 
-def case_merged(order: WorkOrder, *, now: datetime) -> Decided | None:
-    """并案: recall the order; None where it has ended."""
-    row = transition(order.state, Step.CASE_MERGED, facts(order, by=INTAKE, now=now), kind=Trigger.FACT)
-    return None if row is None else _recalled(order, row, text=None, followed=True, now=now)
+def case_merged(order: WorkOrder, *, now: datetime) -> StepOutcome | None:
+    """并案: recall the order of a merged case; None if it has already ended."""
+    row = transition(order.state, Step.CASE_MERGED, guard_input(order, by=INTAKE, now=now), kind=Trigger.FACT)
+    return None if row is None else _apply_recall(order, row, text=None, followed=True, now=now)
 
 
-def _recalled(order: WorkOrder, row: Row, *, text: str | None, followed: bool, now: datetime) -> Decided:
-    ended = moved(
+def _apply_recall(
+    order: WorkOrder, row: Row, *, text: str | None, followed: bool, now: datetime
+) -> StepOutcome:
+    ended = apply_row(
         order,
         row,
         ended_at=order.ended_at or now,
@@ -207,16 +212,16 @@ def _recalled(order: WorkOrder, row: Row, *, text: str | None, followed: bool, n
         review_at=None,
         ending=Ending(at=now, text=text),
     )
-    return Decided(
+    return StepOutcome(
         ended,
         event(WorkOrderRecalled, ended, at=now),
-        messages=changed(ended, Change.RECALLED, *ended.departments),
+        messages=change_messages(ended, Change.RECALLED, *ended.departments),
     )
 
 
 def parties_of(handlers: Handlers, terms: Terms, *, due: Due, clock: Clock) -> tuple[Party, ...]:
-    """Return the lead and then the co-handlers, each named once."""
-    term = granted(due, Limit.parse(terms.limit), clock)
+    """Return the parties of a new order: the lead, then the co-handlers, without duplicates."""
+    term = new_term(due, Limit.parse(terms.limit), clock)
     lead = Party(department=handlers.lead, part=Part.LEAD, term=term)
     others = sorted(set(handlers.co_handlers) - {handlers.lead})
     return (lead, *(Party(department=code, part=Part.CO_HANDLER, term=term) for code in others))
@@ -233,7 +238,7 @@ def new_order(
     redirect: int = 0,
     sandbox_id: UUID | None = None,
 ) -> WorkOrder:
-    """Return the order that `row` makes of a case's cycle, or of the order before in it."""
+    """Build a new order from a case event, or from the order that it replaces."""
     return WorkOrder(
         id=sandbox_id or order_id_of(of.case_id, of.cycle, redirect),
         case_id=of.case_id,
@@ -259,9 +264,9 @@ def new_order(
     )
 
 
-def _remember_redirect(memory: CaseMemory, order: WorkOrder) -> CaseMemory:
+def _record_redirect(record: CaseRecord, order: WorkOrder) -> CaseRecord:
     return msgspec.structs.replace(
-        memory,
+        record,
         order_id=order.id,
         redirects=order.redirect,
         lead=order.lead,
@@ -270,10 +275,10 @@ def _remember_redirect(memory: CaseMemory, order: WorkOrder) -> CaseMemory:
     )
 
 
-def _offered(
+def _offer_outcome(
     order: WorkOrder, concerned: tuple[Party, ...], *, due: Due, reason: DeadlineReason, clock: Clock
-) -> Decided:
-    """Return a new order, with a deadline and a message for each of those `concerned`."""
+) -> StepOutcome:
+    """Return the outcome for a new order, with a deadline and a message for each party `concerned`."""
     events = event(
         WorkOrderOffered,
         order,
@@ -283,16 +288,16 @@ def _offered(
         provisional=due.provisional,
         designated=order.designated,
     )
-    return Decided(
+    return StepOutcome(
         order,
         events,
         deadlines=tuple(grant(order, party, due=due, reason=reason, clock=clock) for party in concerned),
-        messages=tuple(offered(order, party.department) for party in concerned),
+        messages=tuple(offer_message(order, party.department) for party in concerned),
     )
 
 
-def _as_they_stood(order: WorkOrder, parties: tuple[Party, ...]) -> tuple[Party, ...]:
-    """Keep the parts that were done or excused in the order before; the lead begins anew."""
+def _carry_over_parts(order: WorkOrder, parties: tuple[Party, ...]) -> tuple[Party, ...]:
+    """Carry over the parts that were done or excused in the previous order; the lead starts afresh."""
     settled = {party.department: party for party in order.parties if not party.is_open}
     lead, *others = parties
     return (lead, *(settled.get(party.department, party) for party in others))

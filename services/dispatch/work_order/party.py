@@ -1,4 +1,4 @@
-"""The parts of a work order: its parties, a request to the guidance centre, its ending. Pure."""
+"""The components of a work order: its parties, a pending request, and its ending. Pure."""
 
 from datetime import date, datetime
 from enum import StrEnum
@@ -12,7 +12,7 @@ from services.dispatch.deadline.deadline import Term
 
 
 class PartState(StrEnum):
-    """Where a department's part of an order stands."""
+    """The state of a department's part of an order."""
 
     OPEN = "open"  # 待办
     DONE = "done"  # 已办
@@ -35,7 +35,7 @@ class Party(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RequestKind(StrEnum):
-    """What a lead can request from the dispatcher."""
+    """The kind of request that a lead can make to the dispatcher."""
 
     EXTENSION = "extension"  # 延期
     SUSPENSION = "suspension"  # 挂起
@@ -53,7 +53,7 @@ class Request(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Ending(msgspec.Struct, frozen=True, kw_only=True):
-    """Why an order was returned, in a statement, or recalled, with the dispatcher's reason if any."""
+    """The reason why an order ended: the statement for a return, or the dispatcher's text for a recall."""
 
     at: datetime
     statement_id: UUID | None = None
@@ -62,7 +62,7 @@ class Ending(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Waiting(StrEnum):
-    """What an order needs from the dispatcher."""
+    """The action that an order needs from the dispatcher."""
 
     APPROVAL = "approval"  # 待审批
     REDIRECT = "redirect"  # 待改派

@@ -1,4 +1,4 @@
-"""Storing a decision: the order, its deadlines and timers, its timeline, events and messages."""
+"""Loading an order for a step, and saving the outcome with its deadlines, timers and messages."""
 
 from datetime import datetime
 from functools import partial
@@ -10,71 +10,71 @@ from chassis.lifecycle import Trigger
 from contracts.dispatch.views import OrderReceipt
 from services.dispatch import metrics
 from services.dispatch.deadline.repository import Ledger, Schedule, Timetable
-from services.dispatch.work_order import timers as cards
+from services.dispatch.work_order import timers as order_timers
 from services.dispatch.work_order.callers import Caller, caller_of
-from services.dispatch.work_order.decision import Decided, ToDepartment
+from services.dispatch.work_order.decision import StepOutcome, ToDepartment
 from services.dispatch.work_order.errors import NotTheSandbox, UnknownOrder
 from services.dispatch.work_order.lifecycle import By, Step
 from services.dispatch.work_order.records import Entry, Timeline
 from services.dispatch.work_order.repository import EventCounts, Orders
 from services.dispatch.work_order.timers import timers_of
-from services.dispatch.work_order.work_order import WorkOrder, check_version, known_to
+from services.dispatch.work_order.work_order import WorkOrder, check_version, require_party
 
 
-class Move(NamedTuple):
-    """A step of an order, and who takes it."""
+class StepInfo(NamedTuple):
+    """The step being taken, its caller and its trigger, for the timeline."""
 
     step: str
     by: Caller
     kind: Trigger = Trigger.COMMAND
 
 
-class Asked(Protocol):
-    """A command that asks for a step of an order."""
+class StepCommand(Protocol):
+    """A command that requests a step of an order."""
 
     @property
     def order_id(self) -> UUID:
-        """The order."""
+        """The id of the order."""
 
     @property
     def expected_version(self) -> int | None:
-        """The version that the caller has seen, None where that does not matter."""
+        """The version that the caller last saw; None skips the check."""
 
 
-def to_move(asked: Asked, step: Step, uow: UnitOfWork) -> tuple[WorkOrder, Move]:
-    """Return an order, locked, and the step of whoever asks: a department acts on its own orders alone.
+def load_for_step(command: StepCommand, step: Step, uow: UnitOfWork) -> tuple[WorkOrder, StepInfo]:
+    """Lock an order and authorize the caller for a step; departments act on their own orders only.
 
     Raises: Forbidden, UnknownOrder, NotTheSandbox, StaleVersion.
     """
     by = caller_of(uow.principal, step)
-    order = uow.store(Orders).get(asked.order_id)
+    order = uow.store(Orders).get(command.order_id)
     if by.role is By.DEPARTMENT:
-        order = known_to(order, by.department)
+        order = require_party(order, by.department)
     if order is None:
         raise UnknownOrder
     if order.sandbox and by.role is not By.DEPARTMENT:
         raise NotTheSandbox
-    check_version(order, asked.expected_version)
-    return order, Move(step, by)
+    check_version(order, command.expected_version)
+    return order, StepInfo(step, by)
 
 
-def settle(
-    decided: Decided, uow: UnitOfWork, move: Move, *, detail: dict[str, str] | None = None
+def save_outcome(
+    outcome: StepOutcome, uow: UnitOfWork, move: StepInfo, *, detail: dict[str, str] | None = None
 ) -> OrderReceipt:
-    """Store a decision. Nothing is sent before the commit."""
-    order = decided.order
-    keep(order, uow)
-    for deadline in decided.deadlines:
+    """Save the outcome of a step; its messages are sent only after the commit."""
+    order = outcome.order
+    save_order(order, uow)
+    for deadline in outcome.deadlines:
         uow.store(Ledger).append(deadline)
-    _send(decided, uow)
-    note(order, uow, move, detail=decided.detail | (detail or {}))
+    _send(outcome, uow)
+    add_timeline_entry(order, uow, move, detail=outcome.detail | (detail or {}))
     if not order.sandbox:
-        uow.after_commit(partial(_count, decided, move.step, uow.now))
+        uow.after_commit(partial(_record_metrics, outcome, move.step, uow.now))
     return order.receipt()
 
 
-def keep(order: WorkOrder, uow: UnitOfWork) -> None:
-    """Store an order with its timers."""
+def save_order(order: WorkOrder, uow: UnitOfWork) -> None:
+    """Save an order and its timers."""
     orders = uow.store(Orders)
     before = orders.get(order.id)
     orders.put(order.id, order)
@@ -83,10 +83,15 @@ def keep(order: WorkOrder, uow: UnitOfWork) -> None:
         uow.store(Timetable).append(Schedule(order.id, timers))
 
 
-def note(
-    order: WorkOrder, uow: UnitOfWork, move: Move, *, late: bool = False, detail: dict[str, str] | None = None
+def add_timeline_entry(
+    order: WorkOrder,
+    uow: UnitOfWork,
+    move: StepInfo,
+    *,
+    late: bool = False,
+    detail: dict[str, str] | None = None,
 ) -> None:
-    """Add a line to the order's timeline, with the account of the person who acted."""
+    """Add an entry to the order's timeline, with the acting account."""
     account = uow.principal.account
     entry = Entry(
         order_id=order.id,
@@ -101,20 +106,20 @@ def note(
     uow.store(Timeline).append(entry)
 
 
-def note_late(order: WorkOrder | None, uow: UnitOfWork, move: Move) -> None:
-    """Record a fact that no longer counts, where there is an order to record it on."""
+def record_late_fact(order: WorkOrder | None, uow: UnitOfWork, move: StepInfo) -> None:
+    """Count a fact that arrived too late, and add it to the order's timeline if there is an order."""
     if order is not None:
-        note(order, uow, move, late=True)
+        add_timeline_entry(order, uow, move, late=True)
         uow.after_commit(metrics.LATE.labels(move.step).inc)
 
 
-def _send(decided: Decided, uow: UnitOfWork) -> None:
-    order = decided.order
+def _send(outcome: StepOutcome, uow: UnitOfWork) -> None:
+    order = outcome.order
     # All orders of a case share one sequence: the end of the old one arrives before the offer of the new one.
     case, sequences = str(order.case_id), uow.store(EventCounts)
-    for event in decided.events:
+    for event in outcome.events:
         uow.outbox.event(event, subject=case, sequence=sequences.next_of(order.case_id), ordering_key=case)
-    for message in decided.messages:
+    for message in outcome.messages:
         to_department(message, order, uow)
 
 
@@ -129,9 +134,9 @@ def to_department(addressed: ToDepartment, order: WorkOrder, uow: UnitOfWork) ->
     )
 
 
-def _count(decided: Decided, step: str, now: datetime) -> None:
-    """Count a step, how long it took, and whether an answer came by its due time."""
-    order, detail = decided.order, decided.detail
+def _record_metrics(outcome: StepOutcome, step: str, now: datetime) -> None:
+    """Record a step's metrics: its count, its duration, and whether a result was on time."""
+    order, detail = outcome.order, outcome.detail
     now = datetime.fromisoformat(detail["done_at"]) if "done_at" in detail else now
     metrics.STEPS.labels(step, order.lead).inc()
     match step:
@@ -142,7 +147,7 @@ def _count(decided: Decided, step: str, now: datetime) -> None:
             _count_answer(order, order.lead, now)
         case Step.COMPLETE_PART:
             _count_answer(order, detail["party"], now)
-        case cards.CARD_SHOWN:
+        case order_timers.CARD_SHOWN:
             metrics.CARDS.labels(detail["card"]).inc()
 
 

@@ -1,4 +1,4 @@
-"""What can be asked about work orders."""
+"""Query handlers for work orders."""
 
 from datetime import datetime
 from enum import StrEnum
@@ -34,9 +34,9 @@ E = TypeVar("E", bound=StrEnum)
 
 
 class _Cursor(NamedTuple):
-    """The last work order of the page before, and the order of the list, which all its pages share.
+    """The sort key of the previous page's last order, and the list's sort order.
 
-    `danger` and `due_at` are those of a list by due time.
+    `danger` and `due_at` are set only when the list is ordered by due time.
     """
 
     offered_at: datetime
@@ -50,7 +50,7 @@ _CURSORS = Cursors(_Cursor)
 
 
 def get_order(database: Database, principal: Principal, query: GetOrder) -> OrderView:
-    """Return one order as whoever may see it. Raises: UnknownOrder."""
+    """Return an order as the caller may see it. Raises: UnknownOrder."""
     with database.reading() as connection:
         found, now = reads.order(connection, query.order_id), cell_now(connection)
     if found is None or not may_see(principal, found):
@@ -59,32 +59,32 @@ def get_order(database: Database, principal: Principal, query: GetOrder) -> Orde
 
 
 def list_orders(database: Database, principal: Principal, query: ListOrders) -> OrderPage:
-    """Return a page of a department's orders, led or co-handled; a dispatcher's of any or all.
+    """Return a page of orders: a department's own, led or co-handled, or any for district staff.
 
     Raises: Forbidden, Invalid, MalformedCursor, UnknownDepartment.
     """
     department = _department(principal, query.department)
     behind = _CURSORS.decode(query.cursor)
-    order = _order(_one_of(PageOrder, query.order, field="order"), behind)
-    wanted = reads.Wanted(
+    order = _page_order(_parse_enum(PageOrder, query.order, field="order"), behind)
+    filters = reads.OrderFilters(
         department=department,
-        state=_one_of(State, query.state, field="state"),
-        waiting=_one_of(Waiting, query.waiting, field="waiting"),
+        state=_parse_enum(State, query.state, field="state"),
+        waiting=_parse_enum(Waiting, query.waiting, field="waiting"),
         overdue=query.overdue,
-        due_before=_moment(query.due_before),
+        due_before=_checked_time(query.due_before),
         case=_case_filters(query),
         case_ids=query.case_ids,
         drills=department == SANDBOX and principal.has(Role.DISPATCHER, Role.DEPARTMENT),
         order=order,
-        after=behind and reads.Place(behind.offered_at, behind.order_id, behind.danger, behind.due_at),
+        after=behind and reads.PagePosition(behind.offered_at, behind.order_id, behind.danger, behind.due_at),
         limit=_limit(query.limit),
     )
     with database.reading() as connection:
-        if wanted.department is not None and not department_exists(connection, wanted.department):
-            raise UnknownDepartment(department=wanted.department)
-        found, now = reads.page(connection, wanted), cell_now(connection)
-    page, further = _CURSORS.page(found, wanted.limit, lambda last: _cursor(last.order, wanted))
-    return OrderPage(items=tuple(_view(principal, each, now) for each in page), next_cursor=further)
+        if filters.department is not None and not department_exists(connection, filters.department):
+            raise UnknownDepartment(department=filters.department)
+        found, now = reads.page(connection, filters), cell_now(connection)
+    page, next_cursor = _CURSORS.page(found, filters.limit, lambda last: _cursor(last.order, filters))
+    return OrderPage(items=tuple(_view(principal, each, now) for each in page), next_cursor=next_cursor)
 
 
 def orders_of_case(database: Database, principal: Principal, query: ListOrdersOfCase) -> OrderPage:
@@ -109,22 +109,22 @@ def count_waiting(database: Database) -> dict[str, int]:
     return {waiting.value: counts.get(waiting.value, 0) for waiting in Waiting}
 
 
-def _view(principal: Principal, found: reads.Found, now: datetime) -> OrderView:
+def _view(principal: Principal, found: reads.OrderDetails, now: datetime) -> OrderView:
     """Return an order as the caller sees it, with the steps that the caller may take."""
     return msgspec.structs.replace(view_for(principal, found), actions=actions_of(found, principal, now=now))
 
 
-def _department(principal: Principal, asked: str | None) -> str | None:
-    """Return whose orders are listed; None is everybody's. Raises: Forbidden."""
+def _department(principal: Principal, requested: str | None) -> str | None:
+    """Return the department whose orders to list, or None for all. Raises: Forbidden."""
     if principal.has(*SEES_DISTRICT):
-        return asked
+        return requested
     own = principal.scope.get("department") if principal.has(Role.DEPARTMENT) else None
-    if own is None or asked not in (None, own):
+    if own is None or requested not in (None, own):
         raise Forbidden("a department can only list its own orders")
     return own
 
 
-def _one_of(words: type[E], text: str | None, *, field: str) -> E | None:
+def _parse_enum(words: type[E], text: str | None, *, field: str) -> E | None:
     try:
         return None if text is None else words(text)
     except ValueError as error:
@@ -132,7 +132,7 @@ def _one_of(words: type[E], text: str | None, *, field: str) -> E | None:
 
 
 def _case_filters(query: ListOrders) -> dict[str, object]:
-    """Return what the case of an order has to have. Raises: Invalid."""
+    """Return the filters on an order's case fields. Raises: Invalid."""
     given = {name: getattr(query, name) for name in ("case_id", "number", "category", "community")}
     for name, value in given.items():
         if isinstance(value, str) and "\0" in value:
@@ -140,7 +140,7 @@ def _case_filters(query: ListOrders) -> dict[str, object]:
     return {name: value for name, value in given.items() if value is not None}
 
 
-def _moment(at: datetime | None) -> datetime | None:
+def _checked_time(at: datetime | None) -> datetime | None:
     if at is not None and at.tzinfo is None:
         raise Invalid("a time needs a time zone", field="due_before")
     return at
@@ -152,18 +152,18 @@ def _limit(limit: int) -> int:
     return limit
 
 
-def _cursor(last: WorkOrder, wanted: reads.Wanted) -> _Cursor:
-    if wanted.order is not PageOrder.DUE:
-        return _Cursor(last.offered_at, last.id, wanted.order)
-    due_at = due_of(last, wanted.department or last.lead)
-    return _Cursor(last.offered_at, last.id, wanted.order, last.danger, due_at)
+def _cursor(last: WorkOrder, filters: reads.OrderFilters) -> _Cursor:
+    if filters.order is not PageOrder.DUE:
+        return _Cursor(last.offered_at, last.id, filters.order)
+    due_at = due_of(last, filters.department or last.lead)
+    return _Cursor(last.offered_at, last.id, filters.order, last.danger, due_at)
 
 
-def _order(asked: PageOrder | None, behind: _Cursor | None) -> PageOrder:
-    """Return the order of a list; a further page keeps that of the first. Raises: Invalid."""
+def _page_order(requested: PageOrder | None, behind: _Cursor | None) -> PageOrder:
+    """Return the order of a page, which must match that of its cursor. Raises: Invalid."""
     if behind is None:
-        return asked or PageOrder.NEWEST
-    if asked is not None and asked is not behind.order:
+        return requested or PageOrder.NEWEST
+    if requested is not None and requested is not behind.order:
         raise Invalid("use the same order for every page of a list", field="order")
     return behind.order
 

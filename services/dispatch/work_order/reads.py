@@ -41,8 +41,8 @@ _OPEN = sa.text(
 _WAITING = sa.text("SELECT waits, count(*) AS number FROM work_order WHERE waits IS NOT NULL GROUP BY waits")
 
 
-class Place(NamedTuple):
-    """The end of a page, where the next one begins; with `danger` and `due_at` in a list by due time."""
+class PagePosition(NamedTuple):
+    """The position after which a page starts; `danger` and `due_at` apply to order by due time."""
 
     offered_at: datetime
     order_id: UUID
@@ -50,11 +50,11 @@ class Place(NamedTuple):
     due_at: datetime | None = None
 
 
-class Wanted(NamedTuple):
-    """The filters of a list; None matches everything.
+class OrderFilters(NamedTuple):
+    """The filters of an order list; None matches everything.
 
-    `due_before` and `overdue` apply to the running clock of `department`, or of any party. `drills` adds
-    sandbox orders. `case` has columns of the order that describe its case, which is one of `case_ids`.
+    `due_before` and `overdue` apply to the running deadline of `department`, or else of any party. `drills`
+    includes sandbox orders. `case` filters on the order's case columns, and `case_ids` on its case id.
     """
 
     department: str | None
@@ -66,12 +66,12 @@ class Wanted(NamedTuple):
     case_ids: tuple[UUID, ...] | None
     drills: bool
     order: PageOrder
-    after: Place | None
+    after: PagePosition | None
     limit: int
 
 
 class _Sorting(NamedTuple):
-    """What a list is sorted by, and the place in it where a page begins."""
+    """The SQL for one sort order: its joins, sort keys, cursor parameters and extra conditions."""
 
     joins: str
     keys: tuple[str, ...]
@@ -101,8 +101,8 @@ class PartResult(msgspec.Struct, frozen=True):
     evidence: tuple[Evidence, ...]
 
 
-class Papers(msgspec.Struct, frozen=True, kw_only=True):
-    """The documents that were submitted for an order and are current."""
+class OrderDocuments(msgspec.Struct, frozen=True, kw_only=True):
+    """The current results and statements submitted for an order."""
 
     result_text: str | None
     evidence: tuple[Evidence, ...]
@@ -112,42 +112,42 @@ class Papers(msgspec.Struct, frozen=True, kw_only=True):
     parts: dict[UUID, PartResult]
 
 
-class Found(NamedTuple):
-    """An order with its documents, and what is remembered of its case.
+class OrderDetails(NamedTuple):
+    """An order with its documents and the related fields of its case.
 
-    The reporter is never shown. `returned_by` has the departments that have returned the case.
+    The reporter is never shown. `returned_by` lists the departments that have returned the case.
     """
 
     order: WorkOrder
-    papers: Papers
+    papers: OrderDocuments
     reporter_id: UUID | None
     returned_by: tuple[str, ...] = ()
     is_merged: bool = False
     is_current: bool = True
 
 
-def order(connection: Connection, order_id: UUID) -> Found | None:
+def order(connection: Connection, order_id: UUID) -> OrderDetails | None:
     """Return an order, or None."""
-    return next(map(_found, direct.records(connection, _ORDER, {"order_id": order_id})), None)
+    return next(map(_to_details, direct.records(connection, _ORDER, {"order_id": order_id})), None)
 
 
-def of_case(connection: Connection, case_id: UUID) -> list[Found]:
+def of_case(connection: Connection, case_id: UUID) -> list[OrderDetails]:
     """Return a case's orders, newest first."""
-    return list(map(_found, direct.records(connection, _OF_CASE, {"case_id": case_id})))
+    return list(map(_to_details, direct.records(connection, _OF_CASE, {"case_id": case_id})))
 
 
-def page(connection: Connection, wanted: Wanted) -> list[Found]:
-    """Return the wanted orders, sorted, and one more if there is a next page."""
-    sorting = _sorting(wanted)
-    conditions = [*_conditions(wanted), *sorting.conditions]
-    if wanted.after is not None:
-        further = "<" if wanted.order is PageOrder.NEWEST else ">"
+def page(connection: Connection, filters: OrderFilters) -> list[OrderDetails]:
+    """Return the matching orders, sorted, plus one more if another page follows."""
+    sorting = _sorting(filters)
+    conditions = [*_conditions(filters), *sorting.conditions]
+    if filters.after is not None:
+        further = "<" if filters.order is PageOrder.NEWEST else ">"
         conditions.append(f"({', '.join(sorting.keys)}) {further} ({', '.join(sorting.place)})")
     where = f"WHERE {' AND '.join(conditions)}" if conditions else ""
-    direction = "DESC" if wanted.order is PageOrder.NEWEST else "ASC"
+    direction = "DESC" if filters.order is PageOrder.NEWEST else "ASC"
     keys = ", ".join(f"{key} {direction}" for key in sorting.keys)
     statement = f"{_VIEW} {sorting.joins} {where} ORDER BY {keys} LIMIT %(limit)s"
-    return list(map(_found, direct.records(connection, statement, _parameters(wanted))))
+    return list(map(_to_details, direct.records(connection, statement, _parameters(filters))))
 
 
 def count_open(connection: Connection) -> dict[str, int]:
@@ -160,50 +160,50 @@ def count_waiting(connection: Connection) -> dict[str, int]:
     return {row.waits: row.number for row in connection.execute(_WAITING)}
 
 
-def _sorting(wanted: Wanted) -> _Sorting:
-    if wanted.order is PageOrder.DUE:
-        return _DUE_TO_CENTRE if wanted.department is None else _DUE_TO_DEPARTMENT
-    return _BY_ORDER if wanted.department is None else _BY_PART
+def _sorting(filters: OrderFilters) -> _Sorting:
+    if filters.order is PageOrder.DUE:
+        return _DUE_TO_CENTRE if filters.department is None else _DUE_TO_DEPARTMENT
+    return _BY_ORDER if filters.department is None else _BY_PART
 
 
-def _conditions(wanted: Wanted) -> list[str]:
+def _conditions(filters: OrderFilters) -> list[str]:
     chosen = {
-        "p.department = %(department)s": wanted.department is not None,
-        "o.state = %(state)s": wanted.state is not None,
-        "o.waits = %(waiting)s": wanted.waiting is not None,
-        "o.case_id = ANY(%(case_ids)s)": wanted.case_ids is not None,
-        "NOT o.sandbox": not wanted.drills,
-        _running("(SELECT cell_now())", wanted): wanted.overdue,
-        _running("%(due_before)s", wanted): wanted.due_before is not None,
+        "p.department = %(department)s": filters.department is not None,
+        "o.state = %(state)s": filters.state is not None,
+        "o.waits = %(waiting)s": filters.waiting is not None,
+        "o.case_id = ANY(%(case_ids)s)": filters.case_ids is not None,
+        "NOT o.sandbox": not filters.drills,
+        _due_before_condition("(SELECT cell_now())", filters): filters.overdue,
+        _due_before_condition("%(due_before)s", filters): filters.due_before is not None,
     }
-    of_case = [f"o.{name} = %({name})s" for name in wanted.case]
+    of_case = [f"o.{name} = %({name})s" for name in filters.case]
     return [*of_case, *(condition for condition, is_wanted in chosen.items() if is_wanted)]
 
 
-def _running(to: str, wanted: Wanted) -> str:
-    if wanted.department is not None:
+def _due_before_condition(to: str, filters: OrderFilters) -> str:
+    if filters.department is not None:
         return f"p.runs_to < {to}"
     return f"o.id IN (SELECT order_id FROM work_order_part WHERE runs_to < {to})"  # noqa: S608 - our own words
 
 
-def _parameters(wanted: Wanted) -> dict[str, Any]:
+def _parameters(filters: OrderFilters) -> dict[str, Any]:
     given = {
-        "department": wanted.department,
-        "state": wanted.state and wanted.state.value,
-        "waiting": wanted.waiting and wanted.waiting.value,
-        "due_before": wanted.due_before,
-        "case_ids": None if wanted.case_ids is None else list(wanted.case_ids),
-        **wanted.case,
+        "department": filters.department,
+        "state": filters.state and filters.state.value,
+        "waiting": filters.waiting and filters.waiting.value,
+        "due_before": filters.due_before,
+        "case_ids": None if filters.case_ids is None else list(filters.case_ids),
+        **filters.case,
     }
-    place = {} if wanted.after is None else wanted.after._asdict()
+    place = {} if filters.after is None else filters.after._asdict()
     given = {name: value for name, value in given.items() if value is not None}
-    return {**given, **place, "limit": wanted.limit + 1}
+    return {**given, **place, "limit": filters.limit + 1}
 
 
-def _found(row: dict[str, Any]) -> Found:
-    return Found(
+def _to_details(row: dict[str, Any]) -> OrderDetails:
+    return OrderDetails(
         order=msgspec.convert(row, WorkOrder),
-        papers=msgspec.convert(row, Papers),
+        papers=msgspec.convert(row, OrderDocuments),
         reporter_id=row["reporter_id"],
         returned_by=tuple(row["returned_by"]),
         is_merged=row["is_merged"],

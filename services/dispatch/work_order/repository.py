@@ -16,7 +16,7 @@ from services.dispatch.work_order.models import (
     work_order_told,
 )
 from services.dispatch.work_order.result import Result, Statement
-from services.dispatch.work_order.work_order import CaseMemory, WorkOrder
+from services.dispatch.work_order.work_order import CaseRecord, WorkOrder
 
 # Locking the orders is enough: their timers in `due` are only written together with them.
 _DUE = (
@@ -49,7 +49,7 @@ class Orders(TableStore[UUID, WorkOrder], table=work_order, lock="UPDATE"):
         return orders
 
     def open_to(self, department: str) -> list[WorkOrder]:
-        """Return the orders in which a department has something to do, oldest first, without locks."""
+        """Return the orders on which a department has work to do, oldest first, without locking."""
         found = self.read(self.connection, _OPEN_TO, {"department": department})
         moved = self._kept | self._staged
         orders = [moved.get(order.id, order) for order in found]
@@ -86,7 +86,7 @@ def _parts(order: WorkOrder) -> list[dict[str, object]]:
 
 
 class EventCounts(Store[UUID, int]):
-    """How many events each case's orders have had, locked after the orders themselves."""
+    """The number of events emitted for each case's orders; locked after the orders."""
 
     def load_many(self, keys: list[UUID]) -> dict[UUID, int]:
         """Read and lock the counts."""
@@ -112,5 +112,5 @@ class Statements(TableStore[UUID, Statement], table=work_order_statement):
     """The submitted statements; they never change."""
 
 
-class Cases(TableStore[UUID, CaseMemory], table=work_order_case, lock="UPDATE", upsert=True):
-    """The data kept about cases, locked."""
+class Cases(TableStore[UUID, CaseRecord], table=work_order_case, lock="UPDATE", upsert=True):
+    """Dispatch's records of cases, locked."""

@@ -1,4 +1,4 @@
-"""What a department hands in: its result 办结 and its statements 说明. Pure."""
+"""The results 处置结果 and statements 情况说明 that departments hand in. Pure."""
 
 from collections.abc import Mapping
 from datetime import UTC, datetime, timedelta
@@ -24,8 +24,8 @@ CLOCK_TOLERANCE = timedelta(minutes=5)
 LONGEST_BASIS = 500
 
 
-def check_fit(texts: Mapping[str, str]) -> None:
-    """Check that PostgreSQL can store these texts, given by field name. Raises: Invalid."""
+def check_storable(texts: Mapping[str, str]) -> None:
+    """Check that PostgreSQL can store these texts, keyed by field name. Raises: Invalid."""
     for field, text in texts.items():
         if "\0" in text:
             raise Invalid("contains a null character", field=field)
@@ -40,9 +40,9 @@ def check_length(text: str) -> None:
 
 
 class Result(msgspec.Struct, frozen=True, kw_only=True):
-    """A result as it was handed in. Its text stays in this database.
+    """A department's result as handed in. Its text never leaves this database.
 
-    `handed_in_by` is the account of the person who did, None where a machine did.
+    `handed_in_by` is the officer's account, or None if software submitted it.
     """
 
     id: UUID
@@ -57,10 +57,10 @@ class Result(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def hand_in(command: HandInResult, *, department: str, by: UUID | None, now: datetime) -> Result:
-    """Return the result that `command` hands in. Raises: what is wrong with it."""
+    """Validate and return a result. Raises: Invalid, TextTooShort, TextTooLong."""
     text = command.text.strip()
     contact = command.contact
-    check_fit({"text": command.text, "contact.channel": contact.channel, "contact.note": contact.note})
+    check_storable({"text": command.text, "contact.channel": contact.channel, "contact.note": contact.note})
     check_length(text)
     _check_contact(contact, now=now)
     _check_evidence(command.evidence)
@@ -119,9 +119,9 @@ def _is_sha256(text: str) -> bool:
 
 
 class Statement(msgspec.Struct, frozen=True, kw_only=True):
-    """A statement as it was handed in. Its text stays in this database.
+    """A department's statement as handed in. Its text never leaves this database.
 
-    `handed_in_by` is the account of the person who did, None where a machine did.
+    `handed_in_by` is the officer's account, or None if software submitted it.
     """
 
     id: UUID
@@ -136,7 +136,7 @@ class Statement(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class NamedStatement(NamedTuple):
-    """A statement as a step names it, and what was handed in under that id."""
+    """A command's reference to a statement by id and hash, and the stored statement, if any."""
 
     id: UUID | None
     sha256: str
@@ -146,8 +146,8 @@ class NamedStatement(NamedTuple):
 def hand_in_statement(
     command: HandInStatement, *, department: str, by: UUID | None, now: datetime
 ) -> Statement:
-    """Return the statement that `command` hands in. Raises: what is wrong with it."""
-    check_fit({"text": command.text, "legal_basis": command.legal_basis})
+    """Validate and return a statement. Raises: Invalid, TextTooShort, TextTooLong."""
+    check_storable({"text": command.text, "legal_basis": command.legal_basis})
     text, basis = command.text.strip(), command.legal_basis.strip()
     check_length(text)
     if len(basis) > LONGEST_BASIS or (command.kind is StatementKind.RETURN and not basis):

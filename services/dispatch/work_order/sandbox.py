@@ -1,4 +1,4 @@
-"""演练: test orders for departments' software. Dispatch acts for intake and for the guidance centre."""
+"""Sandbox orders 演练 for testing departments' software; dispatch plays intake and the centre."""
 
 from uuid import uuid5
 
@@ -18,7 +18,7 @@ from services.dispatch.work_order.errors import NotTheSandbox, OrderConflict
 from services.dispatch.work_order.lifecycle import Step
 from services.dispatch.work_order.offering import Handlers, Terms
 from services.dispatch.work_order.party import RequestKind
-from services.dispatch.work_order.persistence import Move, settle
+from services.dispatch.work_order.persistence import StepInfo, save_outcome
 from services.dispatch.work_order.repository import Cases, Orders
 from services.refusals import UnknownCategory
 
@@ -38,7 +38,7 @@ def make_sandbox_order(command: MakeSandboxOrder, uow: UnitOfWork) -> OrderRecei
     assignment = _assignment(command, uow)
     case = _case(command, assignment, uow)
     terms = Terms(assignment.limit, DeadlineReason.INITIAL)
-    decided = offering.offer(
+    outcome = offering.offer(
         case,
         Step.CASE_CLASSIFIED,
         None,
@@ -47,10 +47,10 @@ def make_sandbox_order(command: MakeSandboxOrder, uow: UnitOfWork) -> OrderRecei
         clock=clock_of(uow),
         sandbox_id=command.order_id,
     )
-    assert decided is not None, "the order does not exist yet"
-    memory = offering.remember(decided.order, terms, None, case)
-    uow.store(Cases).put(memory.case_id, memory)
-    return settle(decided, uow, Move(Step.CASE_CLASSIFIED, SYSTEM, Trigger.FACT))
+    assert outcome is not None, "the order does not exist yet"
+    record = offering.case_record(outcome.order, terms, None, case)
+    uow.store(Cases).put(record.case_id, record)
+    return save_outcome(outcome, uow, StepInfo(Step.CASE_CLASSIFIED, SYSTEM, Trigger.FACT))
 
 
 def grant_requests(receipt: OrderReceipt, uow: UnitOfWork) -> None:
@@ -60,14 +60,14 @@ def grant_requests(receipt: OrderReceipt, uow: UnitOfWork) -> None:
         return
     clock = clock_of(uow)
     if order.request.kind is RequestKind.EXTENSION:
-        decided, step = requests.grant_extension(order, by=CENTRE, clock=clock), Step.GRANT_EXTENSION
+        outcome, step = requests.grant_extension(order, by=CENTRE, clock=clock), Step.GRANT_EXTENSION
     else:
         review_on = order.request.review_on or clock.today
-        decided, step = (
+        outcome, step = (
             requests.grant_suspension(order, review_on=review_on, by=CENTRE, clock=clock),
             Step.GRANT_SUSPENSION,
         )
-    settle(decided, uow, Move(step, SYSTEM))
+    save_outcome(outcome, uow, StepInfo(step, SYSTEM))
 
 
 def _assignment(command: MakeSandboxOrder, uow: UnitOfWork) -> Assignment:

@@ -1,4 +1,4 @@
-"""Timers of work orders: an order is offered again, a card is shown, a suspension ends."""
+"""Runs the timers of work orders: offering again, issuing cards and ending suspensions."""
 
 import structlog
 
@@ -15,9 +15,9 @@ from services.dispatch.deadline.repository import Schedule, Timetable
 from services.dispatch.deadline.timers import Timer, TimerKind
 from services.dispatch.work_order import offering, requests
 from services.dispatch.work_order.callers import SYSTEM
-from services.dispatch.work_order.decision import Decided
+from services.dispatch.work_order.decision import StepOutcome
 from services.dispatch.work_order.lifecycle import Step
-from services.dispatch.work_order.persistence import Move, settle
+from services.dispatch.work_order.persistence import StepInfo, save_outcome
 from services.dispatch.work_order.repository import Orders
 from services.dispatch.work_order.timers import CARD_SHOWN, show_card, timers_of
 from services.dispatch.work_order.work_order import WorkOrder
@@ -32,13 +32,13 @@ _STEPS: dict[TimerKind, str] = {
 }
 
 
-def do_all_that_is_due(database: Database) -> None:
-    """Run all timers that are due, batch by batch."""
-    while do_what_is_due(database) == _BATCH:
+def run_all_due(database: Database) -> None:
+    """Run all due timers, in batches."""
+    while run_due_batch(database) == _BATCH:
         pass
 
 
-def do_what_is_due(database: Database) -> int:
+def run_due_batch(database: Database) -> int:
     """Run the timers of one batch of orders, the longest overdue first; return how many orders.
 
     Orders that another process has locked are left to it.
@@ -47,16 +47,16 @@ def do_what_is_due(database: Database) -> int:
         orders = uow.store(Orders).lock_due(before=uow.now, limit=_BATCH)
         clock = clock_of(uow)
         for order in orders:
-            _take(order, uow, clock)
+            _run_isolated(order, uow, clock)
         uow.flush()
     return len(orders)
 
 
-def _take(order: WorkOrder, uow: UnitOfWork, clock: Clock) -> None:
-    """Run the timers of one order; one that fails changes nothing and does not hold up the others."""
+def _run_isolated(order: WorkOrder, uow: UnitOfWork, clock: Clock) -> None:
+    """Run the timers of one order; a failure is rolled back and does not block other orders."""
     uow.context = Context(principal=the_system(), correlation_id=str(uuid7()))
     try:
-        _do(order, uow, clock)
+        _run_timers(order, uow, clock)
     except Exception as error:
         if is_infrastructure_error(error):
             raise
@@ -66,23 +66,23 @@ def _take(order: WorkOrder, uow: UnitOfWork, clock: Clock) -> None:
         uow.keep()
 
 
-def _do(order: WorkOrder, uow: UnitOfWork, clock: Clock) -> None:
-    while (timer := _fallen_due(order, clock)) is not None:
-        decided = _decide(order, timer, clock)
-        if decided is None:
+def _run_timers(order: WorkOrder, uow: UnitOfWork, clock: Clock) -> None:
+    while (timer := _next_due_timer(order, clock)) is not None:
+        outcome = _decide(order, timer, clock)
+        if outcome is None:
             break
-        settle(decided, uow, Move(_STEPS[timer.kind], SYSTEM, Trigger.TIMER))
-        order = decided.order
+        save_outcome(outcome, uow, StepInfo(_STEPS[timer.kind], SYSTEM, Trigger.TIMER))
+        order = outcome.order
     # Entries that an older version has left in the table would otherwise be found again and again.
     uow.store(Timetable).append(Schedule(order.id, timers_of(order)))
 
 
-def _fallen_due(order: WorkOrder, clock: Clock) -> Timer | None:
+def _next_due_timer(order: WorkOrder, clock: Clock) -> Timer | None:
     following = next(iter(timers_of(order)), None)
     return following if following is not None and following.at < clock.now else None
 
 
-def _decide(order: WorkOrder, timer: Timer, clock: Clock) -> Decided | None:
+def _decide(order: WorkOrder, timer: Timer, clock: Clock) -> StepOutcome | None:
     match timer.kind:
         case TimerKind.OFFER_AGAIN:
             return offering.offer_again(order, clock)

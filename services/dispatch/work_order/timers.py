@@ -1,4 +1,4 @@
-"""The timers of an order, and the yellow and red cards 黄牌, 红牌 that they show. Pure."""
+"""The timers of an order, and the yellow and red cards 黄牌, 红牌 that they issue. Pure."""
 
 from datetime import datetime
 
@@ -8,7 +8,7 @@ from contracts.dispatch.events import WorkOrderCardShown
 from contracts.vocabulary import Card
 from services.dispatch.deadline.deadline import next_card
 from services.dispatch.deadline.timers import Timer, TimerKind
-from services.dispatch.work_order.decision import Decided, event
+from services.dispatch.work_order.decision import StepOutcome, event
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.work_order import WorkOrder
 
@@ -17,10 +17,10 @@ CARD_SHOWN = "card_shown"  # 亮牌
 _OF_CARD = {Card.YELLOW: TimerKind.YELLOW, Card.RED: TimerKind.RED}
 
 
-def show_card(order: WorkOrder, department: str, *, now: datetime) -> Decided | None:
-    """Show the next card of a department's part; None where none is due, or the order is suspended.
+def show_card(order: WorkOrder, department: str, *, now: datetime) -> StepOutcome | None:
+    """Issue the next card for a department's part; None if none is due or the order is suspended.
 
-    The card is red at once where the due time has passed already: a warning would be too late.
+    If the due time has already passed, the yellow card is skipped.
     """
     party = order.party(department)
     if party is None or not party.is_open or not order.is_running:
@@ -37,14 +37,13 @@ def show_card(order: WorkOrder, department: str, *, now: datetime) -> Decided | 
         order, parties=parties, emitted=order.emitted + (not order.sandbox), version=order.version + 1
     )
     events = event(WorkOrderCardShown, shown, at=now, party=department, card=card, due_at=term.due_at)
-    return Decided(shown, events, detail={"party": department, "card": card.value})
+    return StepOutcome(shown, events, detail={"party": department, "card": card.value})
 
 
 def timers_of(order: WorkOrder) -> tuple[Timer, ...]:
-    """Return the timers of an order, the next first.
+    """Return the timers of an order, earliest first.
 
-    Offering again while it is not signed, the next card of each open part while the clocks run, the
-    review while they stand.
+    They offer an unsigned order again, issue the next card of each open part, or end a suspension.
     """
     timers = []
     if order.state is State.OFFERED and order.again_at is not None:

@@ -1,4 +1,4 @@
-"""Who sees which order, and how much of it. Pure."""
+"""Which orders a caller may see, and how much of each. Pure."""
 
 import msgspec
 
@@ -8,15 +8,15 @@ from contracts.vocabulary import Role
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.work_order.decision import due_of
 from services.dispatch.work_order.party import Party
-from services.dispatch.work_order.reads import Found
+from services.dispatch.work_order.reads import OrderDetails
 from services.dispatch.work_order.work_order import WorkOrder
 
 SEES_DISTRICT = (Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR)
 _SEES_COMMUNITY = (Role.CLERK, Role.COMMITTEE)
 
 
-def may_see(principal: Principal, found: Found) -> bool:
-    """Return whether somebody may see an order: its departments, its place's staff, its reporter."""
+def may_see(principal: Principal, found: OrderDetails) -> bool:
+    """Return whether the caller may see an order, as its department, staff or the reporter."""
     order = found.order
     if order.sandbox:
         return principal.has(Role.DISPATCHER) or department_in(principal, order) == SANDBOX
@@ -30,21 +30,21 @@ def may_see(principal: Principal, found: Found) -> bool:
 
 
 def department_in(principal: Principal, order: WorkOrder) -> str | None:
-    """Return the caller's department where it has a part in the order."""
+    """Return the caller's department if it is a party to the order, or None."""
     code = principal.scope.get("department") if principal.has(Role.DEPARTMENT) else None
     return code if code in order.departments else None
 
 
 def sees_party(principal: Principal, order: WorkOrder, party: str) -> bool:
-    """Return whether somebody who sees an order sees a party's part: a co-handler its own alone."""
+    """Return whether the caller may see a party's part; a co-handler sees only its own."""
     own = department_in(principal, order)
     return own in (None, order.lead, party) or principal.has(*SEES_DISTRICT)
 
 
-def view_for(principal: Principal, found: Found) -> OrderView:
-    """Return an order as the caller sees it.
+def view_for(principal: Principal, found: OrderDetails) -> OrderView:
+    """Return an order as the caller may see it.
 
-    What the lead stated and what the centre answered is for these two.
+    The lead's statements and the centre's answers are visible only to the lead and district staff.
     """
     order = found.order
     own = department_in(principal, order)
@@ -52,19 +52,19 @@ def view_for(principal: Principal, found: Found) -> OrderView:
     party = order.party(own or order.lead) or order.parties[0]
     parts = [each for each in order.parties if sees_party(principal, order, each.department)]
     return msgspec.structs.replace(
-        _for_everybody(found),
+        _common_view(found),
         due_at=due_of(order, party.department),
         provisional=party.term.provisional,
         card=party.term.card,
-        parts=tuple(_part(order, each, found) for each in parts),
-        asked=_request(found) if inside else None,
+        parts=tuple(_part_view(order, each, found) for each in parts),
+        asked=_request_view(found) if inside else None,
         denied_text=order.denied_text if inside else None,
-        ending=_ending(found) if inside else None,
+        ending=_ending_view(found) if inside else None,
     )
 
 
-def _for_everybody(found: Found) -> OrderView:
-    """Return what all who see an order see of it."""
+def _common_view(found: OrderDetails) -> OrderView:
+    """Return the fields that everyone with access to an order may see."""
     order, papers = found.order, found.papers
     return OrderView(
         order_id=order.id,
@@ -94,7 +94,7 @@ def _for_everybody(found: Found) -> OrderView:
     )
 
 
-def _part(order: WorkOrder, party: Party, found: Found) -> PartView:
+def _part_view(order: WorkOrder, party: Party, found: OrderDetails) -> PartView:
     result = found.papers.parts.get(party.result_id) if party.result_id else None
     return PartView(
         department=party.department,
@@ -109,7 +109,7 @@ def _part(order: WorkOrder, party: Party, found: Found) -> PartView:
     )
 
 
-def _request(found: Found) -> RequestView | None:
+def _request_view(found: OrderDetails) -> RequestView | None:
     request = found.order.request
     if request is None:
         return None
@@ -123,7 +123,7 @@ def _request(found: Found) -> RequestView | None:
     )
 
 
-def _ending(found: Found) -> EndingView | None:
+def _ending_view(found: OrderDetails) -> EndingView | None:
     ending = found.order.ending
     if ending is None:
         return None

@@ -1,4 +1,4 @@
-"""A work order as a frozen value, and what is remembered of its case. Pure."""
+"""The immutable work order value, and dispatch's record of its case. Pure."""
 
 from datetime import date, datetime
 from uuid import UUID, uuid5
@@ -15,14 +15,13 @@ from services.dispatch.work_order.party import Ending, Party, Request, Waiting
 
 
 class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
-    """One cycle's task: a lead 主办, who alone signs and completes, and co-handlers 协办.
+    """The task of one cycle, for a lead 主办, who alone signs and completes it, and co-handlers 协办.
 
-    `redirect` counts the orders that this cycle had before; `limit` is the case's original one.
-    `ended_at` is when it was completed, returned or recalled; `followed` says that a returned or recalled
-    order needs no redirecting, because that was done or the case was merged. `again` counts how
-    often it was offered again, next at `again_at`. With `danger`, somebody's life may be in danger.
-    `emitted` counts the events about it; `version` counts its changes. A `sandbox` order has no case, and
-    only its department gets messages about it.
+    `redirect` counts the earlier orders of this cycle, and `limit` is the case's original time limit.
+    `ended_at` is when the order was completed, returned or recalled. `followed` means that a returned or
+    recalled order needs no redirect, because it had one or the case was merged. `again` counts repeated
+    offers, the next being due at `again_at`. `danger` flags a danger to life. `emitted` counts events and
+    `version` changes. A `sandbox` order has no case, and only its department gets messages about it.
     """
 
     id: UUID
@@ -71,17 +70,17 @@ class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def whole(self) -> Limit:
-        """The original limit."""
+        """The original time limit, parsed."""
         return Limit.parse(self.limit)
 
     @property
     def is_running(self) -> bool:
-        """Whether the clocks of its open parties run."""
+        """Whether the deadlines of its open parts are running."""
         return self.state in {State.OFFERED, State.SIGNED}
 
     @property
     def waits(self) -> Waiting | None:
-        """What it needs from the dispatcher, None where it needs nothing."""
+        """The action that it needs from the dispatcher, or None."""
         if self.sandbox:
             return None
         if self.request is not None:
@@ -91,11 +90,11 @@ class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
         return Waiting.SIGNATURE if self.state is State.OFFERED and self.again else None
 
     def party(self, department: str) -> Party | None:
-        """Return a department's part in it, None where it has none."""
+        """Return a department's part in this order, or None."""
         return next((party for party in self.parties if party.department == department), None)
 
     def receipt(self) -> OrderReceipt:
-        """Return the answer to every step."""
+        """Return the receipt that answers a command on this order."""
         return OrderReceipt(
             order_id=self.id,
             case_id=self.case_id,
@@ -105,12 +104,12 @@ class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
         )
 
 
-class CaseMemory(msgspec.Struct, frozen=True, kw_only=True):
-    """What dispatch remembers of a case, whose current order is `order_id`.
+class CaseRecord(msgspec.Struct, frozen=True, kw_only=True):
+    """Dispatch's record of a case; `order_id` is its current order.
 
-    `redirects` counts those of this cycle, whose first deadline had `reason` and perhaps a date.
-    `returned_by` names who returned the case, in whatever cycle. `reporter_id` lets the reporter
-    read the answer; no department is ever shown it.
+    `redirects` counts the redirects of this cycle; `reason` and `due_on` describe its first deadline.
+    `returned_by` lists the departments that returned the case in any cycle. `reporter_id` lets the reporter
+    read the result, and is never shown to a department.
     """
 
     case_id: UUID
@@ -133,13 +132,13 @@ class CaseMemory(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def order_id_of(case_id: UUID, cycle: int, redirect: int = 0) -> UUID:
-    """Return the id of a case's order for one cycle: always the same, so that it is made once."""
+    """Derive an order's id from its case, cycle and redirect, so that it is created only once."""
     name = f"work order of cycle {cycle}"
     return uuid5(case_id, f"{name}, redirect {redirect}" if redirect else name)
 
 
-def known_to(order: WorkOrder | None, department: str) -> WorkOrder:
-    """Return the order where it concerns `department`. Raises: UnknownOrder."""
+def require_party(order: WorkOrder | None, department: str) -> WorkOrder:
+    """Return the order if `department` is a party to it. Raises: UnknownOrder."""
     if order is None or department not in order.departments:
         raise UnknownOrder
     return order

@@ -1,1 +1,1 @@
-"""Messages that leave the system: which, to whom and when. Registry sends them."""
+"""External delivery of messages: what to send, to whom and when. Registry does the sending."""

@@ -1,4 +1,4 @@
-"""Hands over to registry what is due to be sent, and learns by which channels people can be reached."""
+"""Passes due deliveries to registry, and records the channels by which people can be reached."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
@@ -16,7 +16,7 @@ from contracts.notify.events import Notice, NoticesDue
 from contracts.registry.events import ReachChanged
 from contracts.vocabulary import DeliveryChannel
 from services.notify.delivery import repository
-from services.notify.delivery.repository import Due, Reaches
+from services.notify.delivery.repository import DueDelivery, Reaches
 from services.notify.message.kinds import KINDS, Kind
 from services.notify.message.timing import channels_for, sent_at
 from services.notify.reference.repository import Category, names
@@ -36,17 +36,17 @@ def reach_changed(event: ReachChanged, uow: UnitOfWork) -> None:
 
 
 def hand_over(database: Database) -> int:
-    """Ask registry to send what is due; return the number of messages."""
+    """Ask registry to send all due deliveries; return the number of messages."""
     total = 0
     while True:
         context = Context(principal=the_system(), correlation_id=str(uuid7()))
         with database.writing(context) as uow:
-            due = repository.take(uow.connection, now=uow.now, limit=AT_ONCE)
+            due = repository.lock_due(uow.connection, now=uow.now, limit=AT_ONCE)
             is_full = len(due) == AT_ONCE
             if is_full:
                 # The last person may have more, and the news of a day are one message.
                 due = [each for each in due if each.person != due[-1].person] or due
-            notices = _settle(due, uow) if due else []
+            notices = _process_due(due, uow) if due else []
             if notices:
                 batch = str(uuid7())
                 event = NoticesDue(notices=tuple(notices))
@@ -56,8 +56,8 @@ def hand_over(database: Database) -> int:
             return total
 
 
-def _settle(due: list[Due], uow: UnitOfWork) -> list[Notice]:
-    """Postpone what has to wait, and return the messages for the rest."""
+def _process_due(due: list[DueDelivery], uow: UnitOfWork) -> list[Notice]:
+    """Postpone the deliveries that must wait, and return the notices for the rest."""
     later, done = [], []
     for each in due:
         at = sent_at(_kind(each), each.preference, each.due_at, now=uow.now)
@@ -71,19 +71,19 @@ def _settle(due: list[Due], uow: UnitOfWork) -> list[Notice]:
     return list(_notices([each for each in done if _channels(each)], categories))
 
 
-def _kind(due: Due) -> Kind:
+def _kind(due: DueDelivery) -> Kind:
     return Kind.OPTIONAL if due.template is None else KINDS.get(template_of(due.template), Kind.OPTIONAL)
 
 
-def _channels(due: Due) -> tuple[DeliveryChannel, ...]:
-    """Return the channels to try; none for what was read meanwhile or deleted."""
+def _channels(due: DueDelivery) -> tuple[DeliveryChannel, ...]:
+    """Return the channels to try; none if the message has been read or deleted meanwhile."""
     if due.template is None or due.is_read:
         return ()
     return channels_for(_kind(due), due.preference, due.reached_by)
 
 
-def _notices(due: list[Due], categories: Mapping[str, Category]) -> Iterator[Notice]:
-    """Yield a message for each delivery, and one for all the news of a day."""
+def _notices(due: list[DueDelivery], categories: Mapping[str, Category]) -> Iterator[Notice]:
+    """Yield a notice for each delivery, combining those that belong in a daily digest."""
     daily: dict[UUID, list[Notice]] = defaultdict(list)
     for each in due:
         kind = _kind(each)
@@ -93,10 +93,10 @@ def _notices(due: list[Due], categories: Mapping[str, Category]) -> Iterator[Not
         else:
             yield notice
     for notices in daily.values():
-        yield notices[0] if len(notices) == 1 else _joined(notices)
+        yield notices[0] if len(notices) == 1 else _daily_digest(notices)
 
 
-def _notice(due: Due, kind: Kind, categories: Mapping[str, Category]) -> Notice:
+def _notice(due: DueDelivery, kind: Kind, categories: Mapping[str, Category]) -> Notice:
     template = template_of(due.template or "")
     text = text_of(
         template,
@@ -120,8 +120,8 @@ def _notice(due: Due, kind: Kind, categories: Mapping[str, Category]) -> Notice:
     )
 
 
-def _path(due: Due, template: AnyTemplate) -> str:
-    """Return the page of the client that a message leads to."""
+def _path(due: DueDelivery, template: AnyTemplate) -> str:
+    """Return the client page that a message links to."""
     if isinstance(template, CommunityTemplate):
         return PATHS[template.partition(".")[0]]
     if due.vote_id is not None:
@@ -129,8 +129,8 @@ def _path(due: Due, template: AnyTemplate) -> str:
     return "/orders" if template.startswith("order.") else f"/cases/{due.case_id}"
 
 
-def _joined(notices: list[Notice]) -> Notice:
-    """Return one message for several; its `number` is how many they are."""
+def _daily_digest(notices: list[Notice]) -> Notice:
+    """Combine several notices into one, whose `number` is their count."""
     return replace(
         notices[0],
         template=DAILY,

@@ -1,4 +1,4 @@
-"""How a person wants to be told outside of the system."""
+"""The command and query for a person's notification preferences."""
 
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
@@ -18,30 +18,33 @@ from services.notify.message.timing import Preference
 
 
 def change(command: ChangeNotifications, uow: UnitOfWork) -> NotificationSettings:
-    """Store what the caller has chosen. Raises: NotAPerson, Invalid."""
+    """Save the caller's preferences. Raises: NotAPerson, Invalid."""
     person = reader_of(uow.principal)
     if len(set(command.channels)) != len(command.channels):
         raise Invalid("each channel once", field="channels")
-    chosen = Preference(
+    preference = Preference(
         person=person, channels=command.channels, optional=command.optional, daily=command.daily
     )
-    uow.store(PreferenceStore).put(person, chosen)
-    told = NoticesChosen(person_id=person, channels=chosen.channels if chosen.optional else ())
-    uow.outbox.event(told, subject=f"choice:{command.command_id}", sequence=1, ordering_key=str(person))
-    return _settings(chosen, repository.reached_by(uow.connection, person))
+    uow.store(PreferenceStore).put(person, preference)
+    event = NoticesChosen(person_id=person, channels=preference.channels if preference.optional else ())
+    uow.outbox.event(event, subject=f"choice:{command.command_id}", sequence=1, ordering_key=str(person))
+    return _settings(preference, repository.reached_by(uow.connection, person))
 
 
 def settings(database: Database, principal: Principal, _query: GetNotifications) -> NotificationSettings:
-    """Return what the caller has chosen, or what applies to everybody who has not. Raises: NotAPerson."""
+    """Return the caller's preferences, or the defaults. Raises: NotAPerson."""
     person = reader_of(principal)
     with database.reading() as connection:
-        chosen = PreferenceStore.find(connection, [person]).get(person) or Preference(person=person)
-        return _settings(chosen, repository.reached_by(connection, person))
+        preference = PreferenceStore.find(connection, [person]).get(person) or Preference(person=person)
+        return _settings(preference, repository.reached_by(connection, person))
 
 
-def _settings(chosen: Preference, reached_by: tuple[DeliveryChannel, ...]) -> NotificationSettings:
+def _settings(preference: Preference, reached_by: tuple[DeliveryChannel, ...]) -> NotificationSettings:
     return NotificationSettings(
-        channels=chosen.channels, reached_by=reached_by, optional=chosen.optional, daily=chosen.daily
+        channels=preference.channels,
+        reached_by=reached_by,
+        optional=preference.optional,
+        daily=preference.daily,
     )
 
 

@@ -1,4 +1,4 @@
-"""Planned deliveries, and how people can and want to be reached, in PostgreSQL."""
+"""Planned deliveries, available channels and preferences in PostgreSQL."""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
@@ -78,21 +78,21 @@ _REACH = "SELECT channels FROM reach WHERE person = %(person)s"
 
 
 class Reaches(Journal[Reach]):
-    """How persons can be reached. An older version than the one known changes nothing."""
+    """The channels by which each person can be reached; outdated versions are ignored."""
 
     def write_many(self, rows: list[Reach]) -> None:
-        """Insert or replace them."""
+        """Insert or update each person's channels."""
         # One statement can change a row only once.
         latest = {row.person_id: row for row in sorted(rows, key=lambda row: row.version)}
         direct.execute(self.connection, _REACHES, {"rows": _json(latest.values())})
 
 
 class PreferenceStore(TableStore[UUID, Preference], table=preferences, upsert=True):
-    """What people have chosen."""
+    """Notification preferences, by person."""
 
 
-class Due(NamedTuple):
-    """A planned delivery whose time has come, with its message and the person's choice."""
+class DueDelivery(NamedTuple):
+    """A planned delivery that is due, with its message and the recipient's preferences."""
 
     event_id: UUID
     person: UUID
@@ -109,19 +109,19 @@ class Due(NamedTuple):
     preference: Preference
 
 
-def take(connection: Connection, *, now: datetime, limit: int) -> list[Due]:
-    """Lock and return what is due."""
-    return [_due(row) for row in direct.rows(connection, _TAKE, {"now": now, "limit": limit})]
+def lock_due(connection: Connection, *, now: datetime, limit: int) -> list[DueDelivery]:
+    """Lock and return the deliveries that are due."""
+    return [_to_delivery(row) for row in direct.rows(connection, _TAKE, {"now": now, "limit": limit})]
 
 
-def finish(connection: Connection, done: Iterable[Due]) -> None:
-    """Delete what needs no further attention."""
+def finish(connection: Connection, done: Iterable[DueDelivery]) -> None:
+    """Delete deliveries that have been handled."""
     rows = _json({"event_id": each.event_id, "person": each.person} for each in done)
     direct.execute(connection, _DONE, {"rows": rows})
 
 
-def postpone(connection: Connection, later: Sequence[tuple[Due, datetime]]) -> None:
-    """Set when to look at deliveries again."""
+def postpone(connection: Connection, later: Sequence[tuple[DueDelivery, datetime]]) -> None:
+    """Set a later sending time for deliveries."""
     if later:
         rows = _json({"event_id": each.event_id, "person": each.person, "send_at": at} for each, at in later)
         direct.execute(connection, _LATER, {"rows": rows})
@@ -133,11 +133,13 @@ def reached_by(connection: Connection, person: UUID) -> tuple[DeliveryChannel, .
     return msgspec.convert(rows[0][0], tuple[DeliveryChannel, ...]) if rows else ()
 
 
-def _due(row: Sequence[Any]) -> Due:
+def _to_delivery(row: Sequence[Any]) -> DueDelivery:
     *message, reached_by, channels, optional, daily = row
     chosen = {"person": row[1], "channels": channels, "optional": optional, "daily": daily}
     preference = Preference(person=row[1]) if channels is None else msgspec.convert(chosen, Preference)
-    return Due._make([*message, msgspec.convert(reached_by or [], tuple[DeliveryChannel, ...]), preference])
+    return DueDelivery._make(
+        [*message, msgspec.convert(reached_by or [], tuple[DeliveryChannel, ...]), preference]
+    )
 
 
 def _json(rows: Iterable[object]) -> str:

@@ -1,1 +1,1 @@
-"""In-app messages 站内信: the rules, the texts and the messages."""
+"""In-app messages 站内信: the rules for their recipients, their storage and their queries."""

@@ -1,4 +1,4 @@
-"""Creates the messages that are about neither a case nor a vote."""
+"""Creates the messages about announcements, neighbour watches and the weekly summary."""
 
 from collections.abc import Iterable
 from uuid import NAMESPACE_URL, UUID, uuid5
@@ -16,7 +16,7 @@ from contracts.registry.events import (
 )
 from contracts.vocabulary import Role
 from services.notify.message.message import Note
-from services.notify.message.recording import tell_each
+from services.notify.message.recording import save_messages
 from services.notify.reference.relations import Relation
 from services.notify.reference.repository import Addressees, inspectors
 from services.notify.texts.community import CommunityTemplate
@@ -37,52 +37,52 @@ _WATCH_CHANGES = {
 
 
 def announced(event: AnnouncementTold, uow: UnitOfWork) -> None:
-    """Tell those who live there."""
+    """Notify the residents whom an announcement concerns."""
     template = _ANNOUNCEMENTS[event.danger, event.over]
-    tell_each(
+    save_messages(
         [Note(each, template, event.announcement_id, "", None, event.at) for each in event.persons], uow
     )
 
 
 def week_summed(event: WeekSummed, uow: UnitOfWork) -> None:
-    """Give the district's leaders the week's figures."""
+    """Send the weekly summary to the district's inspectors."""
     week = uuid5(NAMESPACE_URL, f"urn:qiaotou:week:{event.monday}")
     figures = {"reported": event.reported, "closed": event.closed, "open": event.open, "late": event.late}
     leaders = inspectors(uow.connection)
-    tell_each(
+    save_messages(
         [Note(each, CommunityTemplate.WEEK, week, "", None, event.at, figures=figures) for each in leaders],
         uow,
     )
 
 
 def watch_missed(event: WatchMissed, uow: UnitOfWork) -> None:
-    """Tell the neighbours; if none is left, the grid worker."""
+    """Notify the neighbours of a missed sign, or the grid worker if there are none."""
     if not event.neighbours:
         call_worker(event, uow)
-    _tell(event.neighbours, CommunityTemplate.WATCH_MISSED, event, uow)
+    _notify(event.neighbours, CommunityTemplate.WATCH_MISSED, event, uow)
 
 
 def call_worker(event: WatchEvent, uow: UnitOfWork) -> None:
-    """Send the grid worker to the door."""
-    _tell(_carers(event, uow), CommunityTemplate.WATCH_WORKER, event, uow)
+    """Ask the grid worker to visit the person in a watch."""
+    _notify(_responsible_staff(event, uow), CommunityTemplate.WATCH_WORKER, event, uow)
 
 
 def watch_changed(event: WatchChanged, uow: UnitOfWork) -> None:
-    """Tell the grid worker of what somebody else has changed, and the helpers of the end."""
-    others = [each for each in _carers(event, uow) if each != event.by]
-    _tell(others, _WATCH_CHANGES[event.change], event, uow)
-    _tell(event.helpers, CommunityTemplate.WATCH_OVER, event, uow)
+    """Notify the grid workers of another person's change to a watch, and the helpers of its end."""
+    others = [each for each in _responsible_staff(event, uow) if each != event.by]
+    _notify(others, _WATCH_CHANGES[event.change], event, uow)
+    _notify(event.helpers, CommunityTemplate.WATCH_OVER, event, uow)
 
 
-def _carers(event: WatchEvent, uow: UnitOfWork) -> Iterable[UUID]:
-    """Return today's grid workers; if the grid has none, the service centre."""
+def _responsible_staff(event: WatchEvent, uow: UnitOfWork) -> Iterable[UUID]:
+    """Return the grid's current workers, or the service centre's clerks if it has none."""
     staff = uow.store(Addressees)
     workers = staff.get(Relation(Role.GRID_WORKER, event.grid))
     return workers or staff.get(Relation(Role.CLERK, event.community)) or ()
 
 
-def _tell(people: Iterable[UUID], template: CommunityTemplate, event: WatchEvent, uow: UnitOfWork) -> None:
-    tell_each([Note(each, template, event.commitment_id, "", None, event.at) for each in people], uow)
+def _notify(people: Iterable[UUID], template: CommunityTemplate, event: WatchEvent, uow: UnitOfWork) -> None:
+    save_messages([Note(each, template, event.commitment_id, "", None, event.at) for each in people], uow)
 
 
 EVENTS: tuple[EventRoute, ...] = (

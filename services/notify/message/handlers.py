@@ -11,24 +11,24 @@ from contracts.notify.commands import MarkRead
 from contracts.notify.views import ReadReceipt
 from contracts.registry.events import PersonDeleted
 from services.notify import metrics
-from services.notify.message.followers import BEGINNINGS, NOBODY, Circle, begins
+from services.notify.message.followers import BEGINNINGS, NOBODY, CaseFollowers, initial_followers
 from services.notify.message.message import UnfitNumber, notes, read, reader_of
 from services.notify.message.repository import (
-    Circles,
-    Forgotten,
+    DeletedPeople,
+    FollowerStore,
     NewMessage,
     Outgoing,
     ReceivedStore,
 )
-from services.notify.message.rules import RULES, Told, asks_for_circle, needed
+from services.notify.message.rules import RULES, NotifiedEvent, needs_followers, required_relations
 from services.notify.reference.relations import Relation
 from services.notify.reference.repository import Addressees
 
 MOST_AT_ONCE = 100
 
 
-def tell(event: Told, uow: UnitOfWork) -> None:
-    """Send messages to everyone whom an event concerns."""
+def notify_recipients(event: NotifiedEvent, uow: UnitOfWork) -> None:
+    """Create a message for each user whom an event concerns."""
     event_id = uow.cause
     assert event_id is not None, "an event is its own cause"
     addressees = uow.store(Addressees)
@@ -37,40 +37,40 @@ def tell(event: Told, uow: UnitOfWork) -> None:
         return addressees.get(relation) or ()
 
     outgoing = uow.store(Outgoing)
-    told = [NewMessage(event_id, note) for note in notes(event, people, _circle(event, uow))]
-    for message in told:
+    messages = [NewMessage(event_id, note) for note in notes(event, people, _update_followers(event, uow))]
+    for message in messages:
         outgoing.append(message)
-    uow.after_commit(partial(metrics.count, [message.note.template for message in told]))
+    uow.after_commit(partial(metrics.count, [message.note.template for message in messages]))
 
 
-def _circle(event: Told, uow: UnitOfWork) -> Circle:
-    """Return the people behind the event's case, and store what the event says about them."""
-    circles = uow.store(Circles)
-    begun = begins(event) if isinstance(event, CaseEvent) else None
-    if begun is not None:
+def _update_followers(event: NotifiedEvent, uow: UnitOfWork) -> CaseFollowers:
+    """Return the followers of the event's case, and save any change that the event makes to them."""
+    followers = uow.store(FollowerStore)
+    initial = initial_followers(event) if isinstance(event, CaseEvent) else None
+    if initial is not None:
         # Another case may have been merged into this one before its own report arrived.
-        circles.put(event.case_id, begun.joined_by(circles.get(event.case_id) or NOBODY))
-        return begun
-    if not asks_for_circle(event):
+        followers.put(event.case_id, initial.joined_by(followers.get(event.case_id) or NOBODY))
+        return initial
+    if not needs_followers(event):
         return NOBODY
-    own = circles.get(event.case_id) or NOBODY
+    own = followers.get(event.case_id) or NOBODY
     if isinstance(event, CaseSupported):
-        circles.put(event.case_id, own.joined_by(Circle(event.supporter_id)))
+        followers.put(event.case_id, own.joined_by(CaseFollowers(event.supporter_id)))
     if isinstance(event, CaseMerged):
-        master = circles.get(event.master_id) or NOBODY
-        circles.put(event.master_id, master.joined_by(own))
+        master = followers.get(event.master_id) or NOBODY
+        followers.put(event.master_id, master.joined_by(own))
     return own
 
 
-def _circles(event: Told) -> list[UUID]:
+def _follower_keys(event: NotifiedEvent) -> list[UUID]:
     if isinstance(event, CaseMerged):
         return [event.case_id, event.master_id]
-    return [event.case_id] if asks_for_circle(event) or isinstance(event, BEGINNINGS) else []
+    return [event.case_id] if needs_followers(event) or isinstance(event, BEGINNINGS) else []
 
 
-def forget(event: PersonDeleted, uow: UnitOfWork) -> None:
-    """Delete the messages to somebody whose data was deleted."""
-    uow.store(Forgotten).append(event.person_id)
+def delete_messages(event: PersonDeleted, uow: UnitOfWork) -> None:
+    """Delete the messages of a person whose data was deleted."""
+    uow.store(DeletedPeople).append(event.person_id)
 
 
 def mark_read(command: MarkRead, uow: UnitOfWork) -> ReadReceipt:
@@ -92,6 +92,13 @@ COMMANDS = (
     ),
 )
 EVENTS = (
-    *(on(event, tell, loads=((Addressees, needed), (Circles, _circles))) for event in RULES),
-    on(PersonDeleted, forget),
+    *(
+        on(
+            event,
+            notify_recipients,
+            loads=((Addressees, required_relations), (FollowerStore, _follower_keys)),
+        )
+        for event in RULES
+    ),
+    on(PersonDeleted, delete_messages),
 )

@@ -1,7 +1,7 @@
-"""Which texts are also sent outside of the system, as data. Pure.
+"""The table of which messages are also delivered outside the app. Pure.
 
-Whoever has to act in time, or loses something by not knowing, is told in any case. Other texts can be
-declined. The rest stays in the list of messages.
+A message is mandatory if its recipient must act in time or would lose something by missing it. Optional
+messages can be switched off. All others appear only in the app.
 """
 
 from enum import StrEnum
@@ -13,7 +13,7 @@ from services.notify.texts.votes import VoteTemplate
 
 
 class Kind(StrEnum):
-    """How much a text matters to its recipient."""
+    """The importance of a message, which decides how it is delivered."""
 
     URGENT = "urgent"  # mandatory, at once, and also at night
     MANDATORY = "mandatory"

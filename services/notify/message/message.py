@@ -1,4 +1,4 @@
-"""Messages to users about events. Pure."""
+"""The messages that an event causes, and marking them as read. Pure."""
 
 from collections.abc import Callable, Iterator, Sequence
 from datetime import datetime
@@ -11,8 +11,8 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, NotFound
 from contracts.dispatch.events import WorkOrderEvent
 from contracts.intake.events import CaseEvent, CaseHandedOver
-from services.notify.message.followers import NOBODY, Circle
-from services.notify.message.rules import Rule, To, Told, meant, relations, rules_of
+from services.notify.message.followers import NOBODY, CaseFollowers
+from services.notify.message.rules import NotifiedEvent, Rule, To, relations, resolve_recipient, rules_of
 from services.notify.reference.relations import Relation
 from services.notify.texts.keys import AnyTemplate
 
@@ -32,9 +32,9 @@ class UnfitNumber(Invalid):
 
 
 class Note(NamedTuple):
-    """A message to one user; its text is made when it is read.
+    """A message to one user; its text is rendered when it is read.
 
-    If it is not about a case, `case_id` names what it is about: programs that only know cases expect one.
+    If it is not about a case, `case_id` holds the id of its subject, because older clients require one.
     """
 
     person: UUID
@@ -48,32 +48,32 @@ class Note(NamedTuple):
 
 
 class Received(msgspec.Struct, frozen=True):
-    """A message as its recipient marks it; `read_at` is None while it is unread."""
+    """The recipient and read status of a message; `read_at` is None while it is unread."""
 
     person: UUID
     read_at: datetime | None
 
 
-def notes(event: Told, people: People, circle: Circle = NOBODY) -> Iterator[Note]:
-    """Yield the messages that an event causes: one for each user, by the first rule that concerns them."""
+def notes(event: NotifiedEvent, people: People, followers: CaseFollowers = NOBODY) -> Iterator[Note]:
+    """Yield the messages that an event causes: one per user, from the first rule that applies to them."""
     category = event.category if isinstance(event, WorkOrderEvent) else _category(event)
-    told: set[UUID] = set()
+    notified: set[UUID] = set()
     for rule in rules_of(event):
-        concerned = _people(rule, event, people, circle) - told
-        told |= concerned
+        concerned = _recipients(rule, event, people, followers) - notified
+        notified |= concerned
         for person in sorted(concerned):
             yield Note(person, rule.template, event.case_id, event.number, category, event.at)
 
 
 def read(message: Received | None, reader: UUID, *, now: datetime) -> Received:
-    """Return a message marked as read, with the time of the first reading. Raises: NoSuchMessage."""
+    """Return a message marked as read, keeping its first read time. Raises: NoSuchMessage."""
     if message is None or message.person != reader:
         raise NoSuchMessage
     return message if message.read_at is not None else msgspec.structs.replace(message, read_at=now)
 
 
 def reader_of(principal: Principal) -> UUID:
-    """Return the user who is asking. Raises: NotAPerson."""
+    """Return the caller's user id. Raises: NotAPerson."""
     try:
         return UUID(principal.subject)
     except ValueError as error:
@@ -85,13 +85,13 @@ def _category(event: CaseEvent) -> str | None:
     return found
 
 
-def _people(rule: Rule, event: Told, people: People, circle: Circle) -> set[UUID]:
-    to = meant(rule.to, event)
+def _recipients(rule: Rule, event: NotifiedEvent, people: People, followers: CaseFollowers) -> set[UUID]:
+    to = resolve_recipient(rule.to, event)
     if to is To.REPORTER:
-        reporter = event.reporter_id if isinstance(event, CaseEvent) else circle.reporter
+        reporter = event.reporter_id if isinstance(event, CaseEvent) else followers.reporter
         return set() if reporter is None else {reporter}
     if to is To.COLLEAGUE:
         return {event.to} if isinstance(event, CaseHandedOver) else set()
     if to is To.SUPPORTERS:
-        return set(circle.supporters)
+        return set(followers.supporters)
     return {person for relation in relations(to, event) for person in people(relation)}

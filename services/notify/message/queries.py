@@ -1,4 +1,4 @@
-"""What a person can ask about their messages."""
+"""Queries for the caller's messages, and the operator's preview of all texts."""
 
 from collections import defaultdict
 
@@ -12,7 +12,7 @@ from contracts.vocabulary import Role
 from services.notify.message import repository
 from services.notify.message.kinds import KINDS, Kind
 from services.notify.message.message import UnfitNumber, reader_of
-from services.notify.message.repository import CURSORS, About, Cursor, Line
+from services.notify.message.repository import CURSORS, About, Cursor, MessageRow
 from services.notify.reference.repository import Category, names
 from services.notify.texts.keys import TEMPLATES
 from services.notify.texts.rendering import text_of
@@ -56,7 +56,7 @@ def _about(query: ListMessages) -> About:
 
 
 def preview_texts(database: Database, principal: Principal, _query: PreviewTexts) -> TextPreviews:
-    """Return every text, about the latest case. Raises: Forbidden."""
+    """Return every message text, filled in with the latest case. Raises: Forbidden."""
     if not principal.has(Role.OPERATOR):
         raise Forbidden
     with database.reading() as connection:
@@ -69,8 +69,8 @@ def preview_texts(database: Database, principal: Principal, _query: PreviewTexts
     return TextPreviews(items=tuple(items))
 
 
-def view(line: Line, category: Category | None) -> MessageView:
-    """Return a message with its text."""
+def view(line: MessageRow, category: Category | None) -> MessageView:
+    """Return the view of a message, with its rendered text."""
     text = text_of(
         line.template, number=line.number, code=line.category, category=category, figures=line.figures
     )

@@ -1,4 +1,4 @@
-"""Stores messages that are not about a case, and tells the open pages of their recipients."""
+"""Saves messages that are not about a case, and notifies their recipients' open pages."""
 
 from collections.abc import Sequence
 from functools import partial
@@ -13,8 +13,8 @@ from services.notify.message.repository import NewMessage, Outgoing
 _AT_ONCE = 1000
 
 
-def tell_each(notes: Sequence[Note], uow: UnitOfWork) -> None:
-    """Store the messages that the present event causes."""
+def save_messages(notes: Sequence[Note], uow: UnitOfWork) -> None:
+    """Save the messages that the current event causes."""
     assert uow.cause is not None, "an event is its own cause"
     outgoing = uow.store(Outgoing)
     for note in notes:

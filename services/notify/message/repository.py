@@ -15,7 +15,7 @@ from chassis.data import direct
 from chassis.data.store import Journal
 from chassis.data.table_store import TableStore
 from contracts.envelope import uuid7
-from services.notify.message.followers import Circle
+from services.notify.message.followers import CaseFollowers
 from services.notify.message.kinds import KINDS, Kind
 from services.notify.message.message import Note, Received
 from services.notify.message.timing import PAUSE
@@ -94,7 +94,7 @@ _LATEST = sa.text(
 
 
 class About(StrEnum):
-    """Which messages a program knows, as a condition."""
+    """The kinds of message that a client understands, as an SQL condition."""
 
     CASES = " AND number <> ''"
     CASES_AND_VOTES = " AND (number <> '' OR vote_id IS NOT NULL)"
@@ -122,7 +122,7 @@ class Outgoing(Journal[NewMessage]):
     """The messages created by this unit of work."""
 
     def write_many(self, rows: list[NewMessage]) -> None:
-        """Insert the messages, each once, and plan to send those that leave the system."""
+        """Insert the messages without duplicates, and plan their external delivery where it applies."""
         new = [{"message_id": uuid7(), "event_id": row.event_id, **row.note._asdict()} for row in rows]
         given = {"rows": msgspec.json.encode(new).decode(), "due_at": self._uow.now + PAUSE, "sent": _SENT}
         direct.execute(self.connection, _TELL, given | {"urgent": _URGENT, "first": _FIRST})
@@ -134,22 +134,22 @@ class ReceivedStore(TableStore[UUID, Received], table=messages, lock="UPDATE"):
     flush_order: ClassVar[int] = 20
 
 
-class Forgotten(Journal[UUID]):
-    """People whose messages are deleted."""
+class DeletedPeople(Journal[UUID]):
+    """The people whose messages this unit of work deletes."""
 
     flush_order: ClassVar[int] = 30
 
     def write_many(self, rows: list[UUID]) -> None:
-        """Delete all messages to them, also those of this unit of work, and what they have chosen."""
+        """Delete their messages, including unsaved ones, with their deliveries and preferences."""
         self.connection.execute(_FORGET, {"people": rows})
 
 
-class Circles(TableStore[UUID, Circle], table=circles, lock="UPDATE", upsert=True):
-    """The people behind each case."""
+class FollowerStore(TableStore[UUID, CaseFollowers], table=circles, lock="UPDATE", upsert=True):
+    """The followers of each case."""
 
 
-class Line(NamedTuple):
-    """One message of a page."""
+class MessageRow(NamedTuple):
+    """A stored message, as read for a page."""
 
     message_id: UUID
     template: AnyTemplate
@@ -165,7 +165,7 @@ class Line(NamedTuple):
 
 def page(
     connection: Connection, person: UUID, *, unread_only: bool, about: About, below: Cursor | None, limit: int
-) -> list[Line]:
+) -> list[MessageRow]:
     """Return at most `limit` messages of a user, newest first."""
     given: dict[str, object] = {"person": person, "limit": limit}
     if below is not None:
@@ -176,7 +176,7 @@ def page(
         below="" if below is None else _BELOW,
     )
     rows = connection.execute(sa.text(sql), given)
-    return [Line(row[0], template_of(row[1]), *row[2:]) for row in rows]
+    return [MessageRow(row[0], template_of(row[1]), *row[2:]) for row in rows]
 
 
 def count_unread(connection: Connection, person: UUID, *, about: About) -> int:
@@ -186,6 +186,6 @@ def count_unread(connection: Connection, person: UUID, *, about: About) -> int:
 
 
 def latest_case(connection: Connection) -> tuple[str, str] | None:
-    """Return number and category of the classified case that somebody was last told of."""
+    """Return the number and category of the last classified case that caused a message."""
     row = connection.execute(_LATEST).one_or_none()
     return None if row is None else (row.number, row.category)

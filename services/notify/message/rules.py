@@ -1,4 +1,4 @@
-"""The table of rules: which event is reported to whom, and with which text. Pure."""
+"""The table of notification rules: for each event, the recipients and the template. Pure."""
 
 from collections.abc import Callable, Iterator
 from enum import StrEnum
@@ -12,14 +12,14 @@ from contracts.vocabulary import Card, Role
 from services.notify.reference.relations import Relation
 from services.notify.texts.templates import Template
 
-Told = CaseEvent | WorkOrderEvent
+NotifiedEvent = CaseEvent | WorkOrderEvent
 CARDS = (intake.CaseReminded, dispatch.WorkOrderCardShown)
 DANGER_ANSWERS = (intake.CaseDangerConfirmed, intake.CaseDangerDismissed)
 PARTIES = (dispatch.WorkOrderCardShown, dispatch.WorkOrderPartExcused)
 
 
 class To(StrEnum):
-    """A recipient, by their relation to the case."""
+    """A recipient, identified by their relation to the case."""
 
     REPORTER = "reporter"
     GRID_WORKER = "grid_worker"  # of the case's grid
@@ -35,73 +35,73 @@ class To(StrEnum):
 
 
 class Rule(NamedTuple):
-    """One rule; without `only_if` it always applies."""
+    """A recipient and a template, with an optional condition `only_if`."""
 
     to: To
     template: Template
-    only_if: Callable[[Told], bool] | None = None
+    only_if: Callable[[NotifiedEvent], bool] | None = None
 
 
-def _came_without_category(event: Told) -> bool:
+def _came_without_category(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CaseReported) and event.category is None
 
 
-def _danger(event: Told) -> bool:
+def _danger(event: NotifiedEvent) -> bool:
     return isinstance(event, CaseEvent) and event.danger
 
 
-def _confidential(event: Told) -> bool:
+def _confidential(event: NotifiedEvent) -> bool:
     return getattr(event, "confidential", False)
 
 
-def _not_confidential(event: Told) -> bool:
+def _not_confidential(event: NotifiedEvent) -> bool:
     return not _confidential(event)
 
 
-def _to_redact(event: Told) -> bool:
-    """Return whether a confidential case needs a dispatcher who is not asked to classify it anyway."""
+def _to_redact(event: NotifiedEvent) -> bool:
+    """Return whether a confidential case needs a redaction and is not awaiting triage anyway."""
     return _confidential(event) and getattr(event, "category", None) is not None
 
 
-def _danger_in_force(event: Told) -> bool:
-    """Return whether a report's danger needs no dispatcher to confirm it."""
+def _danger_in_force(event: NotifiedEvent) -> bool:
+    """Return whether a report's danger applies at once, without a dispatcher's confirmation."""
     return isinstance(event, intake.CaseReported) and event.danger and not event.suspected
 
 
-def _alerted(event: Told) -> bool:
+def _alerted(event: NotifiedEvent) -> bool:
     return isinstance(event, DANGER_ANSWERS) and event.alerted
 
 
-def _not_alerted(event: Told) -> bool:
+def _not_alerted(event: NotifiedEvent) -> bool:
     return not _alerted(event)
 
 
-def _withdrawn(event: Told) -> bool:
+def _withdrawn(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CaseCancelled) and event.cause is intake.CancelCause.WITHDRAWN
 
 
-def _not_answered(event: Told) -> bool:
+def _not_answered(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CaseCancelled) and event.cause is intake.CancelCause.NO_ANSWER
 
 
-def _to_another_grid(event: Told) -> bool:
+def _to_another_grid(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CasePlaceCorrected) and event.from_grid is not None
 
 
-def _yellow(event: Told) -> bool:
+def _yellow(event: NotifiedEvent) -> bool:
     return isinstance(event, CARDS) and event.card is Card.YELLOW
 
 
-def _red(event: Told) -> bool:
+def _red(event: NotifiedEvent) -> bool:
     return isinstance(event, CARDS) and event.card is Card.RED
 
 
-def _red_for_another(event: Told) -> bool:
-    """Return whether others are late; the dispatcher is told only once about their own delays."""
+def _red_for_another(event: NotifiedEvent) -> bool:
+    """Return whether a red card is for someone other than the dispatcher, who is notified anyway."""
     return _red(event) and getattr(event, "waits_for", "") != Role.DISPATCHER
 
 
-RULES: dict[type[Told], tuple[Rule, ...]] = {
+RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     intake.CaseReported: (
         Rule(To.REPORTER, Template.REPORTED_DANGER, _danger),
         Rule(To.REPORTER, Template.REPORTED),
@@ -210,21 +210,21 @@ RULES: dict[type[Told], tuple[Rule, ...]] = {
 }
 
 
-def rules_of(event: Told) -> Iterator[Rule]:
+def rules_of(event: NotifiedEvent) -> Iterator[Rule]:
     """Return the rules that apply to an event."""
     return (rule for rule in RULES[type(event)] if rule.only_if is None or rule.only_if(event))
 
 
-def meant(to: To, event: Told) -> To:
-    """Return the recipient of a rule. A reminder goes to those who have to act."""
+def resolve_recipient(to: To, event: NotifiedEvent) -> To:
+    """Return a rule's recipient; for a reminder, that is the role that has to act."""
     if to is To.WAITED_FOR and isinstance(event, intake.CaseReminded):
         return To(event.waits_for)
     return to
 
 
-def relations(to: To, event: Told) -> tuple[Relation, ...]:
-    """Return the relations that lead to the recipients; none for reporters and supporters."""
-    match meant(to, event):
+def relations(to: To, event: NotifiedEvent) -> tuple[Relation, ...]:
+    """Return the relations by which to look up recipients; none for reporters and supporters."""
+    match resolve_recipient(to, event):
         case To.GRID_WORKER:
             return (Relation(Role.GRID_WORKER, event.grid),)
         case To.CLERK:
@@ -239,7 +239,7 @@ def relations(to: To, event: Told) -> tuple[Relation, ...]:
             return ()
 
 
-def _departments(to: To, event: Told) -> tuple[str, ...]:
+def _departments(to: To, event: NotifiedEvent) -> tuple[str, ...]:
     if isinstance(event, intake.CaseClassified):
         return (event.lead,)
     if isinstance(event, DANGER_ANSWERS):
@@ -253,13 +253,13 @@ def _departments(to: To, event: Told) -> tuple[str, ...]:
     return event.co_handlers if isinstance(event, dispatch.WorkOrderOffered) else ()
 
 
-def needed(event: Told) -> list[Relation]:
-    """Return every relation that is needed to report an event."""
+def required_relations(event: NotifiedEvent) -> list[Relation]:
+    """Return all relations needed to find the recipients of an event."""
     return [relation for rule in rules_of(event) for relation in relations(rule.to, event)]
 
 
-def asks_for_circle(event: Told) -> bool:
-    """Return whether reporting an event requires the people behind its case."""
+def needs_followers(event: NotifiedEvent) -> bool:
+    """Return whether handling an event requires the followers of its case."""
     of_order = isinstance(event, WorkOrderEvent)
     return isinstance(event, intake.CaseSupported) or any(
         rule.to is To.SUPPORTERS or (of_order and rule.to is To.REPORTER) for rule in rules_of(event)

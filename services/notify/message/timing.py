@@ -1,4 +1,4 @@
-"""When a message leaves the system, and by which channels. Pure."""
+"""When a message is delivered outside the app, and by which channels. Pure."""
 
 from datetime import datetime, time, timedelta
 from uuid import UUID
@@ -17,7 +17,7 @@ ORDER = tuple(DeliveryChannel)
 
 
 class Preference(msgspec.Struct, frozen=True, kw_only=True):
-    """What somebody has chosen. `channels` are in their order; those left out are not used."""
+    """A person's notification preferences; `channels` lists the ones to use, in order."""
 
     person: UUID
     channels: tuple[DeliveryChannel, ...] = ORDER
@@ -28,9 +28,9 @@ class Preference(msgspec.Struct, frozen=True, kw_only=True):
 def channels_for(
     kind: Kind, preference: Preference, reached_by: tuple[DeliveryChannel, ...]
 ) -> tuple[DeliveryChannel, ...]:
-    """Return the channels to try in their order, none if this is not to be sent.
+    """Return the channels to try, in order; empty if the message is not to be sent.
 
-    What is mandatory goes by the other channels if the chosen ones are exhausted.
+    A mandatory message falls back to the remaining channels after the preferred ones.
     """
     chosen = [each for each in preference.channels if each in reached_by]
     if kind is not Kind.OPTIONAL:
@@ -39,7 +39,7 @@ def channels_for(
 
 
 def sent_at(kind: Kind, preference: Preference, due_at: datetime, *, now: datetime) -> datetime:
-    """Return when to send what is due at `due_at`: not at night, and perhaps with the day's other news."""
+    """Return when to send a message: at once if urgent, else in daytime or with the evening digest."""
     if kind is Kind.URGENT:
         return now
     daily = kind is Kind.OPTIONAL and preference.daily

@@ -17,7 +17,7 @@ from contracts.governance.events import (
 )
 from contracts.governance.views.votes import About
 from services.notify.message.message import Note
-from services.notify.message.recording import tell_each
+from services.notify.message.recording import save_messages
 from services.notify.reference.repository import committee_of, electors_of
 from services.notify.texts.votes import VoteTemplate
 
@@ -37,27 +37,27 @@ _TO_VOTERS: dict[type[VoterEvent], VoteTemplate] = {
 
 
 def objection_answered(event: VoteObjectionAnswered, uow: UnitOfWork) -> None:
-    """Tell whoever objected what became of it."""
-    _tell([event.objector_id], _ANSWERS[event.about, event.upheld], event, uow)
+    """Notify the objector of the answer to their objection."""
+    _notify([event.objector_id], _ANSWERS[event.about, event.upheld], event, uow)
 
 
 def not_counted(event: VoteNotCounted, uow: UnitOfWork) -> None:
-    """Remind the committee of the vote's community."""
-    _tell(committee_of(uow.connection, event.community), VoteTemplate.NOT_COUNTED, event, uow)
+    """Remind the committee to count a closed vote."""
+    _notify(committee_of(uow.connection, event.community), VoteTemplate.NOT_COUNTED, event, uow)
 
 
-def tell_voters(event: VoterEvent, uow: UnitOfWork) -> None:
-    """Tell everybody on the roll of a vote."""
-    _tell(electors_of(uow.connection, event.roll_id), _TO_VOTERS[type(event)], event, uow)
+def notify_voters(event: VoterEvent, uow: UnitOfWork) -> None:
+    """Notify everybody on the roll of a vote."""
+    _notify(electors_of(uow.connection, event.roll_id), _TO_VOTERS[type(event)], event, uow)
 
 
-def _tell(
+def _notify(
     people: Collection[UUID],
     template: VoteTemplate,
     event: VoteObjectionAnswered | VoteNotCounted | VoterEvent,
     uow: UnitOfWork,
 ) -> None:
-    tell_each(
+    save_messages(
         [Note(each, template, event.vote_id, "", None, event.at, event.vote_id) for each in people], uow
     )
 
@@ -65,5 +65,5 @@ def _tell(
 EVENTS: tuple[EventRoute, ...] = (
     on(VoteObjectionAnswered, objection_answered),
     on(VoteNotCounted, not_counted),
-    *(on(kind, tell_voters) for kind in _TO_VOTERS),
+    *(on(kind, notify_voters) for kind in _TO_VOTERS),
 )

@@ -1,1 +1,1 @@
-"""Notify's own database, step by step."""
+"""Migrations of notify's database."""

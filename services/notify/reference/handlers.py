@@ -32,7 +32,7 @@ def mirror_category(event: CategoryDefined, uow: UnitOfWork) -> None:
 
 
 def mirror_roll(event: RollAnswered, uow: UnitOfWork) -> None:
-    """Store who is in a chunk of a roll, without their entitlements."""
+    """Save the electors in a chunk of a roll, without their entitlements."""
     people = sorted({person for entry in event.entries for person in entry.electors})
     uow.store(Electorates).append(Electorate(event.roll_id, event.chunk, tuple(people)))
 

@@ -1,4 +1,4 @@
-"""What can be asked about the mirror."""
+"""The query that counts the mirrored reference data."""
 
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone

@@ -9,14 +9,14 @@ from contracts.vocabulary import Role
 
 
 class Relation(NamedTuple):
-    """A role at a place; the empty place is the whole district."""
+    """A role at a place, used to look up recipients; an empty place means the whole district."""
 
     role: Role
     place: str = ""
 
 
 class Account(msgspec.Struct, frozen=True, kw_only=True):
-    """An account as notify knows it, without name, login and address."""
+    """The roles and places of an account, without its name, login or address."""
 
     account_id: UUID
     roles: tuple[Role, ...]
@@ -26,7 +26,7 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
     further_grids: tuple[str, ...] = ()
 
     def relations(self) -> frozenset[Relation]:
-        """Return the relations by which this account is found."""
+        """Return the relations under which this account receives messages."""
         places = {
             Role.GRID_WORKER: self.grid,
             Role.CLERK: self.community,

@@ -85,7 +85,7 @@ class AccountStore(TableStore[UUID, Account], table=accounts, upsert=True):
 
 
 class Addressees(Store[Relation, tuple[UUID, ...]]):
-    """The accounts of a relation. They are written together with the accounts."""
+    """The accounts for each relation; `AccountStore` writes them."""
 
     def load_many(self, keys: list[Relation]) -> dict[Relation, tuple[UUID, ...]]:
         """Read the accounts of all relations with one query."""

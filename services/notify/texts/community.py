@@ -6,7 +6,7 @@ from services.notify.texts.templates import Text
 
 
 class CommunityTemplate(StrEnum):
-    """The key of such a text."""
+    """The key of a text about an announcement, a neighbour watch or the weekly summary."""
 
     ANNOUNCED = "announcement.made"
     OVER = "announcement.over"

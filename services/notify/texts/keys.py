@@ -10,5 +10,5 @@ _BY_KEY = {each.value: each for each in TEMPLATES}
 
 
 def template_of(key: str) -> AnyTemplate:
-    """Return the text that a stored key names."""
+    """Return the template for a stored key."""
     return _BY_KEY[key]

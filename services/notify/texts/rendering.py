@@ -1,4 +1,4 @@
-"""The text of a message, with what it names. Pure."""
+"""Renders the text of a message from its template. Pure."""
 
 from collections.abc import Mapping
 
@@ -17,17 +17,17 @@ def text_of(
     category: Category | None,
     figures: Mapping[str, int] | None = None,
 ) -> Text:
-    """Return a text in both languages. A category whose name is not known here goes by its `code`."""
+    """Render a message in both languages; an unknown category is shown as its `code`."""
     if isinstance(template, CommunityTemplate):
         return Text._make(
             each.format_map({} if figures is None else figures) for each in COMMUNITY_TEXTS[template]
         )
     if isinstance(template, VoteTemplate):
         return VOTE_TEXTS[template]
-    return render(template, number=number, category=_named(code, category))
+    return render(template, number=number, category=_category_name(code, category))
 
 
-def _named(code: str | None, category: Category | None) -> Text:
+def _category_name(code: str | None, category: Category | None) -> Text:
     if category is not None:
         return Text(category.name_zh, category.name_en)
     return UNCLASSIFIED if code is None else Text(code, code)

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 
 class Template(StrEnum):
-    """The key of a text, here and in clients that have texts of their own."""
+    """The key of a text about a case or order; clients may map it to their own texts."""
 
     REPORTED = "case.reported"
     TO_REDACT = "case.to_redact"

@@ -29,7 +29,7 @@ from services.dispatch.responsibility.queries import responsibility, responsibil
 from services.dispatch.work_order import queries
 from services.dispatch.work_order.deadline_queries import deadlines_of_case
 from services.dispatch.work_order.desk_counts import desk_counts
-from services.dispatch.work_order.timer_handlers import do_all_that_is_due
+from services.dispatch.work_order.timer_handlers import run_all_due
 from services.dispatch.work_order.work_order import order_id_of
 from tests.integration.dispatch.district import (
     DISPATCHER,
@@ -145,7 +145,7 @@ def test_the_desk_lists_what_waits_for_the_centre(database: Database) -> None:
     given_id = {"command_id": an_id("recall"), "order_id": order_of("recalled")}
     ask(database, asked.RecallOrder(**given_id, reason=REASON))
     let_pass(database, timedelta(days=4))
-    do_all_that_is_due(database)
+    run_all_due(database)
     assert listed(database, waiting="approval") == [order_of("asked")]
     assert listed(database, waiting="redirect") == [order_of("recalled"), order_of("returned")]
     assert listed(database, waiting="signature") == [order_of("unsigned")]

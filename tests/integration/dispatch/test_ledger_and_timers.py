@@ -19,7 +19,7 @@ from contracts.vocabulary import SuspensionReason, Urgency
 from services.dispatch.metrics import CARDS
 from services.dispatch.work_order import queries, timer_handlers
 from services.dispatch.work_order.repository import Orders
-from services.dispatch.work_order.timer_handlers import do_all_that_is_due, do_what_is_due
+from services.dispatch.work_order.timer_handlers import run_all_due, run_due_batch
 from services.dispatch.work_order.work_order import order_id_of
 from tests.integration.dispatch.district import (
     DISPATCHER,
@@ -50,7 +50,7 @@ def cards(database: Database) -> list[tuple[str, str]]:
 
 def let_fall_due(database: Database, time: timedelta) -> None:
     let_pass(database, time)
-    do_all_that_is_due(database)
+    run_all_due(database)
 
 
 @pytest.mark.parametrize(
@@ -84,7 +84,7 @@ def test_an_order_that_nobody_signs_is_offered_again_and_again_and_shown_to_the_
     database: Database,
 ) -> None:
     hear(database, classified(urgency=Urgency.URGENT, co_handlers=(CO_HANDLER,)))
-    do_all_that_is_due(database)
+    run_all_due(database)
     assert events_of(database) == ["offered"]
     for _ in range(2):
         let_fall_due(database, timedelta(minutes=31))
@@ -176,7 +176,7 @@ def test_two_pollers_at_once_do_everything_once(database: Database) -> None:
     def poll(_: int) -> int:
         together.wait()
         done = 0
-        while (number := do_what_is_due(database)) > 0:
+        while (number := run_due_batch(database)) > 0:
             done += number
         return done
 
@@ -195,10 +195,10 @@ def test_an_order_that_somebody_has_locked_is_left_for_later(database: Database)
     let_pass(database, timedelta(minutes=31))
     with database.transaction(Context(correlation_id="t")) as uow:
         uow.store(Orders).prefetch([first])
-        assert do_what_is_due(database) == 1
+        assert run_due_batch(database) == 1
     again = rows(database, "SELECT id FROM work_order WHERE again = 1")
     assert again == [(second,)]
-    do_all_that_is_due(database)
+    run_all_due(database)
     assert queries.count_waiting(database)["signature"] == 2
 
 
@@ -215,7 +215,7 @@ def test_an_order_that_fails_is_left_as_it_was_and_holds_up_no_other(
         return decide(order, timer, clock)
 
     monkeypatch.setattr(timer_handlers, "_decide", failing)
-    do_what_is_due(database)
+    run_due_batch(database)
     again = dict(rows(database, "SELECT id, again FROM work_order"))
     assert again == {bad: 0, good: 1}
 
@@ -225,6 +225,6 @@ def test_a_timer_that_no_order_speaks_of_is_taken_out(database: Database) -> Non
     with database.engine.begin() as connection:
         stray = "INSERT INTO due (order_id, party, kind, at) VALUES (:id, 'XXX', 'red', '2012-06-18Z')"
         connection.execute(sa.text(stray), {"id": ORDER})
-    do_what_is_due(database)
+    run_due_batch(database)
     assert due(database) == [(LEAD, "offer_again"), (LEAD, "yellow")]
     assert events_of(database) == ["offered"]

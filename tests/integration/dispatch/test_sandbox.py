@@ -19,7 +19,7 @@ from services.dispatch.metrics import STEPS
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.work_order import queries
 from services.dispatch.work_order.errors import UnknownOrder
-from services.dispatch.work_order.timer_handlers import do_all_that_is_due
+from services.dispatch.work_order.timer_handlers import run_all_due
 from tests.integration.dispatch.district import (
     DISPATCHER,
     a_category,
@@ -110,7 +110,7 @@ def test_what_a_test_order_asks_for_is_granted_after_the_answer(database: Databa
     assert heard(database)[before + 2 :] == ["accepted", "suspended"]
     assert answers(database, SANDBOX)[-1] == ("accepted", "signed")
     let_pass(database, timedelta(days=10))
-    do_all_that_is_due(database)
+    run_all_due(database)
     assert heard(database)[-1] == "resumed"
     assert sent(database) == []
 

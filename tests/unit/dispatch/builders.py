@@ -24,13 +24,13 @@ from contracts.intake.events import (
 from contracts.vocabulary import DeadlineReason, Evidence, Kind, MediaKind, SuspensionReason, Urgency
 from services.dispatch.deadline.deadline import Clock
 from services.dispatch.work_order.callers import CENTRE, Caller
-from services.dispatch.work_order.decision import Decided
+from services.dispatch.work_order.decision import StepOutcome
 from services.dispatch.work_order.handling import complete, return_order, sign
 from services.dispatch.work_order.lifecycle import By, Step
-from services.dispatch.work_order.offering import Handlers, Terms, offer, recall, remember
+from services.dispatch.work_order.offering import Handlers, Terms, case_record, offer, recall
 from services.dispatch.work_order.requests import ask_extension, ask_suspension, grant_suspension
 from services.dispatch.work_order.result import NamedStatement, Result, Statement, hand_in, hand_in_statement
-from services.dispatch.work_order.work_order import CaseMemory, WorkOrder
+from services.dispatch.work_order.work_order import CaseRecord, WorkOrder
 from tests.unit.chassis.calendars import MONDAY_TO_FRIDAY
 
 NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
@@ -147,7 +147,7 @@ def an_offer(
     limit: str = "5wd",
     clock: Clock | None = None,
     **changes: Any,
-) -> Decided:
+) -> StepOutcome:
     decided = offer(
         classified(**changes),
         Step.CASE_CLASSIFIED,
@@ -164,10 +164,10 @@ def an_order(**changes: Any) -> WorkOrder:
     return an_offer(**changes).order
 
 
-def a_memory(order: WorkOrder, **changes: Any) -> CaseMemory:
+def a_memory(order: WorkOrder, **changes: Any) -> CaseRecord:
     """What is remembered once `order` was offered."""
     terms = Terms(order.limit, DeadlineReason.INITIAL)
-    memory = remember(order, terms, None, classified())
+    memory = case_record(order, terms, None, classified())
     return msgspec.structs.replace(memory, **changes)
 
 
@@ -183,7 +183,7 @@ def a_completed_order(**changes: Any) -> WorkOrder:
     return complete(order, result, result_sha256=result.sha256, by=THE_LEAD, now=NOW).order
 
 
-def a_returned_order(memory: CaseMemory | None = None, **changes: Any) -> WorkOrder:
+def a_returned_order(memory: CaseRecord | None = None, **changes: Any) -> WorkOrder:
     order = an_order(**changes)
     stated = a_statement(order)
     named = NamedStatement(stated.id, stated.sha256, stated)

@@ -7,7 +7,7 @@ from chassis.working_time import Limit
 from contracts.department import OrderOffered
 from contracts.dispatch.events import WorkOrderCardShown, WorkOrderOffered, WorkOrderOfferedAgain
 from contracts.vocabulary import Card, DeadlineReason, Urgency
-from services.dispatch.deadline.deadline import Clock, afresh, granted, next_card, review_at, sign_by
+from services.dispatch.deadline.deadline import Clock, new_due_time, new_term, next_card, review_at, sign_by
 from services.dispatch.deadline.timers import TimerKind
 from services.dispatch.work_order.handling import sign
 from services.dispatch.work_order.lifecycle import State
@@ -90,7 +90,7 @@ def test_the_conferences_date_stands_worked_or_not_and_ends_with_the_working_hou
 
 def test_a_date_that_has_passed_is_no_limit() -> None:
     clock = a_clock(local("2026-03-23 09:00"))
-    today, passed = (afresh(Limit.parse("3wd"), clock, due_on=date(2026, 3, day)) for day in (23, 22))
+    today, passed = (new_due_time(Limit.parse("3wd"), clock, due_on=date(2026, 3, day)) for day in (23, 22))
     assert today.at == local("2026-03-23 18:00")
     assert passed.at == local("2026-03-26 18:00")
 
@@ -185,7 +185,7 @@ def test_no_card_is_shown_while_the_clock_stands_or_where_nothing_is_to_be_done(
 
 def test_a_new_row_of_the_ledger_has_its_own_cards() -> None:
     clock = a_clock()
-    term = granted(afresh(Limit.parse("24h"), clock), Limit.parse("24h"), clock)
+    term = new_term(new_due_time(Limit.parse("24h"), clock), Limit.parse("24h"), clock)
     assert next_card(term) == (Card.YELLOW, NOW + timedelta(hours=18))
     assert next_card(msgspec.structs.replace(term, card=Card.YELLOW)) == (Card.RED, NOW + timedelta(hours=24))
     assert next_card(msgspec.structs.replace(term, card=Card.RED)) is None

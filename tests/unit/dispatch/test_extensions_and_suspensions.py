@@ -18,7 +18,7 @@ from contracts.dispatch.events import (
 from contracts.vocabulary import DeadlineReason, SuspensionReason, Urgency
 from services.dispatch.work_order import errors, requests
 from services.dispatch.work_order.callers import CENTRE
-from services.dispatch.work_order.decision import Decided
+from services.dispatch.work_order.decision import StepOutcome
 from services.dispatch.work_order.handling import complete
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.party import Request, RequestKind, Waiting
@@ -56,7 +56,7 @@ def local(text: str) -> datetime:
 
 def asking_extension(
     order: WorkOrder, *, kind: StatementKind = StatementKind.EXTENSION, **changes: Any
-) -> Decided:
+) -> StepOutcome:
     stated = a_statement(order, kind=kind)
     given: dict[str, Any] = {"days": 2, "by": THE_LEAD, "now": NOW}
     return requests.ask_extension(
@@ -64,7 +64,7 @@ def asking_extension(
     )
 
 
-def asking_suspension(order: WorkOrder, named: NamedStatement = NOTHING, **changes: Any) -> Decided:
+def asking_suspension(order: WorkOrder, named: NamedStatement = NOTHING, **changes: Any) -> StepOutcome:
     given: dict[str, Any] = {
         "reason": SuspensionReason.SEASON,
         "review_on": REVIEW_ON,
@@ -74,7 +74,7 @@ def asking_suspension(order: WorkOrder, named: NamedStatement = NOTHING, **chang
     return requests.ask_suspension(order, named, **{**given, **changes})
 
 
-def changes_of(decided: Decided) -> list[tuple[str, Change, datetime | None]]:
+def changes_of(decided: StepOutcome) -> list[tuple[str, Change, datetime | None]]:
     return [
         (each.department, each.message.change, each.message.due_at)
         for each in decided.messages

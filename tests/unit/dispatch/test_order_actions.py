@@ -15,9 +15,9 @@ from services.dispatch.work_order import handling, offering, requests
 from services.dispatch.work_order.actions import actions_of
 from services.dispatch.work_order.callers import CENTRE
 from services.dispatch.work_order.lifecycle import TABLE, Step
-from services.dispatch.work_order.reads import Found, Papers
+from services.dispatch.work_order.reads import OrderDetails, OrderDocuments
 from services.dispatch.work_order.result import NamedStatement
-from services.dispatch.work_order.work_order import CaseMemory, WorkOrder
+from services.dispatch.work_order.work_order import CaseRecord, WorkOrder
 from tests.unit.dispatch.builders import (
     CO_HANDLER,
     LEAD,
@@ -47,14 +47,14 @@ DISPATCHER = somebody("dispatcher", "dispatcher")
 EVERYBODY = (officer(LEAD), officer(CO_HANDLER), officer(STRANGER), DISPATCHER, somebody("clerk", "clerk"))
 ASKED_FOR = {row.step for row in TABLE if row.kind is Trigger.COMMAND}
 NOTHING: dict[str, Any] = dict.fromkeys(("result_text", "asked_text", "ending_text", "legal_basis"))
-Move = Callable[[WorkOrder, CaseMemory], object]
+Move = Callable[[WorkOrder, CaseRecord], object]
 
 
-def found(order: WorkOrder, memory: CaseMemory | None = None) -> Found:
+def found(order: WorkOrder, memory: CaseRecord | None = None) -> OrderDetails:
     known = memory or a_memory(order)
-    return Found(
+    return OrderDetails(
         order,
-        Papers(**NOTHING, evidence=(), parts={}),
+        OrderDocuments(**NOTHING, evidence=(), parts={}),
         reporter_id=None,
         returned_by=known.returned_by,
         is_merged=known.merged,
@@ -62,7 +62,7 @@ def found(order: WorkOrder, memory: CaseMemory | None = None) -> Found:
     )
 
 
-def offered(order: WorkOrder, who: Principal, memory: CaseMemory | None = None) -> dict[str, tuple[str, ...]]:
+def offered(order: WorkOrder, who: Principal, memory: CaseRecord | None = None) -> dict[str, tuple[str, ...]]:
     return {each.step: each.needs for each in actions_of(found(order, memory), who, now=NOW)}
 
 
@@ -71,12 +71,12 @@ def stated(order: WorkOrder, kind: StatementKind) -> NamedStatement:
     return NamedStatement(statement.id, statement.sha256, statement)
 
 
-def complete(order: WorkOrder, _memory: CaseMemory) -> object:
+def complete(order: WorkOrder, _memory: CaseRecord) -> object:
     result = a_result(order)
     return handling.complete(order, result, result_sha256=result.sha256, by=THE_LEAD, now=NOW)
 
 
-def complete_part(order: WorkOrder, _memory: CaseMemory) -> object:
+def complete_part(order: WorkOrder, _memory: CaseRecord) -> object:
     result = a_result(order, department=CO_HANDLER)
     return handling.complete_part(order, result, result_sha256=result.sha256, by=THE_CO_HANDLER, now=NOW)
 
@@ -123,7 +123,7 @@ MOVES: dict[Step, Move] = {
 }
 
 
-def is_allowed(order: WorkOrder, step: Step, memory: CaseMemory) -> bool:
+def is_allowed(order: WorkOrder, step: Step, memory: CaseRecord) -> bool:
     try:
         return MOVES[step](order, memory) is not None
     except Refusal:

@@ -15,7 +15,7 @@ from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.work_order import queries
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.party import Ending, PartState, Party, Waiting
-from services.dispatch.work_order.reads import Found, Papers, PartResult
+from services.dispatch.work_order.reads import OrderDetails, OrderDocuments, PartResult
 from services.dispatch.work_order.visibility import may_see, view_for
 from services.dispatch.work_order.work_order import WorkOrder
 from tests.unit.dispatch.builders import (
@@ -39,7 +39,7 @@ from tests.unit.dispatch.builders import (
 RESIDENT = somebody("resident", "resident")
 
 
-def found(reporter_id: UUID | None = None, order: WorkOrder | None = None, **papers: Any) -> Found:
+def found(reporter_id: UUID | None = None, order: WorkOrder | None = None, **papers: Any) -> OrderDetails:
     nothing: dict[str, Any] = {
         "result_text": None,
         "evidence": (),
@@ -48,7 +48,7 @@ def found(reporter_id: UUID | None = None, order: WorkOrder | None = None, **pap
         "legal_basis": None,
         "parts": {},
     }
-    return Found(order or an_order(), Papers(**{**nothing, **papers}), reporter_id)
+    return OrderDetails(order or an_order(), OrderDocuments(**{**nothing, **papers}), reporter_id)
 
 
 @pytest.mark.parametrize(
@@ -104,13 +104,13 @@ def test_a_page_has_from_one_to_a_hundred_orders(limit: int) -> None:
 @pytest.mark.parametrize(("words", "field"), [(State, "state"), (Waiting, "waiting"), (PageOrder, "order")])
 def test_a_word_that_does_not_exist_is_refused(words: type[StrEnum], field: str) -> None:
     with pytest.raises(Invalid) as refused:
-        queries._one_of(words, "archived", field=field)
+        queries._parse_enum(words, "archived", field=field)
     assert refused.value.fields == {"field": field}
 
 
 def test_a_time_without_a_zone_is_refused() -> None:
     with pytest.raises(Invalid):
-        queries._moment(NOW.replace(tzinfo=None))
+        queries._checked_time(NOW.replace(tzinfo=None))
 
 
 def test_nobody_but_the_district_lists_another_departments_orders() -> None:

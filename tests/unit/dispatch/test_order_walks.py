@@ -16,7 +16,7 @@ from services.dispatch.deadline.deadline import Clock, Deadline
 from services.dispatch.deadline.timers import TimerKind
 from services.dispatch.work_order import handling, offering, requests
 from services.dispatch.work_order.callers import CENTRE, Caller
-from services.dispatch.work_order.decision import Decided
+from services.dispatch.work_order.decision import StepOutcome
 from services.dispatch.work_order.lifecycle import OPEN, By, State
 from services.dispatch.work_order.party import RequestKind, Waiting
 from services.dispatch.work_order.result import NamedStatement
@@ -82,13 +82,13 @@ class OrderWalk(RuleBasedStateMachine):
     def clock(self) -> Clock:
         return a_clock(self.now, CHINA)
 
-    def take(self, decided: Decided) -> None:
+    def take(self, decided: StepOutcome) -> None:
         self.order = decided.order
         self.ledger += decided.deadlines
         self.told += len(decided.events)
         self.taken += 1
 
-    def ask(self, decide: Callable[[], Decided]) -> bool:
+    def ask(self, decide: Callable[[], StepOutcome]) -> bool:
         """Ask for a step; what is refused changes nothing."""
         try:
             decided = decide()
@@ -106,7 +106,7 @@ class OrderWalk(RuleBasedStateMachine):
             assert decided is not None, timer
             self.take(decided)
 
-    def fire(self, kind: TimerKind, party: str) -> Decided | None:
+    def fire(self, kind: TimerKind, party: str) -> StepOutcome | None:
         match kind:
             case TimerKind.OFFER_AGAIN:
                 return offering.offer_again(self.order, self.clock)
@@ -124,7 +124,7 @@ class OrderWalk(RuleBasedStateMachine):
     @precondition(has_gone_on)
     @rule()
     def give_back(self) -> None:
-        def decide() -> Decided:
+        def decide() -> StepOutcome:
             asked: dict[str, Any] = {
                 "suggested": None,
                 "suggested_is_known": True,

@@ -8,7 +8,7 @@ from contracts.dispatch.events import WorkOrderPartCompleted, WorkOrderPartExcus
 from contracts.vocabulary import Kind, MediaKind
 from services.dispatch.work_order import errors
 from services.dispatch.work_order.callers import CENTRE, Caller
-from services.dispatch.work_order.decision import Decided
+from services.dispatch.work_order.decision import StepOutcome
 from services.dispatch.work_order.handling import (
     check_takes_result,
     check_takes_statement,
@@ -40,12 +40,12 @@ from tests.unit.dispatch.builders import (
 TOGETHER = a_signed_order(co_handlers=(CO_HANDLER,))
 
 
-def doing_part(order: WorkOrder, *, by: Caller = THE_CO_HANDLER, **changes: Any) -> Decided:
+def doing_part(order: WorkOrder, *, by: Caller = THE_CO_HANDLER, **changes: Any) -> StepOutcome:
     result = a_result(order, department=by.department, **changes)
     return complete_part(order, result, result_sha256=result.sha256, by=by, now=NOW)
 
 
-def completing(order: WorkOrder) -> Decided:
+def completing(order: WorkOrder) -> StepOutcome:
     result = a_result(order)
     return complete(order, result, result_sha256=result.sha256, by=THE_LEAD, now=NOW)
 

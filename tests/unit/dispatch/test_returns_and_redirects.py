@@ -10,13 +10,13 @@ from contracts.dispatch.events import WorkOrderOffered, WorkOrderRecalled, WorkO
 from contracts.vocabulary import DeadlineReason
 from services.dispatch.work_order import errors
 from services.dispatch.work_order.callers import CENTRE
-from services.dispatch.work_order.decision import Decided
+from services.dispatch.work_order.decision import StepOutcome
 from services.dispatch.work_order.handling import return_order
 from services.dispatch.work_order.lifecycle import State
-from services.dispatch.work_order.offering import Redirected, case_merged, recall, redirect
+from services.dispatch.work_order.offering import RedirectOutcome, case_merged, recall, redirect
 from services.dispatch.work_order.party import Ending, PartState, Waiting
 from services.dispatch.work_order.result import NamedStatement
-from services.dispatch.work_order.work_order import CaseMemory, WorkOrder, order_id_of
+from services.dispatch.work_order.work_order import CaseRecord, WorkOrder, order_id_of
 from services.refusals import TextTooLong, TextTooShort, UnknownDepartment
 from tests.unit.dispatch.builders import (
     CO_HANDLER,
@@ -44,15 +44,15 @@ OTHER = "ZJJ"
 
 
 def returning(
-    order: WorkOrder, memory: CaseMemory | None = None, **changes: Any
-) -> tuple[Decided, CaseMemory]:
+    order: WorkOrder, memory: CaseRecord | None = None, **changes: Any
+) -> tuple[StepOutcome, CaseRecord]:
     stated = a_statement(order)
     given: dict[str, Any] = {"suggested": None, "suggested_is_known": True, "by": THE_LEAD, "now": NOW}
     named = changes.pop("named", NamedStatement(stated.id, stated.sha256, stated))
     return return_order(order, memory or a_memory(order), named, **{**given, **changes})
 
 
-def redirecting(order: WorkOrder, memory: CaseMemory | None = None, **changes: Any) -> Redirected:
+def redirecting(order: WorkOrder, memory: CaseRecord | None = None, **changes: Any) -> RedirectOutcome:
     given: dict[str, Any] = {"to": OTHER, "is_known": True, "clock": a_clock()}
     return redirect(order, memory or a_memory(order), **{**given, **changes}, by=CENTRE)
 

@@ -9,7 +9,7 @@ from contracts.vocabulary import Kind, MediaKind
 from services.dispatch.work_order.errors import NotTheLead, ResultDiffers, UnknownOrder, UnknownResult
 from services.dispatch.work_order.handling import check_takes_result, complete, sign
 from services.dispatch.work_order.lifecycle import State
-from services.dispatch.work_order.work_order import WorkOrder, check_version, known_to, order_id_of
+from services.dispatch.work_order.work_order import WorkOrder, check_version, order_id_of, require_party
 from services.refusals import EvidenceMissing
 from tests.unit.dispatch.builders import (
     CO_HANDLER,
@@ -87,11 +87,11 @@ def test_a_co_handler_neither_signs_nor_completes() -> None:
 @pytest.mark.parametrize("order", [None, an_order()])
 def test_to_a_department_that_it_does_not_concern_an_order_is_unknown(order: WorkOrder | None) -> None:
     with pytest.raises(UnknownOrder):
-        known_to(order, STRANGER)
+        require_party(order, STRANGER)
 
 
 def test_a_co_handler_knows_the_order() -> None:
-    assert known_to(an_order(), CO_HANDLER) == an_order()
+    assert require_party(an_order(), CO_HANDLER) == an_order()
 
 
 def test_the_lead_completes_a_signed_order_with_its_result() -> None:

@@ -12,8 +12,8 @@ from chassis.lifecycle import Trigger
 from chassis.refusal import Forbidden, IllegalTransition, Refusal
 from contracts.dispatch.commands import StatementKind
 from services.dispatch.work_order.callers import SYSTEM, Caller
-from services.dispatch.work_order.decision import facts
-from services.dispatch.work_order.guards import Facts
+from services.dispatch.work_order.decision import guard_input
+from services.dispatch.work_order.guards import GuardInput
 from services.dispatch.work_order.lifecycle import OPEN, TABLE, By, Row, State, Step, transition
 from services.dispatch.work_order.party import PartState, RequestKind
 from tests.unit.dispatch.builders import LEAD, NOW, REVIEW_ON, THE_LEAD, a_result, a_statement, an_order
@@ -34,7 +34,7 @@ def domain_rows() -> list[dict[str, str]]:
         return list(csv.DictReader(file))
 
 
-def fulfilled(row: Row, **changes: Any) -> Facts:
+def fulfilled(row: Row, **changes: Any) -> GuardInput:
     """Facts that fulfil every need of a row."""
     order = an_order()
     result = a_result(order, department="GDS") if row.step is Step.COMPLETE_PART else a_result(order)
@@ -62,7 +62,7 @@ def fulfilled(row: Row, **changes: Any) -> Facts:
         "statement_sha256": statement.sha256,
     }
     by = Caller(min(row.roles), "GDS" if row.step is Step.COMPLETE_PART else LEAD)
-    given = facts(order, by=by, now=NOW, **{**more, **changes})
+    given = guard_input(order, by=by, now=NOW, **{**more, **changes})
     return msgspec.structs.replace(given, requested=requested.get(row.step))
 
 
@@ -118,13 +118,13 @@ def test_a_step_whose_needs_are_fulfilled_leads_where_the_table_says(row: Row) -
 def test_a_command_without_a_row_is_refused() -> None:
     for state, step in not_allowed(Trigger.COMMAND):
         with pytest.raises(IllegalTransition) as refused:
-            transition(state, step, facts(an_order(), by=THE_LEAD, now=NOW))
+            transition(state, step, guard_input(an_order(), by=THE_LEAD, now=NOW))
         assert refused.value.fields == {"state": state or "-", "step": step}
 
 
 @pytest.mark.parametrize("kind", [Trigger.FACT, Trigger.TIMER])
 def test_a_fact_or_a_timer_without_a_row_is_late_and_raises_nothing(kind: Trigger) -> None:
-    given = facts(an_order(), by=SYSTEM, now=NOW)
+    given = guard_input(an_order(), by=SYSTEM, now=NOW)
     missing = not_allowed(kind)
     assert len(missing) > 100
     assert {transition(state, step, given, kind=kind) for state, step in missing} == {None}

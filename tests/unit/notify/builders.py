@@ -9,9 +9,9 @@ from contracts.dispatch.events import WorkOrderEvent
 from contracts.intake import events as intake
 from contracts.intake.events import CaseEvent
 from contracts.vocabulary import Card, Kind, LawfulChannel, RefusalReason, Role, SuspensionReason, Urgency
-from services.notify.message.followers import Circle
+from services.notify.message.followers import CaseFollowers
 from services.notify.message.message import Note, notes
-from services.notify.message.rules import RULES, Told
+from services.notify.message.rules import RULES, NotifiedEvent
 from services.notify.reference.relations import Relation
 
 CASE = UUID(int=100)
@@ -23,7 +23,7 @@ AT = datetime(2012, 6, 18, 1, 2, 3, tzinfo=UTC)
 REPORTER, WORKER, CLERK, OTHER_CLERK = (UUID(int=i) for i in range(1, 5))
 DISPATCHER, ARCHIVIST, OFFICER, CO_OFFICER = (UUID(int=i) for i in range(5, 9))
 SUPPORTER, COLLEAGUE = UUID(int=9), UUID(int=10)
-CIRCLE = Circle(REPORTER, (SUPPORTER,))
+CIRCLE = CaseFollowers(REPORTER, (SUPPORTER,))
 
 DISTRICT: dict[Relation, tuple[UUID, ...]] = {
     Relation(Role.GRID_WORKER, "c01-g01"): (WORKER,),
@@ -91,21 +91,21 @@ _MORE: dict[type[Any], dict[str, Any]] = {
 }
 
 
-def an_event(kind: type[Told], /, **changes: Any) -> Any:
+def an_event(kind: type[NotifiedEvent], /, **changes: Any) -> Any:
     """An event of the lamp's case, as intake or dispatch emits it."""
     of_order = issubclass(kind, WorkOrderEvent)
     who: dict[str, Any] = {"order_id": ORDER, "department": "CGJ"} if of_order else {"reporter_id": REPORTER}
     return kind(**_PLACE | _LAMP | who | _MORE.get(kind, {}) | changes)
 
 
-def told(event: Told) -> list[Note]:
+def told(event: NotifiedEvent) -> list[Note]:
     """Everything that an event tells the people of the district."""
     return list(notes(event, lambda relation: DISTRICT.get(relation, ()), CIRCLE))
 
 
-def whom(event: Told) -> set[tuple[UUID, str]]:
+def whom(event: NotifiedEvent) -> set[tuple[UUID, str]]:
     """Who is told which text."""
     return {(note.person, note.template.value) for note in told(event)}
 
 
-CASE_EVENTS: list[type[Told]] = [kind for kind in RULES if issubclass(kind, CaseEvent)]
+CASE_EVENTS: list[type[NotifiedEvent]] = [kind for kind in RULES if issubclass(kind, CaseEvent)]

@@ -10,7 +10,7 @@ from contracts.registry.events import AccountOpened
 from contracts.vocabulary import Role
 from services.notify.message.message import NoSuchMessage, NotAPerson, Received, UnfitNumber, read, reader_of
 from services.notify.message.queries import view
-from services.notify.message.repository import Line
+from services.notify.message.repository import MessageRow
 from services.notify.reference.relations import Account, Relation
 from services.notify.reference.repository import Category
 from services.notify.texts.keys import template_of
@@ -25,8 +25,8 @@ def fields(text: str) -> set[str]:
     return {name for _, name, _, _ in Formatter().parse(text) if name is not None}
 
 
-def a_line(template: Template = Template.TO_CHECK, category: str | None = "0202") -> Line:
-    return Line(CASE, template, CASE, NUMBER, category, AT, None, 1)
+def a_line(template: Template = Template.TO_CHECK, category: str | None = "0202") -> MessageRow:
+    return MessageRow(CASE, template, CASE, NUMBER, category, AT, None, 1)
 
 
 def test_a_text_names_the_case_in_both_languages_and_puts_in_nothing_about_a_person() -> None:

@@ -7,7 +7,7 @@ from contracts.intake import events as intake
 from contracts.intake.events import CaseEvent
 from contracts.vocabulary import Card
 from services.notify.message.message import notes
-from services.notify.message.rules import RULES, To, Told, needed, relations
+from services.notify.message.rules import RULES, NotifiedEvent, To, relations, required_relations
 from services.notify.texts.templates import Template
 from tests.unit.notify.builders import (
     ARCHIVIST,
@@ -31,9 +31,9 @@ SAID_BY_THE_CASE = {
     dispatch.WorkOrderSigned: intake.CaseStarted,
     dispatch.WorkOrderCompleted: intake.CaseAnswered,
 }
-SAID_TO_NOBODY: set[type[Told]] = set()
+SAID_TO_NOBODY: set[type[NotifiedEvent]] = set()
 
-EXPECTED: list[tuple[type[Told], set[tuple[UUID, str]]]] = [
+EXPECTED: list[tuple[type[NotifiedEvent], set[tuple[UUID, str]]]] = [
     (intake.CaseReported, {(REPORTER, "case.reported")}),
     (intake.CaseReporterAsked, {(REPORTER, "case.asked")}),
     (intake.CaseReporterAnswered, {(DISPATCHER, "case.reporter_answered")}),
@@ -104,7 +104,9 @@ EXPECTED: list[tuple[type[Told], set[tuple[UUID, str]]]] = [
 
 
 @pytest.mark.parametrize(("kind", "expected"), EXPECTED, ids=lambda each: getattr(each, "type", ""))
-def test_an_event_tells_exactly_whom_it_concerns(kind: type[Told], expected: set[tuple[UUID, str]]) -> None:
+def test_an_event_tells_exactly_whom_it_concerns(
+    kind: type[NotifiedEvent], expected: set[tuple[UUID, str]]
+) -> None:
     assert whom(an_event(kind)) == expected
 
 
@@ -207,7 +209,7 @@ def test_a_grid_without_a_worker_keeps_nobody_else_uninformed() -> None:
 
 
 @pytest.mark.parametrize("kind", list(RULES), ids=lambda kind: kind.type)
-def test_what_a_batch_loads_is_all_that_telling_asks_for(kind: type[Told]) -> None:
+def test_what_a_batch_loads_is_all_that_telling_asks_for(kind: type[NotifiedEvent]) -> None:
     event = an_event(kind)
     asked = set()
 
@@ -216,7 +218,7 @@ def test_what_a_batch_loads_is_all_that_telling_asks_for(kind: type[Told]) -> No
         return ()
 
     list(notes(event, people))
-    assert asked == set(needed(event))
+    assert asked == set(required_relations(event))
 
 
 def test_the_reporter_is_named_by_the_event_and_looked_up_nowhere() -> None:

@@ -1,4 +1,4 @@
-"""Tells a department over HTTP what came of its message, without its queue."""
+"""The query by which a department fetches the answer to its message over HTTP."""
 
 from uuid import UUID
 
@@ -30,11 +30,11 @@ def answer_to(database: Database, principal: Principal, query: GetAnswer) -> Ans
     command_id = command_id_of(Sender(department_of(principal), query.message_id))
     with database.reading() as connection:
         ((reply, code),) = direct.rows(connection, _ANSWER, {"id": command_id})
-    given = AnswerView(in_reply_to=query.message_id, code=code)
+    view = AnswerView(in_reply_to=query.message_id, code=code)
     if reply is None:
-        return given
+        return view
     receipt = msgspec.json.decode(bytes(reply), type=_Receipt)
-    return msgspec.structs.replace(given, order_id=receipt.order_id, state=receipt.state)
+    return msgspec.structs.replace(view, order_id=receipt.order_id, state=receipt.state)
 
 
 QUERIES = (answer(GetAnswer, answer_to),)

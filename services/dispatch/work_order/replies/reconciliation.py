@@ -1,6 +1,6 @@
-"""Limits how often a department has all its open orders sent again.
+"""Limits how often a department may have all its open orders resent.
 
-A program that fails at its start would otherwise fill its queue with copies of the same orders.
+Otherwise a program that crashes at startup would fill its queue with copies of the same orders.
 """
 
 from collections import defaultdict, deque
@@ -12,19 +12,19 @@ MOST, WITHIN_S = 10, 600.0
 
 
 class TooManyReconciles(Refusal):
-    """The orders of the last ten minutes' reconciles are in the queue already."""
+    """The department has reconciled too often in the last ten minutes."""
 
     code = "too_many_requests"
 
 
-class Reconciles:
-    """The last reconciles of each department, in this process."""
+class ReconcileLimiter:
+    """Rate-limits each department's reconcile requests within this process."""
 
     def __init__(self) -> None:
         self._last: dict[str, deque[tuple[UUID, float]]] = defaultdict(lambda: deque(maxlen=MOST))
 
     def check(self, department: str, message_id: UUID, *, now: float) -> None:
-        """Count a reconcile, a repeated message once; `now` in monotonic seconds.
+        """Count a reconcile request, ignoring repeats; `now` is in monotonic seconds.
 
         Raises: TooManyReconciles.
         """

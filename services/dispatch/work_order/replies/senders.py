@@ -1,4 +1,4 @@
-"""Reads a department's message: checks its sender and turns it into the command of an officer. Pure."""
+"""Parses a department's message: verifies its sender and converts it to a command. Pure."""
 
 from hashlib import sha256
 from typing import Any, NamedTuple
@@ -37,16 +37,16 @@ _STEPS: dict[str, tuple[type[Any], type[Step]]] = {
 
 
 class Sender(NamedTuple):
-    """The department that the broker vouches for, and the id of its message."""
+    """The sending department, as authenticated by the broker, and the id of its message."""
 
     department: str
     message_id: UUID
 
 
-class Asked(msgspec.Struct, frozen=True, kw_only=True):
-    """What a department asks for, under the id by which it is done once.
+class DepartmentRequest(msgspec.Struct, frozen=True, kw_only=True):
+    """A department's request, with the command id that makes it idempotent.
 
-    `step` is what its officer would ask over RPC; None is a `reconcile`.
+    `step` is the command that an officer would send over RPC, or None for `reconcile`.
     """
 
     command_id: UUID
@@ -56,7 +56,7 @@ class Asked(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class UnsignedSender(Refusal):
-    """The broker vouches for no department, or for another one than the routing key names."""
+    """The broker user is not a department, or not the one that the routing key names."""
 
     code = "unsigned_sender"
 
@@ -74,7 +74,7 @@ def sender_of(message: Inbound) -> str:
 
 
 def message_id_of(message: Inbound) -> UUID:
-    """Return the id to answer to: the envelope's, else one made of the body."""
+    """Return the id to reply to: the envelope's, or else one derived from the body."""
     try:
         return msgspec.json.decode(message.body, type=_OnlyId).id
     except UNREADABLE:
@@ -82,16 +82,16 @@ def message_id_of(message: Inbound) -> UUID:
 
 
 def command_id_of(sender: Sender) -> UUID:
-    """Return the id under which a message is done once: two departments never share one."""
+    """Derive a message's idempotency id, which differs between departments."""
     return uuid5(sender.message_id, f"department {sender.department}")
 
 
 def read(message: Inbound) -> Request:
-    """Return what a department asks for. Raises: UnsignedSender, MalformedRequest."""
+    """Parse a department's message into a request. Raises: UnsignedSender, MalformedRequest."""
     department = sender_of(message)
     try:
         event = decode(message.body)
-        asked = _asked(event, department)
+        request = _to_request(event, department)
     except MalformedEvent as error:
         raise MalformedRequest(f"unreadable: {type(error).__name__}") from error
     principal = Principal(
@@ -100,12 +100,12 @@ def read(message: Inbound) -> Request:
         scope={"department": department},
     )
     context = Context(principal=principal, correlation_id=_correlation_id(event))
-    return Request(asked.command_id, asked, context, Sender(department, event.id))
+    return Request(request.command_id, request, context, Sender(department, event.id))
 
 
-def _asked(event: CloudEvent, department: str) -> Asked:
+def _to_request(event: CloudEvent, department: str) -> DepartmentRequest:
     command_id = command_id_of(Sender(department, event.id))
-    return Asked(
+    return DepartmentRequest(
         command_id=command_id,
         message_id=event.id,
         type=event.type,
@@ -125,7 +125,7 @@ def _step(event: CloudEvent, command_id: UUID) -> Step | None:
 
 
 def _correlation_id(event: CloudEvent) -> str:
-    """Return the department's own correlation id where it is fit to be passed on."""
+    """Return the department's correlation id if it is safe to pass on, else the message id."""
     given = event.correlationid
     fit = 0 < len(given) <= LONGEST_CORRELATION_ID and given.isascii() and given.isprintable()
     return given if fit else str(event.id)
