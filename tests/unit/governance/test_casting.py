@@ -45,7 +45,7 @@ def used(channel: Channel = Channel.ONLINE) -> Participation:
 
 
 def test_a_secret_ballot_knows_neither_entitlement_nor_area_nor_time() -> None:
-    taken = take(asked=a_ballot(0, "no", nonce="a" * 64))
+    taken = take(command=a_ballot(0, "no", nonce="a" * 64))
     assert taken.secret is not None
     assert (taken.secret.choice, taken.secret.nonce) == (("no",), "a" * 64)
     assert (taken.secret.entitlement_id, taken.secret.area_hundredths_m2) == (None, 0)
@@ -108,14 +108,14 @@ def test_only_an_account_votes() -> None:
 )
 def test_a_ballot_whose_receipt_could_not_be_made_is_refused(change: dict[str, Any], field: str) -> None:
     with pytest.raises(BallotUnfit) as refused:
-        take(asked=a_ballot(0, **change))
+        take(command=a_ballot(0, **change))
     assert refused.value.fields == {"field": field}
 
 
 @pytest.mark.parametrize("choice", [(), ("maybe",), ("yes", "no"), ("yes", "yes"), ("YES",)])
 def test_a_choice_is_one_of_the_options(choice: tuple[str, ...]) -> None:
     with pytest.raises(UnknownOption):
-        take(asked=a_ballot(0, choice=choice))
+        take(command=a_ballot(0, choice=choice))
 
 
 def test_where_there_are_several_seats_as_many_may_be_chosen_each_once() -> None:
@@ -129,7 +129,7 @@ def test_where_there_are_several_seats_as_many_may_be_chosen_each_once() -> None
 @pytest.mark.parametrize("choice", ["yes", "no"])
 def test_a_second_secret_ballot_is_refused_whatever_it_says(choice: str) -> None:
     with pytest.raises(Participated):
-        take(asked=a_ballot(0, choice), used=used())
+        take(command=a_ballot(0, choice), used=used())
 
 
 def second(
