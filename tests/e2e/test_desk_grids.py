@@ -49,13 +49,12 @@ def test_an_operator_arranges_who_looks_after_a_grid_in_an_absence(
     picture(page, "grids")
 
 
-@pytest.mark.parametrize("login", ["clerk-c03", "dispatcher"])
-def test_other_staff_see_who_is_in_charge_and_change_nothing(sit_down: SitDown, login: str) -> None:
+@pytest.mark.parametrize(("login", "language"), [("clerk-c03", "en"), ("dispatcher", "zh-CN")])
+def test_other_staff_see_who_is_in_charge_and_change_nothing(
+    sit_down: SitDown, login: str, language: str
+) -> None:
     page = sit_down(login, "/desk/grids")
-    page.get_by_role("row", name=OWN).wait_for()
-    check(page)
-
-    show_as(page, "en", elder=False)
+    show_as(page, language, elder=False)
     page.reload()
     page.get_by_role("row", name=OWN).wait_for()
     check(page)
