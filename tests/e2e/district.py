@@ -3,6 +3,8 @@
 import io
 import json
 import re
+import secrets
+import string
 import uuid
 from collections.abc import Callable
 from datetime import UTC, datetime
@@ -24,6 +26,11 @@ def a_photo(colour: str = "orange") -> bytes:
     stream = io.BytesIO()
     Image.new("RGB", (320, 240), colour).save(stream, "JPEG")
     return stream.getvalue()
+
+
+def a_word() -> str:
+    """Return a word that no other test has written. Eight digits could be taken for a phone number."""
+    return "".join(secrets.choice(string.ascii_lowercase) for _ in range(8))
 
 
 class Document:

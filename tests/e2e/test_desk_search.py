@@ -4,13 +4,13 @@ from uuid import uuid4
 
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check
-from tests.e2e.district import WORKER, a_report
+from tests.e2e.district import WORKER, a_report, a_word
 
 
 def test_a_case_is_found_by_its_words_from_any_desk_by_keyboard(
     district: District, sit_down: SitDown
 ) -> None:
-    word = uuid4().hex[:8]
+    word = a_word()
     report = a_report(category=None, text=f"{word}号楼的路灯两晚不亮，老人看不清台阶。")
     made = district.person(WORKER).post("/cases", report)
     case_id = made.json()["case_id"]

@@ -1,13 +1,11 @@
 """Grid workers and officers of a department find their way at the desk."""
 
-from uuid import uuid4
-
 import pytest
 from playwright.sync_api import expect
 
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check
-from tests.e2e.district import WORKER, a_report, eventually
+from tests.e2e.district import WORKER, a_report, a_word, eventually
 
 pytestmark = pytest.mark.slow
 
@@ -27,7 +25,7 @@ def test_a_grid_worker_at_a_wide_screen_checks_at_the_desk_and_returns_to_report
 
 
 def test_an_officer_finds_an_order_by_the_words_of_its_case(district: District, sit_down: SitDown) -> None:
-    word = uuid4().hex[:8]
+    word = a_word()
     report = a_report(text=f"{word}号楼的路灯两晚不亮，老人看不清台阶。")
     assert district.person("resident").post("/cases", report).status_code == 201
     officer = district.person("officer-cgj")

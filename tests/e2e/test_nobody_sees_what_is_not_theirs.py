@@ -9,14 +9,14 @@ import pytest
 
 from ops.cell import REPOSITORY
 from tests.e2e.conftest import District
-from tests.e2e.district import a_report, eventually
+from tests.e2e.district import a_report, a_word, eventually
 from tests.e2e.neighbours import seeded
 
 pytestmark = pytest.mark.slow
 
 THEIRS = "c02-g01"
-WORDS = f"楼道的消防栓没有水, 记号 {uuid4().hex[:8]}。"
-NOTE = f"住户希望傍晚来, 记号 {uuid4().hex[:8]}。"
+WORDS = f"楼道的消防栓没有水, 记号 {a_word()}。"
+NOTE = f"住户希望傍晚来, 记号 {a_word()}。"
 # Who may see everything of the district, and who sees nothing of this community and its departments.
 SEES_ALL = ("dispatcher", "inspector", "archivist", "operator")
 OUTSIDERS = ("resident", "worker-c01-g01", "clerk-c01", "committee-c01", "officer-sfj")

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from tests.e2e.district import CLERK, WORKER, a_report, eventually
+from tests.e2e.district import CLERK, WORKER, a_report, a_word, eventually
 
 # Two characters that no other test reports of.
 RARE = "翡翠"
@@ -23,7 +23,7 @@ def found(person: Any, typed: str) -> list[str]:
 @pytest.fixture
 def case(district: Any) -> dict[str, Any]:
     """A case with an address of its own."""
-    mark = uuid.uuid4().hex[:8]
+    mark = a_word()
     answer = district.person("resident").post(
         "/cases", a_report(text=f"{RARE}超市门口的路灯坏了, 请来看看。{mark}", address=f"松园路{mark}号")
     )
