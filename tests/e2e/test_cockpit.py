@@ -14,10 +14,10 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
-import bench.reports
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
+import bench.generated.reports
 from bench.desks import fill
 from chassis.data.engine import Database
 from services.intake.figures.projection import rebuild
@@ -67,7 +67,7 @@ def much_to_see(district: District) -> None:
     if not PICTURED:
         return
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(bench.reports, "_WITHIN", timedelta(days=4))
+        patch.setattr(bench.generated.reports, "_WITHIN", timedelta(days=4))
         fill(district.database, 4_400, until=datetime.now(UTC))
     with closing(Database(district.database("intake"), source="intake", timeout_s=600)) as intake:
         rebuild(intake)
