@@ -18,6 +18,8 @@ from tests.e2e.neighbours import heads_of, signed_in
 from tests.e2e.walking import REASON, WORDS
 from tests.support import clock
 
+pytestmark = pytest.mark.slow
+
 COMMUNITY, GRID = "c02", "c02-g02"
 COMMITTEE, CLERK, WORKER, DISPATCHER = "committee-c02", "clerk-c02", f"worker-{GRID}", "dispatcher"
 PRESCHOOL, HOUSING = "1101", "0306"

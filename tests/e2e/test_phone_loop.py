@@ -14,6 +14,8 @@ from tests.e2e.conftest import District
 from tests.e2e.district import GRID, WORKER, eventually
 from tests.e2e.phone import PLACE, Handset, add_photos, check_by_axe, found, handset, report
 
+pytestmark = pytest.mark.slow
+
 # At the map's closest start; the two kinds of coordinates differ by 567 m here.
 HALF_A_TILE_M = 180
 TILE_BELOW = """() => {
