@@ -12,7 +12,7 @@ from playwright.sync_api import Browser, Page, Playwright, Request
 from fault.proxy import proxied
 from ops.servers.servers import Servers
 from tests.e2e.conftest import District
-from tests.e2e.district import WORKER, a_report, eventually
+from tests.e2e.district import WORKER, a_report, a_word, eventually
 from tests.e2e.phone import Handset, KillablePhone, add_photos, found, handset, report, write
 from tests.support.videos import a_video
 
@@ -324,7 +324,7 @@ def test_a_full_phone_says_so_and_loses_nothing(district: District, browser: Bro
     page.locator("#text").wait_for()
     page.locator("nav a[href='/records']").click()
     page.get_by_role("heading", name="我的上报").wait_for()
-    text = "楼道里堆满了纸箱，挡住了消防通道。"
+    text = f"{a_word()}楼道里堆满了纸箱，挡住了消防通道。"
     warning = page.get_by_role("alert").filter(has_text="不要关闭本页")
     with phone.offline():
         report(page, text, district.photo)
