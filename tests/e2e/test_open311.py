@@ -55,7 +55,7 @@ def test_the_example_of_the_page_reports(district: District) -> None:
     example = PAGE.read_text().split("```")[1].replace("http://127.0.0.1:8480", district.base)
     run = subprocess.run(
         ["sh", "-ec", example],
-        cwd=PAGE.parents[1],
+        cwd=PAGE.parents[2],
         env={**os.environ, "QIAOTOU_FOLDER": str(district.cell.folder)},
         capture_output=True,
         text=True,
