@@ -24,7 +24,7 @@ from psycopg._preparing import PrepareManager
 from chassis.bus.amqp_internals import CancellingChannel
 from chassis.data import psycopg_internals
 
-ROOT = Path(__file__).parents[2]
+ROOT = Path(__file__).parents[3]
 PACKAGES = ("bench", "chassis", "contracts", "demo", "devtools", "fault", "gateway", "ops", "services")
 USED = {
     "chassis/bus/amqp_internals.py": {"_on_basic_cancel_ok", "_quick_recv"},
