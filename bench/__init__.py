@@ -1,1 +1,1 @@
-"""How many closed loops a second, and what one costs: `./qiaotou bench`."""
+"""`./qiaotou bench`: measures the throughput and the CPU cost of closed loops."""

@@ -86,7 +86,7 @@ def main(
 ) -> None:
     """Measure closed loops: loops a second and CPU milliseconds a loop; or how long queries take."""
     if against is not None:
-        _print(_compare(against, smoke=smoke, quiet=as_json), tables.compared, as_json=as_json)
+        _print(_compare(against, smoke=smoke, quiet=as_json), tables.comparison_report, as_json=as_json)
     elif vote:
         voted = _measure_vote(quiet=as_json)
         _print(voted, tables.vote, as_json=as_json)
@@ -109,13 +109,13 @@ def _measure_loops(folder: Path | None, in_flight: int, *, smoke: bool, as_json:
         _refuse_production(cell)
         found = _measure(cell, loops=loops, in_flight=in_flight)
     else:
-        with _running(cell, Display(quiet=as_json)):
+        with _running_cell(cell, Display(quiet=as_json)):
             found = _measure(cell, loops=loops, in_flight=in_flight)
     _print(found, tables.loops, as_json=as_json)
     sys.exit(0 if found.loops == loops else 1)
 
 
-def _compare(revision: str, *, smoke: bool, quiet: bool) -> against_bench.Compared:
+def _compare(revision: str, *, smoke: bool, quiet: bool) -> against_bench.ComparisonReport:
     plan = against_bench.SHORT if smoke else against_bench.FULL
     title = f"Both checkouts have taken {plan.loops} cases round, {plan.pairs} times in turn"
     try:
@@ -132,10 +132,10 @@ def _refuse_production(cell: Cell) -> None:
         sys.exit(str(error))
 
 
-def _measure_figures(cases: int, *, quiet: bool) -> figure_bench.FigureFigures:
+def _measure_figures(cases: int, *, quiet: bool) -> figure_bench.FigureResults:
     cell, display = Cell(FIGURES_FOLDER), Display(quiet=quiet)
     with (
-        _running(cell, display),
+        _running_cell(cell, display),
         display.stage(f"{figure_bench.CONNECTIONS} connections have queried {cases:,} cases"),
     ):
         return figure_bench.measure(Servers(cell).databases.url("intake"), cases=cases)
@@ -143,7 +143,7 @@ def _measure_figures(cases: int, *, quiet: bool) -> figure_bench.FigureFigures:
 
 def _measure_vote(*, quiet: bool) -> vote_bench.VoteFigures:
     cell, display = Cell(VOTE_FOLDER), Display(quiet=quiet)
-    with _running(cell, display):
+    with _running_cell(cell, display):
         pids = {each.name: each.pid for each in components(cell) if each.pid}
         with display.stage(f"{vote_bench.CONNECTIONS} connections have cast the ballots of an estate"):
             return vote_bench.measure(cell, pids)
@@ -152,7 +152,7 @@ def _measure_vote(*, quiet: bool) -> vote_bench.VoteFigures:
 def _measure_search(cases: int, *, quiet: bool) -> search_bench.SearchFigures:
     # This cell is used for nothing else: a hundred thousand more cases would slow down closed loops.
     cell, display = Cell(SEARCH_FOLDER), Display(quiet=quiet)
-    with _running(cell, display):
+    with _running_cell(cell, display):
         return search_bench.measure(
             cell, display, cases=cases, connections=search_bench.CONNECTIONS, seconds=search_bench.SECONDS
         )
@@ -160,12 +160,12 @@ def _measure_search(cases: int, *, quiet: bool) -> search_bench.SearchFigures:
 
 def _measure_desks(cases: int, *, quiet: bool) -> desk_bench.DeskFigures:
     cell, display = Cell(DESKS_FOLDER), Display(quiet=quiet)
-    with _running(cell, display):
+    with _running_cell(cell, display):
         return desk_bench.measure(cell, display, cases=cases)
 
 
 @contextmanager
-def _running(cell: Cell, display: Display) -> Iterator[None]:
+def _running_cell(cell: Cell, display: Display) -> Iterator[None]:
     try:
         Startup(cell, display, mode="demo").run()
         yield

@@ -35,7 +35,7 @@ _ORDER = (("this", "other"), ("other", "this"))
 
 
 class Plan(NamedTuple):
-    """How many loops are in flight, one measurement after the other, and how many a turn takes."""
+    """The concurrency levels to measure, and the number of loops in each turn."""
 
     in_flight: tuple[int, ...]
     pairs: int
@@ -48,24 +48,24 @@ SHORT = Plan(in_flight=(64,), pairs=6, loops=150)
 
 
 class Pair(msgspec.Struct, frozen=True, kw_only=True):
-    """Two turns that followed each other."""
+    """Two consecutive turns, one on each checkout."""
 
     this: Figures
     other: Figures
 
     @property
     def cpu_ratio(self) -> float:
-        """The CPU of a loop on this checkout, as a part of the other's."""
+        """The CPU time per loop on this checkout, divided by that of the other."""
         return self.this.cpu_ms_per_loop["total"] / self.other.cpu_ms_per_loop["total"]
 
     @property
     def speed_ratio(self) -> float:
-        """The loops a second on this checkout, as a multiple of the other's."""
+        """The loops per second on this checkout, divided by those of the other."""
         return self.this.loops_per_s / self.other.loops_per_s
 
 
 class Comparison(msgspec.Struct, frozen=True, kw_only=True):
-    """The pairs at one number of loops in flight, and the medians of their ratios."""
+    """The pairs measured at one concurrency level, and the medians of their ratios."""
 
     in_flight: int
     pairs: tuple[Pair, ...]
@@ -74,14 +74,14 @@ class Comparison(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Waits(msgspec.Struct, frozen=True, kw_only=True):
-    """The milliseconds within which half of them are done, and 95%: on this checkout and on the other."""
+    """The median and 95th percentile of a latency in milliseconds, on this checkout and on the other."""
 
     this: tuple[float, float]
     other: tuple[float, float]
 
 
-class Compared(msgspec.Struct, frozen=True, kw_only=True):
-    """Every comparison, how long people wait in a quiet cell, and the floor of this checkout's work."""
+class ComparisonReport(msgspec.Struct, frozen=True, kw_only=True):
+    """All comparisons, the latencies in an idle cell, and this checkout's CPU floor."""
 
     revision: str
     reported: Waits
@@ -98,7 +98,7 @@ class _Side(NamedTuple):
 
 
 class _Runner:
-    """Takes cases round in a running cell."""
+    """Runs closed loops in a running cell."""
 
     def __init__(self, cell: Cell) -> None:
         self.cell = cell
@@ -122,20 +122,20 @@ class _Runner:
         )
 
     def run_alone(self, cases: int) -> alone.Waits:
-        """Take cases to their answer, one after the other."""
+        """Process cases one at a time, each until it is answered."""
         return alone.measure(LOOPBACK, self.cell.ports["gateway"], self._participants, cases=cases)
 
 
-def compare(revision: str, plan: Plan) -> Compared:
+def compare(revision: str, plan: Plan) -> ComparisonReport:
     """Measure both sides in turn. Raises: OperatorError."""
     this, other = _Side(REPOSITORY, FOLDER / "this"), _Side(_checkout(revision), FOLDER / "other")
-    with _running(this) as here, _running(other) as there:
+    with _running_cell(this) as here, _running_cell(other) as there:
         runners = {"this": _Runner(here), "other": _Runner(there)}
-        reported, answered = _alone(runners)
-        before = work.so_far(here)
+        reported, answered = _idle_latencies(runners)
+        before = work.read_counters(here)
         comparisons = tuple(_compare(runners, each, plan) for each in plan.in_flight)
-        a_loop = work.each(before, work.so_far(here), runners["this"].loops)
-        return Compared(
+        a_loop = work.per_loop(before, work.read_counters(here), runners["this"].loops)
+        return ComparisonReport(
             revision=revision,
             reported=reported,
             answered=answered,
@@ -144,22 +144,22 @@ def compare(revision: str, plan: Plan) -> Compared:
         )
 
 
-def _alone(runners: dict[str, _Runner]) -> tuple[Waits, Waits]:
-    """Return how long a report takes, and how long after its result a case is answered."""
+def _idle_latencies(runners: dict[str, _Runner]) -> tuple[Waits, Waits]:
+    """Return the latency of a report, and the time from a case's result to its answer."""
     found: dict[str, list[alone.Waits]] = {name: [] for name in runners}
     for order in (*_ORDER, *_ORDER):
         for name in order:
             found[name].append(runners[name].run_alone(_ALONE))
     reported = {name: [ms for each in turns for ms in each.reported] for name, turns in found.items()}
     answered = {name: [ms for each in turns for ms in each.answered] for name, turns in found.items()}
-    return _waits(reported), _waits(answered)
+    return _summarise_waits(reported), _summarise_waits(answered)
 
 
-def _waits(found: dict[str, list[float]]) -> Waits:
-    return Waits(**{name: (_within(0.5, ms), _within(0.95, ms)) for name, ms in found.items()})
+def _summarise_waits(found: dict[str, list[float]]) -> Waits:
+    return Waits(**{name: (_percentile(0.5, ms), _percentile(0.95, ms)) for name, ms in found.items()})
 
 
-def _within(part: float, found: list[float]) -> float:
+def _percentile(part: float, found: list[float]) -> float:
     return sorted(found)[int(len(found) * part)]
 
 
@@ -183,7 +183,7 @@ def _median(ratios: Sequence[float]) -> float:
 
 
 def _checkout(revision: str) -> Path:
-    """Return a working tree of a revision. It stays, with what was installed there, for the next time."""
+    """Return a working tree of a revision; it is cached with its installed packages."""
     folder = FOLDER / "checkout"
     # Names such as HEAD~1 mean another commit in the other working tree.
     commit = _git("rev-parse", "--verify", f"{revision}^{{commit}}")
@@ -205,8 +205,8 @@ def _git(*arguments: str, at: Path | None = None) -> str:
 
 
 @contextmanager
-def _running(side: _Side) -> Iterator[Cell]:
-    """Run a new cell by its own checkout's commands, without first cases."""
+def _running_cell(side: _Side) -> Iterator[Cell]:
+    """Run a new cell with its own checkout's commands, without sample cases."""
     _remove(side)
     try:
         # Earlier releases always begin without cases.
@@ -218,7 +218,7 @@ def _running(side: _Side) -> Iterator[Cell]:
 
 
 def _remove(side: _Side) -> None:
-    """Stop and delete a cell, also one that was left behind by a run that was killed."""
+    """Stop and delete a cell, including one left behind by a killed run."""
     if side.folder.exists():
         _qiaotou(side, "down", "--cell", str(side.folder))
         shutil.rmtree(side.folder)

@@ -1,4 +1,4 @@
-"""One case at a time in a cell that does nothing else: how long people wait."""
+"""Measures latencies with one case at a time in an otherwise idle cell."""
 
 import time
 from contextlib import closing
@@ -25,7 +25,7 @@ class Waits(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def measure(host: str, port: int, participants: Participants, *, cases: int) -> Waits:
-    """Take cases to their answer, one after the other."""
+    """Process cases one at a time, each until it is answered, and return the latencies."""
     orders: SimpleQueue[dict[str, Any]] = SimpleQueue()
     department = Department(participants.department_code, participants.department_amqp, orders.put)
     department.start()

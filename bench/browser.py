@@ -1,4 +1,4 @@
-"""How long people wait for the lists of the desks in a real browser, until other rows are drawn."""
+"""Measures in a real browser how long the desks' lists take to render new rows."""
 
 import shutil
 from collections.abc import Iterator
@@ -70,44 +70,44 @@ def find_chromium() -> str:
 
 
 def measure(chromium: str, base: str) -> tuple[Latency, ...]:
-    """Open every desk of a running cell again and again, and search there."""
+    """Open and search every desk of a running cell repeatedly, and return the latencies."""
     with sync_playwright() as playwright, playwright.chromium.launch(executable_path=chromium) as browser:
         return tuple(
             latency(kind, spent)
             for login in SCREENS
-            for kind, spent in _waits_of(_signed_in(browser, base, login), login)
+            for kind, spent in _measure_user(_signed_in_page(browser, base, login), login)
         )
 
 
-def _waits_of(page: Page, login: str) -> Iterator[tuple[str, list[float]]]:
+def _measure_user(page: Page, login: str) -> Iterator[tuple[str, list[float]]]:
     for screen in SCREENS[login]:
-        yield f"{login} opens {screen}", [_opened(page, screen) for _ in range(ROUNDS)]
+        yield f"{login} opens {screen}", [_time_opening(page, screen) for _ in range(ROUNDS)]
     if searched := SEARCHES.get(login):
-        _opened(page, searched)
+        _time_opening(page, searched)
         words = islice(cycle(WORDS), ROUNDS)
-        yield f"{login} searches in {searched}", [_spent(page, _SEARCH, word) for word in words]
-        yield f"{login} types a letter in {searched}", _letters(page)
+        yield f"{login} searches in {searched}", [_time_script(page, _SEARCH, word) for word in words]
+        yield f"{login} types a letter in {searched}", _time_keystrokes(page)
 
 
-def _opened(page: Page, screen: str) -> float:
-    _spent(page, _OPEN, "/me")
-    return _spent(page, _OPEN, f"/desk/{screen}")
+def _time_opening(page: Page, screen: str) -> float:
+    _time_script(page, _OPEN, "/me")
+    return _time_script(page, _OPEN, f"/desk/{screen}")
 
 
-def _letters(page: Page) -> list[float]:
+def _time_keystrokes(page: Page) -> list[float]:
     field = page.locator(_FIELD)
     field.evaluate(_WATCH_LETTERS)
     field.press_sequentially(NUMBER, delay=PAUSE_MS)
     return [ms / 1000 for ms in page.evaluate("letters")]
 
 
-def _spent(page: Page, script: str, about: str) -> float:
-    """Return how many seconds a script has waited."""
+def _time_script(page: Page, script: str, about: str) -> float:
+    """Run a script in the page, and return how many seconds it waited."""
     return float(page.evaluate(script, about)) / 1000
 
 
-def _signed_in(browser: Browser, base: str, login: str) -> Page:
-    """Return a window of somebody who has just signed in."""
+def _signed_in_page(browser: Browser, base: str, login: str) -> Page:
+    """Return a browser page in which a user has just signed in."""
     page = browser.new_page(viewport=_WINDOW, locale="zh-CN", base_url=base)
     page.request.post("/api/v1/sessions", data={"login": login, "password": PASSWORD})
     page.goto("/desk/search")

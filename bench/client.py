@@ -1,4 +1,4 @@
-"""The HTTP client of the closed loops. It shares the cores with the cell, so it does as little as it can."""
+"""The HTTP client of the closed loops; minimal, because it shares the CPU with the cell."""
 
 import re
 import socket
@@ -12,7 +12,7 @@ _CLOSE = re.compile(rb"\r\nconnection: *close", re.IGNORECASE)
 
 
 class LoadClient(Client):
-    """Reads only the status and the length of an answer; http.client parses every header as an e-mail's."""
+    """Parses only a response's status and length, avoiding the slow header parser of http.client."""
 
     def __init__(self, host: str, port: int, token: str = "", *, retry_for_s: float = 0.0) -> None:
         super().__init__(host, port, token, retry_for_s=retry_for_s)
@@ -31,21 +31,21 @@ class LoadClient(Client):
         fields = "".join([f"{name}: {value}\r\n" for name, value in sent.items()])
         start = f"{method} {path} HTTP/1.1\r\nHost: {host}:{port}\r\nContent-Length: {len(body)}\r\n"
         sock.sendall(f"{start}{fields}\r\n".encode() + body)
-        received = _more(sock)
+        received = _receive_chunk(sock)
         while b"\r\n\r\n" not in received:
-            received += _more(sock)
+            received += _receive_chunk(sock)
         head, _, content = received.partition(b"\r\n\r\n")
         length = _LENGTH.search(head)
         if length is None:
             raise ConnectionResetError(f"{path}: an answer without a length")
         while len(content) < int(length[1]):
-            content += _more(sock)
+            content += _receive_chunk(sock)
         if _CLOSE.search(head):
             self.close()
         return int(head.split(maxsplit=2)[1]), content
 
 
-def _more(sock: socket.socket) -> bytes:
+def _receive_chunk(sock: socket.socket) -> bytes:
     if piece := sock.recv(_PIECE_BYTES):
         return piece
     raise ConnectionResetError("incomplete response")

@@ -1,4 +1,4 @@
-"""`python -m bench.cockpits`: what open cockpits cost while a case is reported every second."""
+"""`python -m bench.cockpits`: measures the CPU cost of open cockpits at one report per second."""
 
 import selectors
 import socket
@@ -13,7 +13,7 @@ import click
 from rich.console import Console
 
 from bench import cpu
-from bench.participants import a_photo
+from bench.participants import make_photo
 from demo.http_client import Client
 from ops.cell import DEFAULT_FOLDER, Cell
 from ops.ports import LOOPBACK
@@ -31,21 +31,21 @@ _REQUEST = (
 
 
 class Pages:
-    """Connections that read what open cockpits are sent."""
+    """Simulated cockpit pages, each a connection that reads the cockpit's updates."""
 
     def __init__(self) -> None:
         self._selector = selectors.DefaultSelector()
         self.overviews = 0
 
     def open(self, port: int, token: str) -> None:
-        """Connect one more."""
+        """Open one more connection."""
         connection = socket.create_connection((LOOPBACK, port))
         connection.sendall(_REQUEST.format(token=token).encode())
         connection.setblocking(False)  # noqa: FBT003 - its only form
         self._selector.register(connection, selectors.EVENT_READ)
 
     def read_for(self, seconds: float) -> None:
-        """Read and count."""
+        """Read and count updates for `seconds`."""
         until = time.monotonic() + seconds
         while (left := until - time.monotonic()) > 0:
             for key, _ in self._selector.select(left):
@@ -59,13 +59,13 @@ class Pages:
 
 
 @contextmanager
-def watched(port: int, number: int) -> Iterator[Pages]:
-    """Keep so many cockpits open, and report a case every second, until the block ends."""
+def open_cockpits(port: int, number: int) -> Iterator[Pages]:
+    """Keep `number` cockpits open, and report a case every second, until the block ends."""
     ended = threading.Event()
     with ExitStack() as stack:
         client = stack.enter_context(closing(Client(LOOPBACK, port)))
         pages = stack.enter_context(closing(Pages()))
-        report = _reporting(client)
+        report = _make_reporter(client)
         inspector = _sign_in(client, "inspector")
         for _ in range(number):
             pages.open(port, inspector)
@@ -88,21 +88,21 @@ def watched(port: int, number: int) -> Iterator[Pages]:
 @click.option("--cell", "folder", default=DEFAULT_FOLDER, type=click.Path(path_type=Path), help="Its folder.")
 @click.option("--pages", "number", default=500, help="How many cockpits are open.")
 def main(folder: Path, number: int) -> None:
-    """Measure a running demo cell, in turns without a cockpit and with many."""
+    """Measure a running demo cell, alternating between no open cockpits and many."""
     cell = Cell(folder)
     pids = {each.name: each.pid for each in components(cell) if each.pid}
     port = cell.ports["gateway"]
     spent: dict[bool, list[float]] = {False: [], True: []}
     overviews = 0
     with closing(Client(LOOPBACK, port)) as client:
-        report, inspector = _reporting(client), _sign_in(client, "inspector")
+        report, inspector = _make_reporter(client), _sign_in(client, "inspector")
         for is_watched in _TURNS:
             with closing(Pages()) as pages:
                 for _ in range(number * is_watched):
                     pages.open(port, inspector)
                 pages.read_for(SETTLING_S)
                 pages.overviews = 0
-                with _spending(pids, spent[is_watched]):
+                with _record_cpu(pids, spent[is_watched]):
                     for _ in range(SECONDS):
                         report()
                         pages.read_for(1.0)
@@ -116,7 +116,7 @@ def main(folder: Path, number: int) -> None:
 
 
 @contextmanager
-def _spending(pids: dict[str, int], spent: list[float]) -> Iterator[None]:
+def _record_cpu(pids: dict[str, int], spent: list[float]) -> Iterator[None]:
     """Append the CPU seconds that the cell spends within this block."""
     before = sum(cpu.seconds(pids).values()) - cpu.seconds({})["load"]
     yield
@@ -127,10 +127,10 @@ def _sign_in(client: Client, login: str) -> str:
     return str(client.post("/api/v1/sessions", {"login": login, "password": PASSWORD})["token"])
 
 
-def _reporting(client: Client) -> Callable[[], None]:
-    """Upload a photo, and return what reports one case with it."""
+def _make_reporter(client: Client) -> Callable[[], None]:
+    """Upload a photo, and return a function that reports one case with it."""
     worker = _sign_in(client, WORKER)
-    photo = client.upload("/api/v1/media", "lamp.jpg", a_photo(), token=worker)["media_id"]
+    photo = client.upload("/api/v1/media", "lamp.jpg", make_photo(), token=worker)["media_id"]
 
     def report() -> None:
         said = {

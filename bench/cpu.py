@@ -8,22 +8,22 @@ import psutil
 
 def seconds(pids: Mapping[str, int]) -> dict[str, float]:
     """Return user and system seconds by process, with child processes; this process is `load`."""
-    spent = {name: _tree(pid) for name, pid in pids.items()}
+    spent = {name: _tree_seconds(pid) for name, pid in pids.items()}
     own = os.times()
     spent["load"] = own.user + own.system
     return spent
 
 
-def _tree(pid: int) -> float:
+def _tree_seconds(pid: int) -> float:
     try:
         root = psutil.Process(pid)
         processes = [root, *root.children(recursive=True)]
     except psutil.NoSuchProcess:
         return 0.0
-    return sum(_own(process) for process in processes)
+    return sum(_process_seconds(process) for process in processes)
 
 
-def _own(process: psutil.Process) -> float:
+def _process_seconds(process: psutil.Process) -> float:
     try:
         times = process.cpu_times()
     except psutil.NoSuchProcess:

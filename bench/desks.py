@@ -15,9 +15,9 @@ import msgspec
 import sqlalchemy as sa
 
 from bench.generated.messages import item_of, messages_of
-from bench.generated.orders import Task, task_of
+from bench.generated.orders import OrderRecords, order_records_of
 from bench.generated.reports import Reports
-from bench.generated.timelines import Life, life_of
+from bench.generated.timelines import CaseRecords, case_records_of
 from bench.search import Latency, latency
 from chassis.context import Context
 from chassis.data.engine import Database
@@ -66,7 +66,7 @@ LISTS = {
 
 
 class DeskFigures(msgspec.Struct, frozen=True, kw_only=True):
-    """How long each list takes, by who asks for it: `latencies` over HTTP, `waits` in a browser."""
+    """The latency of each list, by user: `latencies` over HTTP, `waits` in a browser."""
 
     cases: int
     orders: int
@@ -91,7 +91,7 @@ def measure(cell: Cell, display: Display, *, cases: int) -> DeskFigures:
         closing(Client(LOOPBACK, cell.ports["gateway"])) as client,
     ):
         found = tuple(
-            latency(f"{login} {path}", _spent(client, path, token))
+            latency(f"{login} {path}", _time_requests(client, path, token))
             for login, paths in LISTS.items()
             for token in [_token(client, login)]
             for path in paths
@@ -118,20 +118,20 @@ def fill(url_of: Callable[[str], str], number: int, *, until: datetime) -> int:
     calendar = Calendar.of(data.years)
     reports = iter(Reports(number, data, until=until))
     with (
-        _emptied(url_of("intake"), "intake", _INTAKE) as intake,
-        _emptied(url_of("dispatch"), "dispatch", _DISPATCH) as dispatch,
-        _emptied(url_of("notify"), "notify", _NOTIFY) as notify,
-        _emptied(url_of("governance"), "governance", _GOVERNANCE) as governance,
+        _empty_database(url_of("intake"), "intake", _INTAKE) as intake,
+        _empty_database(url_of("dispatch"), "dispatch", _DISPATCH) as dispatch,
+        _empty_database(url_of("notify"), "notify", _NOTIFY) as notify,
+        _empty_database(url_of("governance"), "governance", _GOVERNANCE) as governance,
     ):
         while batch := list(islice(reports, _BATCH)):
-            lives = [life_of(case, calendar, random, now=until) for case in batch]
+            lives = [case_records_of(case, calendar, random, now=until) for case in batch]
             cases = [life.case for life in lives]
-            tasks = [task_of(case, limits[case.category], random) for case in cases if case.category]
+            tasks = [order_records_of(case, limits[case.category], random) for case in cases if case.category]
             handled = [task for task in tasks if task is not None]
-            _write(intake, lives, _keep_life)
-            _write(dispatch, handled, _keep_task)
-            _write(notify, lives, _keep_messages)
-            _write(governance, lives, _keep_item)
+            _write(intake, lives, _save_case)
+            _write(dispatch, handled, _save_order)
+            _write(notify, lives, _save_messages)
+            _write(governance, lives, _save_agenda_item)
             orders += len(handled)
         _write(intake, [_COUNTED], lambda statement, uow: uow.connection.execute(statement))
         learn_all(intake)
@@ -139,7 +139,7 @@ def fill(url_of: Callable[[str], str], number: int, *, until: datetime) -> int:
 
 
 @contextmanager
-def _emptied(url: str, service: str, tables: str) -> Iterator[Database]:
+def _empty_database(url: str, service: str, tables: str) -> Iterator[Database]:
     """Yield a service's database without cases; update PostgreSQL's statistics afterwards."""
     database = Database(url, source=service, timeout_s=_TIMEOUT_S)
     with closing(database), database.autocommitting() as connection:
@@ -148,13 +148,13 @@ def _emptied(url: str, service: str, tables: str) -> Iterator[Database]:
         connection.execute(sa.text(f"VACUUM (ANALYZE) {tables}"))
 
 
-def _write(database: Database, things: list[Any], keep: Callable[[Any, UnitOfWork], object]) -> None:
+def _write(database: Database, records: list[Any], save: Callable[[Any, UnitOfWork], object]) -> None:
     with database.writing(Context(principal=the_system(), correlation_id="bench")) as uow:
-        for thing in things:
-            keep(thing, uow)
+        for record in records:
+            save(record, uow)
 
 
-def _keep_life(life: Life, uow: UnitOfWork) -> None:
+def _save_case(life: CaseRecords, uow: UnitOfWork) -> None:
     uow.store(CaseStore).put(life.case.case_id, life.case)
     for entry in life.entries:
         uow.store(Timeline).append(entry)
@@ -164,17 +164,17 @@ def _keep_life(life: Life, uow: UnitOfWork) -> None:
         uow.store(Seals).append(life.seal)
 
 
-def _keep_messages(life: Life, uow: UnitOfWork) -> None:
+def _save_messages(life: CaseRecords, uow: UnitOfWork) -> None:
     for message in messages_of(life):
         uow.store(Outgoing).append(message)
 
 
-def _keep_item(life: Life, uow: UnitOfWork) -> None:
+def _save_agenda_item(life: CaseRecords, uow: UnitOfWork) -> None:
     if item := item_of(life):
         uow.store(Items).put(item.id, item)
 
 
-def _keep_task(task: Task, uow: UnitOfWork) -> None:
+def _save_order(task: OrderRecords, uow: UnitOfWork) -> None:
     uow.store(Orders).put(task.order.id, task.order)
     uow.store(Cases).put(task.memory.case_id, task.memory)
     uow.store(EventCounts).put(task.memory.case_id, task.order.emitted)
@@ -187,7 +187,7 @@ def _token(client: Client, login: str) -> str:
     return str(client.post("/api/v1/sessions", {"login": login, "password": PASSWORD})["token"])
 
 
-def _spent(client: Client, path: str, token: str) -> list[float]:
+def _time_requests(client: Client, path: str, token: str) -> list[float]:
     spent = []
     for _ in range(REQUESTS):
         began = time.perf_counter()

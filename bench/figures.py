@@ -90,7 +90,7 @@ class FigureLatency(msgspec.Struct, frozen=True, kw_only=True):
     p99_ms: float
 
 
-class FigureFigures(msgspec.Struct, frozen=True, kw_only=True):
+class FigureResults(msgspec.Struct, frozen=True, kw_only=True):
     """The measured response times of intake's queries."""
 
     cases: int
@@ -103,7 +103,7 @@ class FigureFigures(msgspec.Struct, frozen=True, kw_only=True):
 
 def measure(
     url: str, *, cases: int, connections: int = CONNECTIONS, seconds: float = SECONDS
-) -> FigureFigures:
+) -> FigureResults:
     """Fill intake's database, and query it from several processes at once."""
     began = time.monotonic()
     load(url, cases)
@@ -116,7 +116,7 @@ def measure(
             for kind, took in found:
                 spent.setdefault(kind, []).append(took)
     latencies = tuple(_latency(kind, sorted(spent[kind])) for kind in sorted(spent))
-    return FigureFigures(
+    return FigureResults(
         cases=cases,
         connections=connections,
         seconds=seconds,
@@ -156,40 +156,40 @@ def _run_client(url: str, seed: int, seconds: float) -> list[tuple[str, float]]:
     with closing(database):
         while time.monotonic() < until:
             kind, ask = random.choice(_QUESTIONS)
-            period = _period(random)
+            period = _random_period(random)
             began = time.perf_counter()
             ask(database, random, period)
             spent.append((kind, time.perf_counter() - began))
     return spent
 
 
-def _period(random: Random) -> Any:
+def _random_period(random: Random) -> Any:
     days = random.choice((7, 30, 90, 183, DAYS))
     since = BEGIN + timedelta(days=random.randrange(DAYS - days + 1))
     return {"since": since, "until": since + timedelta(days=days)}
 
 
-def _figures(scope: Scope) -> Any:
+def _figures_query(scope: Scope) -> Any:
     def ask(database: Database, _: Random, period: Any) -> None:
         queries.figures(database, _CONTEXT, GetFigures(scope=scope, **period))
 
     return ask
 
 
-def _ranking(database: Database, _: Random, period: Any) -> None:
+def _query_ranking(database: Database, _: Random, period: Any) -> None:
     queries.ranking(database, RankCommunities(**period))
 
 
-def _behind(database: Database, random: Random, period: Any) -> None:
+def _query_figure_cases(database: Database, random: Random, period: Any) -> None:
     place: Any = {"scope": "community", "group": f"c{random.randint(1, 38):02}"}
     query = ListFigureCases(figure=random.choice(list(Figure)), **place, **period)
     queries.figure_cases(database, _INSPECTOR, query)
 
 
 _QUESTIONS: tuple[tuple[str, Any], ...] = (
-    *((f"figures by {scope}", _figures(scope)) for scope in Scope),
-    ("ranking", _ranking),
-    ("cases behind a figure", _behind),
+    *((f"figures by {scope}", _figures_query(scope)) for scope in Scope),
+    ("ranking", _query_ranking),
+    ("cases behind a figure", _query_figure_cases),
 )
 
 

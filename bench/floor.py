@@ -1,6 +1,6 @@
-"""The floor: the commits and messages of a loop with raw drivers, and nothing else.
+"""Measures the CPU floor: the commits and messages of a loop, using only raw drivers.
 
-No design that keeps these promises with this many commits and messages can use less CPU.
+No design with the same guarantees and this many commits and messages can use less CPU.
 """
 
 import threading
@@ -60,11 +60,11 @@ def _commit(url: str, work: Work) -> None:
 
 
 def _send(uri: str, work: Work) -> None:
-    """Publish events to as many quorum queues as a loop's events reach, and take them there."""
+    """Publish events to as many quorum queues as a loop's events reach, and consume them."""
     copies = max(1, round(work.deliveries / work.messages))
     total = round(work.deliveries / copies * LOOPS)
     with _queues(uri, copies) as queues, closing(Link(uri)) as link:
-        takers = [threading.Thread(target=_take, args=(uri, each, total)) for each in queues]
+        takers = [threading.Thread(target=_consume, args=(uri, each, total)) for each in queues]
         for each in takers:
             each.start()
         _publish(link, total)
@@ -93,7 +93,7 @@ def _publish(link: Link, total: int) -> None:
             link.drain(1.0)
 
 
-def _take(uri: str, queue: str, total: int) -> None:
+def _consume(uri: str, queue: str, total: int) -> None:
     taken = 0
 
     def arrived(_: Any) -> None:
@@ -113,7 +113,7 @@ def _take(uri: str, queue: str, total: int) -> None:
 
 
 def _drain(link: Link, wanted: Callable[[], bool]) -> None:
-    """Read what is there, and what comes within a moment."""
+    """Read pending messages, and wait briefly for more."""
     while wanted() and link.drain(0.05):
         pass
 

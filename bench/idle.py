@@ -1,4 +1,4 @@
-"""`python -m bench.idle`: the CPU time and memory of a running cell that nobody uses."""
+"""`python -m bench.idle`: measures the CPU time and memory of an idle cell."""
 
 import time
 from pathlib import Path
@@ -37,7 +37,7 @@ def main(folder: Path, seconds: float) -> None:
 
 
 def _memory(pid: int) -> int:
-    """Return the memory of a process and its children; what several share is divided between them."""
+    """Return the memory of a process and its children; shared memory is divided between them."""
     root = psutil.Process(pid)
     return sum(each.memory_full_info().pss for each in (root, *root.children(recursive=True)))
 

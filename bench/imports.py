@@ -84,7 +84,7 @@ def measure(cell: Cell, persons: int, *, first: int) -> Import:
     ):
         given = {"parent": f"{COMMUNITY}-g01", "first": first, "last": first + persons // 2}
         connection.execute(_HOUSEHOLDS, given)
-    content = a_file(persons, first=first)
+    content = make_import_file(persons, first=first)
     pids = [(each.name, each.pid) for each in components(cell) if each.pid and each.name in _MEASURED]
     processes = {name: _with_children(pid) for name, pid in pids}
     for each in (pid for family in processes.values() for pid in family):
@@ -106,7 +106,7 @@ def measure(cell: Cell, persons: int, *, first: int) -> Import:
     return Import(persons, seconds, {name: max(map(_peak_mb, family)) for name, family in processes.items()})
 
 
-def a_file(persons: int, *, first: int) -> bytes:
+def make_import_file(persons: int, *, first: int) -> bytes:
     """Return a file of invented persons, with identity numbers that belong to nobody."""
     stream = io.StringIO()
     table = csv.writer(stream)

@@ -40,42 +40,51 @@ _POSTPONE = "UPDATE delivery SET next_at = next_at + interval '1 hour' * %s WHER
     "--rate", default=100, show_default=True, help="Text messages a second that the provider takes."
 )
 def main(messages: int, rate: int) -> None:
-    """Announce something to the demo's 3,050 households until there are enough messages."""
+    """Send announcements to the demo's 3,050 households until there are enough messages."""
     delete_data(Cell(FOLDER))
     cell, display = Cell(FOLDER), Display()
     with closing(SmsSink(FOLDER.with_suffix(".jsonl"))) as sink:
         os.environ.update(sink.variables(), QIAOTOU_DELIVERY_RATES=f"sms={rate}")
         try:
             Startup(cell, display, mode="demo").run()
-            rows = [*_stored(cell, messages), *_loops(cell), *_sent(cell, sink, within_s=3 * messages / rate)]
+            rows = [
+                *_measure_storing(cell, messages),
+                *_measure_loops(cell),
+                *_measure_sending(cell, sink, within_s=3 * messages / rate),
+            ]
         finally:
             Supervisor(cell).shut_down(STOP_STAGES)
     display.table("Messages", ("", "result"), rows)
 
 
-def _stored(cell: Cell, messages: int) -> list[tuple[str, str]]:
+def _measure_storing(cell: Cell, messages: int) -> list[tuple[str, str]]:
     with closing(Client(LOOPBACK, cell.ports["gateway"], retry_for_s=30)) as client:
         client.token = str(
             client.post("/api/v1/sessions", {"login": "dispatcher", "password": PASSWORD})["token"]
         )
         reach = "SELECT count(*) FROM reach"
-        wait_until(lambda: 0 < _one(cell, "notify", reach) == _one(cell, "registry", reach), seconds=60)
+        wait_until(
+            lambda: 0 < _query_scalar(cell, "notify", reach) == _query_scalar(cell, "registry", reach),
+            seconds=60,
+        )
         began, told = time.monotonic(), 0
         while told < messages:
             told += client.post("/api/v1/announcements", _ANNOUNCEMENT)["persons"]
     stored = "SELECT count(*) FROM message"
-    wait_until(lambda: _one(cell, "notify", stored) >= told, seconds=300)
+    wait_until(lambda: _query_scalar(cell, "notify", stored) >= told, seconds=300)
     took_s = time.monotonic() - began
-    queued = _one(cell, "notify", "SELECT count(*) FROM message JOIN reach USING (person)")
-    wait_until(lambda: _one(cell, "registry", "SELECT count(*) FROM delivery") >= queued, seconds=300)
+    queued = _query_scalar(cell, "notify", "SELECT count(*) FROM message JOIN reach USING (person)")
+    wait_until(
+        lambda: _query_scalar(cell, "registry", "SELECT count(*) FROM delivery") >= queued, seconds=300
+    )
     return [
-        ("in the web client", f"{_one(cell, 'notify', stored):,}, {told / took_s:,.0f} a second"),
+        ("in the web client", f"{_query_scalar(cell, 'notify', stored):,}, {told / took_s:,.0f} a second"),
         ("queued as text messages", f"{queued:,} after {time.monotonic() - began:.0f} s"),
     ]
 
 
-def _loops(cell: Cell) -> list[tuple[str, str]]:
-    """Return the CPU time of a case while messages are sent, by that of neighbouring turns without any."""
+def _measure_loops(cell: Cell) -> list[tuple[str, str]]:
+    """Return the CPU time per case while messages are sent, relative to adjacent turns without any."""
     port, pids = cell.ports["gateway"], {each.name: each.pid for each in components(cell) if each.pid}
     people = sign_in_participants(LOOPBACK, port, PASSWORD, settings(cell, DEPARTMENT))
     spent: dict[bool, list[dict[str, float]]] = {True: [], False: []}
@@ -125,9 +134,11 @@ def _postpone(cell: Cell, *, hours: int) -> None:
         connection.execute("VACUUM ANALYZE delivery")
 
 
-def _sent(cell: Cell, sink: SmsSink, *, within_s: float) -> list[tuple[str, str]]:
+def _measure_sending(cell: Cell, sink: SmsSink, *, within_s: float) -> list[tuple[str, str]]:
     began = time.time()
-    while _one(cell, "registry", "SELECT count(*) FROM delivery WHERE state IN ('waiting', 'sending')"):
+    while _query_scalar(
+        cell, "registry", "SELECT count(*) FROM delivery WHERE state IN ('waiting', 'sending')"
+    ):
         if time.time() > began + within_s:
             break
         time.sleep(1)
@@ -137,7 +148,7 @@ def _sent(cell: Cell, sink: SmsSink, *, within_s: float) -> list[tuple[str, str]
     return [("at the provider", f"{len(accepted):,}, {twice} twice, {rate:.0f} a second")]
 
 
-def _one(cell: Cell, service: str, sql: str) -> Any:
+def _query_scalar(cell: Cell, service: str, sql: str) -> Any:
     with psycopg.connect(Servers(cell).databases.url(service)) as connection:
         return (connection.execute(sql).fetchone() or [None])[0]
 

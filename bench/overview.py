@@ -64,7 +64,7 @@ def main(folder: Path) -> None:
 
 
 def _cpu_ms(ask: Callable[[], object], server: psutil.Process) -> float:
-    """Return what one call costs in this process and in PostgreSQL's."""
+    """Return the CPU milliseconds of one call, in this process and in PostgreSQL."""
     ask()
     began = time.process_time() + sum(server.cpu_times()[:2])
     for _ in range(TIMES):

@@ -32,28 +32,28 @@ class Participants:
 def sign_in_participants(host: str, port: int, password: str, department: Mapping[str, str]) -> Participants:
     """Sign everybody in. `department`: the environment variables of the department kit."""
     with closing(Client(host, port, retry_for_s=30)) as client:
-        return _signed_in(client, password, department)
+        return _sign_in_all(client, password, department)
 
 
-def _signed_in(client: Client, password: str, department: Mapping[str, str]) -> Participants:
+def _sign_in_all(client: Client, password: str, department: Mapping[str, str]) -> Participants:
     workers = {grid: _sign_in(client, f"worker-{grid}", password) for grid in GRIDS}
     communities = {grid.partition("-")[0] for grid in GRIDS}
     token = department["QIAOTOU_TOKEN"]
     return Participants(
         grids=GRIDS,
         workers=workers,
-        photos={grid: _photo(client, workers[grid]) for grid in GRIDS},
-        photos_after={grid: _photo(client, workers[grid]) for grid in GRIDS},
+        photos={grid: _upload_photo(client, workers[grid]) for grid in GRIDS},
+        photos_after={grid: _upload_photo(client, workers[grid]) for grid in GRIDS},
         clerks={code: _sign_in(client, f"clerk-{code}", password) for code in communities},
         archivist=_sign_in(client, "archivist", password),
         department=token,
         department_code=DEPARTMENT,
-        department_photo=_photo(client, token),
+        department_photo=_upload_photo(client, token),
         department_amqp=department["QIAOTOU_AMQP_URI"],
     )
 
 
-def a_photo() -> bytes:
+def make_photo() -> bytes:
     """Return a drawing of a lamp post, 320 by 240 pixels."""
     image = Image.new("RGB", (320, 240), "#1f2a44")
     draw = ImageDraw.Draw(image)
@@ -69,5 +69,5 @@ def _sign_in(client: Client, login: str, password: str) -> str:
     return str(answer["token"])
 
 
-def _photo(client: Client, token: str) -> str:
-    return str(client.upload("/api/v1/media", "lamp.jpg", a_photo(), token=token)["media_id"])
+def _upload_photo(client: Client, token: str) -> str:
+    return str(client.upload("/api/v1/media", "lamp.jpg", make_photo(), token=token)["media_id"])

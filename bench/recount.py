@@ -51,7 +51,7 @@ def main(ballots: int) -> None:
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "bundle.json"
         with console.status(f"creating a bundle of {ballots} ballots"):
-            path.write_bytes(a_bundle(ballots))
+            path.write_bytes(make_bundle(ballots))
         size_mb = path.stat().st_size / 1e6
         with console.status("verifying it"):
             spent = verify(path)
@@ -73,7 +73,7 @@ def verify(path: Path) -> Usage:
     return Usage(seconds, cpu_s, usage.ru_maxrss // 1024, child.returncode)
 
 
-def a_bundle(ballots: int) -> bytes:
+def make_bundle(ballots: int) -> bytes:
     """Return a signed bundle with this number of secret ballots."""
     random = Random(1)
     roll = _roll(ballots * 5 // 4, random)

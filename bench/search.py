@@ -1,8 +1,8 @@
-"""`./qiaotou bench --search`: lists and searches over a hundred thousand cases.
+"""`./qiaotou bench --search`: measures lists and searches over a hundred thousand cases.
 
-The cases are written by intake's own code into a cell of their own. Then so many askers, each a
-process with one connection, ask without pause what `questions` says: once through intake's queries
-on PostgreSQL, once through HTTP.
+Intake's own code writes the cases into a separate cell. Then several clients, each a process with one
+connection, send the queries of `questions` without a pause: first directly to PostgreSQL through intake's
+queries, then over HTTP.
 """
 
 import itertools
@@ -111,7 +111,7 @@ def measure(cell: Cell, display: Display, *, cases: int, connections: int, secon
     with display.stage(f"{cases} cases are written"):
         load(url, cases)
     loaded = time.monotonic() - began
-    ways = {"queries": {"database_url": url}, "http": _over_http(cell)}
+    ways = {"queries": {"database_url": url}, "http": _http_access(cell)}
     latencies, rates = {}, {}
     for way, access in ways.items():
         with display.stage(f"{connections} connections have asked for {seconds:.0f} s: {way}"):
@@ -177,7 +177,7 @@ def _run_clients(access: dict[str, Any], *, connections: int, seconds: float) ->
     return spent
 
 
-def _over_http(cell: Cell) -> dict[str, Any]:
+def _http_access(cell: Cell) -> dict[str, Any]:
     port = cell.ports["gateway"]
     with closing(Client(LOOPBACK, port, retry_for_s=30)) as client:
         answers = {

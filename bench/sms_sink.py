@@ -1,4 +1,4 @@
-"""A provider of text messages in a process of its own, which can be killed and remembers what it accepted."""
+"""A fake SMS provider that runs in its own process, can be killed, and logs the messages it accepts."""
 
 import json
 import subprocess
@@ -19,8 +19,8 @@ _ANSWER_S = 0.05
 _DELIVERED = 3
 
 
-class Accepted(NamedTuple):
-    """A text message, and when it came in seconds since 1970."""
+class AcceptedSms(NamedTuple):
+    """A text message, and its arrival time in epoch seconds."""
 
     key: str
     phone: str
@@ -37,17 +37,17 @@ class SmsSink:
         self.start()
 
     def start(self) -> None:
-        """Start it at its address."""
+        """Start the provider's process."""
         command = [sys.executable, "-m", "bench.sms_sink", str(self._port), str(self._journal)]
         self._process = subprocess.Popen(command, cwd=REPOSITORY, stderr=subprocess.DEVNULL)
 
     def close(self) -> None:
-        """Kill it, whatever it is doing."""
+        """Kill the provider's process immediately."""
         self._process.kill()
         self._process.wait()
 
     def variables(self) -> dict[str, str]:
-        """Return the settings of a district that sends announcements by it."""
+        """Return the environment variables that make a district send announcements through this provider."""
         texts = ("made", "over", "danger", "danger_over")
         return {
             **{
@@ -58,13 +58,13 @@ class SmsSink:
             "QIAOTOU_SMS_TEMPLATES": ",".join(f"announcement.{each}={each}" for each in texts),
         }
 
-    def accepted(self) -> list[Accepted]:
+    def accepted(self) -> list[AcceptedSms]:
         """Return every message so far."""
         return _read(self._journal)
 
 
-def _read(journal: Path) -> list[Accepted]:
-    return [Accepted(*json.loads(line)) for line in journal.read_text("utf-8").split("\n")[:-1]]
+def _read(journal: Path) -> list[AcceptedSms]:
+    return [AcceptedSms(*json.loads(line)) for line in journal.read_text("utf-8").split("\n")[:-1]]
 
 
 class _Server(ThreadingHTTPServer):
@@ -82,11 +82,11 @@ class _Handler(BaseHTTPRequestHandler):
     server: _Server
 
     def do_POST(self) -> None:
-        """Accept a message, or name those to a phone."""
+        """Accept a message, or list the messages sent to a phone number."""
         given = dict(parse_qsl(urlsplit(self.path).query))
         if self.headers["x-acs-action"] == "SendSms":
             for phone in given["PhoneNumbers"].split(","):
-                message = Accepted(given["OutId"], phone, given["TemplateCode"], time.time())
+                message = AcceptedSms(given["OutId"], phone, given["TemplateCode"], time.time())
                 self.server.journal.write(f"{json.dumps(message)}\n".encode())
                 self.server.keys[phone].append(message.key)
         known = [

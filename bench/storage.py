@@ -1,4 +1,4 @@
-"""`python -m bench.storage`: the size of the databases after pruning, and what stays fast as they grow."""
+"""`python -m bench.storage`: measures database sizes after pruning, and latencies as the data grows."""
 
 import statistics
 import time
@@ -48,7 +48,7 @@ _PATHS = {
 
 
 class Reading(NamedTuple):
-    """A cell with so many closed cases: the KB of each table with its indexes, and times in milliseconds."""
+    """One measurement: the closed cases, each table's size with indexes in KB, and times in milliseconds."""
 
     cases: int
     sizes: dict[str, float]
@@ -67,7 +67,7 @@ class Reading(NamedTuple):
     help="Measure when the cell has so many closed cases; give it several times.",
 )
 def main(folder: Path, marks: Sequence[int]) -> None:
-    """Close cases in a running cell, prune, and measure what stays."""
+    """Close cases in a running cell, prune it, and measure the remaining data."""
     cell = Cell(folder)
     refuse_production(cell, "benchmarks, which fill it with invented cases")
     urls = {service: Servers(cell).databases.url(service) for service in STREAMS}
@@ -75,16 +75,16 @@ def main(folder: Path, marks: Sequence[int]) -> None:
     participants = sign_in_participants(LOOPBACK, port, PASSWORD, settings(cell, DEPARTMENT))
     readings: list[Reading] = []
     for mark in sorted(set(marks)):
-        while (missing := mark - _closed(urls["intake"])) > 0:
-            _close(port, participants, min(missing, _AT_A_TIME))
+        while (missing := mark - _count_closed(urls["intake"])) > 0:
+            _close_cases(port, participants, min(missing, _AT_A_TIME))
         time.sleep(_SETTLED_AFTER_S)
-        times = _pruned(urls) | _requests(port, participants)
-        readings.append(Reading(_closed(urls["intake"]), _sizes(urls), times))
+        times = _prune_and_time(urls) | _time_requests(port, participants)
+        readings.append(Reading(_count_closed(urls["intake"]), _sizes(urls), times))
         Console(highlight=False).print(table(readings))
 
 
 def table(readings: Sequence[Reading]) -> Table:
-    """Return a column for each reading. The slope is what each case has added since the one before."""
+    """Return a table with a column for each reading; the slope is the growth per case between readings."""
     shown = Table("closed cases", *(f"{each.cases:,}" for each in readings))
     last = readings[-1]
     for name, size in sorted(last.sizes.items(), key=lambda each: -each[1]):
@@ -102,21 +102,21 @@ def table(readings: Sequence[Reading]) -> Table:
     return shown
 
 
-def _closed(url: str) -> int:
+def _count_closed(url: str) -> int:
     with closing(psycopg.connect(url, autocommit=True)) as connection:
         ((count,),) = connection.execute(_CLOSED)
     return int(count)
 
 
-def _close(port: int, participants: Participants, cases: int) -> None:
+def _close_cases(port: int, participants: Participants, cases: int) -> None:
     loops = Loops(LOOPBACK, port, participants, total=cases, in_flight=_IN_FLIGHT, retry_for_s=_RETRY_FOR_S)
     tally = loops.run(within_s=_WITHIN_S)
     if not tally.ended:
         raise click.ClickException(f"No case was closed: {tally.errors[:3]}")
 
 
-def _pruned(urls: dict[str, str]) -> dict[str, float]:
-    """Delete what ages away; return how long the hourly and the nightly job take after that."""
+def _prune_and_time(urls: dict[str, str]) -> dict[str, float]:
+    """Delete expiring data; return how long the hourly and the nightly job take afterwards."""
     databases = {service: Database(url, source=service, pool_size=1) for service, url in urls.items()}
 
     def hourly(kept: timedelta) -> None:
@@ -138,7 +138,7 @@ def _pruned(urls: dict[str, str]) -> dict[str, float]:
     return times
 
 
-def _requests(port: int, participants: Participants) -> dict[str, float]:
+def _time_requests(port: int, participants: Participants) -> dict[str, float]:
     with closing(Client(LOOPBACK, port, participants.archivist, retry_for_s=_RETRY_FOR_S)) as client:
         return {name: _median_ms(partial(client.get, path)) for name, path in _PATHS.items()}
 

@@ -1,7 +1,7 @@
-"""`python -m bench.suggestions`: how often the category of a report is suggested, over the demo's half-year.
+"""`python -m bench.suggestions`: measures the accuracy of category suggestions on the demo's cases.
 
-The demo's texts repeat, so whole texts are held out: no case is asked about whose text was learned, from
-however many other places. Of two halves of the texts, each is learned once and asked about once.
+The demo's texts repeat, so whole texts are held out: no test case has a text from the training set, even at
+another address. The texts are split in two, and each half is used once for training and once for testing.
 """
 
 from collections import defaultdict
@@ -28,8 +28,8 @@ class Accuracy(msgspec.Struct, frozen=True, kw_only=True):
     among_three: float
 
 
-class Classified(NamedTuple):
-    """A case of the demo: its category, its place and text, and which half of the texts it is of."""
+class LabelledCase(NamedTuple):
+    """A demo case: its category, place and text, and the half of the texts that it belongs to."""
 
     category: str
     text: str
@@ -37,12 +37,12 @@ class Classified(NamedTuple):
 
 
 def measure(data: ReferenceData, *, learning: bool) -> Accuracy:
-    """Ask about every case, after `learning` those of the other half or from sample words alone."""
+    """Test every case, training on the other half if `learning`, otherwise only on sample words."""
     cases = _cases(data)
     ranks: list[int] = []
     for half in (0, 1):
         learned = [each for each in cases if each.half != half] if learning else []
-        knowledge = _knowledge(data, learned)
+        knowledge = _train(data, learned)
         ranks += [_rank(knowledge, each) for each in cases if each.half == half]
     return Accuracy(
         cases=len(ranks),
@@ -51,19 +51,19 @@ def measure(data: ReferenceData, *, learning: bool) -> Accuracy:
     )
 
 
-def _cases(data: ReferenceData) -> list[Classified]:
-    """Return the half-year's cases; the texts of a category take turns in belonging to either half."""
+def _cases(data: ReferenceData) -> list[LabelledCase]:
+    """Return the half-year's cases; a category's texts are assigned to the two halves alternately."""
     halves: dict[str, dict[str, int]] = defaultdict(dict)
     found = []
     for case in half_year(SEED, 1.0, data).cases:
         text = str(case.actions[0].body["text"])
         _, _, said = text.partition(": ")
         known = halves[case.category]
-        found.append(Classified(case.category, text, known.setdefault(said, len(known) % 2)))
+        found.append(LabelledCase(case.category, text, known.setdefault(said, len(known) % 2)))
     return found
 
 
-def _knowledge(data: ReferenceData, cases: Iterable[Classified]) -> BayesModel:
+def _train(data: ReferenceData, cases: Iterable[LabelledCase]) -> BayesModel:
     texts: dict[str, list[str]] = defaultdict(list)
     for case in cases:
         texts[case.category].append(case.text)
@@ -73,8 +73,8 @@ def _knowledge(data: ReferenceData, cases: Iterable[Classified]) -> BayesModel:
     )
 
 
-def _rank(knowledge: BayesModel, case: Classified) -> int:
-    """Return the place of the right category among the suggestions, `MOST` where it is not there."""
+def _rank(knowledge: BayesModel, case: LabelledCase) -> int:
+    """Return the position of the correct category among the suggestions, or `MOST` if it is missing."""
     guesses: Sequence[str] = [each.category for each in knowledge.guesses(case.text, most=MOST)]
     return guesses.index(case.category) if case.category in guesses else MOST
 

@@ -1,4 +1,4 @@
-"""The tables in which `./qiaotou bench` shows what it has measured."""
+"""Prints the results of `./qiaotou bench` as tables."""
 
 from statistics import median
 
@@ -15,7 +15,7 @@ from ops.runtime.display import Display
 
 
 def loops(found: Figures) -> None:
-    """Show what closed loops cost."""
+    """Print the results of the closed-loop benchmark."""
     console = Console(highlight=False)
     table = Table(title="CPU milliseconds a loop", title_justify="left", header_style="bold")
     table.add_column("part")
@@ -33,8 +33,8 @@ def loops(found: Figures) -> None:
         console.print(error, markup=False, style="red")
 
 
-def compared(found: against_bench.Compared) -> None:
-    """Show this checkout beside another."""
+def comparison_report(found: against_bench.ComparisonReport) -> None:
+    """Print the comparison of this checkout with another."""
     display = Display()
     for each in found.comparisons:
         rows = [
@@ -54,22 +54,22 @@ def compared(found: against_bench.Compared) -> None:
         display.print(
             f"Median ratio: CPU [bold]{each.cpu_ratio}[/bold], speed [bold]{each.speed_ratio}[/bold]\n"
         )
-        display.table("Medians by part", ("CPU ms a loop", "this", found.revision), _by_part(each))
+        display.table("Medians by part", ("CPU ms a loop", "this", found.revision), _cpu_rows(each))
     waits = {"a report is answered": found.reported, "the department's result is seen": found.answered}
     display.table(
         "One case at a time: milliseconds, half of them and 95%",
         ("until", "this", found.revision),
-        [(name, _halves(each.this), _halves(each.other)) for name, each in waits.items()],
+        [(name, _format_waits(each.this), _format_waits(each.other)) for name, each in waits.items()],
     )
     parts = [(name, f"{spent:.1f}") for name, spent in found.floor.cpu_ms_per_loop.items()]
     display.table("Floor: raw drivers", ("part", "CPU ms a loop"), parts)
 
 
-def _halves(waits: tuple[float, float]) -> str:
+def _format_waits(waits: tuple[float, float]) -> str:
     return " / ".join(f"{each:.0f}" for each in waits)
 
 
-def _by_part(comparison: against_bench.Comparison) -> list[tuple[str, str, str]]:
+def _cpu_rows(comparison: against_bench.Comparison) -> list[tuple[str, str, str]]:
     here = [pair.this.cpu_ms_per_loop for pair in comparison.pairs]
     there = [pair.other.cpu_ms_per_loop for pair in comparison.pairs]
     return [
@@ -83,7 +83,7 @@ def _by_part(comparison: against_bench.Comparison) -> list[tuple[str, str, str]]
 
 
 def vote(found: votes_bench.VoteFigures) -> None:
-    """Show what ballots cost."""
+    """Print the results of the ballot benchmark."""
     rows = [(name, f"{spent:.2f}") for name, spent in found.cpu_ms_per_vote.items()]
     display = Display()
     display.table("CPU milliseconds a vote", ("part", "ms"), rows)
@@ -126,7 +126,7 @@ def desks(found: desks_bench.DeskFigures) -> None:
         Display().table(title, ("list", "p50", "p95"), rows)
 
 
-def figures(found: figures_bench.FigureFigures) -> None:
+def figures(found: figures_bench.FigureResults) -> None:
     """Show how long public figures take."""
     rows = [
         (each.kind, f"{each.asked}", f"{each.p50_ms}", f"{each.p95_ms}", f"{each.p99_ms}")

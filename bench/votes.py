@@ -126,7 +126,7 @@ def voters(cell: Cell, vote_id: str, *, electors: int = 1, most: int | None = No
         ]
 
 
-def a_ballot(voter: Voter, choice: str = "yes") -> dict[str, Any]:
+def make_ballot(voter: Voter, choice: str = "yes") -> dict[str, Any]:
     """Return a new ballot for an entitlement."""
     return {
         "entitlement_id": str(voter.entitlement_id),
@@ -145,7 +145,7 @@ def measure(cell: Cell, pids: Mapping[str, int]) -> VoteFigures:
         BallotLoad(port, committee.path, everybody[:WARM_UP]).run()
         before = seconds(pids)
         load = BallotLoad(port, committee.path, everybody[WARM_UP:])
-        with cockpits.watched(port, COCKPITS):
+        with cockpits.open_cockpits(port, COCKPITS):
             took = load.run()
         after = seconds(pids)
         counted = committee.view()["participated"]
@@ -192,7 +192,7 @@ class BallotLoad:
                     return
                 began = time.monotonic()
                 try:
-                    client.post(f"{self._path}/ballots", a_ballot(voter), token=voter.tokens[0])
+                    client.post(f"{self._path}/ballots", make_ballot(voter), token=voter.tokens[0])
                 except (RefusedError, OSError) as error:
                     self.errors.append(str(error)[:300])
                 else:

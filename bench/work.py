@@ -1,4 +1,4 @@
-"""What a number of loops made PostgreSQL and RabbitMQ do, by their own counters."""
+"""Reads from the counters of PostgreSQL and RabbitMQ how much work closed loops cause."""
 
 import http.client
 import re
@@ -21,7 +21,7 @@ _QUORUM = 'queue_type="rabbit_quorum_queue"'
 
 
 class Work(NamedTuple):
-    """Transactions that wrote, their rows and log; messages confirmed, and taken from quorum queues."""
+    """Counts of write transactions, rows, WAL bytes, and messages confirmed and taken from quorum queues."""
 
     commits: float
     rows: float
@@ -30,20 +30,20 @@ class Work(NamedTuple):
     deliveries: float
 
 
-def so_far(cell: Cell) -> Work:
-    """Return what the servers of a cell have done since they started."""
+def read_counters(cell: Cell) -> Work:
+    """Return the work that a cell's servers have done since they started."""
     with psycopg.connect(Servers(cell).databases.url("intake")) as connection:
         commits, rows, wal_bytes = connection.execute(_WRITTEN).fetchone() or (0, 0, 0)
-    messages, deliveries = _messages(cell.ports["rabbitmq-metrics"])
+    messages, deliveries = _message_counts(cell.ports["rabbitmq-metrics"])
     return Work(int(commits), int(rows), int(wal_bytes), messages, deliveries)
 
 
-def each(before: Work, after: Work, loops: int) -> Work:
+def per_loop(before: Work, after: Work, loops: int) -> Work:
     """Return the work of one loop."""
     return Work(*((later - earlier) / loops for earlier, later in zip(before, after, strict=True)))
 
 
-def _messages(port: int) -> tuple[int, int]:
+def _message_counts(port: int) -> tuple[int, int]:
     with closing(http.client.HTTPConnection(LOOPBACK, port, timeout=10)) as connection:
         connection.request("GET", "/metrics")
         found = _COUNTER.findall(connection.getresponse().read().decode())

@@ -53,7 +53,7 @@ JSON = dict[str, Any]
 
 
 class ActionExecutor:
-    """Carries out actions; it keeps the case ids that the API has returned."""
+    """Executes planned actions, and remembers the case ids that the API returns."""
 
     def __init__(self, users: Users, departments: Departments, *, run: str, timeout_s: float) -> None:
         self._users = users

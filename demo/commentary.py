@@ -108,7 +108,7 @@ class Commentary:
         details = f"{self._names.grids[case.grid]} · {self._names.categories[case.category]}"
         by_bus = _VIA_BUS if action.kind in SENT_BY_DEPARTMENTS else ""
         self._print(
-            f"[{colour}]{_fixed(step, 5)}[/{colour}] {_fixed(self._who(action), 28)} "
+            f"[{colour}]{_fit_to_width(step, 5)}[/{colour}] {_fit_to_width(self._who(action), 28)} "
             f"[{colour}]{chinese}[/{colour}] {english}{by_bus}  [bold]{details}[/bold]",
             text="" if action.kind in _REASON_IS_CODE else _text_of(action),
         )
@@ -137,5 +137,5 @@ def _text_of(action: Action) -> str:
     return str(action.body.get("text") or action.body.get("reason", ""))
 
 
-def _fixed(text: str, width: int) -> str:
+def _fit_to_width(text: str, width: int) -> str:
     return set_cell_size(text, width)

@@ -1,4 +1,4 @@
-"""Beside the cases: diaries, visits, volunteers, a watch, and what is near. All texts are invented."""
+"""Demo data other than cases: diaries, visits, volunteers, a watch and the directory. All invented."""
 
 from collections.abc import Iterator, Mapping
 from contextlib import closing, contextmanager
@@ -49,7 +49,7 @@ _WORKING_DAYS = 5
 
 
 class CommunityLife:
-    """Acts through the API; whatever is repeated is carried out once."""
+    """Simulates community activities through the API; every request is idempotent."""
 
     def __init__(self, users: Users) -> None:
         self._users = users
@@ -57,7 +57,7 @@ class CommunityLife:
         self._team = self._watch = ""
 
     def begin(self) -> None:
-        """Found the teams, fill the directory, and agree on visits. Raises: RefusedError."""
+        """Create the teams, fill the directory, and arrange visits. Raises: RefusedError."""
         for name, community in zip(TEAMS, cycle(COMMUNITIES)):
             team = self._post(f"clerk-{community}", "/volunteers/teams", {"name": f"{name}服务队"})["team_id"]
             self._team = team if name == "助老" else self._team
@@ -77,7 +77,7 @@ class CommunityLife:
         )
 
     def slot_started(self, slot: Slot) -> None:
-        """Live through a day in its first slot; each grid worker writes once a week. Raises: RefusedError."""
+        """Simulate a day in its first slot; grid workers write diaries weekly. Raises: RefusedError."""
         day = slot.day
         if day == self._day:
             return
@@ -99,18 +99,18 @@ class CommunityLife:
         self._day = day
 
     def counted(self) -> dict[str, int]:
-        """Return how many teams there are, and in how many grids a diary is kept, as the API says."""
+        """Return the number of teams and of grids with a diary, according to the API."""
         return {
             "teams": sum(len(self._get(f"clerk-{each}", "/volunteers")["teams"]) for each in COMMUNITIES),
             "diaries": sum(len(self._get(f"worker-{each}", "/diary?limit=1")["items"]) for each in GRIDS),
         }
 
     def _help(self, day: date) -> None:
-        """Let volunteers come, and the grid worker do an errand."""
-        asked = self._post(
+        """Record volunteers' help and an errand of the grid worker."""
+        commitment = self._post(
             _WORKER, "/volunteers/tasks", {"place": _HOME, "about": "老人想理发", "on": str(day)}
         )
-        task = f"/volunteers/tasks/{asked['commitment_id']}"
+        task = f"/volunteers/tasks/{commitment['commitment_id']}"
         self._post(_WORKER, f"{task}/offer", {"team_id": self._team, "task": "上门理发"})
         self._post(_WORKER, f"{task}/volunteers", {"person_id": _PAIR[0]})
         self._post(_WORKER, f"{task}/hours", {"given": [{"person_id": _PAIR[0], "minutes": 60}]})
@@ -139,6 +139,6 @@ class CommunityLife:
 
 @contextmanager
 def community_life(cell: Cell) -> Iterator[CommunityLife]:
-    """Connect the people of a cell."""
+    """Yield a `CommunityLife` that is connected to a cell."""
     with closing(Users(LOOPBACK, cell.ports["gateway"], departments={}, retry_for_s=300.0)) as users:
         yield CommunityLife(users)

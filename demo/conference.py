@@ -1,4 +1,4 @@
-"""The joint conference 联席会议 of the demo: one meeting for all cases that wait for one."""
+"""The joint conference 联席会议 of the demo: one meeting handles all pending cases."""
 
 import threading
 from typing import Any

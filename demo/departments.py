@@ -18,7 +18,7 @@ class DepartmentRefusedError(OperatorError):
 
 
 class SentMessage(NamedTuple):
-    """A message that has no answer yet."""
+    """A sent message that has not been answered yet."""
 
     code: str
     kind: str

@@ -1,4 +1,4 @@
-"""Lets a new demo cell live through its last days: `python -m demo.first_cases FOLDER`."""
+"""`python -m demo.first_cases FOLDER`: fills a new demo cell with the cases of the last few days."""
 
 import sys
 from datetime import UTC, datetime
@@ -16,9 +16,9 @@ from services.registry.places import reference_data
 
 
 def main(folder: Path) -> None:
-    """Carry out the plan; the clock of the cell runs through its days, and then shows real time again.
+    """Run the plan on the cell clock, then reset the clock to real time.
 
-    After an interruption only the clock is set. Raises: OperatorError, RefusedError.
+    After an interrupted run, only the clock is set. Raises: OperatorError, RefusedError.
     """
     cell = Cell(folder)
     clock = cell_clock.of(cell)
@@ -28,13 +28,13 @@ def main(folder: Path) -> None:
     marker(cell).touch()
     try:
         if not was_interrupted:
-            _live_through_the_last_days(cell)
+            _simulate_last_days(cell)
     finally:
         clock.reset()
         marker(cell).unlink()
 
 
-def _live_through_the_last_days(cell: Cell) -> None:
+def _simulate_last_days(cell: Cell) -> None:
     now, clock = datetime.now(UTC), cell_clock.of(cell)
     plan = last_days(now, reference_data.read())
     slots = list(plan.slots)[plan.cases[0].report_slot :]

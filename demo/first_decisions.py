@@ -1,4 +1,4 @@
-"""What the communities of a new demo cell decide: topics, a hearing to come and a vote that is open."""
+"""Adds topics, an upcoming hearing and an open vote to a new demo cell."""
 
 import time
 from collections.abc import Mapping
@@ -47,7 +47,7 @@ _RULE = "CN-2026.residents"
 
 
 class _Committees:
-    """The residents' committees, whose requests are carried out once."""
+    """Sends idempotent requests as the residents' committees."""
 
     def __init__(self, users: Users) -> None:
         self._users = users
@@ -67,7 +67,7 @@ class _Committees:
 
 
 def add(cell: Cell, *, begun: datetime, now: datetime) -> None:
-    """Begin everything at `begun`, where the clock of the cell stands, so that it goes on at `now`.
+    """Create the topics, hearing and vote at cell time `begun`, so that they are in progress at `now`.
 
     Raises: RefusedError, TimeoutError.
     """
@@ -83,8 +83,8 @@ def add(cell: Cell, *, begun: datetime, now: datetime) -> None:
 
 
 def _call_hearing(committees: _Committees, community: str, topic: str, now: datetime) -> None:
-    said = {"topic_id": topic, "title": "兴办幼儿园听证会", "seats": 15}
-    hearing = f"/hearings/{committees.post(community, '/hearings', said)['hearing_id']}"
+    body = {"topic_id": topic, "title": "兴办幼儿园听证会", "seats": 15}
+    hearing = f"/hearings/{committees.post(community, '/hearings', body)['hearing_id']}"
     notice = {
         "venue": "社区活动室",
         "draw_source": "报名截止次日公布的双色球开奖号码",

@@ -27,7 +27,7 @@ _PATIENCE_S = 300.0
 
 
 class Reform:
-    """Takes the steps; whatever is repeated is carried out once."""
+    """Carries out the steps of the reform; every request is idempotent."""
 
     def __init__(self, users: Users) -> None:
         self._users = users
@@ -50,14 +50,14 @@ class Reform:
             self._room(LEADERS[0], f"街道办公楼{floor}层", ("office", _FLOOR_M2), to=(taker, "activity"))
 
     def draft(self, effective_on: date) -> None:
-        """Draft it. Raises: RefusedError."""
-        asked = {"title": TITLE, "effective_on": str(effective_on), "plan": self._plan()}
+        """Draft the reorganisation. Raises: RefusedError."""
+        body = {"title": TITLE, "effective_on": str(effective_on), "plan": self._plan()}
         self.path = (
-            f"/reorganisations/{self.post('dispatcher', '/reorganisations', asked)['reorganisation_id']}"
+            f"/reorganisations/{self.post('dispatcher', '/reorganisations', body)['reorganisation_id']}"
         )
 
     def consult(self, until: date) -> None:
-        """Publish it for comments. Raises: RefusedError."""
+        """Publish the draft for comments. Raises: RefusedError."""
         self.post("dispatcher", f"{self.path}/consultation", {"until": str(until)})
 
     def approve(self) -> None:
@@ -76,7 +76,7 @@ class Reform:
             self.post("dispatcher", f"{self.path}/elections", {**held, "document": "选举结果报告单"})
 
     def wait_until_in_force(self) -> None:
-        """Wait until registry has changed, and the gateway knows it. Raises: OperatorError."""
+        """Wait until the registry and the gateway have applied the reform. Raises: OperatorError."""
 
         def has_moved() -> bool:
             return bool(self.get(LEADERS[0], "/me")["account"]["community"] == NEW[0])
@@ -85,7 +85,7 @@ class Reform:
             raise OperatorError("The reform has not come into force.")
 
     def hand_over(self, day: date) -> None:
-        """Sign everything, and settle it. Raises: RefusedError."""
+        """Sign and settle all handovers. Raises: RefusedError."""
         for item in self.get("dispatcher", f"{self.path}/file")["handover"]:
             signed = {
                 "place": item["place"],
@@ -118,7 +118,7 @@ class Reform:
         return self._users.client.post(f"{API}{path}", dict(body), token=self._users.token(login), key=key)
 
     def get(self, login: str, path: str) -> dict[str, Any]:
-        """Ask something. Raises: RefusedError."""
+        """Send a query. Raises: RefusedError."""
         return self._users.client.get(f"{API}{path}", token=self._users.token(login))
 
     def _room(self, login: str, name: str, was: tuple[str, int], *, to: tuple[str, str]) -> None:
@@ -139,14 +139,14 @@ class Reform:
                 *({"place": code, "heir": heir} for code, (*_, heir) in OLD.items()),
                 {"place": OFFICE, "heir": NEW[0]},
             ],
-            "staff": [{"account_id": str(account_id_of(login)), **to} for login, to in _posts()],
+            "staff": [{"account_id": str(account_id_of(login)), **to} for login, to in _staff_posts()],
             "premises": self._rooms,
             "pooled": True,
         }
 
 
-def _posts() -> Iterator[tuple[str, dict[str, Any]]]:
-    """Yield where everybody goes who has no grid."""
+def _staff_posts() -> Iterator[tuple[str, dict[str, Any]]]:
+    """Yield the new post of each staff member who has no grid."""
     for code, leader in zip(NEW, LEADERS, strict=True):
         yield leader, {"community": code, "secretary": True}
         for login in ("clerk", "clerk2", "clerk3", "committee"):
@@ -160,6 +160,6 @@ def _posts() -> Iterator[tuple[str, dict[str, Any]]]:
 
 @contextmanager
 def reform_of(cell: Cell) -> Iterator[Reform]:
-    """Connect the people of a cell."""
+    """Yield a `Reform` that is connected to a cell."""
     with closing(Users(LOOPBACK, cell.ports["gateway"], departments={}, retry_for_s=_PATIENCE_S)) as users:
         yield Reform(users)

@@ -115,8 +115,8 @@ def _groups(answer: dict[str, Any]) -> dict[str, dict[str, Ratio]]:
     return {group["group"]: dict(map(_figure, group["figures"])) for group in answer["groups"]}
 
 
-def _figure(shown: dict[str, Any]) -> tuple[str, Ratio]:
-    return shown["figure"], (shown["numerator"], shown["denominator"])
+def _figure(item: dict[str, Any]) -> tuple[str, Ratio]:
+    return item["figure"], (item["numerator"], item["denominator"])
 
 
 def build_report(plan: Plan, api: ApiFigures, verified: Verification, folder: Path) -> DemoReport:
@@ -155,7 +155,7 @@ def build_report(plan: Plan, api: ApiFigures, verified: Verification, folder: Pa
 
 
 def percent(ratio: Ratio) -> int | None:
-    """Return a ratio in whole per cent, rounded half up; None for a ratio of nothing."""
+    """Return a ratio in whole per cent, rounded half up; None if the denominator is zero."""
     above, below = ratio
     return (200 * above + below) // (2 * below) if below else None
 

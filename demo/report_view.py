@@ -25,21 +25,21 @@ _FIRST = 10
 FICTIONAL = "*"
 
 
-def show(reckoning: DemoReport, names: Mapping[str, tuple[str, str]], console: Console) -> None:
+def show(report: DemoReport, names: Mapping[str, tuple[str, str]], console: Console) -> None:
     """Print the report; `names` are the Chinese and English name of each community."""
     console.print()
-    console.print(_communities(reckoning, names))
+    console.print(_community_table(report, names))
     console.print(f"\n[dim]{FICTIONAL} 虚构名称: the article does not name this community.[/dim]\n")
-    console.print(_apart(reckoning))
-    for line in _beside_the_article(reckoning):
+    console.print(_other_figures_table(report))
+    for line in _article_comparison_lines(report):
         console.print(line)
     console.print()
-    for line in _checked(reckoning):
+    for line in _verification_lines(report):
         console.print(line)
 
 
-def _communities(reckoning: DemoReport, names: Mapping[str, tuple[str, str]]) -> Table:
-    last = reckoning.communities_in_the_district
+def _community_table(report: DemoReport, names: Mapping[str, tuple[str, str]]) -> Table:
+    last = report.communities_in_the_district
     table = Table(
         title="桥头模式 2012年6月至11月 · Half a year, 1 June to 30 November 2012\n",
         title_justify="left",
@@ -53,16 +53,16 @@ def _communities(reckoning: DemoReport, names: Mapping[str, tuple[str, str]]) ->
         show_footer=True,
         footer_style="bold",
     )
-    whole = reckoning.communities
+    whole = report.communities
     found = sum(each.found_by_others for each in whole)
     footers = (
         "合计 together",
-        str(reckoning.reported),
-        str(reckoning.closed),
-        str(reckoning.open),
-        _percent((reckoning.closed, reckoning.reported)),
+        str(report.reported),
+        str(report.closed),
+        str(report.open),
+        _percent((report.closed, report.reported)),
         "",
-        _percent((reckoning.reported, reckoning.reported + found)),
+        _percent((report.reported, report.reported + found)),
         "",
     )
     headers = (
@@ -82,64 +82,64 @@ def _communities(reckoning: DemoReport, names: Mapping[str, tuple[str, str]]) ->
     return table
 
 
-def _row(each: CommunityFigures, names: Mapping[str, tuple[str, str]]) -> Iterator[str]:
-    yield " ".join(names[each.code])
-    yield str(each.reported)
-    yield str(each.closed)
-    yield str(each.open)
-    yield _percent((each.closed, each.reported))
-    yield _rank(each.completion_rank)
-    yield _percent((each.reported, each.reported + each.found_by_others))
-    yield _rank(each.reporting_rank)
+def _row(community: CommunityFigures, names: Mapping[str, tuple[str, str]]) -> Iterator[str]:
+    yield " ".join(names[community.code])
+    yield str(community.reported)
+    yield str(community.closed)
+    yield str(community.open)
+    yield _percent((community.closed, community.reported))
+    yield _rank(community.completion_rank)
+    yield _percent((community.reported, community.reported + community.found_by_others))
+    yield _rank(community.reporting_rank)
 
 
-def _apart(reckoning: DemoReport) -> Table:
+def _other_figures_table(report: DemoReport) -> Table:
     table = Table.grid(padding=(0, 2))
-    closed, disputes = reckoning.disputes
-    settled, petitions = reckoning.petitions
+    closed, disputes = report.disputes
+    settled, petitions = report.petitions
     table.add_row("矛盾纠纷 disputes", f"{disputes}, 化解 settled {closed}")
     table.add_row("历史信访积案 old petitions", f"{petitions}, 化解 settled {settled}")
-    table.add_row("当场解决 settled on the spot", f"{reckoning.spot}, counted apart")
+    table.add_row("当场解决 settled on the spot", f"{report.spot}, counted apart")
     table.add_row("\n[dim]全区 the whole district[/dim]")
     for name, words in _FIGURES.items():
-        table.add_row(words, _percent(reckoning.district[name]))
+        table.add_row(words, _percent(report.district[name]))
     return table
 
 
-def _beside_the_article(reckoning: DemoReport) -> Iterator[str]:
+def _article_comparison_lines(report: DemoReport) -> Iterator[str]:
     yield ""
-    if reckoning.scale != 1.0:
-        yield f"[dim]At scale {reckoning.scale:g} the volumes are not those of the article.[/dim]"
+    if report.scale != 1.0:
+        yield f"[dim]At scale {report.scale:g} the volumes are not those of the article.[/dim]"
         return
     closed = REPORTED - STILL_OPEN
-    same = (reckoning.reported, reckoning.closed) == (REPORTED, closed)
-    ranks = [rank for each in reckoning.communities for rank in (each.completion_rank, each.reporting_rank)]
+    same = (report.reported, report.closed) == (REPORTED, closed)
+    ranks = [rank for each in report.communities for rank in (each.completion_rank, each.reporting_rank)]
     matters = all(rank is not None and rank <= _FIRST for rank in ranks)
-    petitions = reckoning.petitions == (BACKLOG - BACKLOG_OPEN, BACKLOG)
+    petitions = report.petitions == (BACKLOG - BACKLOG_OPEN, BACKLOG)
     yield "[bold]原文 The article[/bold]"
-    yield f"{_sign(same)} 共上报反映各类问题{REPORTED}件，处理解决{closed}件，办结率达97%"
+    yield f"{_tick(same)} 共上报反映各类问题{REPORTED}件，处理解决{closed}件，办结率达97%"
     yield f"  [dim]{REPORTED} matters reported, {closed} of them resolved: a completion rate of 97%[/dim]"
-    yield f"{_sign(matters)} 在全区38个社区……上报率和办结率方面均位居前10名"
+    yield f"{_tick(matters)} 在全区38个社区……上报率和办结率方面均位居前10名"
     yield "  [dim]among the first ten of the district's 38 communities by both rates[/dim]"
-    yield f"{_sign(petitions)} 共化解各类历史信访积案8件，仅剩的一件也正在协商解决中"
+    yield f"{_tick(petitions)} 共化解各类历史信访积案8件，仅剩的一件也正在协商解决中"
     yield "  [dim]eight petitions of the backlog resolved, the only one left is being worked at[/dim]"
 
 
-def _checked(reckoning: DemoReport) -> Iterator[str]:
-    verified = reckoning.verified
-    yield f"{_sign(reckoning.as_planned)} The API counts what the plan of seed {reckoning.seed} foresaw."
+def _verification_lines(report: DemoReport) -> Iterator[str]:
+    verified = report.verified
+    yield f"{_tick(report.as_planned)} The API counts what the plan of seed {report.seed} foresaw."
     yield (
-        f"{_sign(verified.holds)} The verifier recomputed {verified.figures:,} figures of {verified.cases:,} "
+        f"{_tick(verified.holds)} The verifier recomputed {verified.figures:,} figures of {verified.cases:,} "
         f"cases from {verified.events:,} published entries, and {verified.seals:,} seals"
         f"{'.' if verified.holds else ': they do not hold.'}"
     )
-    yield f"{_sign(verified.agrees_with_api)} Verifier and API agree on every community's figures and ranks."
-    yield f"[dim]Once more: .venv/bin/qiaotou-verify publication {_from_here(reckoning.publication)}[/dim]"
+    yield f"{_tick(verified.agrees_with_api)} Verifier and API agree on every community's figures and ranks."
+    yield f"[dim]Once more: .venv/bin/qiaotou-verify publication {_relative_path(report.publication)}[/dim]"
     for finding in verified.findings:
         yield f"[red]✗[/red] {finding}"
 
 
-def _from_here(path: str) -> str:
+def _relative_path(path: str) -> str:
     here = Path.cwd()
     return str(Path(path).relative_to(here) if Path(path).is_relative_to(here) else path)
 
@@ -154,7 +154,7 @@ def _rank(rank: int | None) -> str:
     return "—" if rank is None else str(rank)
 
 
-def _sign(holds: bool) -> str:  # noqa: FBT001 - one thing is asked
+def _tick(holds: bool) -> str:  # noqa: FBT001 - one thing is asked
     return _YES if holds else _NO
 
 

@@ -169,9 +169,9 @@ def actions_by_slot(plan: Plan) -> dict[int, list[tuple[PlannedCase, list[int]]]
         for slot, actions in groupby(range(len(case.actions)), key=lambda number: case.actions[number].slot):
             agenda[slot].append((case, list(actions)))
     for entries in agenda.values():
-        entries.sort(key=lambda entry: _order_of(entry[0].actions[entry[1][0]].kind))
+        entries.sort(key=lambda entry: _sort_key(entry[0].actions[entry[1][0]].kind))
     return agenda
 
 
-def _order_of(kind: ActionKind) -> tuple[bool, int]:
+def _sort_key(kind: ActionKind) -> tuple[bool, int]:
     return kind not in SENT_BY_DEPARTMENTS, _IN_ORDER.index(kind)

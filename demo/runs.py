@@ -56,7 +56,7 @@ def run_half_year(
     data = reference_data.read()
     cell, plan = _start(folder, display, lambda: half_year(seed, scale, data), before_reform=reform)
     if reform:
-        _live_through_reform(cell, display)
+        _run_reform(cell, display)
     display.print()
     with ProgressBar(plan, display.console) as progress, community_life(cell) as life:
 
@@ -76,8 +76,8 @@ def run_half_year(
     return report
 
 
-def _live_through_reform(cell: Cell, display: Display) -> None:
-    """Take the steps of the reform in the six weeks up to the half-year, and show what it has done."""
+def _run_reform(cell: Cell, display: Display) -> None:
+    """Carry out the reform in the six weeks before the half-year, and print its result."""
     clock = cell_clock.of(cell)
 
     def on(days_before: int) -> date:
@@ -116,7 +116,7 @@ def run_one_day(folder: Path, display: Display, *, seed: int) -> None:
         min_slot_s=_LIVE_S / len(plan.slots),
         on_message=commentary.department_received,
     )
-    _show_the_day(cell, display)
+    _print_day_summary(cell, display)
 
 
 def _start(
@@ -170,7 +170,7 @@ def running_plan(
     timers_s: float = 0.0,
     on_message: OnMessage = lambda *_: None,
 ) -> Iterator[PlanRunner]:
-    """Connect the people and departments of a cell, and return the runner of a plan."""
+    """Connect the users and departments of a cell, and yield the runner of a plan."""
     access = {code: settings(cell, code) for code in DepartmentList(cell).codes()}
     users = Users(
         LOOPBACK,
@@ -199,13 +199,13 @@ def running_plan(
 
 
 def _slot_after(plan: Plan) -> Slot:
-    """Return the first minutes after the plan, when everything that fell due in it has been done."""
+    """Return a slot just after the plan's end, by which everything that was due has been done."""
     last = plan.slots[-1]
     at = datetime.combine(last.day + timedelta(days=1), _JUST_AFTER_MIDNIGHT, SHANGHAI)
     return Slot(len(plan.slots), at, works=False)
 
 
-def _show_the_day(cell: Cell, display: Display) -> None:
+def _print_day_summary(cell: Cell, display: Display) -> None:
     period = f"since={DAY.isoformat()}&until={(DAY + timedelta(days=1)).isoformat()}"
     with closing(Client(LOOPBACK, cell.ports["gateway"])) as client:
         found = client.get(f"{API}/figures?{period}")["groups"][0]["figures"]

@@ -1,4 +1,4 @@
-"""`python -m devtools check|test|test-all [ARGUMENTS]`, to which `./qiaotou check` and `test` hand over."""
+"""`python -m devtools check|test|test-all [ARGUMENTS]`: the entry point of `./qiaotou check` and `test`."""
 
 import sys
 from collections.abc import Sequence

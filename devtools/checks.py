@@ -34,11 +34,11 @@ def check(display: Display) -> int:
 def every_check() -> list[Job]:
     """Return the checks, the longest first."""
     pytest = (*PYTHON, "pytest", "-q", "-p", "no:xdist", "-m", "not slow")
-    halves = enumerate(_halves(REPOSITORY / UNIT), start=1)
+    halves = enumerate(_split_in_two(REPOSITORY / UNIT), start=1)
     return [*(Job(f"unit tests {number}", (*pytest, *half)) for number, half in halves), *STATIC]
 
 
-def _halves(folder: Path) -> list[list[str]]:
+def _split_in_two(folder: Path) -> list[list[str]]:
     """Split the sub-folders of a test folder into two groups that take about equally long.
 
     Two xdist workers would each collect all tests, which takes as long as running a quarter of them.

@@ -86,12 +86,12 @@ _LONGEST_LINE = 500
 
 
 def forms_of(api: dict[str, Any]) -> dict[str, Any]:
-    """Return the address and the fields of each step, by the step's name in its life cycle."""
+    """Return the path and the fields of each step, by the step's name in its life cycle."""
     forms: dict[str, Any] = {}
     for path, operations in api["paths"].items():
         operation = operations.get("post", {})
         if operation.get("operationId") == _MOVES:
-            forms |= dict(_moves(api, path, operation))
+            forms |= dict(_hearing_forms(api, path, operation))
         if not _is_step(path, operation):
             continue
         in_path = [name for name in re.findall(r"{(\w+)}", path) if not name.endswith("_id")]
@@ -104,20 +104,20 @@ def forms_of(api: dict[str, Any]) -> dict[str, Any]:
                 *sorted(
                     (
                         each
-                        for each in _fields(api, _resolved(api, body))
+                        for each in _fields(api, _resolve(api, body))
                         if name not in ("draft_vote", "edit_draft") or each["name"] not in _NOT_OF_A_DRAFT
                     ),
-                    key=_rank,
+                    key=_field_position,
                 ),
             ],
         }
     return forms
 
 
-def _moves(api: dict[str, Any], path: str, operation: dict[str, Any]) -> Iterator[tuple[str, Any]]:
-    """Yield the forms of a hearing's steps that need nothing or a reason."""
-    body = _resolved(api, operation["requestBody"]["content"]["application/json"]["schema"])
-    for step in _resolved(api, body["properties"]["step"])["enum"]:
+def _hearing_forms(api: dict[str, Any], path: str, operation: dict[str, Any]) -> Iterator[tuple[str, Any]]:
+    """Yield the forms of the hearing steps that take no input or only a reason."""
+    body = _resolve(api, operation["requestBody"]["content"]["application/json"]["schema"])
+    for step in _resolve(api, body["properties"]["step"])["enum"]:
         reason = [_field("reason", body["properties"]["reason"], is_required=True)]
         yield (
             f"hearing.{step}",
@@ -130,7 +130,7 @@ def _moves(api: dict[str, Any], path: str, operation: dict[str, Any]) -> Iterato
 
 
 def _is_step(path: str, operation: dict[str, Any]) -> bool:
-    """Return whether an operation belongs to a meeting, drafts a vote, or moves on what has versions."""
+    """Return whether an operation belongs to a meeting, drafts a vote, or changes a versioned resource."""
     is_versioned = any(each.get("name") == "If-Match" for each in operation.get("parameters", ()))
     is_of_meeting = bool(operation) and path.startswith(f"{PREFIX}/conference/")
     if operation.get("operationId") in _WITHOUT_FORM:
@@ -140,8 +140,8 @@ def _is_step(path: str, operation: dict[str, Any]) -> bool:
     return is_named or is_of_meeting or path == f"{PREFIX}/votes" or (is_versioned and has_id)
 
 
-def _resolved(api: dict[str, Any], schema: dict[str, Any]) -> dict[str, Any]:
-    """Return a schema that may be a reference, or one that may be null."""
+def _resolve(api: dict[str, Any], schema: dict[str, Any]) -> dict[str, Any]:
+    """Resolve a schema's reference, and unwrap it if it is nullable."""
     schema = schema.get("anyOf", [schema])[0]
     name = schema.get("$ref", "").rpartition("/")[2]
     return api["components"]["schemas"][name] if name else schema
@@ -152,7 +152,7 @@ def _fields(api: dict[str, Any], schema: dict[str, Any], within: str = "") -> It
     for name, each in schema.get("properties", {}).items():
         if name in _NOT_ASKED:
             continue
-        found, is_required = _resolved(api, each), name in schema.get("required", ())
+        found, is_required = _resolve(api, each), name in schema.get("required", ())
         if "longitude_deg" in found.get("properties", {}):
             yield {"name": name, "kind": "point"}
         elif "properties" in found:
@@ -161,17 +161,17 @@ def _fields(api: dict[str, Any], schema: dict[str, Any], within: str = "") -> It
             yield _field(f"{within}{name}", found, is_required=is_required)
 
 
-def _rank(field: Field) -> int:
+def _field_position(field: Field) -> int:
     return _ORDER.index(field["name"]) if field["name"] in _ORDER else len(_ORDER)
 
 
 def _field(name: str, schema: dict[str, Any], *, is_required: bool) -> Field:
-    field: Field = {"name": name, **_kind(name, schema)}
+    field: Field = {"name": name, **_input_type(name, schema)}
     return {**field, "required": True} if is_required else field
 
 
-def _kind(name: str, schema: dict[str, Any]) -> Field:
-    """Return what a field asks for, with its limits. Raises: ValueError where no form can ask for it."""
+def _input_type(name: str, schema: dict[str, Any]) -> Field:
+    """Return a field's input type and limits. Raises: ValueError if forms do not support the type."""
     form = schema.get("format")
     types = schema["type"] if isinstance(schema["type"], list) else [schema["type"]]
     found: Field = {}
@@ -183,7 +183,7 @@ def _kind(name: str, schema: dict[str, Any]) -> Field:
         case "string" if form in _FORMATS:
             found = {"kind": _FORMATS[form]}
         case "string" if form is None:
-            found = _text(schema)
+            found = _text_field(schema)
         case "boolean":
             found = {"kind": "flag"}
         case "integer":
@@ -195,21 +195,21 @@ def _kind(name: str, schema: dict[str, Any]) -> Field:
     return found
 
 
-def _text(schema: dict[str, Any]) -> Field:
-    """Return a text with the length that its service checks."""
+def _text_field(schema: dict[str, Any]) -> Field:
+    """Return a text field with the length limit that its service enforces."""
     least, most = schema.get("x-minLength", 0), schema.get("x-maxLength", 0)
     limits = {"least": least, "most": most} if most else {}
     return {"kind": "text" if most > _LONGEST_LINE else "line", **limits}
 
 
-def rendered() -> str:
-    """Return the forms as JSON, a field a line."""
+def render_forms() -> str:
+    """Return the forms as JSON, one field per line."""
     forms = forms_of(json.loads(API.read_text(encoding="utf-8")))
-    steps = (f'  "{step}": {_form(forms[step])}' for step in sorted(forms))
+    steps = (f'  "{step}": {_render_form(forms[step])}' for step in sorted(forms))
     return "{\n" + ",\n".join(steps) + "\n}\n"
 
 
-def _form(form: dict[str, Any]) -> str:
+def _render_form(form: dict[str, Any]) -> str:
     fields = ",\n".join(f"    {json.dumps(each)}" for each in form["fields"])
     listed = f"[\n{fields}\n  ]" if fields else "[]"
     fixed = f', "fixed": {json.dumps(form["fixed"])}' if "fixed" in form else ""
@@ -218,7 +218,7 @@ def _form(form: dict[str, Any]) -> str:
 
 def write() -> None:
     """Write the forms beside the component that shows them."""
-    PATH.write_text(rendered(), encoding="utf-8")
+    PATH.write_text(render_forms(), encoding="utf-8")
 
 
 if __name__ == "__main__":

@@ -46,7 +46,7 @@ hours, `wd` working days, `d` days.
 
 
 class Machine(NamedTuple):
-    """One life cycle: its name, a sentence about it, and the module with its table."""
+    """A state machine: its title, a one-sentence summary, and the module with its transition table."""
 
     title: str
     about: str
@@ -85,11 +85,11 @@ def document(machines: Sequence[Machine] = MACHINES) -> str:
 
 
 def diagram(machine: Machine) -> str:
-    """Return a life cycle in Mermaid's language; steps that join the same two states share an edge."""
+    """Return a life cycle as a Mermaid diagram; steps between the same two states share an edge."""
     edges: dict[tuple[str, str], list[str]] = {}
     for row in machine.module.TABLE:
         steps = edges.setdefault((row.source or OUTSIDE, row.target), [])
-        step = _named(row.step) + (f" {_CLOCK}" if row.kind is Trigger.TIMER else "")
+        step = _with_chinese(row.step) + (f" {_CLOCK}" if row.kind is Trigger.TIMER else "")
         if step not in steps:
             steps.append(step)
     states = [state for state in machine.module.State if any(state in edge for edge in edges)]
@@ -97,7 +97,7 @@ def diagram(machine: Machine) -> str:
     return "\n".join(
         [
             "stateDiagram-v2",
-            *(f'    state "{_named(state)}" as {state}' for state in states),
+            *(f'    state "{_with_chinese(state)}" as {state}' for state in states),
             *(f"    {a} --> {b} : {_BREAK.join(steps)}" for (a, b), steps in edges.items()),
             *(f"    {state} --> {OUTSIDE}" for state in states if state not in left),
         ]
@@ -105,17 +105,17 @@ def diagram(machine: Machine) -> str:
 
 
 def rows(machine: Machine) -> Iterator[tuple[str, ...]]:
-    """Yield the rows of the table in words, in their own order."""
+    """Yield the transitions as table rows, in the order of their definition."""
     for row in machine.module.TABLE:
-        chosen = [] if row.when is always else [f"when: {_words(row.when)}"]
+        chosen = [] if row.when is always else [f"when: {_summary_of(row.when)}"]
         yield (
-            _named(row.source) if row.source else "—",
+            _with_chinese(row.source) if row.source else "—",
             row.kind,
-            _named(row.step),
-            _named(row.target),
-            ", ".join(_named(role) for role in type(min(row.roles)) if role in row.roles),
-            _BREAK.join([*chosen, *map(_words, row.guard)]),
-            _BREAK.join(map(_words, row.evidence)),
+            _with_chinese(row.step),
+            _with_chinese(row.target),
+            ", ".join(_with_chinese(role) for role in type(min(row.roles)) if role in row.roles),
+            _BREAK.join([*chosen, *map(_summary_of, row.guard)]),
+            _BREAK.join(map(_summary_of, row.evidence)),
             row.limit,
             f"`{row.emits.type}`" if row.emits else "",
         )
@@ -131,31 +131,31 @@ def _section(machine: Machine) -> str:
         diagram(machine),
         "```",
         "",
-        _line(_COLUMNS),
-        _line(["---"] * len(_COLUMNS)),
-        *map(_line, rows(machine)),
+        _table_row(_COLUMNS),
+        _table_row(["---"] * len(_COLUMNS)),
+        *map(_table_row, rows(machine)),
     ]
     return "\n".join(lines) + "\n"
 
 
-def _line(cells: Iterable[str]) -> str:
+def _table_row(cells: Iterable[str]) -> str:
     return "| " + " | ".join(cell.replace("|", "\\|") for cell in cells) + " |"
 
 
-def _words(condition: Callable[..., Any]) -> str:
+def _summary_of(condition: Callable[..., Any]) -> str:
     """Return the first sentence of a function's docstring."""
     text = inspect.cleandoc(condition.__doc__ or "").partition("Raises:")[0]
     return re.split(r"\.(?:\s|$)", " ".join(text.split()), maxsplit=1)[0]
 
 
-def _named(word: StrEnum) -> str:
-    """Return a word with the Chinese that stands behind it in its enumeration."""
+def _with_chinese(word: StrEnum) -> str:
+    """Return an enum value with the Chinese term from its trailing comment."""
     return f"{word} {chinese_words(type(word)).get(word, '')}".strip()
 
 
 @cache
 def chinese_words(words: type[StrEnum]) -> dict[str, str]:
-    """Return the Chinese of an enumeration's values: the comment behind each, as far as there is one."""
+    """Return the Chinese term of each enum value that has one in a trailing comment."""
     found = re.findall(r'^    \w+ = "([^"]+)"  # ([^#:;(\n]+)', inspect.getsource(words), re.MULTILINE)
     return {value: comment.strip() for value, comment in found}
 

@@ -41,13 +41,13 @@ def main(arguments: Sequence[str]) -> int:
 
 
 def _lines() -> Iterator[str]:
-    for each in sorted(RETENTION, key=lambda kept: kept.period or timedelta.max):
+    for each in sorted(RETENTION, key=lambda rule: rule.period or timedelta.max):
         night = " ☾" if each.since else ""
         yield f"| {each.holds} | {_period(each)} | {each.why} | {each.database}: `{each.table}`{night} |\n"
 
 
-def _period(kept: Kept) -> str:
-    return "for good" if kept.period is None else f"{kept.period.days} days"
+def _period(rule: Kept) -> str:
+    return "for good" if rule.period is None else f"{rule.period.days} days"
 
 
 if __name__ == "__main__":

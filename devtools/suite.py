@@ -1,4 +1,4 @@
-"""`./qiaotou test`: the same parts for a developer and in CI. A test that fails is never run again."""
+"""`./qiaotou test`: runs the same test parts locally and in CI. Failed tests are never retried."""
 
 import re
 import subprocess
@@ -20,7 +20,7 @@ _COUNT = re.compile(r"(\d+) (passed|failed|skipped|error)")
 
 
 def part(name: str, *selection: str, marks: str, workers: int = 2, **variables: str) -> Job:
-    """Return a run of pytest. Each worker takes whole files, and starts servers of its own."""
+    """Return a pytest job. Each worker runs whole files and starts its own servers."""
     spread = ("-n", str(workers), "--dist", "loadfile") if workers > 1 else ()
     return Job(name, (*PYTEST, *spread, "-m", marks, *selection), variables)
 

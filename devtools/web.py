@@ -53,7 +53,7 @@ def stale() -> list[str]:
 
 
 def check() -> list[str]:
-    """Run every check, also after one has failed, and return what is wrong. Raises: OperatorError."""
+    """Run every check, even after a failure, and return the problems found. Raises: OperatorError."""
     prepare()
     problems = []
     for name in CHECKS:

@@ -1,1 +1,1 @@
-"""`./qiaotou fault`: a cell under load whose parts are killed, cut off and poisoned; what became of it."""
+"""`./qiaotou fault`: kills, disconnects and poisons parts of a cell under load, and checks the result."""

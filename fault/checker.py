@@ -93,11 +93,11 @@ def _notes(run: RecordedRun) -> dict[str, int]:
         "cases": len(run.state.cases),
         "cases_of_others": len(run.state.cases) - len(run.op_of),
         "numbers_left_out": reports.missing_numbers(run),
-        "steps_nobody_asked_for": steps.unrequested(run),
-        "steps_of_no_case": steps.without_case(run),
+        "steps_nobody_asked_for": steps.count_unrequested(run),
+        "steps_of_no_case": steps.count_without_case(run),
         "heard_again": len(run.received) - len({(each.department, each.event_id) for each in run.received}),
         "answers_before_a_restore": sum(map(run.may_be_lost, run.entries)),
-        "seals_not_in_the_log_yet": seals.unlogged(run),
+        "seals_not_in_the_log_yet": seals.count_unlogged(run),
     }
 
 

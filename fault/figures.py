@@ -61,17 +61,17 @@ class Goal(NamedTuple):
 
 
 def at_least(name: str, least: float) -> Goal:
-    """Require this much or more."""
+    """Return a goal with a minimum."""
     return Goal(name, f">= {least:,g}", lambda measured: measured >= least)
 
 
 def at_most(name: str, most: float) -> Goal:
-    """Require this much or less, and a measurement."""
+    """Return a goal with a maximum; an unmeasured figure misses it."""
     return Goal(name, f"<= {most:,g}", lambda measured: 0 <= measured <= most)
 
 
 def exactly(name: str, wanted: float) -> Goal:
-    """Require exactly this."""
+    """Return a goal with an exact value."""
     return Goal(name, f"{wanted:,g}", lambda measured: measured == wanted)
 
 
@@ -124,6 +124,6 @@ def goals(*, short: bool) -> tuple[Goal, ...]:
     return (*(_SHORT if short else _WHOLE), *_BOTH)
 
 
-def missed(figures: Figures) -> list[Goal]:
+def missed_goals(figures: Figures) -> list[Goal]:
     """Return the goals that are not met."""
     return [goal for goal in goals(short=figures.short) if not goal.is_met(getattr(figures, goal.name))]

@@ -17,7 +17,7 @@ RESTORES = "restores.jsonl"
 
 
 class Outcome(StrEnum):
-    """What is known of one attempt."""
+    """The outcome of one attempt, as far as the client knows."""
 
     INVOKE = "invoke"  # recorded before the request is sent
     OK = "ok"  # 2xx: it was carried out
@@ -83,7 +83,7 @@ class RestoreRecord(msgspec.Struct, frozen=True, kw_only=True):
     back: float
 
     def may_have_lost(self, at: float) -> bool:
-        """Whether the restored cell may not know what happened at this moment."""
+        """Whether the restore may have lost events from this moment."""
         return self.point < at < self.back
 
 

@@ -35,7 +35,7 @@ class LinkCommand(msgspec.Struct, frozen=True):
 
 
 class Link:
-    """One link, as `fault.proxy.Proxy` describes what can be done to it."""
+    """Controls the proxy of one link; `fault.proxy.Proxy` describes the operations."""
 
     def __init__(self, name: str, send: Callable[[LinkCommand], None]) -> None:
         self.name = name

@@ -28,12 +28,12 @@ OnProgress = Callable[[int, int], None]
 T = TypeVar("T")
 
 
-class _Listed(msgspec.Struct, frozen=True):
+class _CaseListItem(msgspec.Struct, frozen=True):
     case_id: str
 
 
 class _Cases(msgspec.Struct, frozen=True):
-    items: tuple[_Listed, ...]
+    items: tuple[_CaseListItem, ...]
     next_cursor: str | None
 
 
@@ -136,7 +136,7 @@ def read(
     `on_progress(done, total)` is called after each case. Raises: UnreadableError.
     """
     with closing(Api(base, token, retry_for_s=retry_for_s)) as api:
-        listed = dict.fromkeys(_listed(api))
+        listed = dict.fromkeys(_list_case_ids(api))
         wanted = [*listed, *dict.fromkeys(each for each in named if each not in listed)]
         cases: list[FinalCase] = []
         with ThreadPoolExecutor(connections, thread_name_prefix="reading") as pool:
@@ -148,7 +148,7 @@ def read(
         return FinalState(tuple(cases), tuple(_orders(api)), tuple(_leaves(api)))
 
 
-def _listed(api: Api) -> Iterator[str]:
+def _list_case_ids(api: Api) -> Iterator[str]:
     cursor: str | None = ""
     while cursor is not None:
         position = {"cursor": cursor} if cursor else {}

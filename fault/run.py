@@ -7,7 +7,7 @@ from pathlib import Path
 
 from fault.deliveries import Deliveries
 from fault.display import ProgressLine
-from fault.faults.fault import Facts, Fault
+from fault.faults.fault import Fault, Measurements
 from fault.figures import NEVER
 from fault.history import FAULTS, InjectedFault, Log, received_messages
 from fault.inconsistencies import Inconsistencies, find_inconsistencies
@@ -56,7 +56,7 @@ class Results:
 
 
 class Run:
-    """One run on one target."""
+    """Runs the phases of a fault run on one target."""
 
     def __init__(
         self,
@@ -142,9 +142,9 @@ class Run:
             facts=dict(facts),
         )
 
-    def _heal(self, fault: Fault) -> tuple[Facts, float]:
+    def _heal(self, fault: Fault) -> tuple[Measurements, float]:
         """End a fault; return its facts and the seconds until the first delivery."""
-        facts: Facts = {}
+        facts: Measurements = {}
         try:
             facts = fault.heal(self.target)
         except Exception as error:  # noqa: BLE001 - as above
@@ -275,7 +275,7 @@ class Run:
 
 
 def unexpected_exits(
-    before: Mapping[str, int], after: Mapping[str, int], fault: Fault, facts: Facts
+    before: Mapping[str, int], after: Mapping[str, int], fault: Fault, facts: Measurements
 ) -> list[str]:
     """Return the processes that have another pid although the fault was not meant to end them."""
     expected = {fault.component, fault.name.rpartition(" ")[2]}
@@ -284,8 +284,8 @@ def unexpected_exits(
     return [name for name, pid in after.items() if pid != before[name] and name not in expected]
 
 
-def shortfalls(facts: Facts) -> list[str]:
-    """Return in words where a fault found fewer than it had to."""
+def shortfalls(facts: Measurements) -> list[str]:
+    """Describe each measurement of a fault that is below its expected count."""
     return [
         f"of {facts[wanted]} {wanted} {facts.get(found, 0)} {found}"
         for wanted, found in _EQUAL_FACTS

@@ -33,7 +33,7 @@ FOLDER = REPOSITORY / "var" / "fault"
 
 
 class Options(NamedTuple):
-    """What kind of run was requested."""
+    """The command-line options of a fault run."""
 
     seed: int
     short: bool
@@ -58,7 +58,7 @@ def run_faults(options: Options, display: Display) -> Figures:
             run = Run(
                 target, loops, deliveries, scale=SHORT if options.short else WHOLE, line=line, folder=folder
             )
-            _phases(run, options, participants.departments)
+            _run_phases(run, options, participants.departments)
             line.phase("judging 判定")
             verdict = read_and_check(
                 folder, api_url(target.cell), participants.dispatcher, on_progress=line.cases_read
@@ -82,7 +82,7 @@ def _delete_earlier_run(folder: Path) -> None:
         history.unlink()
 
 
-def _phases(run: Run, options: Options, departments: Iterable[str]) -> None:
+def _run_phases(run: Run, options: Options, departments: Iterable[str]) -> None:
     run.calm()
     run.prune()
     run.storm(plan(run.target.random, short=options.short))
@@ -128,7 +128,7 @@ def _figures(
         **inconsistencies._asdict(),
         parked=round(_sum(results.faults, "parked") / poison, 4) if poison else -1.0,
         exits=int(_maximum(results.faults, "exits", otherwise=-1)),
-        exits_too_many=sum(map(exits_too_many, results.faults)),
+        exits_too_many=sum(map(excess_exits, results.faults)),
         outbox_lag_p99_s=round(results.outbox_lag_p99_s, 3),
         pruned=results.pruned,
         backlog=results.backlog,
@@ -162,8 +162,8 @@ def first_delivery_of(fault: InjectedFault) -> float:
     return NEVER if fault.first_delivery_s is None else fault.first_delivery_s
 
 
-def exits_too_many(fault: InjectedFault) -> int:
-    """Return how many exits a message has caused beyond its allowance."""
+def excess_exits(fault: InjectedFault) -> int:
+    """Return how many more process exits a poison message caused than are allowed."""
     return max(0, int(fault.facts.get("exits", 0)) - int(fault.facts.get("allowed_exits", 0)))
 
 

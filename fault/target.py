@@ -1,4 +1,4 @@
-"""What faults are injected into: a cell with its servers, processes and links."""
+"""The target of fault injection: a cell with its servers, processes and links."""
 
 import os
 import signal

@@ -90,10 +90,10 @@ def metric_sum(text: str, name: str) -> float:
     """
     if f"# TYPE {name} " not in text:
         raise LookupError(name)
-    return sum(float(line.rpartition(" ")[2]) for line in text.splitlines() if _is_of(line, name))
+    return sum(float(line.rpartition(" ")[2]) for line in text.splitlines() if _is_sample_of(line, name))
 
 
-def _is_of(line: str, name: str) -> bool:
+def _is_sample_of(line: str, name: str) -> bool:
     return line.startswith((f"{name}{{", f"{name} "))
 
 

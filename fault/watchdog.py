@@ -16,7 +16,7 @@ TIMEOUT_S = 30.0
 
 
 class Watchdog:
-    """Keeps the longest wait for an answer; a refusal or a broken connection counts as one."""
+    """Records the longest wait for a response; a refusal or a broken connection counts as a response."""
 
     def __init__(self, target: Target, token: str) -> None:
         self._cell = target.cell

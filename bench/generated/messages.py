@@ -1,9 +1,9 @@
-"""What notify and governance keep of generated cases: messages, and what waits for the conference. Pure."""
+"""The notifications and conference agenda items of generated cases. Pure."""
 
 from collections.abc import Iterator
 from uuid import UUID, uuid5
 
-from bench.generated.timelines import Life
+from bench.generated.timelines import CaseRecords
 from services.governance.meeting.lifecycle import State as ItemState
 from services.governance.meeting.meeting import Item, item_id_of
 from services.intake.case.lifecycle import State, Step
@@ -28,7 +28,7 @@ _HEARD = {
 }
 
 
-def messages_of(life: Life) -> Iterator[NewMessage]:
+def messages_of(life: CaseRecords) -> Iterator[NewMessage]:
     """Yield the messages to a case's reporter, oldest first."""
     case = life.case
     for entry in life.entries if case.reporter_id is not None else ():
@@ -38,8 +38,8 @@ def messages_of(life: Life) -> Iterator[NewMessage]:
             yield NewMessage(_event_id(case.case_id, entry.position), note)
 
 
-def item_of(life: Life) -> Item | None:
-    """Return what waits for the joint conference, None where the case does not."""
+def item_of(life: CaseRecords) -> Item | None:
+    """Return a case's agenda item for the joint conference, or None if it has none."""
     case = life.case
     if case.state is not State.AWAITING_CONFERENCE:
         return None

@@ -1,4 +1,4 @@
-"""The work orders of generated cases, as dispatch keeps them. Pure."""
+"""The work orders of generated cases, as dispatch stores them. Pure."""
 
 from datetime import datetime, timedelta
 from random import Random
@@ -36,8 +36,8 @@ _GRANTED = timedelta(days=5)
 _RETURNED, _ASKED = 0.1, 0.1
 
 
-class Task(NamedTuple):
-    """An order with everything that dispatch keeps of it."""
+class OrderRecords(NamedTuple):
+    """An order with all related records that dispatch stores."""
 
     order: WorkOrder
     memory: CaseRecord
@@ -45,8 +45,8 @@ class Task(NamedTuple):
     result: Result | None
 
 
-def task_of(case: Case, limit: str, random: Random) -> Task | None:
-    """Return the work order of a case, None where no department has had it."""
+def order_records_of(case: Case, limit: str, random: Random) -> OrderRecords | None:
+    """Return the work order of a case, or None if it was never dispatched."""
     state = _STATES.get(case.state)
     if state is None or case.lead is None or case.category is None:
         return None
@@ -87,7 +87,9 @@ def task_of(case: Case, limit: str, random: Random) -> Task | None:
         emitted=3 if done else 1,
         version=3 if done else 1,
     )
-    return Task(order, _memory(order, case), _deadline(order, term), _result(order, case) if done else None)
+    return OrderRecords(
+        order, _memory(order, case), _deadline(order, term), _result(order, case) if done else None
+    )
 
 
 def _memory(order: WorkOrder, case: Case) -> CaseRecord:

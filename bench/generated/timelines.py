@@ -1,4 +1,4 @@
-"""The whole lives of generated cases, in intake: timelines, time limits and seals. Pure."""
+"""Intake's records of generated cases: timelines, time limits and seals. Pure."""
 
 from datetime import datetime, timedelta
 from random import Random
@@ -57,8 +57,8 @@ _UNSORTED = {"category": None, "kind": None, "urgency": None, "lead": None, "ord
 _RESTS = timedelta(days=15)
 
 
-class Life(NamedTuple):
-    """A case with everything that intake keeps of it."""
+class CaseRecords(NamedTuple):
+    """A case with all related records that intake stores."""
 
     case: Case
     entries: tuple[Entry, ...]
@@ -66,10 +66,10 @@ class Life(NamedTuple):
     seal: Seal | None
 
 
-def life_of(case: Case, calendar: Calendar, random: Random, *, now: datetime) -> Life:
-    """Return the life of a generated case up to now.
+def case_records_of(case: Case, calendar: Calendar, random: Random, *, now: datetime) -> CaseRecords:
+    """Return the records of a generated case up to `now`.
 
-    A third of the lately checked ones are closed, and a tenth of the others wait for the joint conference.
+    A third of the recently checked cases are closed, and a tenth of the others wait for the joint conference.
     """
     changes: dict[str, object] = {"updated_at": min(case.updated_at, now)}
     changes["state_since"] = changes["updated_at"]
@@ -85,7 +85,7 @@ def life_of(case: Case, calendar: Calendar, random: Random, *, now: datetime) ->
     entries = _entries(case)
     case = msgspec.structs.replace(case, version=len(entries))
     if case.archived_at is None:
-        return Life(case, entries, _wait(case, calendar, now), None)
+        return CaseRecords(case, entries, _time_limit(case, calendar, now), None)
     seal = compute_seal(
         case_id=case.case_id,
         number=case.number,
@@ -95,7 +95,7 @@ def life_of(case: Case, calendar: Calendar, random: Random, *, now: datetime) ->
         salt=random.randbytes(SALT_BYTES),
         now=case.archived_at,
     )
-    return Life(msgspec.structs.replace(case, seal=seal.seal), entries, None, seal)
+    return CaseRecords(msgspec.structs.replace(case, seal=seal.seal), entries, None, seal)
 
 
 def _entries(case: Case) -> tuple[Entry, ...]:
@@ -133,8 +133,8 @@ def _details(case: Case) -> dict[Step, dict[str, str]]:
     }
 
 
-def _wait(case: Case, calendar: Calendar, now: datetime) -> Wait | None:
-    """Return the limit of its state, of which everybody has been reminded."""
+def _time_limit(case: Case, calendar: Calendar, now: datetime) -> Wait | None:
+    """Return the time limit of a case's state, with all reminders marked as sent."""
     wait = None if case.aside_at or case.closed_at else wait_of(case, calendar)
     if wait is None or now < wait.yellow_at:
         return wait

@@ -23,7 +23,7 @@ class DemoAccount(NamedTuple):
 
 def demo_accounts(places: Iterable[Place], departments: Iterable[Department]) -> Iterator[DemoAccount]:
     """Yield the demo accounts for these places and departments."""
-    yield from _of_district()
+    yield from _district_accounts()
     for place in places:
         if place.tier is Tier.COMMUNITY:
             for login, number in (("clerk", ""), ("clerk2", "二"), ("clerk3", "三")):
@@ -49,7 +49,7 @@ def demo_accounts(places: Iterable[Place], departments: Iterable[Department]) ->
         )
 
 
-def _of_district() -> Iterator[DemoAccount]:
+def _district_accounts() -> Iterator[DemoAccount]:
     yield demo_account(RESIDENT, "居民", Role.RESIDENT, community=SETTLED)
     yield demo_account("hotline", "热线", Role.HOTLINE)
     yield demo_account("dispatcher", "区指导中心调度员", Role.DISPATCHER)
@@ -66,7 +66,7 @@ def demo_account(
     grid: str | None = None,
     department: str | None = None,
 ) -> DemoAccount:
-    """Return an account whose id follows from its login."""
+    """Return an account whose id is derived from its login."""
     account = Account(
         account_id=account_id_of(login),
         display_name=name,

@@ -32,7 +32,7 @@ OFFICE_STAFF = tuple(f"staff{number}-{OFFICE}" for number in range(1, 24))
 
 
 def places(today: list[Place]) -> list[Place]:
-    """Return the places as they were, given those of today."""
+    """Return the places before the reform, derived from the current ones."""
     district = next(each.code for each in today if each.tier is Tier.DISTRICT)
     units = [(code, f"{zh}社区(虚构)", f"{en} community (fictional)") for code, (zh, en, *_) in OLD.items()]
     old = [

@@ -67,7 +67,7 @@ def homes(households: Iterable[Place]) -> Iterator[Home]:
 
 
 def visitor_of(households: Iterable[Place]) -> Resident:
-    """Return the person behind the account that visitors try, who lives in the last household."""
+    """Return the resident of the demo's trial account, who lives in the last household."""
     *_, place = (each for each in households if each.code.startswith(_VISITED))
     person_id = account_id_of(RESIDENT)
     residence = Residence(

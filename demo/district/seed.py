@@ -1,4 +1,4 @@
-"""`python -m demo.district.seed [--amendments FILE]`: loads a demo or test cell. Can be repeated."""
+"""`python -m demo.district.seed [--amendments FILE]`: seeds a demo or test cell. Idempotent."""
 
 import sys
 from collections.abc import Sequence

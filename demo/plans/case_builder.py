@@ -20,7 +20,7 @@ _LATE_CHOICES = 6
 
 
 class ReportDetails(NamedTuple):
-    """Who reports what, and where. `categorised`: the reporter names the category."""
+    """The reporter, subject and location of a report. `categorised`: the reporter gives the category."""
 
     key: str
     matter: Matter
@@ -79,7 +79,7 @@ class CaseBuilder:
 
     @property
     def now(self) -> str:
-        """The time of the current slot as the API takes it, never later than the action that contains it."""
+        """The current slot's time in the API's format, never later than the action that contains it."""
         return self.slots[min(self.slot, len(self.slots) - 1)].at.isoformat()
 
     @property
@@ -126,15 +126,15 @@ class CaseBuilder:
         )
 
     def wait(self, fewest: int = 1, most: int = 1) -> None:
-        """Move on by some slots, their number drawn at random."""
+        """Advance by a random number of slots."""
         self.slot = self.slots.after(self.slot, self.rng.randint(fewest, most))
 
     def wait_for_working_slots(self, fewest: int = 1, most: int = 1) -> None:
-        """Move on by some slots in working hours, their number drawn at random."""
+        """Advance by a random number of slots in working hours."""
         self.slot = self.slots.working_after(self.slot, self.rng.randint(fewest, most))
 
     def wait_until(self, day: date) -> None:
-        """Move on to the first slot of a day."""
+        """Advance to the first slot of a day."""
         after = self.slots.between(day, day + DAY)
         self.slot = after[0] if after else len(self.slots)
 
@@ -154,7 +154,7 @@ class CaseBuilder:
             self._due = working_time.due(at, limit or self.matter.limit, self.slots.calendar).at
 
     def set_due_on(self, day: date) -> None:
-        """Make the order due on a day that somebody has decided."""
+        """Set the order's due date explicitly."""
         self._due = self.slots.calendar.moment(day.toordinal(), self.slots.calendar.hours.closing)
 
     def extend_due(self, days: int) -> None:
@@ -163,7 +163,7 @@ class CaseBuilder:
             self._due = working_time.extended(self._due, days, self.matter.limit, self.slots.calendar).at
 
     def wait_until_done(self, *, late: bool) -> None:
-        """Move on to a slot within the time limit, or soon after it."""
+        """Advance to a slot within the time limit or, if `late`, soon after it."""
         due = self._due
         if due is None or self.slot >= len(self.slots):
             return

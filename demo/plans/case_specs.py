@@ -46,19 +46,19 @@ def case_specs(
     volumes: Mapping[str, Volume], matters: Matters, *, scale: float, rng_of: RngOf
 ) -> Iterator[CaseSpec]:
     """Yield all cases except duplicates, which are derived from planned ones."""
-    yield from _headline(volumes, matters, scale=scale, rng=rng_of("the five"))
+    yield from _headline_specs(volumes, matters, scale=scale, rng=rng_of("the five"))
     for community, volume in volumes.items():
         rng = rng_of(community)
         if community not in REFORMED:
-            yield from _elsewhere(community, volume, matters, rng)
-        yield from _found_by_others(community, volume, matters, rng)
-        yield from _disputes(community, volume, matters, rng)
-        yield from _backlog(community, volume, matters)
-        yield from _settled_on_spot(community, volume, matters)
-        yield from _cancelled(community, volume, matters)
+            yield from _other_community_specs(community, volume, matters, rng)
+        yield from _other_reporter_specs(community, volume, matters, rng)
+        yield from _dispute_specs(community, volume, matters, rng)
+        yield from _backlog_specs(community, volume, matters)
+        yield from _on_spot_specs(community, volume, matters)
+        yield from _cancelled_specs(community, volume, matters)
 
 
-def _headline(
+def _headline_specs(
     volumes: Mapping[str, Volume], matters: Matters, *, scale: float, rng: Random
 ) -> Iterator[CaseSpec]:
     """Specify the cases of the five communities together, so that the shares of the scenarios are exact."""
@@ -71,7 +71,9 @@ def _headline(
         yield CaseSpec(f"o{place:04d}", left[place], CountedAs.HEADLINE, still.scenario, choice)
 
 
-def _elsewhere(community: str, volume: Volume, matters: Matters, rng: Random) -> Iterator[CaseSpec]:
+def _other_community_specs(
+    community: str, volume: Volume, matters: Matters, rng: Random
+) -> Iterator[CaseSpec]:
     scenarios = [
         *scenario_mix.elsewhere_closed(volume.reported - volume.open, rng),
         *(still.scenario for still in scenario_mix.elsewhere_open(volume.open, rng)),
@@ -80,13 +82,15 @@ def _elsewhere(community: str, volume: Volume, matters: Matters, rng: Random) ->
         yield CaseSpec(f"e-{community}-{place:04d}", community, CountedAs.HEADLINE, scenario, matters.usual())
 
 
-def _found_by_others(community: str, volume: Volume, matters: Matters, rng: Random) -> Iterator[CaseSpec]:
+def _other_reporter_specs(
+    community: str, volume: Volume, matters: Matters, rng: Random
+) -> Iterator[CaseSpec]:
     for place, scenario in enumerate(scenario_mix.others_closed(volume.found, rng)):
         key = f"f-{community}-{place:04d}"
         yield CaseSpec(key, community, CountedAs.OTHERS, scenario, matters.usual(), _OTHERS)
 
 
-def _disputes(community: str, volume: Volume, matters: Matters, rng: Random) -> Iterator[CaseSpec]:
+def _dispute_specs(community: str, volume: Volume, matters: Matters, rng: Random) -> Iterator[CaseSpec]:
     in_progress = open_scenarios.SCENARIOS["in progress"]
     left = min(volume.disputes_open, volume.disputes)
     scenarios = [*scenario_mix.disputes_closed(volume.disputes - left, rng), *[in_progress] * left]
@@ -95,7 +99,7 @@ def _disputes(community: str, volume: Volume, matters: Matters, rng: Random) -> 
         yield CaseSpec(key, community, CountedAs.DISPUTE, scenario, matters.of(DISPUTES), _OF_DISPUTES)
 
 
-def _backlog(community: str, volume: Volume, matters: Matters) -> Iterator[CaseSpec]:
+def _backlog_specs(community: str, volume: Volume, matters: Matters) -> Iterator[CaseSpec]:
     left = min(volume.backlog_open, volume.backlog)
     scenarios = [*[STRAIGHT] * (volume.backlog - left), *[open_scenarios.SCENARIOS["given more time"]] * left]
     for place, scenario in enumerate(scenarios):
@@ -103,14 +107,14 @@ def _backlog(community: str, volume: Volume, matters: Matters) -> Iterator[CaseS
         yield CaseSpec(key, community, CountedAs.PETITION, scenario, choice, _CLERKS, _FIRST_WEEK)
 
 
-def _settled_on_spot(community: str, volume: Volume, matters: Matters) -> Iterator[CaseSpec]:
+def _on_spot_specs(community: str, volume: Volume, matters: Matters) -> Iterator[CaseSpec]:
     small = [each for each in matters.usual() if each.small]
     for place in range(volume.spot):
         key = f"s-{community}-{place:04d}"
         yield CaseSpec(key, community, CountedAs.SPOT, open_scenarios.SCENARIOS["settled on the spot"], small)
 
 
-def _cancelled(community: str, volume: Volume, matters: Matters) -> Iterator[CaseSpec]:
+def _cancelled_specs(community: str, volume: Volume, matters: Matters) -> Iterator[CaseSpec]:
     scenarios = [
         *[open_scenarios.SCENARIOS["withdrawn"]] * volume.withdrawn,
         *[open_scenarios.SCENARIOS["given up"]] * volume.given_up,

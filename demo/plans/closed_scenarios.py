@@ -31,27 +31,27 @@ _LONG = (BEGIN, END - timedelta(days=30))
 _FEW_DAYS = 5
 
 
-def _straight(case: CaseBuilder) -> None:
+def _standard_flow(case: CaseBuilder) -> None:
     report_and_classify(case)
     sign_and_complete(case)
     check_and_close(case)
 
 
-def _anonymous(case: CaseBuilder) -> None:
+def _anonymous_report(case: CaseBuilder) -> None:
     report_and_classify(case)
     sign_and_complete(case)
     steps.pass_check(case)
     archive_sometimes(case)
 
 
-def _returned(case: CaseBuilder) -> None:
+def _order_returned(case: CaseBuilder) -> None:
     report_and_classify(case)
     return_and_redirect(case)
     sign_and_complete(case)
     check_and_close(case)
 
 
-def _returned_twice(case: CaseBuilder) -> None:
+def _order_returned_twice(case: CaseBuilder) -> None:
     report_and_classify(case)
     return_and_redirect(case)
     steps.return_(case, CENTRE)
@@ -60,7 +60,7 @@ def _returned_twice(case: CaseBuilder) -> None:
     check_and_close(case)
 
 
-def _recalled(case: CaseBuilder) -> None:
+def _order_recalled(case: CaseBuilder) -> None:
     report_and_classify(case)
     steps.sign(case)
     steps.recall(case)
@@ -69,7 +69,7 @@ def _recalled(case: CaseBuilder) -> None:
     check_and_close(case)
 
 
-def _extended(case: CaseBuilder) -> None:
+def _extension_granted(case: CaseBuilder) -> None:
     report_and_classify(case)
     steps.sign(case)
     extend(case)
@@ -77,7 +77,7 @@ def _extended(case: CaseBuilder) -> None:
     check_and_close(case)
 
 
-def _not_extended(case: CaseBuilder) -> None:
+def _extension_denied(case: CaseBuilder) -> None:
     report_and_classify(case)
     steps.sign(case)
     steps.ask_extension(case, 1)
@@ -86,30 +86,30 @@ def _not_extended(case: CaseBuilder) -> None:
     check_and_close(case)
 
 
-def _suspended(case: CaseBuilder) -> None:
+def _suspension_ended_early(case: CaseBuilder) -> None:
     report_and_classify(case)
     steps.sign(case)
     until = suspend(case, _SUSPENDED_DAYS, case.rng.choice(_REASONS))
     case.wait_until(until - case.rng.randint(1, 3) * DAY)
     steps.resume(case)
-    _soon_done(case)
+    _complete_soon(case)
 
 
-def _suspended_until(case: CaseBuilder) -> None:
+def _suspension_until_review(case: CaseBuilder) -> None:
     report_and_classify(case)
     steps.sign(case)
     # The order resumes by itself on the day of the review.
     case.wait_until(suspend(case, _SUSPENDED_DAYS, case.rng.choice(_REASONS)))
-    _soon_done(case)
+    _complete_soon(case)
 
 
-def _soon_done(case: CaseBuilder) -> None:
+def _complete_soon(case: CaseBuilder) -> None:
     case.wait_for_working_slots(1, 2)
     steps.complete(case)
     check_and_close(case)
 
 
-def _not_suspended(case: CaseBuilder) -> None:
+def _suspension_denied(case: CaseBuilder) -> None:
     report_and_classify(case)
     steps.sign(case)
     steps.ask_suspension(case, SuspensionReason.THIRD_PARTY, case.today + case.rng.randint(5, 20) * DAY)
@@ -118,7 +118,7 @@ def _not_suspended(case: CaseBuilder) -> None:
     check_and_close(case)
 
 
-def _reworked(case: CaseBuilder) -> None:
+def _rework_after_failed_check(case: CaseBuilder) -> None:
     report_and_classify(case)
     sign_and_complete(case)
     steps.fail_check(case)
@@ -126,7 +126,7 @@ def _reworked(case: CaseBuilder) -> None:
     check_and_close(case)
 
 
-def _dissatisfied(times: int) -> Callable[[CaseBuilder], None]:
+def _reporter_dissatisfied(times: int) -> Callable[[CaseBuilder], None]:
     def build(case: CaseBuilder) -> None:
         report_and_classify(case)
         dissatisfied_rounds(case, times)
@@ -136,7 +136,7 @@ def _dissatisfied(times: int) -> Callable[[CaseBuilder], None]:
     return build
 
 
-def _adopted(case: CaseBuilder) -> None:
+def _conference_adopts(case: CaseBuilder) -> None:
     report_and_classify(case)
     dissatisfied_rounds(case, 3)
     steps.adopt(case, case.today + 21 * DAY)
@@ -144,13 +144,13 @@ def _adopted(case: CaseBuilder) -> None:
     check_and_close(case)
 
 
-def _declined(case: CaseBuilder) -> None:
+def _conference_declines(case: CaseBuilder) -> None:
     report_and_classify(case)
     dissatisfied_rounds(case, 3)
     steps.decline(case)
 
 
-def _unreachable(case: CaseBuilder) -> None:
+def _reporter_unreachable(case: CaseBuilder) -> None:
     report_and_classify(case)
     sign_and_complete(case)
     steps.pass_check(case)
@@ -158,7 +158,7 @@ def _unreachable(case: CaseBuilder) -> None:
     steps.unreachable(case)
 
 
-def _asked(case: CaseBuilder) -> None:
+def _details_requested(case: CaseBuilder) -> None:
     steps.report(case)
     steps.ask(case)
     steps.answer(case)
@@ -167,7 +167,7 @@ def _asked(case: CaseBuilder) -> None:
     check_and_close(case)
 
 
-def _together(case: CaseBuilder) -> None:
+def _co_handler_completes(case: CaseBuilder) -> None:
     other = other_department(case.lead)
     steps.report(case)
     steps.classify(case, other)
@@ -177,7 +177,7 @@ def _together(case: CaseBuilder) -> None:
     check_and_close(case)
 
 
-def _alone_after_all(case: CaseBuilder) -> None:
+def _co_handler_excused(case: CaseBuilder) -> None:
     other = other_department(case.lead)
     steps.report(case)
     steps.classify(case, other)
@@ -187,7 +187,7 @@ def _alone_after_all(case: CaseBuilder) -> None:
     check_and_close(case)
 
 
-def _reopened(by: str | None = None) -> Callable[[CaseBuilder], None]:
+def _case_reopened(by: str | None = None) -> Callable[[CaseBuilder], None]:
     def build(case: CaseBuilder) -> None:
         report_and_classify(case)
         sign_and_complete(case)
@@ -203,29 +203,31 @@ def _reopened(by: str | None = None) -> Callable[[CaseBuilder], None]:
 SCENARIOS: dict[str, Scenario] = {
     each.name: each
     for each in (
-        Scenario("straight", _straight),
-        Scenario("anonymous", _anonymous, anonymous=True),
-        Scenario("returned", _returned),
+        Scenario("straight", _standard_flow),
+        Scenario("anonymous", _anonymous_report, anonymous=True),
+        Scenario("returned", _order_returned),
         Scenario(
-            "returned twice", _returned_twice, lambda matter: other_department(matter.department) != CENTRE
+            "returned twice",
+            _order_returned_twice,
+            lambda matter: other_department(matter.department) != CENTRE,
         ),
-        Scenario("recalled", _recalled, limit_at_least(1)),
-        Scenario("extended", _extended, limit_at_least(3)),
-        Scenario("not extended", _not_extended, limit_at_least(3)),
-        Scenario("suspended", _suspended, limit_at_least(5)),
-        Scenario("suspended until", _suspended_until, limit_at_least(5)),
-        Scenario("not suspended", _not_suspended, limit_at_least(5)),
-        Scenario("reworked", _reworked),
-        Scenario("dissatisfied", _dissatisfied(1)),
-        Scenario("dissatisfied twice", _dissatisfied(2), period=_LONG),
-        Scenario("adopted", _adopted, limit_at_most(_FEW_DAYS), period=_LONG),
-        Scenario("declined", _declined, limit_at_most(_FEW_DAYS), period=_LONG),
-        Scenario("unreachable", _unreachable),
-        Scenario("asked", _asked, categorised=False),
-        Scenario("together", _together, limit_at_least(1), categorised=False),
-        Scenario("alone after all", _alone_after_all, limit_at_least(1), categorised=False),
-        Scenario("reopened", _reopened()),
-        Scenario("reopened by the inspector", _reopened(INSPECTOR)),
+        Scenario("recalled", _order_recalled, limit_at_least(1)),
+        Scenario("extended", _extension_granted, limit_at_least(3)),
+        Scenario("not extended", _extension_denied, limit_at_least(3)),
+        Scenario("suspended", _suspension_ended_early, limit_at_least(5)),
+        Scenario("suspended until", _suspension_until_review, limit_at_least(5)),
+        Scenario("not suspended", _suspension_denied, limit_at_least(5)),
+        Scenario("reworked", _rework_after_failed_check),
+        Scenario("dissatisfied", _reporter_dissatisfied(1)),
+        Scenario("dissatisfied twice", _reporter_dissatisfied(2), period=_LONG),
+        Scenario("adopted", _conference_adopts, limit_at_most(_FEW_DAYS), period=_LONG),
+        Scenario("declined", _conference_declines, limit_at_most(_FEW_DAYS), period=_LONG),
+        Scenario("unreachable", _reporter_unreachable),
+        Scenario("asked", _details_requested, categorised=False),
+        Scenario("together", _co_handler_completes, limit_at_least(1), categorised=False),
+        Scenario("alone after all", _co_handler_excused, limit_at_least(1), categorised=False),
+        Scenario("reopened", _case_reopened()),
+        Scenario("reopened by the inspector", _case_reopened(INSPECTOR)),
     )
 }
 STRAIGHT = SCENARIOS["straight"]

@@ -37,7 +37,7 @@ _EVERYBODY: Reporters = ((WORKER, 50), (RESIDENT, 40), (HOTLINE, 10))
 
 
 class Group(NamedTuple):
-    """So many cases that have come equally far."""
+    """A number of cases that have reached the same step."""
 
     number: int
     scenario: Scenario
@@ -45,17 +45,17 @@ class Group(NamedTuple):
 
 
 def last_days(now: datetime, data: ReferenceData) -> Plan:
-    """Return some fifty cases of the last working days, several at each of the six steps."""
+    """Return about fifty cases from the last working days, several at each of the six steps."""
     slots = Slots.until(Calendar.of(data.years), now, working_days=WORKING_DAYS)
     whole = District.of(data, slots)
     few = {code: whole.grids[code][: 1 if code == _FIRST else _GRIDS_OF_EACH] for code in REFORMED}
     groups = [group for group in _GROUPS for _ in range(group.number)]
-    cases = [_case(number, group, whole._replace(grids=few)) for number, group in enumerate(groups)]
+    cases = [_plan_case(number, group, whole._replace(grids=few)) for number, group in enumerate(groups)]
     return Plan(SEED, 1.0, slots, tuple(sorted(cases, key=lambda each: (each.report_slot, each.key))))
 
 
-def _case(number: int, group: Group, district: District) -> PlannedCase:
-    """Plan one case; it begins as late as its course allows, or a little earlier."""
+def _plan_case(number: int, group: Group, district: District) -> PlannedCase:
+    """Plan one case; it begins as late as its scenario allows, or a little earlier."""
     rng = Random(f"{SEED} last days {number}")
     community, matters = _COMMUNITIES[number % len(_COMMUNITIES)], district.matters.usual()
     spec = CaseSpec(
@@ -71,7 +71,7 @@ def _case(number: int, group: Group, district: District) -> PlannedCase:
     raise AssertionError(f"no day fits the scenario {group.scenario.name}")
 
 
-def _ask(case: CaseBuilder) -> None:
+def _report_and_request_details(case: CaseBuilder) -> None:
     steps.report(case)
     steps.ask(case)
 
@@ -86,8 +86,8 @@ def _archive(case: CaseBuilder) -> None:
     steps.archive(case)
 
 
-def _through(*course: Step) -> Step:
-    """Return a case's course from its report through these steps."""
+def _scenario_through(*course: Step) -> Step:
+    """Return a scenario that reports a case and then takes these steps."""
 
     def build(case: CaseBuilder) -> None:
         report_and_classify(case)
@@ -97,23 +97,25 @@ def _through(*course: Step) -> Step:
     return build
 
 
-def _in_the_streets(matter: Matter) -> bool:
+def _is_street_matter(matter: Matter) -> bool:
     return matter.group in _STREETS
 
 
-def _shown_by_papers(matter: Matter) -> bool:
-    """Whether its result needs no photo: a drawn one would be no district's."""
+def _has_paper_evidence(matter: Matter) -> bool:
+    """Whether the result needs no photo; a drawn photo would look unrealistic."""
     return not matter.visible
 
 
 _COURSE = (steps.sign, _complete, steps.pass_check, steps.satisfied, _archive)
 _GROUPS = (
     Group(6, Scenario("reported", steps.report, categorised=False), _OTHERS),
-    Group(2, Scenario("asked", _ask, categorised=False), _RESIDENTS),
-    Group(8, Scenario("offered", _through(), fits=_in_the_streets), _OTHERS),
-    Group(10, Scenario("signed", _through(*_COURSE[:1]), fits=_in_the_streets), _OTHERS),
+    Group(2, Scenario("asked", _report_and_request_details, categorised=False), _RESIDENTS),
+    Group(8, Scenario("offered", _scenario_through(), fits=_is_street_matter), _OTHERS),
+    Group(10, Scenario("signed", _scenario_through(*_COURSE[:1]), fits=_is_street_matter), _OTHERS),
     *(
-        Group(number, Scenario(name, _through(*_COURSE[:length]), fits=_shown_by_papers), _EVERYBODY)
+        Group(
+            number, Scenario(name, _scenario_through(*_COURSE[:length]), fits=_has_paper_evidence), _EVERYBODY
+        )
         for length, (name, number) in enumerate(
             (("answered", 7), ("checked", 6), ("closed", 7), ("archived", 6)), start=2
         )

@@ -38,10 +38,10 @@ class Location(NamedTuple):
         return {"longitude_deg": self.longitude_deg, "latitude_deg": self.latitude_deg}
 
     def nearby(self, rng: Random) -> dict[str, float]:
-        """Return the coordinates of somebody who checks the place."""
+        """Return random coordinates nearby, for the person who checks the place."""
         return {
-            "longitude_deg": _moved(self.longitude_deg, _NEAR_DEG, rng),
-            "latitude_deg": _moved(self.latitude_deg, _NEAR_DEG, rng),
+            "longitude_deg": _jitter(self.longitude_deg, _NEAR_DEG, rng),
+            "latitude_deg": _jitter(self.latitude_deg, _NEAR_DEG, rng),
         }
 
 
@@ -58,7 +58,9 @@ def grids_of(places: Iterable[Place]) -> list[Grid]:
         Grid(
             grid=each.code,
             community=str(each.parent),
-            buildings=tuple(buildings.get(each.code) or _made_up(names[str(each.parent)], each.code)),
+            buildings=tuple(
+                buildings.get(each.code) or _invent_buildings(names[str(each.parent)], each.code)
+            ),
             longitude_deg=each.longitude_deg,
             latitude_deg=each.latitude_deg,
         )
@@ -73,17 +75,17 @@ def location_in(grid: Grid, rng: Random) -> Location:
     return Location(
         building=building,
         address=f"{building}{rng.randint(1, _DOORWAYS)}单元",
-        longitude_deg=_moved(grid.longitude_deg, _ABOUT_DEG, rng),
-        latitude_deg=_moved(grid.latitude_deg, _ABOUT_DEG, rng),
+        longitude_deg=_jitter(grid.longitude_deg, _ABOUT_DEG, rng),
+        latitude_deg=_jitter(grid.latitude_deg, _ABOUT_DEG, rng),
     )
 
 
-def _made_up(community: str, grid: str) -> list[str]:
-    """Name buildings where the reference data have none."""
+def _invent_buildings(community: str, grid: str) -> list[str]:
+    """Invent building names for a grid that has none in the reference data."""
     name = community.replace(_FICTIONAL, "").removesuffix("社区")
     yard = int(grid.rpartition("g")[2])
     return [f"{name}{yard}号院{number}号楼" for number in range(1, 6)]
 
 
-def _moved(degrees: float, by: float, rng: Random) -> float:
+def _jitter(degrees: float, by: float, rng: Random) -> float:
     return round(degrees + rng.uniform(-by, by), _PLACES)

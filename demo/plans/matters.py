@@ -1,4 +1,4 @@
-"""What is reported in the half-year: how often, in which season, with which texts and pictures."""
+"""The problems reported in the half-year, with their frequencies, seasons, texts and pictures."""
 
 import csv
 from collections.abc import Iterable, Sequence
@@ -55,7 +55,7 @@ class Matter(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Matters:
-    """All matters."""
+    """The catalogue of all matters that can be reported."""
 
     def __init__(self, categories: Iterable[Category]) -> None:
         known = {each.code: each for each in categories}

@@ -32,29 +32,29 @@ _LONG_AGO = (BEGIN, date(2012, 10, 20))
 _LONG_ENOUGH = (BEGIN, date(2012, 11, 20))
 
 
-def _working(case: CaseBuilder) -> None:
+def _in_progress(case: CaseBuilder) -> None:
     report_and_classify(case)
     steps.sign(case)
 
 
-def _extended(case: CaseBuilder) -> None:
+def _extension_granted(case: CaseBuilder) -> None:
     report_and_classify(case)
     steps.sign(case)
     extend(case)
 
 
-def _returned(case: CaseBuilder) -> None:
+def _order_returned(case: CaseBuilder) -> None:
     report_and_classify(case)
     steps.return_(case, other_department(case.lead))
 
 
-def _recalled(case: CaseBuilder) -> None:
+def _order_recalled(case: CaseBuilder) -> None:
     report_and_classify(case)
     steps.sign(case)
     steps.recall(case)
 
 
-def _suspended(reason: SuspensionReason) -> Callable[[CaseBuilder], None]:
+def _order_suspended(reason: SuspensionReason) -> Callable[[CaseBuilder], None]:
     def build(case: CaseBuilder) -> None:
         report_and_classify(case)
         steps.sign(case)
@@ -63,41 +63,41 @@ def _suspended(reason: SuspensionReason) -> Callable[[CaseBuilder], None]:
     return build
 
 
-def _unchecked(case: CaseBuilder) -> None:
+def _awaiting_check(case: CaseBuilder) -> None:
     report_and_classify(case)
     sign_and_complete(case)
 
 
-def _unvisited(case: CaseBuilder) -> None:
+def _awaiting_return_visit(case: CaseBuilder) -> None:
     report_and_classify(case)
     sign_and_complete(case)
     steps.pass_check(case)
 
 
-def _tried(case: CaseBuilder) -> None:
-    _unvisited(case)
+def _two_failed_calls(case: CaseBuilder) -> None:
+    _awaiting_return_visit(case)
     failed_calls(case, 2)
 
 
-def _reworking(case: CaseBuilder) -> None:
+def _rework_in_progress(case: CaseBuilder) -> None:
     report_and_classify(case)
     sign_and_complete(case)
     steps.fail_check(case)
     steps.sign(case)
 
 
-def _dissatisfied(case: CaseBuilder) -> None:
+def _reporter_dissatisfied(case: CaseBuilder) -> None:
     report_and_classify(case)
     dissatisfied_rounds(case, 1)
     steps.sign(case)
 
 
-def _before_the_conference(case: CaseBuilder) -> None:
+def _awaiting_conference(case: CaseBuilder) -> None:
     report_and_classify(case)
     dissatisfied_rounds(case, 3)
 
 
-def _asked(case: CaseBuilder) -> None:
+def _awaiting_details(case: CaseBuilder) -> None:
     steps.report(case)
     steps.ask(case)
 
@@ -107,12 +107,12 @@ def _settled_on_spot(case: CaseBuilder) -> None:
     archive_sometimes(case)
 
 
-def _withdrawn(case: CaseBuilder) -> None:
+def _report_withdrawn(case: CaseBuilder) -> None:
     steps.report(case)
     steps.withdraw(case)
 
 
-def _refused(case: CaseBuilder) -> None:
+def _report_refused(case: CaseBuilder) -> None:
     steps.report(case)
     steps.refuse(case)
 
@@ -123,46 +123,64 @@ SCENARIOS: dict[str, Scenario] = {
         Scenario(
             "unsorted", steps.report, categorised=False, final_state=FinalState.OPEN, period=_THE_LAST_DAYS
         ),
-        Scenario("unanswered", _asked, categorised=False, final_state=FinalState.OPEN, period=_THE_LAST_DAYS),
-        Scenario("unsigned", report_and_classify, final_state=FinalState.OPEN, period=_LATELY),
-        Scenario("in progress", _working, final_state=FinalState.OPEN, period=_AUTUMN),
         Scenario(
-            "given more time", _extended, limit_at_least(3), final_state=FinalState.OPEN, period=_AUTUMN
+            "unanswered",
+            _awaiting_details,
+            categorised=False,
+            final_state=FinalState.OPEN,
+            period=_THE_LAST_DAYS,
         ),
-        Scenario("returned still", _returned, final_state=FinalState.OPEN, period=_LATELY),
-        Scenario("recalled still", _recalled, limit_at_least(1), final_state=FinalState.OPEN, period=_LATELY),
+        Scenario("unsigned", report_and_classify, final_state=FinalState.OPEN, period=_LATELY),
+        Scenario("in progress", _in_progress, final_state=FinalState.OPEN, period=_AUTUMN),
+        Scenario(
+            "given more time",
+            _extension_granted,
+            limit_at_least(3),
+            final_state=FinalState.OPEN,
+            period=_AUTUMN,
+        ),
+        Scenario("returned still", _order_returned, final_state=FinalState.OPEN, period=_LATELY),
+        Scenario(
+            "recalled still", _order_recalled, limit_at_least(1), final_state=FinalState.OPEN, period=_LATELY
+        ),
         Scenario(
             "suspended for the season",
-            _suspended(SuspensionReason.SEASON),
+            _order_suspended(SuspensionReason.SEASON),
             limit_at_least(5),
             final_state=FinalState.OPEN,
             period=_SINCE_NOVEMBER,
         ),
         Scenario(
             "suspended by a court",
-            _suspended(SuspensionReason.COURT),
+            _order_suspended(SuspensionReason.COURT),
             limit_at_least(5),
             final_state=FinalState.OPEN,
             period=_SINCE_NOVEMBER,
         ),
         Scenario(
             "suspended for money",
-            _suspended(SuspensionReason.BUDGET),
+            _order_suspended(SuspensionReason.BUDGET),
             limit_at_least(5),
             final_state=FinalState.OPEN,
             period=_SINCE_NOVEMBER,
         ),
-        Scenario("unchecked", _unchecked, final_state=FinalState.OPEN, period=_LATELY),
-        Scenario("unvisited", _unvisited, final_state=FinalState.OPEN, period=_LATELY),
-        Scenario("not reached", _tried, final_state=FinalState.OPEN, period=_LATELY),
-        Scenario("worked at again", _reworking, final_state=FinalState.OPEN, period=_AUTUMN),
-        Scenario("dissatisfied still", _dissatisfied, final_state=FinalState.OPEN, period=_AUTUMN),
+        Scenario("unchecked", _awaiting_check, final_state=FinalState.OPEN, period=_LATELY),
+        Scenario("unvisited", _awaiting_return_visit, final_state=FinalState.OPEN, period=_LATELY),
+        Scenario("not reached", _two_failed_calls, final_state=FinalState.OPEN, period=_LATELY),
+        Scenario("worked at again", _rework_in_progress, final_state=FinalState.OPEN, period=_AUTUMN),
+        Scenario("dissatisfied still", _reporter_dissatisfied, final_state=FinalState.OPEN, period=_AUTUMN),
         Scenario(
-            "before the conference", _before_the_conference, final_state=FinalState.OPEN, period=_LONG_AGO
+            "before the conference", _awaiting_conference, final_state=FinalState.OPEN, period=_LONG_AGO
         ),
         Scenario("settled on the spot", _settled_on_spot),
-        Scenario("withdrawn", _withdrawn, categorised=False, final_state=FinalState.ASIDE),
-        Scenario("given up", _asked, categorised=False, final_state=FinalState.ASIDE, period=_LONG_ENOUGH),
-        Scenario("refused", _refused, categorised=False, final_state=FinalState.ASIDE),
+        Scenario("withdrawn", _report_withdrawn, categorised=False, final_state=FinalState.ASIDE),
+        Scenario(
+            "given up",
+            _awaiting_details,
+            categorised=False,
+            final_state=FinalState.ASIDE,
+            period=_LONG_ENOUGH,
+        ),
+        Scenario("refused", _report_refused, categorised=False, final_state=FinalState.ASIDE),
     )
 }

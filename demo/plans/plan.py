@@ -82,8 +82,8 @@ class _Planner:
         self._volumes = volumes(others, scale, self._rng("volumes"))
 
     def plan(self) -> Plan:
-        asked = case_specs(self._volumes, self._district.matters, scale=self._scale, rng_of=self._rng)
-        made = [self._plan_case(each) for each in asked]
+        specs = case_specs(self._volumes, self._district.matters, scale=self._scale, rng_of=self._rng)
+        made = [self._plan_case(each) for each in specs]
         merged = [
             each
             for community, volume in self._volumes.items()
@@ -114,7 +114,7 @@ class _Planner:
     def _duplicates(
         self, community: str, volume: Volume, made: Sequence[PlannedCase]
     ) -> Iterator[PlannedCase]:
-        """并案: residents report again what is already being handled."""
+        """并案: yield duplicate reports of cases that are already being handled."""
         rng = self._rng(f"duplicates of {community}")
         masters = [each for each in made if each.community == community and _may_have_duplicate(each)]
         for place, master in enumerate(rng.sample(masters, min(volume.merged, len(masters)))):

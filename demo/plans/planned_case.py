@@ -7,7 +7,7 @@ import msgspec
 
 
 class ActionKind(StrEnum):
-    """What somebody does with a case or its order."""
+    """The type of an action on a case or its order."""
 
     REPORT = "report"  # 上报
     SPOT = "spot"  # 当场解决

@@ -98,20 +98,20 @@ def headline_closed(number: int, scale: float, rng: Random) -> list[Scenario]:
 def elsewhere_closed(number: int, rng: Random) -> list[Scenario]:
     """Return the scenarios of the closed cases of other communities, in the same proportions."""
     weights = _CLOSED | {"straight": _WHOLE - sum(_CLOSED.values())}
-    return _chosen(closed_scenarios.SCENARIOS, weights, number, rng)
+    return _choose_scenarios(closed_scenarios.SCENARIOS, weights, number, rng)
 
 
 def others_closed(number: int, rng: Random) -> list[Scenario]:
-    """Return the scenarios of cases that others than grid workers report; a few are refused."""
+    """Return the scenarios of cases not reported by grid workers; a few are refused."""
     return [
         open_scenarios.SCENARIOS["refused"] if rng.random() < _REFUSED_OF_OTHERS else each
-        for each in _chosen(closed_scenarios.SCENARIOS, _OF_OTHERS, number, rng)
+        for each in _choose_scenarios(closed_scenarios.SCENARIOS, _OF_OTHERS, number, rng)
     ]
 
 
 def disputes_closed(number: int, rng: Random) -> list[Scenario]:
     """Return the scenarios of settled disputes."""
-    return _chosen(closed_scenarios.SCENARIOS, _DISPUTES, number, rng)
+    return _choose_scenarios(closed_scenarios.SCENARIOS, _DISPUTES, number, rng)
 
 
 def headline_open(number: int, rng: Random) -> list[OpenScenario]:
@@ -127,7 +127,10 @@ def headline_open(number: int, rng: Random) -> list[OpenScenario]:
 
 def elsewhere_open(number: int, rng: Random) -> list[OpenScenario]:
     """Return the scenarios of the open cases of other communities."""
-    return [OpenScenario(each) for each in _chosen(open_scenarios.SCENARIOS, _ELSEWHERE_OPEN, number, rng)]
+    return [
+        OpenScenario(each)
+        for each in _choose_scenarios(open_scenarios.SCENARIOS, _ELSEWHERE_OPEN, number, rng)
+    ]
 
 
 def shuffled(items: Sequence[T], rng: Random) -> list[T]:
@@ -135,7 +138,7 @@ def shuffled(items: Sequence[T], rng: Random) -> list[T]:
     return rng.sample(items, len(items))
 
 
-def _chosen(
+def _choose_scenarios(
     scenarios: Mapping[str, Scenario], weights: Mapping[str, int], number: int, rng: Random
 ) -> list[Scenario]:
     names = rng.choices(list(weights), list(weights.values()), k=number)

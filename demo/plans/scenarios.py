@@ -48,12 +48,12 @@ class Scenario(NamedTuple):
 
 
 def limit_at_least(fewest: int) -> Callable[[Matter], bool]:
-    """Return a filter for matters that are not urgent and have a limit of at least so many days."""
+    """Return a filter for non-urgent matters with a time limit of at least `fewest` days."""
     return lambda matter: not matter.urgent and matter.limit.days >= fewest
 
 
 def limit_at_most(most: int) -> Callable[[Matter], bool]:
-    """Return a filter for matters with a limit of at most so many days."""
+    """Return a filter for matters with a time limit of at most `most` days."""
     return lambda matter: matter.limit.days <= most
 
 
@@ -97,21 +97,21 @@ def archive_sometimes(case: CaseBuilder) -> None:
 
 
 def return_and_redirect(case: CaseBuilder) -> None:
-    """退回, 改派."""
+    """退回, 改派: the department returns the order, and the dispatcher redirects it."""
     other = other_department(case.lead)
     steps.return_(case, other)
     steps.redirect(case, other)
 
 
 def extend(case: CaseBuilder) -> None:
-    """申请延期, 准予延期."""
+    """申请延期, 准予延期: an extension is requested and granted."""
     days = max(1, case.matter.limit.days // 2)
     steps.ask_extension(case, days)
     steps.grant_extension(case, days)
 
 
 def suspend(case: CaseBuilder, days: tuple[int, int], reason: SuspensionReason) -> date:
-    """申请挂起, 准予挂起 for about so many days; return the day of the review."""
+    """申请挂起, 准予挂起: suspend the order for about `days` days; return the review date."""
     until = case.today + case.rng.randint(*days) * DAY
     steps.ask_suspension(case, reason, until)
     steps.grant_suspension(case, until)
@@ -119,7 +119,7 @@ def suspend(case: CaseBuilder, days: tuple[int, int], reason: SuspensionReason) 
 
 
 def dissatisfied_rounds(case: CaseBuilder, times: int) -> None:
-    """The reporter is dissatisfied with the result so many times."""
+    """Add `times` rounds in which the reporter is dissatisfied with the result."""
     for _ in range(times):
         sign_and_complete(case)
         steps.pass_check(case)
@@ -127,7 +127,7 @@ def dissatisfied_rounds(case: CaseBuilder, times: int) -> None:
 
 
 def failed_calls(case: CaseBuilder, times: int) -> None:
-    """Nobody answers so many calls; three calls are spread over two working days."""
+    """Add `times` unanswered calls; three calls are spread over two working days."""
     for _ in range(times):
         case.wait_for_working_slots()
         steps.attempt(case)

@@ -60,7 +60,7 @@ class Slots(Sequence[Slot]):
 
     @classmethod
     def until(cls, calendar: Calendar, now: datetime, *, working_days: int) -> Self:
-        """Return the slots of the last days, of which so many are working days, up to `now`."""
+        """Return the slots up to `now`, going back `working_days` working days."""
         begin = now.astimezone(SHANGHAI).date() + DAY
         end = begin
         while working_days:

@@ -48,7 +48,7 @@ def classify(case: CaseBuilder, *co_handlers: str) -> None:
 
 
 def ask(case: CaseBuilder) -> None:
-    """请补充: the dispatcher asks the reporter."""
+    """请补充: the dispatcher asks the reporter for details."""
     case.wait()
     case.add(ActionKind.ASK, DISPATCHER, body={"question": case.choose(texts.QUESTION)})
 
@@ -68,7 +68,7 @@ def withdraw(case: CaseBuilder) -> None:
 
 
 def refuse(case: CaseBuilder) -> None:
-    """不予受理 by the dispatcher."""
+    """不予受理: the dispatcher refuses the report."""
     case.wait()
     reason, channel = case.rng.choice(_REFUSALS)
     case.add(ActionKind.REFUSE, DISPATCHER, body={"reason": reason.value, "channel": channel.value})
@@ -91,14 +91,14 @@ def sign(case: CaseBuilder) -> None:
 
 
 def return_(case: CaseBuilder, suggested: str) -> None:
-    """退回 instead of signing."""
+    """退回: the department returns the order instead of signing for it."""
     case.wait_for_working_slots()
     body = {"text": case.choose(texts.RETURNED), "legal_basis": texts.LEGAL_BASIS, "suggested": suggested}
     case.add(ActionKind.RETURN, case.lead, body=body)
 
 
 def recall(case: CaseBuilder) -> None:
-    """收回 by the dispatcher."""
+    """收回: the dispatcher recalls the order."""
     case.wait_for_working_slots()
     case.add(ActionKind.RECALL, DISPATCHER, body={"reason": case.choose(texts.RECALLED)})
 
@@ -112,39 +112,39 @@ def redirect(case: CaseBuilder, department: str) -> None:
 
 
 def ask_extension(case: CaseBuilder, days: int) -> None:
-    """申请延期."""
+    """申请延期: the department requests an extension."""
     case.wait_for_working_slots()
     case.add(ActionKind.ASK_EXTENSION, case.lead, body={"days": days, "text": case.choose(texts.EXTENSION)})
 
 
 def grant_extension(case: CaseBuilder, days: int) -> None:
-    """准予延期."""
+    """准予延期: the dispatcher grants the extension."""
     case.wait_for_working_slots()
     case.add(ActionKind.GRANT_EXTENSION, DISPATCHER)
     case.extend_due(days)
 
 
 def deny_extension(case: CaseBuilder) -> None:
-    """不予延期."""
+    """不予延期: the dispatcher denies the extension."""
     case.wait_for_working_slots()
     case.add(ActionKind.DENY_EXTENSION, DISPATCHER, body={"reason": case.choose(texts.EXTENSION_DENIED)})
 
 
 def ask_suspension(case: CaseBuilder, reason: SuspensionReason, until: date) -> None:
-    """申请挂起."""
+    """申请挂起: the department requests a suspension."""
     case.wait_for_working_slots()
     body = {"reason": reason.value, "review_on": until.isoformat()}
     case.add(ActionKind.ASK_SUSPENSION, case.lead, body=body)
 
 
 def grant_suspension(case: CaseBuilder, until: date) -> None:
-    """准予挂起."""
+    """准予挂起: the dispatcher grants the suspension."""
     case.wait_for_working_slots()
     case.add(ActionKind.GRANT_SUSPENSION, DISPATCHER, body={"review_on": until.isoformat()})
 
 
 def deny_suspension(case: CaseBuilder) -> None:
-    """不予挂起."""
+    """不予挂起: the dispatcher denies the suspension."""
     case.wait_for_working_slots()
     case.add(ActionKind.DENY_SUSPENSION, DISPATCHER, body={"reason": case.choose(texts.SUSPENSION_DENIED)})
 
@@ -155,7 +155,7 @@ def resume(case: CaseBuilder) -> None:
 
 
 def complete_part(case: CaseBuilder, department: str) -> None:
-    """协办办结."""
+    """协办办结: a co-handler completes its part."""
     case.wait_for_working_slots()
     case.add(
         ActionKind.COMPLETE_PART, department, body=_result(case, texts.PART_DONE), evidence=_evidence(case)
@@ -163,14 +163,14 @@ def complete_part(case: CaseBuilder, department: str) -> None:
 
 
 def excuse_part(case: CaseBuilder, department: str) -> None:
-    """协办免办 by the dispatcher."""
+    """协办免办: the dispatcher excuses a co-handler from its part."""
     case.wait_for_working_slots()
     body = {"department": department, "reason": case.choose(texts.EXCUSED)}
     case.add(ActionKind.EXCUSE_PART, DISPATCHER, body=body)
 
 
 def complete(case: CaseBuilder) -> None:
-    """办结."""
+    """办结: the lead department completes the order."""
     case.add(
         ActionKind.COMPLETE,
         case.lead,
@@ -199,17 +199,17 @@ def fail_check(case: CaseBuilder) -> None:
 
 
 def attempt(case: CaseBuilder) -> None:
-    """未接通."""
+    """未接通: the reporter does not answer a call."""
     case.add(ActionKind.ATTEMPT, case.details.clerk, body={"channel": "phone", "at": case.now})
 
 
 def unreachable(case: CaseBuilder) -> None:
-    """三次未联系上."""
+    """三次未联系上: the reporter is recorded as unreachable after three calls."""
     case.add(ActionKind.UNREACHABLE, case.details.clerk)
 
 
 def satisfied(case: CaseBuilder) -> None:
-    """回访满意."""
+    """回访满意: the reporter is satisfied at the return visit."""
     case.wait_for_working_slots(1, 4)
     score = case.rng.choices(_SCORES, _SCORE_WEIGHTS)[0]
     body = {"resolved": score >= _RESOLVED_FROM, "score": score, "channel": "phone"}
@@ -236,7 +236,7 @@ def adopt(case: CaseBuilder, due_on: date) -> None:
 
 
 def decline(case: CaseBuilder) -> None:
-    """联席会议不再办理."""
+    """联席会议不再办理: the joint conference decides to take no further action."""
     case.wait_for_working_slots(3, 10)
     case.add(ActionKind.DECLINE, DISPATCHER, body={"reason": texts.DECLINED})
 

@@ -24,7 +24,7 @@ _BETTER_AT_CLOSING, _BETTER_AT_FINDING = 4, 3
 
 
 class Volume(NamedTuple):
-    """The numbers of one community; `open` and `disputes_open` are included in the totals before them."""
+    """The case counts of one community; `open` and `disputes_open` are included in their totals."""
 
     reported: int
     open: int
@@ -40,12 +40,12 @@ class Volume(NamedTuple):
 
 
 def volumes(others: Sequence[str], scale: float, rng: Random) -> dict[str, Volume]:
-    """Return the numbers of the five communities and of the `others`."""
-    return _reformed(scale, rng) | _elsewhere(list(others), scale, rng)
+    """Return the case counts of the five communities and of the `others`."""
+    return _reformed_volumes(scale, rng) | _other_volumes(list(others), scale, rng)
 
 
 def scaled(number: int, scale: float) -> int:
-    """Return a number at a scale, rounded half up."""
+    """Multiply a number by the scale, rounding half up."""
     return int(number * scale + 0.5)
 
 
@@ -59,7 +59,7 @@ def apportion(total: int, weights: Sequence[float]) -> list[int]:
     return given
 
 
-def _reformed(scale: float, rng: Random) -> dict[str, Volume]:
+def _reformed_volumes(scale: float, rng: Random) -> dict[str, Volume]:
     def spread(number: int) -> list[int]:
         return apportion(scaled(number, scale), [rng.uniform(*_EVENLY) for _ in REFORMED])
 
@@ -81,7 +81,7 @@ def _reformed(scale: float, rng: Random) -> dict[str, Volume]:
     return {community: Volume(*row) for community, row in zip(REFORMED, rows, strict=True)}
 
 
-def _elsewhere(others: list[str], scale: float, rng: Random) -> dict[str, Volume]:
+def _other_volumes(others: list[str], scale: float, rng: Random) -> dict[str, Volume]:
     weights = [rng.uniform(*_UNEVENLY) for _ in others]
     reported = apportion(scaled(ELSEWHERE, scale), weights)
     closers = set(rng.sample(others, _BETTER_AT_CLOSING))
@@ -93,17 +93,17 @@ def _elsewhere(others: list[str], scale: float, rng: Random) -> dict[str, Volume
         number = reported[place]
         found[community] = Volume(
             reported=number,
-            open=rng.randint(0, 1) if community in closers else _left_open(number, rng),
-            found=rng.randint(1, 2) if community in finders else _found(number, rng),
+            open=rng.randint(0, 1) if community in closers else _open_count(number, rng),
+            found=rng.randint(1, 2) if community in finders else _count_found_by_others(number, rng),
             disputes=disputes[place],
             spot=spot[place],
         )
     return found
 
 
-def _left_open(number: int, rng: Random) -> int:
+def _open_count(number: int, rng: Random) -> int:
     return int(number * (1 - rng.uniform(*_CLOSED_ELSEWHERE)) + 0.5)
 
 
-def _found(number: int, rng: Random) -> int:
+def _count_found_by_others(number: int, rng: Random) -> int:
     return int(number * (1 / rng.uniform(*_FOUND_ELSEWHERE) - 1) + 0.5)

@@ -1,4 +1,5 @@
-"""Whether a program written against a released version goes on working.
+"""Checks that programs written against a released version still work.
 
-`python -m devtools.compatibility` keeps what a release promises; the unit tests compare the code with each.
+`python -m devtools.compatibility` records the baseline of a release; the unit tests compare the code with
+each baseline.
 """

@@ -1,6 +1,6 @@
-"""`python -m devtools.compatibility CELL`: records what the version in pyproject.toml promises.
+"""`python -m devtools.compatibility CELL`: records the baseline of the version in pyproject.toml.
 
-CELL is the folder of a running demo cell that nobody needs afterwards: what it has stored is kept, too.
+CELL is the folder of a running, disposable demo cell; its stored data becomes part of the baseline.
 """
 
 import json
@@ -26,8 +26,8 @@ _PACKAGES = tuple(REPOSITORY / "clients" / name for name in ("department", "veri
 _SAME_TIME = {"SOURCE_DATE_EPOCH": "315532800"}
 
 
-def keep_promises(baseline: Baseline) -> None:
-    """Write everything that the code of now promises, and the packages that rely on it."""
+def record_interfaces(baseline: Baseline) -> None:
+    """Record the current public interfaces and the client packages that rely on them."""
     baseline.write("openapi", json.loads(openapi.PATH.read_bytes()))
     baseline.write("asyncapi", json.loads(asyncapi.PATH.read_bytes()))
     messages = {path.stem: json.loads(path.read_bytes()) for path in _MESSAGES.glob("*.json")}
@@ -38,22 +38,22 @@ def keep_promises(baseline: Baseline) -> None:
     subprocess.run([*pip, *options, *_PACKAGES], check=True, env=os.environ | _SAME_TIME)
 
 
-def keep_cell(baseline: Baseline, cell: Cell) -> None:
-    """Write what a cell has stored, and what it answers."""
+def record_cell(baseline: Baseline, cell: Cell) -> None:
+    """Record a cell's stored data and its API responses."""
     with People(cell) as people:
         announce_vote(people, clock.of(cell).read().now)
         baseline.write("answers", list(answers(people)))
-    cells.keep(cell, baseline.cell)
+    cells.save_snapshot(cell, baseline.cell)
 
 
 def main(folder: str) -> None:
-    """Keep one version."""
+    """Record the baseline of the current version."""
     baseline = Baseline(software_version())
     if baseline.folder.exists():
         sys.exit(f"{baseline.folder} is there already: what a released version promised is never edited.")
     baseline.folder.mkdir(parents=True)
-    keep_promises(baseline)
-    keep_cell(baseline, Cell(Path(folder)))
+    record_interfaces(baseline)
+    record_cell(baseline, Cell(Path(folder)))
     print(f"Kept in {baseline.folder}")
 
 

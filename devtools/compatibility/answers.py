@@ -1,4 +1,4 @@
-"""What a cell's API says of everything that it has stored."""
+"""Reads all of a cell's stored data through its API."""
 
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -34,7 +34,7 @@ QUESTIONS: tuple[tuple[str, str, tuple[str, ...]], ...] = (
 
 
 def answers(people: People) -> Iterator[tuple[str, str, Mapping[str, Any]]]:
-    """Yield login, path and answer of every question."""
+    """Yield the login, path and response of every query."""
     for login, path, each in QUESTIONS:
         answer = people.get(login, path)
         yield login, path, answer

@@ -1,4 +1,4 @@
-"""What every released version promised, kept in `tests/released/VERSION`."""
+"""The recorded interfaces and data of every released version, in `tests/released/VERSION`."""
 
 import json
 import lzma
@@ -11,31 +11,31 @@ FOLDER = REPOSITORY / "tests" / "released"
 
 
 class Baseline(NamedTuple):
-    """One released version."""
+    """The recorded interfaces and data of one released version."""
 
     version: str
 
     @property
     def folder(self) -> Path:
-        """Where it is kept."""
+        """The folder of this baseline."""
         return FOLDER / self.version
 
     @property
     def cell(self) -> Path:
-        """What one of its cells has stored, as `devtools.compatibility.cells` reads it."""
+        """The snapshot of a cell of this version, as `devtools.compatibility.cells` reads it."""
         return self.folder / "cell.tar.xz"
 
     def read(self, part: str) -> Any:
-        """Return one part of what was promised."""
+        """Load one part of the baseline."""
         return json.loads(lzma.decompress(self._path(part).read_bytes()))
 
     def write(self, part: str, content: Any) -> None:
-        """Keep one part."""
+        """Save one part of the baseline."""
         text = json.dumps(content, ensure_ascii=False, separators=(",", ":"), sort_keys=True)
         self._path(part).write_bytes(lzma.compress(text.encode(), preset=9))
 
     def wheel(self, package: str) -> Path:
-        """Return a client's package as it was released; Python imports from it as it is."""
+        """Return the path of a released client wheel, which Python can import without installing it."""
         (found,) = self.folder.glob(f"{package}-*.whl")
         return found
 
@@ -44,7 +44,7 @@ class Baseline(NamedTuple):
 
 
 def corrections() -> dict[str, str]:
-    """Return what has changed because it was wrong: `where: what` of each break, and the reason."""
+    """Return the breaking changes accepted as bug fixes: each `where: what`, with its reason."""
     found: dict[str, str] = json.loads((FOLDER / "corrections.json").read_bytes())
     return found
 
@@ -56,5 +56,5 @@ def frozen_names() -> dict[str, list[str]]:
 
 
 def baselines() -> list[Baseline]:
-    """Return every released version."""
+    """Return the baseline of every released version."""
     return [Baseline(folder.name) for folder in sorted(FOLDER.iterdir()) if folder.is_dir()]

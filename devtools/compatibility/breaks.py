@@ -1,11 +1,11 @@
-"""What a comparison finds."""
+"""Breaking changes, and the report that lists them."""
 
 from collections.abc import Container, Iterable, Iterator
 from typing import NamedTuple
 
 
 class Break(NamedTuple):
-    """A promise of a released version that is not kept today; `instead` says what to do."""
+    """A breaking change since a released version; `instead` says how to avoid it."""
 
     where: str
     what: str
@@ -15,10 +15,10 @@ class Break(NamedTuple):
         return f"{self.where}: {self.what}. {self.instead}."
 
 
-def gone(
+def removed_names(
     kind: str, released: Iterable[str], today: Iterable[str], instead: str, *, where: str = ""
 ) -> Iterator[Break]:
-    """Yield a break for each name of a kind that was released and is not there any more."""
+    """Yield a breaking change for each released name that no longer exists."""
     there = set(today)
     for name in released:
         if name not in there:
@@ -26,9 +26,9 @@ def gone(
 
 
 def report(version: str, breaks: Iterable[Break], *, corrected: Container[str] = ()) -> str:
-    """Return a line for each break, for whoever has changed something; nothing where there is none.
+    """Return one line for each breaking change; empty if there are none.
 
-    `corrected` names those by which a wrong result was put right.
+    `corrected` lists the changes that are accepted as bug fixes.
     """
     lines = "".join(f"\n- {each}" for each in breaks if f"{each.where}: {each.what}" not in corrected)
     return f"Programs written against {version} break:{lines}" if lines else ""

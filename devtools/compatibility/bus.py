@@ -1,9 +1,9 @@
-"""The bus: what a department, or whoever follows the events, loses by today's AsyncAPI document."""
+"""Finds breaking changes in the AsyncAPI document, for departments and other event consumers."""
 
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
-from devtools.compatibility.breaks import Break, gone
+from devtools.compatibility.breaks import Break, removed_names
 from devtools.compatibility.inputs import Inputs
 from devtools.compatibility.outputs import Outputs
 from devtools.compatibility.schemas import Reader, Schema
@@ -15,11 +15,11 @@ _READ_BY_SERVICES = (".inbox.", ".replies.")
 
 
 def breaks(released: Document, today: Document, *, sent: Collection[str]) -> Iterator[Break]:
-    """Yield everything that is lost; `sent` are the types of the messages that departments send."""
+    """Yield every breaking change; `sent` lists the message types that departments send."""
     readers = Reader(released), Reader(today)
-    places = _places(today, readers[1])
-    for place, messages in _places(released, readers[0]).items():
-        yield from gone("message", messages, places.get(place, ()), "Send it as before", where=place)
+    places = _types_by_channel(today, readers[1])
+    for place, messages in _types_by_channel(released, readers[0]).items():
+        yield from removed_names("message", messages, places.get(place, ()), "Send it as before", where=place)
     inputs, outputs = Inputs(*readers), Outputs(*readers)
     there = today["components"]["messages"]
     for name, message in released["components"]["messages"].items():
@@ -28,16 +28,16 @@ def breaks(released: Document, today: Document, *, sent: Collection[str]) -> Ite
             yield from compared.breaks(message["payload"], there[name]["payload"], name)
 
 
-def _places(document: Document, reader: Reader) -> dict[str, set[str]]:
-    """Return the types of the messages at each exchange or queue, under each key."""
+def _types_by_channel(document: Document, reader: Reader) -> dict[str, set[str]]:
+    """Return the message types for each exchange or queue and routing key."""
     return {
-        _place(channel): {reader.resolved(each)["name"] for each in channel["messages"].values()}
+        _channel_name(channel): {reader.resolved(each)["name"] for each in channel["messages"].values()}
         for channel in document["channels"].values()
         if not any(part in channel["address"] for part in _READ_BY_SERVICES)
     }
 
 
-def _place(channel: Schema) -> str:
+def _channel_name(channel: Schema) -> str:
     bound = channel["bindings"]["amqp"]
     kind = "queue" if bound["is"] == "queue" else "exchange"
     return f"{kind} {bound[kind]['name']}, key {channel['address']}"

@@ -1,4 +1,4 @@
-"""What a whole cell has stored, in one small file: its databases as SQL, its media, its keys."""
+"""Saves and restores a snapshot of a cell: one small file with its databases as SQL, media and keys."""
 
 import subprocess
 import tarfile
@@ -32,15 +32,15 @@ _GO_ON = "DO $$ BEGIN WHILE pg_current_xact_id() <= '{}'::xid8 LOOP COMMIT; END 
 
 
 class _State(msgspec.Struct, frozen=True):
-    """What the cell clock showed, and the last transaction's id."""
+    """The cell clock's time and the last transaction id when the snapshot was taken."""
 
     mode: str
     at: datetime
     transaction: int
 
 
-def keep(cell: Cell, path: Path) -> None:
-    """Write what a running demo cell has stored; most of its persons are gone afterwards."""
+def save_snapshot(cell: Cell, path: Path) -> None:
+    """Save a snapshot of a running demo cell; this deletes most of its persons."""
     registry = Servers(cell).databases.url("registry")
     with psycopg.connect(registry) as connection:
         for statement in _THIN:
@@ -48,8 +48,8 @@ def keep(cell: Cell, path: Path) -> None:
     with tempfile.TemporaryDirectory() as made:
         folder = Path(made)
         for service in DATABASES:
-            options = ("--no-owner", "--no-privileges", f"--file={_sql(folder, service)}")
-            _run(cell, "pg_dump", service, *options)
+            options = ("--no-owner", "--no-privileges", f"--file={_dump_path(folder, service)}")
+            _run_postgres_tool(cell, "pg_dump", service, *options)
         archive.pack(cell.media, folder / _MEDIA)
         keys.write(keys.of_cell(cell), folder / _KEYS)
         with psycopg.connect(registry) as connection:
@@ -60,8 +60,8 @@ def keep(cell: Cell, path: Path) -> None:
             tar.add(folder, "")
 
 
-def reopen(path: Path, cell: Cell) -> None:
-    """Let an empty cell go on from what was kept, as after a restore; it is stopped afterwards."""
+def restore_snapshot(path: Path, cell: Cell) -> None:
+    """Restore a snapshot into an empty cell, and leave the cell stopped."""
     with tempfile.TemporaryDirectory() as made:
         folder = Path(made)
         with tarfile.open(path) as tar:
@@ -87,7 +87,7 @@ def _load(cell: Cell, folder: Path, state: _State) -> None:
     databases.create()
     for service in DATABASES:
         options = ("--quiet", "--no-psqlrc", "--output=/dev/null", "--set=ON_ERROR_STOP=1")
-        _run(cell, "psql", service, *options, f"--file={_sql(folder, service)}")
+        _run_postgres_tool(cell, "psql", service, *options, f"--file={_dump_path(folder, service)}")
     with psycopg.connect(databases.url("registry"), autocommit=True) as connection:
         connection.execute(_GO_ON.format(state.transaction).encode())
     ahead = state.at - datetime.now(UTC)
@@ -96,11 +96,11 @@ def _load(cell: Cell, folder: Path, state: _State) -> None:
             connection.execute("UPDATE cell_clock SET ahead = %s", [ahead])
 
 
-def _sql(folder: Path, service: str) -> Path:
+def _dump_path(folder: Path, service: str) -> Path:
     return folder / f"{service}.sql"
 
 
-def _run(cell: Cell, program: str, service: str, *options: str) -> None:
+def _run_postgres_tool(cell: Cell, program: str, service: str, *options: str) -> None:
     """Run one of PostgreSQL's programs on a database."""
     url = Servers(cell).databases.url(service)
     subprocess.run([PostgresServer(cell).tool(program), *options, url], check=True)

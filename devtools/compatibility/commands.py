@@ -1,4 +1,4 @@
-"""The commands of a terminal, each as a JSON Schema of what can be said after it."""
+"""Describes each CLI command as a JSON Schema of its arguments and options."""
 
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -26,7 +26,7 @@ _NUMBERS = {"Int": "integer", "IntRange": "integer", "Float": "number", "FloatRa
 
 
 def commands(programs: Mapping[str, click.Command] = PROGRAMS) -> dict[str, Schema]:
-    """Return every command by all of its words."""
+    """Return the schema of every command, keyed by its full name."""
     found: dict[str, Schema] = {}
     for name, program in programs.items():
         found.update(
@@ -35,33 +35,33 @@ def commands(programs: Mapping[str, click.Command] = PROGRAMS) -> dict[str, Sche
     return found
 
 
-def _commands(name: str, told: Mapping[str, Any]) -> Iterator[tuple[str, Schema]]:
-    arguments = [each for each in told["params"] if each["param_type_name"] == "argument"]
+def _commands(name: str, info: Mapping[str, Any]) -> Iterator[tuple[str, Schema]]:
+    arguments = [each for each in info["params"] if each["param_type_name"] == "argument"]
     places = {f"argument {at}": each for at, each in enumerate(arguments, start=1)}
-    options = [each for each in told["params"] if each["param_type_name"] == "option"]
+    options = [each for each in info["params"] if each["param_type_name"] == "option"]
     said = {word: each for each in options for word in (*each["opts"], *each["secondary_opts"])} | places
     yield (
         name,
         {
             "type": "object",
-            "properties": {word: _parameter(each) for word, each in said.items()},
+            "properties": {word: _parameter_schema(each) for word, each in said.items()},
             "required": [word for word, each in said.items() if each["required"]],
         },
     )
-    for word, command in told.get("commands", {}).items():
+    for word, command in info.get("commands", {}).items():
         yield from _commands(f"{name} {word}", command)
 
 
-def _parameter(told: Mapping[str, Any]) -> Schema:
-    """Return what may be given: a list, of one where it cannot be said again."""
-    if told.get("is_flag"):
+def _parameter_schema(info: Mapping[str, Any]) -> Schema:
+    """Return a parameter's schema: a list, limited to one item unless it can be repeated."""
+    if info.get("is_flag"):
         return {"type": "boolean"}
-    kind = told["type"]
+    kind = info["type"]
     value: dict[str, Any] = {"type": _NUMBERS.get(kind["param_type"], "string")}
     if "choices" in kind:
         value["enum"] = list(kind["choices"])
     value |= {f"{end}imum": kind[end] for end in ("min", "max") if kind.get(end) is not None}
-    if isinstance(told["default"], str | int | float) and kind["param_type"] != "Path":
-        value["default"] = told["default"]
-    several = told["multiple"] or told["nargs"] == -1
-    return {"type": "array", "items": value, **({} if several else {"maxItems": told["nargs"]})}
+    if isinstance(info["default"], str | int | float) and kind["param_type"] != "Path":
+        value["default"] = info["default"]
+    several = info["multiple"] or info["nargs"] == -1
+    return {"type": "array", "items": value, **({} if several else {"maxItems": info["nargs"]})}

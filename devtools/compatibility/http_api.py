@@ -1,8 +1,8 @@
-"""The HTTP API: what a client of a released version loses by today's, operation by operation."""
+"""Finds breaking changes in the HTTP API, operation by operation."""
 
 from collections.abc import Iterator
 
-from devtools.compatibility.breaks import Break, gone
+from devtools.compatibility.breaks import Break, removed_names
 from devtools.compatibility.inputs import Inputs
 from devtools.compatibility.operations import Document, Operation, operations
 from devtools.compatibility.outputs import Outputs
@@ -10,7 +10,7 @@ from devtools.compatibility.schemas import Reader, Schema
 
 
 def breaks(released: Document, today: Document) -> Iterator[Break]:
-    """Yield everything that an OpenAPI document promised and today's does not."""
+    """Yield every breaking change between a released OpenAPI document and the current one."""
     comparison, there = _Comparison(Reader(released), Reader(today)), operations(today)
     for name, operation in operations(released).items():
         if name in there:
@@ -33,18 +33,18 @@ class _Comparison:
         yield from self._body(f"{where} body", released.body, today.body)
         yield from self._answers(where, released.answers, today.answers)
         refusals = released.refusals if today.sessions else released.refusals - _OF_SESSIONS
-        yield from gone("refusal", refusals, today.refusals, "Refuse as before", where=where)
+        yield from removed_names("refusal", refusals, today.refusals, "Refuse as before", where=where)
         if today.sessions and not released.sessions:
             yield Break(where, "one has to sign in now", "Let everybody ask")
         elif today.sessions:
-            yield from gone(
+            yield from removed_names(
                 "session", released.sessions, today.sessions, "Let people in as before", where=where
             )
 
     def _parameters(
         self, where: str, released: dict[str, Schema], today: dict[str, Schema]
     ) -> Iterator[Break]:
-        yield from gone("parameter", released, today, "Take it as before", where=where)
+        yield from removed_names("parameter", released, today, "Take it as before", where=where)
         for name, parameter in today.items():
             was = released.get(name, {})
             if parameter.get("required") and not was.get("required"):
@@ -63,15 +63,15 @@ class _Comparison:
                 yield Break(where, f"{type_} is not taken any more", "Take it beside the new type")
 
     def _answers(self, where: str, released: dict[str, Schema], today: dict[str, Schema]) -> Iterator[Break]:
-        yield from gone("status", released, today, "Answer with the same status", where=where)
+        yield from removed_names("status", released, today, "Answer with the same status", where=where)
         for status in released.keys() & today.keys():
             was, is_ = released[status], today[status]
             place = f"{where} {status}"
-            yield from gone(
+            yield from removed_names(
                 "header", was.get("headers", {}), is_.get("headers", {}), "Send it as before", where=place
             )
             contents = is_.get("content", {})
-            yield from gone(
+            yield from removed_names(
                 "type", was.get("content", {}), contents, "Answer with the same type", where=place
             )
             for type_ in was.get("content", {}).keys() & contents.keys():

@@ -1,4 +1,4 @@
-"""What a client sends: whatever a released version took has to be taken today."""
+"""Compares request schemas: any input that a released version accepted must still be accepted."""
 
 from collections.abc import Iterator, Mapping
 
@@ -14,7 +14,7 @@ class Inputs:
         self._today = today
 
     def breaks(self, released: Schema, today: Schema, where: str) -> Iterator[Break]:
-        """Yield what was taken and is refused today, or is taken for something else."""
+        """Yield a breaking change for each input that is now rejected or interpreted differently."""
         if where.count(".") > DEEPEST:
             return
         kinds, refused = self._today.kinds(today), []
@@ -29,7 +29,7 @@ class Inputs:
         yield from self._default(released, today, where)
 
     def _default(self, released: Schema, today: Schema, where: str) -> Iterator[Break]:
-        """Compare what is understood where nothing is sent; None, False and what is empty are alike."""
+        """Compare default values; None, False and empty values count as equal."""
         released, today = self._released.resolved(released), self._today.resolved(today)
         was, is_ = released.get("default"), today.get("default")
         if "default" in released and was != is_ and (was or is_):
@@ -37,8 +37,8 @@ class Inputs:
             yield Break(where, what, f"Let {was!r} be the default")
 
     def _narrowed(self, released: Kind, today: Kind, where: str) -> Iterator[Break]:
-        yield from _fewer_values(released, today, where)
-        yield from _stricter_form(released, today, where)
+        yield from _removed_values(released, today, where)
+        yield from _stricter_format(released, today, where)
         yield from _narrower_limits(released, today, where)
         for place, schema in released.elements.items():
             yield from self.breaks(schema, today.elements.get(place, {}), f"{where}{place}")
@@ -56,7 +56,7 @@ class Inputs:
                 yield Break(f"{where}.{name}", "it has to be sent now", "Give it a default")
 
 
-def _fewer_values(released: Kind, today: Kind, where: str) -> Iterator[Break]:
+def _removed_values(released: Kind, today: Kind, where: str) -> Iterator[Break]:
     if today.listed is None:
         return
     if released.listed is None:
@@ -67,7 +67,7 @@ def _fewer_values(released: Kind, today: Kind, where: str) -> Iterator[Break]:
         )
 
 
-def _stricter_form(released: Kind, today: Kind, where: str) -> Iterator[Break]:
+def _stricter_format(released: Kind, today: Kind, where: str) -> Iterator[Break]:
     for word in ("pattern", "format"):
         was, is_ = released.schema.get(word), today.schema.get(word)
         if is_ not in (None, was):

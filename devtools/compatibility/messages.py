@@ -1,4 +1,4 @@
-"""Messages that a released version has written: they lie in queues and tables, and have to be read."""
+"""Checks that messages written by a released version, still in queues and tables, can be decoded."""
 
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -15,20 +15,20 @@ _GONE = object()
 
 
 def breaks(released: Mapping[str, Message], today: Classes, *, answers: Classes) -> Iterator[Break]:
-    """Yield each message that today's classes do not read whole.
+    """Yield a breaking change for each message that the current classes cannot decode completely.
 
-    An event and a command are known by their names; what the class of an answer is called crosses no wire.
+    Events and commands are matched by name; the class name of a reply is never sent, so it may change.
     """
     for name, message in released.items():
         classes = [today[name]] if name in today else list(answers.values())
-        troubles = [_trouble(message, each) for each in classes]
+        troubles = [_decoding_problem(message, each) for each in classes]
         if all(troubles):
             what = troubles[0] if name in today else "nothing reads it any more"
             yield Break(name, what, "Leave the message as it was, and add fields that may be absent")
 
 
-def _trouble(message: Message, class_: type[Any]) -> str:
-    """Return what is wrong where a class reads a message, nothing where it reads the whole of it."""
+def _decoding_problem(message: Message, class_: type[Any]) -> str:
+    """Return why a class cannot decode a message completely; empty if it can."""
     try:
         if "specversion" in message:
             message = msgspec.json.decode(envelope.decode(msgspec.json.encode(message)).data)
@@ -36,16 +36,16 @@ def _trouble(message: Message, class_: type[Any]) -> str:
     except (msgspec.ValidationError, envelope.MalformedEvent) as error:
         return str(error)
     again = msgspec.json.decode(msgspec.json.encode(read))
-    return ", ".join(f"{place} is lost" for place in changed(message, again))
+    return ", ".join(f"{place} is lost" for place in changed_paths(message, again))
 
 
-def changed(before: Any, now: Any, where: str = "$") -> Iterator[str]:
-    """Yield each place at which something is gone or is another; what came beside it is no change."""
+def changed_paths(before: Any, now: Any, where: str = "$") -> Iterator[str]:
+    """Yield the path of each value that was removed or changed; additions are ignored."""
     if isinstance(before, dict) and isinstance(now, dict):
         for name, each in before.items():
-            yield from changed(each, now.get(name, _GONE), f"{where}.{name}")
+            yield from changed_paths(each, now.get(name, _GONE), f"{where}.{name}")
     elif isinstance(before, list) and isinstance(now, list) and len(before) == len(now):
         for at, pair in enumerate(zip(before, now, strict=True)):
-            yield from changed(*pair, f"{where}[{at}]")
+            yield from changed_paths(*pair, f"{where}[{at}]")
     elif before != now:
         yield where

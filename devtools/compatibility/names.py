@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from devtools.compatibility.breaks import Break, gone
+from devtools.compatibility.breaks import Break, removed_names
 from devtools.compatibility.operations import Document, operations
 
 # The names at each place of a document, such as `POST /api/v1/cases body` or `CasePage.items`.
@@ -33,7 +33,7 @@ def breaks(frozen: Names, today: Names) -> Iterator[Break]:
     for place, used in frozen.items():
         # A renamed schema is reported itself, not each of its fields.
         if place.partition(".")[0] not in lost:
-            yield from gone("name", used, today.get(place, ()), "Restore it", where=place)
+            yield from removed_names("name", used, today.get(place, ()), "Restore it", where=place)
 
 
 def _references(node: Any) -> Iterator[str]:

@@ -1,4 +1,4 @@
-"""The operations of an OpenAPI document, each as a client sees it."""
+"""The operations of an OpenAPI document, reduced to the parts that clients depend on."""
 
 import re
 from collections.abc import Mapping
@@ -16,8 +16,9 @@ _NAME = re.compile(r"{(\w+)}")
 class Operation(NamedTuple):
     """One method of one path.
 
-    `parameters` are known by where they stand and their name, those of the path by their place. `sessions`
-    are the ways to sign in, none where nobody has to; `refusals` the public codes, each after its status.
+    `parameters` are keyed by location and name, path parameters by position. `sessions` lists the
+    authentication schemes, and is empty for a public operation. `refusals` lists the public codes, each
+    prefixed with its status.
     """
 
     id: str
@@ -29,7 +30,7 @@ class Operation(NamedTuple):
 
 
 def operations(document: Document) -> dict[str, Operation]:
-    """Return every operation by method and path, whatever the parts of the path are called."""
+    """Return every operation by method and path, ignoring the names of path parameters."""
     reader = Reader(document)
     return {
         f"{method.upper()} {_NAME.sub('{}', path)}": _operation(reader, path, item, item[method])
@@ -44,20 +45,20 @@ def _operation(reader: Reader, path: str, item: Schema, operation: Schema) -> Op
     parameters = [reader.resolved(each) for each in (*item.get("parameters", ()), *operation["parameters"])]
     return Operation(
         id=operation.get("operationId", ""),
-        parameters={_known_by(each, _NAME.findall(path)): each for each in parameters},
+        parameters={_parameter_key(each, _NAME.findall(path)): each for each in parameters},
         body=reader.resolved(operation.get("requestBody", {})),
         answers={status: each for status, each in answers.items() if status not in refusals},
-        refusals={f"{status} {code}" for status in refusals for code in _codes(answers[status])},
+        refusals={f"{status} {code}" for status in refusals for code in _refusal_codes(answers[status])},
         sessions={way for each in operation.get("security", ()) for way in each},
     )
 
 
-def _known_by(parameter: Schema, path: list[str]) -> str:
+def _parameter_key(parameter: Schema, path: list[str]) -> str:
     name = parameter["name"]
     return (
         f"path {path.index(name) + 1}" if parameter["in"] == "path" else f"{parameter['in']} {name.lower()}"
     )
 
 
-def _codes(refusal: Schema) -> set[str]:
+def _refusal_codes(refusal: Schema) -> set[str]:
     return {code for content in refusal.get("content", {}).values() for code in content.get("examples", ())}

@@ -1,4 +1,4 @@
-"""What a client reads: what a released version answered has to be there today, and be what it was."""
+"""Compares response schemas: every field that a released version returned must keep its type."""
 
 from collections.abc import Iterator, Mapping
 
@@ -7,14 +7,14 @@ from devtools.compatibility.schemas import DEEPEST, Kind, Reader, Schema
 
 
 class Outputs:
-    """Compares the outputs of two documents. New fields and new values of a list are no break."""
+    """Compares the outputs of two documents. New fields and new enum values are compatible."""
 
     def __init__(self, released: Reader, today: Reader) -> None:
         self._released = released
         self._today = today
 
     def breaks(self, released: Schema, today: Schema, where: str) -> Iterator[Break]:
-        """Yield what a client relied on and does not find today."""
+        """Yield a breaking change for each output that was removed or changed."""
         if where.count(".") > DEEPEST:
             return
         kinds, strange = self._released.kinds(released), []

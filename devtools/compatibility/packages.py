@@ -1,4 +1,4 @@
-"""The public names of the packages that strangers use; what is called has a JSON Schema of what it takes."""
+"""The public names of the client packages, with a JSON Schema of each callable's parameters."""
 
 import importlib.util
 import inspect
@@ -23,19 +23,19 @@ _EXPORTED = re.compile(r"^export (?:async )?function (\w+)\((.*)\) {$", re.MULTI
 
 
 def packages() -> dict[str, Schema]:
-    """Return every public name; of what is called it ends in ()."""
-    found = dict(in_javascript((_RECEIPTS / "receipts.mjs").read_text(encoding="utf-8")))
+    """Return the schema of every public name; the names of callables end in `()`."""
+    found = dict(javascript_names((_RECEIPTS / "receipts.mjs").read_text(encoding="utf-8")))
     for module in (qiaotou_department, qiaotou_verifier):
         for name in module.__all__:
-            found.update(in_python(f"{module.__name__}.{name}", getattr(module, name)))
-    receipts = _module("receipts")
+            found.update(python_names(f"{module.__name__}.{name}", getattr(module, name)))
+    receipts = _import_receipt_module("receipts")
     for name, thing in vars(receipts).items():
         if getattr(thing, "__module__", "") == receipts.__name__ and not name.startswith("_"):
-            found.update(in_python(f"{receipts.__name__}.{name}", thing))
+            found.update(python_names(f"{receipts.__name__}.{name}", thing))
     return found
 
 
-def in_python(name: str, thing: Any) -> Iterator[tuple[str, Schema]]:
+def python_names(name: str, thing: Any) -> Iterator[tuple[str, Schema]]:
     """Yield the name of a function, or of a class with its bases and members."""
     yield f"{name}()", _signature(thing)
     if isinstance(thing, type):
@@ -46,15 +46,18 @@ def in_python(name: str, thing: Any) -> Iterator[tuple[str, Schema]]:
             yield (f"{name}.{member}()", _signature(value)) if callable(value) else (f"{name}.{member}", {})
 
 
-def in_javascript(source: str) -> Iterator[tuple[str, Schema]]:
-    """Yield the functions that a module exports; their parameters are known by their places."""
+def javascript_names(source: str) -> Iterator[tuple[str, Schema]]:
+    """Yield the functions that a module exports; their parameters are identified by position."""
     for name, parameters in _EXPORTED.findall(source):
         places = {f"argument {at}": each for at, each in enumerate(parameters.split(","), start=1)}
-        yield f"receipts.mjs {name}()", _takes(places, [at for at, each in places.items() if "=" not in each])
+        yield (
+            f"receipts.mjs {name}()",
+            _parameters_schema(places, [at for at, each in places.items() if "=" not in each]),
+        )
 
 
 def _members(class_: type) -> Iterator[str]:
-    """Yield the public names of a class, also those that its instances are given."""
+    """Yield the public names of a class, including instance attributes."""
     given = _GIVEN.findall(inspect.getsource(class_))
     yield from (name for name in (*vars(class_), *inspect.get_annotations(class_), *given) if name[0] != "_")
 
@@ -69,15 +72,15 @@ def _signature(called: Any) -> Schema:
         for name, each in parameters.items()
         if each.default is Parameter.empty and each.kind not in _ANY_NUMBER
     ]
-    return {**_takes(parameters, needed), "by_place": by_place}
+    return {**_parameters_schema(parameters, needed), "by_place": by_place}
 
 
-def _takes(parameters: Iterable[str], needed: list[str]) -> Mapping[str, Any]:
+def _parameters_schema(parameters: Iterable[str], needed: list[str]) -> Mapping[str, Any]:
     return {"type": "object", "properties": {name: {} for name in parameters}, "required": needed}
 
 
-def _module(name: str) -> ModuleType:
-    """Return a file of the folder for receipts, which is copied and not installed."""
+def _import_receipt_module(name: str) -> ModuleType:
+    """Import a module of the receipts folder, which users copy instead of installing."""
     spec = importlib.util.spec_from_file_location(name, _RECEIPTS / f"{name}.py")
     if spec is None or spec.loader is None:
         raise ImportError(name)

@@ -1,4 +1,4 @@
-"""The people of a demo cell, as they ask and act over HTTP."""
+"""Sends HTTP requests as the users of a demo cell."""
 
 from contextlib import AbstractContextManager
 from datetime import datetime, timedelta
@@ -16,7 +16,7 @@ _ROLL_S = 60
 
 
 class People(AbstractContextManager["People"]):
-    """Everybody of one cell, each signed in once."""
+    """An HTTP client for all users of one cell, each signed in once."""
 
     def __init__(self, cell: Cell) -> None:
         self._client = Client(LOOPBACK, cell.ports["gateway"])
@@ -26,13 +26,13 @@ class People(AbstractContextManager["People"]):
         self._client.close()
 
     def get(self, login: str, path: str) -> dict[str, Any]:
-        """Return what somebody is answered, without the time at which it was asked."""
+        """Send a GET request as a user; return the response without the time of the request."""
         answer = self._client.get(f"/api/v1{path}", token=self._token(login))
         answer.pop("at", None)
         return answer
 
     def post(self, login: str, path: str, body: dict[str, Any]) -> dict[str, Any]:
-        """Return what somebody's step is answered. Raises: RefusedError."""
+        """Send a POST request as a user, and return the response. Raises: RefusedError."""
         return self._client.post(f"/api/v1{path}", body, token=self._token(login))
 
     def _token(self, login: str) -> str:
@@ -43,7 +43,7 @@ class People(AbstractContextManager["People"]):
 
 
 def announce_vote(people: People, now: datetime) -> None:
-    """Let a grid's households be asked, up to the notice: a later version goes on from there."""
+    """Take a vote of a grid's households as far as its notice, for a later version to continue."""
     said = {
         "place": GRID,
         "roll_kind": "households",

@@ -1,6 +1,6 @@
-"""JSON Schema read by its meaning: what a value may be, however the schema is written.
+"""Normalises JSON Schemas, so that equivalent schemas compare as equal.
 
-A `$ref` is what it leads to; `nullable`, `anyOf` with null and a list of types are the same.
+A `$ref` is resolved; `nullable`, `anyOf` with null and a list of types are equivalent.
 """
 
 from collections.abc import Iterable, Mapping
@@ -18,25 +18,25 @@ _TYPE_OF = {type(None): "null", bool: "boolean", int: "integer", float: "number"
 
 
 class Kind(NamedTuple):
-    """One JSON type that a value may have, and what the schema says of values of this type."""
+    """One JSON type that a schema allows, with its constraints on values of this type."""
 
     type: str
     schema: Schema
 
     def among(self, kinds: Iterable["Kind"]) -> list["Kind"]:
-        """Return those of `kinds` that take values of this type; every integer is a number."""
+        """Return the `kinds` that accept values of this type; every integer is a number."""
         taking = (self.type, "number") if self.type == "integer" else (self.type,)
         return [each for each in kinds if each.type in taking]
 
     @property
     def listed(self) -> set[Any] | None:
-        """The values that are allowed, None where the schema lists none."""
-        found = _listed(self.schema)
+        """The allowed values, or None if the schema has no `enum` or `const`."""
+        found = _enum_values(self.schema)
         return found and {value for value in found if _TYPE_OF[type(value)] == self.type}
 
     @property
     def limits(self) -> tuple[float, float]:
-        """The least and the most that are allowed: of a number itself, of anything else its length."""
+        """The minimum and maximum: of the value for numbers, of the length for other types."""
         if measure := _MEASURED.get(self.type):
             return self.schema.get(f"min{measure}", 0), self.schema.get(f"max{measure}", inf)
         step = 1 if self.type == "integer" else 0
@@ -47,7 +47,7 @@ class Kind(NamedTuple):
 
     @property
     def elements(self) -> dict[str, Schema]:
-        """What an array or a map holds, by the place where it stands."""
+        """The schemas of an array's items or a map's values, by location."""
         found = {f"[{at}]": each for at, each in enumerate(self.schema.get("prefixItems", ()))}
         for word, place in (("items", "[]"), ("additionalProperties", "{}")):
             if isinstance(self.schema.get(word), Mapping):
@@ -62,21 +62,21 @@ class Reader:
         self._document = document
 
     def resolved(self, node: Schema) -> Schema:
-        """Return a node with what its `$ref` and its `allOf` say."""
+        """Return a node with its `$ref` and `allOf` merged in."""
         while "$ref" in node or "allOf" in node:
             parts = [self._target(node["$ref"])] if "$ref" in node else []
-            rest: Schema = _without(node, "$ref", "allOf")
+            rest: Schema = _without_keywords(node, "$ref", "allOf")
             for part in (*parts, *node.get("allOf", ())):
-                rest = _both(self.resolved(part), rest)
+                rest = _merge(self.resolved(part), rest)
             node = rest
         return node
 
     def kinds(self, schema: Schema) -> list[Kind]:
-        """Return every kind of value that fits."""
+        """Return every JSON type that a schema allows."""
         schema = self.resolved(schema)
         for word in ("anyOf", "oneOf"):
             if word in schema:
-                rest = _without(schema, word)
+                rest = _without_keywords(schema, word)
                 return [kind for each in schema[word] for kind in self.kinds({"allOf": [rest, each]})]
         return [Kind(type_, schema) for type_ in _types(schema)]
 
@@ -88,27 +88,27 @@ class Reader:
 
 
 def _types(schema: Schema) -> list[str]:
-    said = schema.get("type")
-    if said is None:
-        listed = _listed(schema)
+    declared = schema.get("type")
+    if declared is None:
+        listed = _enum_values(schema)
         types = list(_TYPES) if listed is None else sorted({_TYPE_OF[type(value)] for value in listed})
     else:
-        types = [said] if isinstance(said, str) else list(said)
+        types = [declared] if isinstance(declared, str) else list(declared)
     return [*types, "null"] if schema.get("nullable") and "null" not in types else types
 
 
-def _listed(schema: Schema) -> set[Any] | None:
+def _enum_values(schema: Schema) -> set[Any] | None:
     if "const" in schema:
         return {schema["const"]}
     return set(schema["enum"]) if "enum" in schema else None
 
 
-def _without(schema: Schema, *words: str) -> dict[str, Any]:
-    return {word: said for word, said in schema.items() if word not in words}
+def _without_keywords(schema: Schema, *words: str) -> dict[str, Any]:
+    return {word: value for word, value in schema.items() if word not in words}
 
 
-def _both(one: Schema, other: Schema) -> dict[str, Any]:
-    """Return what two schemas say together; where both speak of one thing, the second is right."""
+def _merge(one: Schema, other: Schema) -> dict[str, Any]:
+    """Merge two schemas; the second wins in a conflict."""
     joined = {**one, **other}
     if "properties" in one and "properties" in other:
         mine, yours = one["properties"], other["properties"]

@@ -1,10 +1,10 @@
-"""What no document describes: commands, packages, metrics, environment variables, who may ask for what."""
+"""The interfaces outside the API documents: commands, packages, metrics, variables and permissions."""
 
 import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from devtools.compatibility.breaks import Break, gone
+from devtools.compatibility.breaks import Break, removed_names
 from devtools.compatibility.commands import commands
 from devtools.compatibility.inputs import Inputs
 from devtools.compatibility.metrics import metrics
@@ -19,7 +19,7 @@ _PART = re.compile(r"<[^>]+>")
 
 
 def surface() -> Surface:
-    """Return everything of the code of now."""
+    """Return these interfaces as the current code defines them."""
     return {
         "commands": commands(),
         "packages": packages(),
@@ -30,7 +30,7 @@ def surface() -> Surface:
 
 
 def roles() -> dict[str, list[str] | None]:
-    """Return the roles that may use each operation, None where whoever has signed in may."""
+    """Return the roles that may use each operation; None if any signed-in user may."""
     return {
         f"{method} {_PART.sub('{}', route)}": None if access.roles is None else sorted(access.roles)
         for (method, route), access in POLICY.items()
@@ -38,23 +38,29 @@ def roles() -> dict[str, list[str] | None]:
 
 
 def breaks(released: Surface, today: Surface) -> Iterator[Break]:
-    """Yield everything that was there for somebody else's program and is not any more."""
-    yield from called("command", released["commands"], today["commands"])
-    yield from called("name", released["packages"], today["packages"])
-    yield from gone("metric", released["metrics"], today["metrics"], "Go on counting under this name")
+    """Yield every breaking change between the released interfaces and the current ones."""
+    yield from signature_breaks("command", released["commands"], today["commands"])
+    yield from signature_breaks("name", released["packages"], today["packages"])
+    yield from removed_names(
+        "metric", released["metrics"], today["metrics"], "Go on counting under this name"
+    )
     for name, labels in released["metrics"].items():
         there = today["metrics"].get(name, labels)
-        yield from gone("label", labels, there, "Leave the metric its labels", where=name)
-    yield from gone("variable", released["variables"], today["variables"], "Read it as before")
+        yield from removed_names("label", labels, there, "Leave the metric its labels", where=name)
+    yield from removed_names("variable", released["variables"], today["variables"], "Read it as before")
     for operation, admitted in released["roles"].items():
         there = today["roles"].get(operation)
         if there is not None:
-            yield from gone("role", admitted or ["any"], there, "Let it ask as before", where=operation)
+            yield from removed_names(
+                "role", admitted or ["any"], there, "Let it ask as before", where=operation
+            )
 
 
-def called(kind: str, released: Mapping[str, Schema], today: Mapping[str, Schema]) -> Iterator[Break]:
-    """Yield what can be called no more, or no more as it was."""
-    yield from gone(kind, released, today, "Leave it as it was called")
+def signature_breaks(
+    kind: str, released: Mapping[str, Schema], today: Mapping[str, Schema]
+) -> Iterator[Break]:
+    """Yield a breaking change for each removed or changed signature."""
+    yield from removed_names(kind, released, today, "Leave it as it was called")
     inputs = Inputs(Reader({}), Reader({}))
     for name in (name for name in released if name in today):
         yield from inputs.breaks(released[name], today[name], name)

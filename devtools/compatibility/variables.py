@@ -12,7 +12,7 @@ _READ = (".py", ".mjs", ".yml")
 
 
 def variables() -> list[str]:
-    """Return their names: those of the settings, and those that stand in the code."""
+    """Return the names of the environment variables in the settings and in the source code."""
     texts = [REPOSITORY / name for name in _FILES]
     texts += [
         path for folder in _FOLDERS for path in (REPOSITORY / folder).rglob("*") if path.suffix in _READ

@@ -92,22 +92,22 @@ _ONCE_PER_ORDER = frozenset(
 def check(run: RecordedRun) -> Iterator[Violation]:
     """Yield the violations in the timelines of all cases, whoever reported them."""
     for case in run.state.cases:
-        yield from _positions(case)
-        yield from _steps(case)
-        yield from _outcomes(case)
+        yield from _check_positions(case)
+        yield from _check_steps(case)
+        yield from _check_outcomes(case)
 
 
-def _positions(case: FinalCase) -> Iterator[Violation]:
+def _check_positions(case: FinalCase) -> Iterator[Violation]:
     positions = [line.position for line in case.life]
     if positions != list(range(1, len(positions) + 1)) or case.version != len(positions):
         found = ", ".join(map(str, positions))
-        yield _disordered(case, f"is at version {case.version}, and its timeline has {found}")
+        yield _order_violation(case, f"is at version {case.version}, and its timeline has {found}")
     for before, after in pairwise(case.life):
         if after.at < before.at:
-            yield _disordered(case, f"goes back in time at position {after.position}")
+            yield _order_violation(case, f"goes back in time at position {after.position}")
 
 
-def _steps(case: FinalCase) -> Iterator[Violation]:
+def _check_steps(case: FinalCase) -> Iterator[Violation]:
     state, cycle, seen = "", 1, set()
     for line in case.life:
         key = (line.step, line.detail.get("order_id") or line.cycle)
@@ -116,13 +116,13 @@ def _steps(case: FinalCase) -> Iterator[Violation]:
         if key in seen and (not allowed or line.step in _ONCE_PER_ORDER):
             yield Violation(Kind.DOUBLED, f"case {case.case_id} went a second time {step}")
         elif not allowed:
-            yield _disordered(case, f"went {step}")
+            yield _order_violation(case, f"went {step}")
         elif line.cycle != cycle + _begins_cycle(line):
-            yield _disordered(case, f"went {step}, and from cycle {cycle} to {line.cycle}")
+            yield _order_violation(case, f"went {step}, and from cycle {cycle} to {line.cycle}")
         state, cycle = line.state, line.cycle
         seen.add(key)
     if case.state != state:
-        yield _disordered(case, f"is {case.state}, and its timeline ends with {state or 'nothing'}")
+        yield _order_violation(case, f"is {case.state}, and its timeline ends with {state or 'nothing'}")
 
 
 def _targets(state: str, line: Line) -> list[str]:
@@ -136,7 +136,7 @@ def _begins_cycle(line: Line) -> bool:
     return not line.late and line.step in _NEW_CYCLE and line.state == "classified"
 
 
-def _outcomes(case: FinalCase) -> Iterator[Violation]:
+def _check_outcomes(case: FinalCase) -> Iterator[Violation]:
     """Yield cases with several outcomes; the same one twice is reported as a repeated step."""
     ends = dict.fromkeys(
         line.step for line in case.life if line.state in TERMINAL and not line.late and line.step != _REMINDER
@@ -145,5 +145,5 @@ def _outcomes(case: FinalCase) -> Iterator[Violation]:
         yield Violation(Kind.DOUBLED, f"case {case.case_id} has {len(ends)} outcomes: {' and '.join(ends)}")
 
 
-def _disordered(case: FinalCase, what: str) -> Violation:
+def _order_violation(case: FinalCase, what: str) -> Violation:
     return Violation(Kind.DISORDERED, f"case {case.case_id} {what}")

@@ -43,14 +43,14 @@ def check(run: RecordedRun) -> Iterator[Violation]:
         if not run.may_be_lost(each):
             lasting[stream].setdefault(each.event_id, each)
     yield from _unknown_orders(run)
-    yield from _epochs(run)
+    yield from _check_epochs(run)
     for stream, events in streams.items():
-        yield from _gaps(stream, list(events.values()))
+        yield from _check_gaps(stream, list(events.values()))
     for stream, events in lasting.items():
-        yield from _order(stream, list(events.values()))
+        yield from _check_order(stream, list(events.values()))
         # After a restore, all orders are offered again, as after a reconcile.
         reconciled = bool(run.restores) or any(client.endswith(stream.department) for client in reconciling)
-        yield from _forks(stream, list(events.values()), reconciled=reconciled)
+        yield from _check_forks(stream, list(events.values()), reconciled=reconciled)
 
 
 def _unknown_orders(run: RecordedRun) -> Iterator[Violation]:
@@ -67,7 +67,7 @@ def _unknown_orders(run: RecordedRun) -> Iterator[Violation]:
         yield Violation(Kind.LOST, f"case {received[order_id]}: {words}")
 
 
-def _epochs(run: RecordedRun) -> Iterator[Violation]:
+def _check_epochs(run: RecordedRun) -> Iterator[Violation]:
     """Yield messages of an earlier epoch after a later one: they look like those that were rolled back."""
     latest: dict[tuple[str, str], int] = {}
     for each in run.received:
@@ -89,22 +89,22 @@ def _content(message: ReceivedMessage) -> tuple[object, ...]:
     )
 
 
-def _order(stream: _Stream, events: list[ReceivedMessage]) -> Iterator[Violation]:
+def _check_order(stream: _Stream, events: list[ReceivedMessage]) -> Iterator[Violation]:
     highest = 0
     for event in events:
         if event.sequence < highest:
-            yield _disordered(stream, f"received {event.sequence} after {highest}")
+            yield _order_violation(stream, f"received {event.sequence} after {highest}")
         highest = max(highest, event.sequence)
 
 
-def _gaps(stream: _Stream, events: list[ReceivedMessage]) -> Iterator[Violation]:
+def _check_gaps(stream: _Stream, events: list[ReceivedMessage]) -> Iterator[Violation]:
     to_all = {event.sequence for event in events if not event.type.startswith(_TO_ONE)}
     missing = sorted(set(range(1, max(to_all, default=0))) - to_all)
     if missing:
-        yield _disordered(stream, f"never received {', '.join(map(str, missing))}")
+        yield _order_violation(stream, f"never received {', '.join(map(str, missing))}")
 
 
-def _forks(stream: _Stream, events: list[ReceivedMessage], *, reconciled: bool) -> Iterator[Violation]:
+def _check_forks(stream: _Stream, events: list[ReceivedMessage], *, reconciled: bool) -> Iterator[Violation]:
     by_sequence: dict[int, ReceivedMessage] = {}
     for event in events:
         before = by_sequence.setdefault(event.sequence, event)
@@ -115,14 +115,14 @@ def _forks(stream: _Stream, events: list[ReceivedMessage], *, reconciled: bool) 
 
 
 def _is_repeat(before: ReceivedMessage, event: ReceivedMessage, *, reconciled: bool) -> bool:
-    """Whether it is no fork: a repeated message gets its answer again, a reconcile its offers."""
+    """Whether a reused sequence number is a valid repeat: a resent answer, or offers after a reconcile."""
     if before.type == event.type and event.type.startswith(_REPLY):
         return True
     same = (before.case_id, before.order_id) == (event.case_id, event.order_id)
     return reconciled and same and any(each.type.startswith(_OFFERED) for each in (before, event))
 
 
-def _disordered(stream: _Stream, what: str) -> Violation:
+def _order_violation(stream: _Stream, what: str) -> Violation:
     return Violation(Kind.DISORDERED, f"{_name(stream)} {what}")
 
 

@@ -44,13 +44,13 @@ class Op(NamedTuple):
 
     @property
     def answers(self) -> tuple[str, ...]:
-        """The cases that successful answers named, each once, in order."""
+        """The distinct case ids in successful responses, in order."""
         named = (each.case_id for each in self.entries if each.outcome is Outcome.OK and each.case_id)
         return tuple(dict.fromkeys(named))
 
     @property
     def case_id(self) -> str:
-        """The case that it is about; empty if no entry names one."""
+        """The id of the operation's case; empty if no entry names one."""
         return next((each.case_id for each in self.entries if each.case_id), "")
 
 
@@ -64,7 +64,7 @@ class RecordedRun:
     restores: tuple[RestoreRecord, ...] = ()
 
     def may_be_lost(self, record: Entry | ReceivedMessage) -> bool:
-        """Whether a restored cell may not know of this answer or message."""
+        """Whether a restore may have lost this response or message."""
         is_request = isinstance(record, Entry) and record.outcome is Outcome.INVOKE
         return not is_request and any(each.may_have_lost(record.at) for each in self.restores)
 

@@ -1,4 +1,4 @@
-"""Checks that every accepted report is exactly one case, the one that was answered, and has an outcome."""
+"""Checks that every accepted report became exactly the case named in its response, and has an outcome."""
 
 import re
 from collections import Counter, defaultdict
@@ -16,13 +16,13 @@ def check(run: RecordedRun) -> Iterator[Violation]:
     """Yield the violations of reports."""
     for op in run.reports.values():
         if op.accepted:
-            yield from _accepted(op, run)
+            yield from _check_accepted(op, run)
         elif op.refused:
             for case in run.cases_of.get(op.name, ()):
                 yield Violation(
                     Kind.FALSE_REFUSAL, f"report {op.name} was refused, yet it is case {case.case_id}"
                 )
-        yield from _single(op, run.cases_of.get(op.name, []))
+        yield from _check_single_case(op, run.cases_of.get(op.name, []))
     yield from _repeated_numbers(run)
 
 
@@ -36,8 +36,8 @@ def missing_numbers(run: RecordedRun) -> int:
     return sum(max(found) - len(found) for found in days.values())
 
 
-def _accepted(op: Op, run: RecordedRun) -> Iterator[Violation]:
-    yield from _answers(op, run)
+def _check_accepted(op: Op, run: RecordedRun) -> Iterator[Violation]:
+    yield from _check_responses(op, run)
     if len(op.answers) > 1:
         yield Violation(Kind.DOUBLED, f"report {op.name} was answered with {' and '.join(op.answers)}")
     ends = [case.state for case in run.cases_of.get(op.name, ()) if case.state in TERMINAL]
@@ -46,8 +46,8 @@ def _accepted(op: Op, run: RecordedRun) -> Iterator[Violation]:
         yield Violation(Kind.LOST, f"report {op.name} was accepted and has no outcome: its state is {states}")
 
 
-def _answers(op: Op, run: RecordedRun) -> Iterator[Violation]:
-    """Yield answers that name no case or a wrong one."""
+def _check_responses(op: Op, run: RecordedRun) -> Iterator[Violation]:
+    """Yield a violation for each response that names no case or the wrong one."""
     if not op.answers:
         yield Violation(Kind.FALSE_201, f"report {op.name} was accepted without naming a case")
     for case_id in op.answers:
@@ -65,7 +65,7 @@ def _answers(op: Op, run: RecordedRun) -> Iterator[Violation]:
             yield Violation(Kind.LOST, f"report {op.name}: case {case_id} is there, and no list has it")
 
 
-def _single(op: Op, cases: list[FinalCase]) -> Iterator[Violation]:
+def _check_single_case(op: Op, cases: list[FinalCase]) -> Iterator[Violation]:
     if len(cases) > 1:
         names = " and ".join(case.case_id for case in cases)
         yield Violation(Kind.DOUBLED, f"report {op.name} has become {len(cases)} cases: {names}")

@@ -32,7 +32,7 @@ def check(run: RecordedRun) -> Iterator[Violation]:
         yield Violation(Kind.LOST, f"case {case_id} was sealed in the archive's log and is not there")
 
 
-def unlogged(run: RecordedRun) -> int:
+def count_unlogged(run: RecordedRun) -> int:
     """Return how many archived cases are not in the archive's log yet: a timer adds them."""
     logged = {leaf.case_id for leaf in run.state.leaves}
     return sum(case.state == "archived" and case.case_id not in logged for case in run.state.cases)

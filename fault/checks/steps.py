@@ -36,12 +36,12 @@ def check(run: RecordedRun) -> Iterator[Violation]:
     yield from _orders_and_timelines(run)
 
 
-def without_case(run: RecordedRun) -> int:
+def count_without_case(run: RecordedRun) -> int:
     """Return how many acknowledged steps name no case, so that they cannot be checked."""
     return sum(op.accepted and not op.case_id for op in run.ops if op.action in ACTIONS)
 
 
-def unrequested(run: RecordedRun) -> int:
+def count_unrequested(run: RecordedRun) -> int:
     """Return how many steps of the run's cases no client has requested."""
     requested = {(op.action, op.case_id) for op in run.ops}
     return sum(
@@ -68,7 +68,7 @@ def _orders_and_timelines(run: RecordedRun) -> Iterator[Violation]:
     """Yield differences between orders and the timelines of their cases."""
     for case in run.state.cases:
         orders = run.orders_of.get(case.case_id, [])
-        yield from _single_order(case, orders)
+        yield from _check_single_order(case, orders)
         recorded = {(line.detail.get("order_id", ""), line.step) for line in case.life}
         for order in orders:
             yield from _differences(case, order, recorded)
@@ -94,7 +94,7 @@ def _offers(case: FinalCase) -> Iterator[Line]:
     return (line for line in case.life if line.step == "work_order.offered")
 
 
-def _single_order(case: FinalCase, orders: list[FinalOrder]) -> Iterator[Violation]:
+def _check_single_order(case: FinalCase, orders: list[FinalOrder]) -> Iterator[Violation]:
     active = [order.cycle for order in orders if order.state not in ("returned", "recalled")]
     for cycle in dict.fromkeys(active):
         if active.count(cycle) > 1:

@@ -20,14 +20,14 @@ class Kind(StrEnum):
 
 
 class Violation(NamedTuple):
-    """One violation, in words."""
+    """A violation: its kind and description."""
 
     kind: Kind
     words: str
 
 
 class ViolationCount(msgspec.Struct, frozen=True):
-    """The number of violations of a kind, and the first ten in words."""
+    """The number of violations of a kind, and descriptions of the first ten."""
 
     count: int = 0
     examples: tuple[str, ...] = ()

@@ -17,7 +17,7 @@ from contracts.department import Reconcile, SignOrder
 from contracts.envelope import CONTENT_TYPE, ORDERING_KEY_HEADER, Payload
 from contracts.naming import EVENTS_EXCHANGE, department_queue
 from contracts.topology import REPLIES, department_user
-from fault.faults.fault import Facts, Fault
+from fault.faults.fault import Fault, Measurements
 from fault.target import Target
 from ops.department_list import DepartmentList
 
@@ -103,7 +103,7 @@ def pick_idle(target: Target) -> str:
 
 @dataclass
 class NeverAcks:
-    """It acknowledges nothing, so that its next connection receives the same messages again."""
+    """A department that acknowledges nothing, so its next connection receives the same messages again."""
 
     name: str = "department never acks"
     component: str = DEPARTMENT
@@ -115,10 +115,10 @@ class NeverAcks:
         """Receive some answers without acknowledging them."""
         self._client = DepartmentClient(target, pick_idle(target))
         self._client.subscribe()
-        asked = {self._client.publish(Reconcile()) for _ in range(_HELD)}
-        self._held = self._client.receive_answers(asked, acking=False)
+        message_ids = {self._client.publish(Reconcile()) for _ in range(_HELD)}
+        self._held = self._client.receive_answers(message_ids, acking=False)
 
-    def heal(self, target: Target) -> Facts:
+    def heal(self, target: Target) -> Measurements:
         """Receive the same answers in another connection."""
         assert self._client is not None
         self._client.close()
@@ -130,7 +130,7 @@ class NeverAcks:
 
 @dataclass
 class PurgesItsQueue:
-    """It purges its queue, and receives the lost messages again after a reconcile."""
+    """A department that purges its queue, and receives the lost messages again after a reconcile."""
 
     name: str = "department purges its queue"
     component: str = DEPARTMENT
@@ -143,10 +143,10 @@ class PurgesItsQueue:
         self._code = pick_idle(target)
         with closing(DepartmentClient(target, self._code)) as client:
             client.publish(Reconcile())
-            target.wait(lambda: _depth(target, self._code) > 0, "an answer waits")
+            target.wait(lambda: _queue_depth(target, self._code) > 0, "an answer waits")
             self._purged = client.purge()
 
-    def heal(self, target: Target) -> Facts:
+    def heal(self, target: Target) -> Measurements:
         """Reconcile again, and receive the answer."""
         with closing(DepartmentClient(target, self._code)) as client:
             client.subscribe()
@@ -156,7 +156,7 @@ class PurgesItsQueue:
 
 @dataclass
 class Floods:
-    """It sends thousands of messages about unknown orders at once, each of which is answered."""
+    """A department that sends thousands of messages about unknown orders at once; each is answered."""
 
     name: str = "department floods replies"
     component: str = DEPARTMENT
@@ -173,14 +173,14 @@ class Floods:
             client.subscribe()
             self._unanswered -= client.receive_answers(self._unanswered, acking=True)
 
-    def heal(self, target: Target) -> Facts:  # noqa: ARG002 - a fault's signature
+    def heal(self, target: Target) -> Measurements:  # noqa: ARG002 - a fault's signature
         """Return how many were answered."""
         return {"flooded": _FLOOD, "answered": _FLOOD - len(self._unanswered)}
 
 
 @dataclass
 class SpeaksForAnother:
-    """It uses the name, key or queue of another department, which the broker refuses."""
+    """A department that uses the name, key or queue of another one, which the broker refuses."""
 
     name: str = "department speaks for another"
     component: str = DEPARTMENT
@@ -191,11 +191,11 @@ class SpeaksForAnother:
         """Try each operation on a connection of its own, because a refusal closes the channel."""
         code = pick_idle(target)
         url = target.servers.broker.url(department_user(code))
-        self._refused = sum(_is_refused(url, operation) for operation in _forbidden(code))
+        self._refused = sum(_is_refused(url, operation) for operation in _forbidden_operations(code))
 
-    def heal(self, target: Target) -> Facts:  # noqa: ARG002 - a fault's signature
+    def heal(self, target: Target) -> Measurements:  # noqa: ARG002 - a fault's signature
         """Return how many operations were tried and refused."""
-        return {"tried": len(_forbidden("")), "refused": self._refused}
+        return {"tried": len(_forbidden_operations("")), "refused": self._refused}
 
 
 def department_kinds() -> list[Fault]:
@@ -206,7 +206,7 @@ def department_kinds() -> list[Fault]:
 Operation = Callable[[amqp.Channel], object]
 
 
-def _forbidden(code: str) -> tuple[Operation, ...]:
+def _forbidden_operations(code: str) -> tuple[Operation, ...]:
     """Return operations with another's key, another's name, the events exchange, and another's queue."""
     other = min(BUSY)
 
@@ -238,7 +238,7 @@ def _is_refused(url: str, operation: Operation) -> bool:
     return False
 
 
-def _depth(target: Target, code: str) -> int:
+def _queue_depth(target: Target, code: str) -> int:
     connection = connect(target.servers.broker.url("operator"))
     try:
         declared = open_channel(connection).queue_declare(department_queue(code), passive=True)

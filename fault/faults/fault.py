@@ -5,7 +5,7 @@ from typing import Protocol
 
 from fault.target import Target
 
-Facts = Mapping[str, float | int | str]
+Measurements = Mapping[str, float | int | str]
 
 
 class Fault(Protocol):
@@ -24,7 +24,7 @@ class Fault(Protocol):
         """The seconds between injecting and healing."""
 
     def inject(self, target: Target) -> None:
-        """Begin it."""
+        """Start the fault."""
 
-    def heal(self, target: Target) -> Facts:
+    def heal(self, target: Target) -> Measurements:
         """End it; return measurements, e.g. `{"poison": 6, "parked": 6, "exits": 0}`."""

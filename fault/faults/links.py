@@ -4,7 +4,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from random import Random
 
-from fault.faults.fault import Facts, Fault
+from fault.faults.fault import Fault, Measurements
 from fault.links import Link
 from fault.target import Target
 from ops.cell import PROCESSES
@@ -54,10 +54,10 @@ class BrokenLink:
         return self.failure.lasts_s
 
     def inject(self, target: Target) -> None:
-        """Break it."""
+        """Break the link."""
         self.failure.apply(target.links.of(self.process, self.server))
 
-    def heal(self, target: Target) -> Facts:
+    def heal(self, target: Target) -> Measurements:
         """Restore it; `reconnected_s` is how long the process took to reconnect."""
         target.links.of(self.process, self.server).restore()
         return {"reconnected_s": round(target.wait_until_healthy([self.process]), 3)}

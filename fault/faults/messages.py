@@ -13,7 +13,7 @@ from chassis.bus.link import PERSISTENT
 from chassis.processing.parking import key_of
 from contracts.naming import PARTITIONS, inbox_queue
 from contracts.streams import STREAMS
-from fault.faults.fault import Facts, Fault
+from fault.faults.fault import Fault, Measurements
 from fault.poison import KILLING, KINDS, SOURCE, RawMessage, Reaction, as_message, event
 from fault.target import Target
 from ops.parked.repository import ParkedMessages
@@ -58,7 +58,7 @@ class Poisoned:
         self._put_at = datetime.now(UTC)
         _publish(target, queue, messages)
 
-    def heal(self, target: Target) -> Facts:
+    def heal(self, target: Target) -> Measurements:
         """Wait until it is parked and the others are applied, then skip it."""
         with psycopg.connect(target.servers.databases.url(self._service), autocommit=True) as connection:
             parked_at = self._wait_until_parked(target, connection)

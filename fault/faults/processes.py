@@ -6,7 +6,7 @@ import signal
 import time
 from dataclasses import dataclass, field
 
-from fault.faults.fault import Facts, Fault
+from fault.faults.fault import Fault, Measurements
 from fault.target import Target
 from fault.traffic import read_metric
 from ops.cell import SERVICES
@@ -49,7 +49,7 @@ class EndedProcess:
         """End the process."""
         self._took_s = target.end(target.running_pid(self.process), self.by)
 
-    def heal(self, target: Target) -> Facts:
+    def heal(self, target: Target) -> Measurements:
         """Wait until its successor is healthy; `stopped_s` is how long it took to end."""
         well_s = target.wait_until_healthy([self.process])
         return {"stopped_s": round(self._took_s, 3), "well_s": round(well_s, 3)}
@@ -70,7 +70,7 @@ class KilledWorker:
         self._before = len(workers)
         target.end(target.random.choice(workers), signal.SIGKILL)
 
-    def heal(self, target: Target) -> Facts:
+    def heal(self, target: Target) -> Measurements:
         """Wait until there are as many as before."""
         target.wait(
             lambda: len(_workers(target)) >= self._before, "the gateway has its workers", within_s=_WORKER_S
@@ -102,7 +102,7 @@ class SuspendedProcess:
         target.frozen_until[self.process] = math.inf
         os.kill(self._pid, signal.SIGSTOP)
 
-    def heal(self, target: Target) -> Facts:
+    def heal(self, target: Target) -> Measurements:
         """Resume it."""
         if is_alive(self._pid):
             os.kill(self._pid, signal.SIGCONT)
@@ -133,7 +133,7 @@ class TwoRelays:
         target.end(target.running_pid(RELAY), signal.SIGKILL)
         target.wait(self._leads, "one of two relays leads", within_s=_LEADS_S)
 
-    def heal(self, target: Target) -> Facts:
+    def heal(self, target: Target) -> Measurements:
         """Stop the second relay, so that the first leads again."""
         well_s = target.wait_until_healthy([RELAY])
         if self._second is not None:

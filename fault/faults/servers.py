@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 
 import psycopg
 
-from fault.faults.fault import Facts, Fault
+from fault.faults.fault import Fault, Measurements
 from fault.target import Target
 from ops.cell import PROCESSES, SERVICES
 from ops.errors import OperatorError
@@ -64,8 +64,8 @@ class EndedServer:
                 os.kill(each, self.by)
         target.wait(lambda: not any(map(is_alive, members)), f"{self.component} has ended", within_s=_ENDED_S)
 
-    def heal(self, target: Target) -> Facts:
-        """Wait until it is back."""
+    def heal(self, target: Target) -> Measurements:
+        """Wait until the server has restarted."""
         return {"back_s": round(wait_until_back(target, self.component), 3)}
 
 
@@ -78,10 +78,10 @@ class StoppedServer:
     lasts_s: float
 
     def inject(self, target: Target) -> None:
-        """Stop it."""
+        """Stop the server."""
         target.supervisor.stop([_PROGRAMS[self.component]])
 
-    def heal(self, target: Target) -> Facts:
+    def heal(self, target: Target) -> Measurements:
         """Start it again."""
         target.supervisor.launch([_PROGRAMS[self.component]])
         return {"back_s": round(wait_until_back(target, self.component), 3)}
@@ -101,7 +101,7 @@ class SuspendedBroker:
         self._members = _group(target, target.running_pid(_PROGRAMS[BROKER]))
         _signal_all(self._members, signal.SIGSTOP)
 
-    def heal(self, target: Target) -> Facts:
+    def heal(self, target: Target) -> Measurements:
         """Resume them."""
         _signal_all(self._members, signal.SIGCONT)
         return {"back_s": round(wait_until_back(target, BROKER), 3)}
@@ -121,7 +121,7 @@ class MemoryAlarm:
         port = target.cell.ports["rabbitmq-metrics"]
         target.wait(lambda: not alarms(port)[0], "the memory alarm is raised", within_s=_ALARM_S)
 
-    def heal(self, target: Target) -> Facts:
+    def heal(self, target: Target) -> Measurements:
         """Restore the memory limit."""
         _node(target).ctl("set_vm_memory_high_watermark", "absolute", str(MEMORY_BYTES))
         return {"back_s": round(wait_until_back(target, BROKER), 3)}
@@ -142,14 +142,14 @@ class EndedBackend:
 
     def inject(self, target: Target) -> None:
         """End a random backend."""
-        with _superuser(target) as connection:
+        with _connect_as_superuser(target) as connection:
             pid = target.random.choice(_backends(connection, target, SERVICES))
             if self.is_killed:
                 os.kill(pid, signal.SIGKILL)
             else:
                 connection.execute("SELECT pg_terminate_backend(%s)", (pid,))
 
-    def heal(self, target: Target) -> Facts:
+    def heal(self, target: Target) -> Measurements:
         """Wait until every process is healthy."""
         return {"back_s": round(wait_until_back(target, POSTGRES), 3)}
 
@@ -171,8 +171,8 @@ class ConnectionsExhausted:
             self._taken[0].execute("SELECT pg_terminate_backend(%s)", (pid,))
         self._take_all(target)
 
-    def heal(self, target: Target) -> Facts:
-        """Close them."""
+    def heal(self, target: Target) -> Measurements:
+        """Close the extra connections."""
         taken = len(self._taken)
         for connection in self._taken:
             connection.close()
@@ -183,7 +183,7 @@ class ConnectionsExhausted:
         """Open connections until the server refuses more. Raises: OperatorError if it never does."""
         while len(self._taken) < _MAX_CONNECTIONS:
             try:
-                self._taken.append(_superuser(target))
+                self._taken.append(_connect_as_superuser(target))
             except psycopg.OperationalError as error:
                 if "too many clients" in str(error):
                     return
@@ -191,7 +191,7 @@ class ConnectionsExhausted:
         raise OperatorError(f"The database accepts more than {_MAX_CONNECTIONS} connections.")
 
 
-def _superuser(target: Target) -> psycopg.Connection:
+def _connect_as_superuser(target: Target) -> psycopg.Connection:
     assert target.servers.postgres is not None
     return psycopg.connect(target.servers.postgres.url, autocommit=True, connect_timeout=5)
 

@@ -29,8 +29,8 @@ Order = dict[str, Any]
 
 
 @dataclass
-class _Sent:
-    """A message without an answer so far; `at` in monotonic seconds."""
+class _PendingMessage:
+    """A sent message that has not been answered yet; `at` is in monotonic seconds."""
 
     kind: str
     order_id: str
@@ -67,7 +67,7 @@ class Department:
         self._orders: dict[str, Order] = {}
         self._expected: dict[str, float] = {}
         self._arrived: set[str] = set()
-        self._unanswered: dict[str, _Sent] = {}
+        self._unanswered: dict[str, _PendingMessage] = {}
         self._reconciled = time.monotonic()
         self._subscriber = Subscriber(code, amqp_uri, self._handle, on_event=self._record)
         self.refused: list[str] = []
@@ -87,7 +87,7 @@ class Department:
                 self._expected[case_id] = time.monotonic()
 
     def sign(self, order: Order) -> None:
-        """签收."""
+        """签收: sign for an order."""
         self._send(SignOrder.type, order, {"order_id": order["order_id"]})
 
     def complete(self, order: Order, receipt: Order) -> None:
@@ -113,12 +113,12 @@ class Department:
             self._send(Reconcile.type, {"order_id": str(uuid4()), "case_id": ""}, {})
 
     def _send(self, kind: str, order: Order, data: Order) -> None:
-        sent = _Sent(kind, order["order_id"], order["case_id"], data, time.monotonic())
+        sent = _PendingMessage(kind, order["order_id"], order["case_id"], data, time.monotonic())
         with self._lock:
             self._unanswered[self._subscriber.message_id_of(kind, sent.order_id, data)] = sent
         self._publish(sent)
 
-    def _publish(self, sent: _Sent) -> None:
+    def _publish(self, sent: _PendingMessage) -> None:
         self._write(sent, Outcome.INVOKE)
         self._subscriber.publish(sent.kind, sent.order_id, sent.data)
 
@@ -167,7 +167,7 @@ class Department:
         elif sent.kind == SignOrder.type:
             self._on_signed(self._orders[sent.order_id])
 
-    def _write(self, sent: _Sent, outcome: Outcome, **more: Any) -> None:
+    def _write(self, sent: _PendingMessage, outcome: Outcome, **more: Any) -> None:
         action = _ACTIONS[sent.kind]
         entry = Entry(
             at=time.time(),

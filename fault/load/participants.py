@@ -3,7 +3,7 @@
 from contextlib import closing
 from dataclasses import dataclass
 
-from bench.participants import a_photo
+from bench.participants import make_photo
 from demo.http_client import Client
 from ops.cell import Cell
 from ops.ports import LOOPBACK
@@ -46,8 +46,8 @@ def sign_in_participants(cell: Cell) -> Participants:
         communities = {grid.partition("-")[0] for grid in GRIDS}
         return Participants(
             workers=workers,
-            photos={grid: _photo(client, workers[grid]) for grid in GRIDS},
-            photos_after={grid: _photo(client, workers[grid]) for grid in GRIDS},
+            photos={grid: _upload_photo(client, workers[grid]) for grid in GRIDS},
+            photos_after={grid: _upload_photo(client, workers[grid]) for grid in GRIDS},
             clerks={code: _sign_in(client, f"clerk-{code}") for code in sorted(communities)},
             archivist=_sign_in(client, "archivist"),
             dispatcher=_sign_in(client, DISPATCHER),
@@ -58,7 +58,7 @@ def sign_in_participants(cell: Cell) -> Participants:
 def _department(client: Client, cell: Cell, code: str) -> DepartmentAccess:
     found = settings(cell, code)
     token = found["QIAOTOU_TOKEN"]
-    return DepartmentAccess(code, found["QIAOTOU_AMQP_URI"], token, _photo(client, token))
+    return DepartmentAccess(code, found["QIAOTOU_AMQP_URI"], token, _upload_photo(client, token))
 
 
 def _sign_in(client: Client, login: str) -> str:
@@ -66,5 +66,5 @@ def _sign_in(client: Client, login: str) -> str:
     return str(answer["token"])
 
 
-def _photo(client: Client, token: str) -> str:
-    return str(client.upload("/api/v1/media", "lamp.jpg", a_photo(), token=token)["media_id"])
+def _upload_photo(client: Client, token: str) -> str:
+    return str(client.upload("/api/v1/media", "lamp.jpg", make_photo(), token=token)["media_id"])

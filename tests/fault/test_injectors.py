@@ -9,7 +9,7 @@ import pytest
 from bench.loop import Loops
 from bench.participants import DEPARTMENT, sign_in_participants
 from fault.faults.departments import department_kinds
-from fault.faults.fault import Facts, Fault
+from fault.faults.fault import Fault, Measurements
 from fault.faults.links import LINK_FAILURES, BrokenLink
 from fault.faults.messages import PARKED_WITHIN_S, message_kinds
 from fault.faults.processes import gateway_kinds, relay_kinds, service_kinds
@@ -53,7 +53,7 @@ def target() -> Iterator[Target]:
         yield target
 
 
-def inject_and_heal(target: Target, fault: Fault) -> Facts:
+def inject_and_heal(target: Target, fault: Fault) -> Measurements:
     """Inject a fault, heal it after a moment, and check that every component is healthy."""
     fault.inject(target)
     time.sleep(min(LASTS_S, fault.lasts_s))

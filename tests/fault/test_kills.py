@@ -18,7 +18,7 @@ import psycopg
 import pytest
 import requests
 
-from bench.votes import Committee, Voter, a_ballot, voters
+from bench.votes import Committee, Voter, make_ballot, voters
 from demo.http_client import Client, RefusedError
 from fault.checker import Verdict, read_and_check
 from fault.load.loops import REST, Loops, Pace
@@ -92,7 +92,7 @@ class ConcurrentVoters:
 
     def _cast(self, client: Client, household: Voter, token: str) -> None:
         """Send a ballot until the answer is definite."""
-        ballot = a_ballot(household, random.choice(("yes", "no", "abstain")))
+        ballot = make_ballot(household, random.choice(("yes", "no", "abstain")))
         until = time.monotonic() + TIMEOUT_S
         while time.monotonic() < until:
             try:

@@ -12,7 +12,7 @@ from qiaotou_department import Contact, Department, Settings, demonstration, ste
 
 from devtools.compatibility import cells
 from devtools.compatibility.baselines import Baseline, baselines
-from devtools.compatibility.messages import changed
+from devtools.compatibility.messages import changed_paths
 from devtools.compatibility.people import GRID, People
 from ops.admin.publication import publish
 from ops.recovery.backup import Backup
@@ -41,7 +41,7 @@ def released(request: pytest.FixtureRequest) -> Baseline:
 def district(released: Baseline, tmp_path_factory: pytest.TempPathFactory) -> Iterator[District]:
     """The cell that the release left, after `./qiaotou up` of today."""
     with own_cell("released") as cell:
-        cells.reopen(released.cell, cell)
+        cells.restore_snapshot(released.cell, cell)
         start(cell, mode=cell.mode)
         yield District(cell, tmp_path_factory.mktemp("photos"))
 
@@ -104,7 +104,7 @@ def test_the_api_answers_what_it_answered(district: District, released: Baseline
         found = [
             f"{path} {place}"
             for login, path, before in told
-            for place in changed(before, without_additions(path, people.get(login, path), before))
+            for place in changed_paths(before, without_additions(path, people.get(login, path), before))
             # The wording of names and messages may change.
             if not place.endswith(("_zh", "_en"))
         ]

@@ -14,7 +14,7 @@ from uuid import uuid4
 
 import psycopg
 
-from bench.participants import a_photo
+from bench.participants import make_photo
 from demo.http_client import Client
 from fault.proxy import Proxy, proxied
 from fault.target import Target
@@ -58,7 +58,7 @@ class Reporter:
         with closing(self._client()) as client:
             signed_in = client.post("/api/v1/sessions", {"login": "worker-c01-g01", "password": PASSWORD})
             self._token = str(signed_in["token"])
-            photo = client.upload("/api/v1/media", "lamp.jpg", a_photo(), token=self._token)
+            photo = client.upload("/api/v1/media", "lamp.jpg", make_photo(), token=self._token)
             self._photo = photo["media_id"]
 
     def report(self, key: str, *, to: Gateway | None = None) -> Answer:

@@ -10,7 +10,7 @@ from itertools import count
 
 import psycopg
 
-from bench.participants import a_photo
+from bench.participants import make_photo
 from chassis.local_time import local_day
 from demo.district.before_reform import LEADERS, NEW, OFFICE, OLD
 from demo.http_client import RefusedError
@@ -135,7 +135,7 @@ class Merger:
     def _photo(self, login: str, when: str) -> list[str]:
         if (login, when) not in self._photos:
             kept = self.users.client.upload(
-                f"{API}/media", "lamp.jpg", a_photo(), token=self.users.token(login)
+                f"{API}/media", "lamp.jpg", make_photo(), token=self.users.token(login)
             )
             self._photos[login, when] = kept["media_id"]
         return [self._photos[login, when]]

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, expect
 
-from bench.recount import BALLOTS, a_bundle
+from bench.recount import BALLOTS, make_bundle
 from tests.e2e.phone import SIZE, handset
 
 LIMIT_S, PAUSE_MS = 60, 1000
@@ -29,7 +29,7 @@ def test_200_000_ballots_are_recounted_in_a_minute_without_freezing_the_page(
     client: str, browser: Browser, tmp_path: Path
 ) -> None:
     path = tmp_path / "bundle.json"
-    path.write_bytes(a_bundle(BALLOTS))
+    path.write_bytes(make_bundle(BALLOTS))
     phone = handset(browser, client, viewport=SIZE)
     page = phone.open("/recount")
     page.get_by_role("heading", name="自己算一遍").wait_for()

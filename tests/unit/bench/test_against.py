@@ -74,12 +74,12 @@ def test_a_cell_that_a_killed_run_left_behind_is_stopped_and_replaced(tmp_path: 
     program.chmod(0o755)
     side = against._Side(tmp_path, tmp_path / "cell")
     (side.folder / "postgres").mkdir(parents=True)
-    with against._running(side):
+    with against._running_cell(side):
         assert not (side.folder / "postgres").exists()
     assert (tmp_path / "calls").read_text().split() == ["down", "up", "up", "down"]
     assert not side.folder.exists()
 
 
 def test_who_waits_alone_is_compared_by_the_median_and_by_the_slowest() -> None:
-    waits = against._waits({"this": [float(ms) for ms in range(100, 0, -1)], "other": [7.0]})
+    waits = against._summarise_waits({"this": [float(ms) for ms in range(100, 0, -1)], "other": [7.0]})
     assert (waits.this, waits.other) == ((51.0, 96.0), (7.0, 7.0))

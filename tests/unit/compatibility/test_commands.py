@@ -4,7 +4,7 @@ import click
 import pytest
 
 from devtools.compatibility.commands import commands
-from devtools.compatibility.surface import called
+from devtools.compatibility.surface import signature_breaks
 
 Parameters = tuple[click.Parameter, ...]
 
@@ -18,7 +18,7 @@ EVERY = (FOLDER, STATE, LIMIT, PHOTOS, QUIET)
 
 def after(*today: click.Parameter, name: str = "show") -> list[str]:
     there = [commands({"tool": a_tool(*EVERY)}), commands({"tool": a_tool(*today, name=name)})]
-    return [f"{each.where}: {each.what}" for each in called("command", *there)]
+    return [f"{each.where}: {each.what}" for each in signature_breaks("command", *there)]
 
 
 def a_tool(*parameters: click.Parameter, name: str = "show") -> click.Group:

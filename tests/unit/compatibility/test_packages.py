@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from devtools.compatibility.packages import in_javascript, in_python
-from devtools.compatibility.surface import called
+from devtools.compatibility.packages import javascript_names, python_names
+from devtools.compatibility.surface import signature_breaks
 
 
 class Order:
@@ -50,8 +50,8 @@ class Alone(Exception):  # noqa: N818
 
 
 def after(released: Any, today: Any) -> list[str]:
-    there = [dict(in_python("kit.It", each)) for each in (released, today)]
-    return [f"{each.where}: {each.what}" for each in called("name", *there)]
+    there = [dict(python_names("kit.It", each)) for each in (released, today)]
+    return [f"{each.where}: {each.what}" for each in signature_breaks("name", *there)]
 
 
 @pytest.mark.parametrize(
@@ -85,5 +85,5 @@ def test_an_error_is_caught_by_the_same_class() -> None:
     ],
 )
 def test_the_same_in_javascript(today: str, said: list[str]) -> None:
-    there = [dict(in_javascript(each)) for each in ("export function make(choice) {\n", today)]
-    assert [f"{each.where}: {each.what}" for each in called("name", *there)] == said
+    there = [dict(javascript_names(each)) for each in ("export function make(choice) {\n", today)]
+    assert [f"{each.where}: {each.what}" for each in signature_breaks("name", *there)] == said

@@ -9,15 +9,15 @@ import pytest
 from fault.checker import Verdict
 from fault.checks.violations import ViolationCount
 from fault.deliveries import Deliveries
-from fault.faults.fault import Facts, Fault
+from fault.faults.fault import Fault, Measurements
 from fault.faults.links import LINK_FAILURES, BrokenLink
 from fault.faults.messages import Poisoned
 from fault.faults.processes import EndedProcess
 from fault.faults.servers import SuspendedBroker
-from fault.figures import NEVER, Figures, goals, missed
+from fault.figures import NEVER, Figures, goals, missed_goals
 from fault.history import InjectedFault
 from fault.run import shortfalls, unexpected_exits
-from fault.runner import exits_too_many, first_delivery_of, unexpected_notes
+from fault.runner import excess_exits, first_delivery_of, unexpected_notes
 from fault.traffic import metric_sum, percentile
 
 METRICS = """\
@@ -74,7 +74,7 @@ def good_figures(**others: Any) -> Figures:
 
 
 def test_a_run_that_meets_every_goal_passes() -> None:
-    assert missed(good_figures()) == []
+    assert missed_goals(good_figures()) == []
 
 
 @pytest.mark.parametrize(
@@ -106,24 +106,24 @@ def test_a_run_that_meets_every_goal_passes() -> None:
     ],
 )
 def test_one_missed_goal_is_enough_to_fail(figure: str, measured: float) -> None:
-    assert [goal.name for goal in missed(good_figures(**{figure: measured}))] == [figure]
+    assert [goal.name for goal in missed_goals(good_figures(**{figure: measured}))] == [figure]
 
 
 @pytest.mark.parametrize("figure", ["drain_10000_s", "first_delivery_s", "reconnected_s", "outbox_lag_p99_s"])
 def test_a_time_that_was_not_measured_misses_its_goal(figure: str) -> None:
-    assert missed(good_figures(**{figure: NEVER}))
+    assert missed_goals(good_figures(**{figure: NEVER}))
 
 
 def test_a_number_that_was_not_counted_misses_its_goal() -> None:
     figures = good_figures(parked=-1.0, exits=-1, executed_twice=-1)
-    assert {goal.name for goal in missed(figures)} == {"parked", "exits", "executed_twice"}
+    assert {goal.name for goal in missed_goals(figures)} == {"parked", "exits", "executed_twice"}
 
 
 def test_a_short_run_requires_the_same_correctness() -> None:
     strict = {"lost", "doubled", "disordered", "false_201", "parked", "exits", "executed_twice"}
     assert strict <= {goal.name for goal in goals(short=True)}
     figures = good_figures(short=True, lost=1)
-    assert [goal.name for goal in missed(figures)] == ["lost"]
+    assert [goal.name for goal in missed_goals(figures)] == ["lost"]
 
 
 def test_a_metric_is_summed_over_its_own_labels_only() -> None:
@@ -172,10 +172,10 @@ def a_fault(**facts: Any) -> InjectedFault:
 
 
 def test_exits_beyond_the_allowance_of_a_message_are_counted() -> None:
-    assert exits_too_many(a_fault(exits=2, allowed_exits=2)) == 0
-    assert exits_too_many(a_fault(exits=3, allowed_exits=2)) == 1
-    assert exits_too_many(a_fault(exits=1, allowed_exits=0)) == 1
-    assert exits_too_many(a_fault(well_s=1.0)) == 0
+    assert excess_exits(a_fault(exits=2, allowed_exits=2)) == 0
+    assert excess_exits(a_fault(exits=3, allowed_exits=2)) == 1
+    assert excess_exits(a_fault(exits=1, allowed_exits=0)) == 1
+    assert excess_exits(a_fault(well_s=1.0)) == 0
 
 
 def test_a_delivery_that_was_not_measured_is_not_taken_for_a_fast_one() -> None:
@@ -199,7 +199,7 @@ PIDS = {"gateway": 1, "intake": 2, "notify": 3}
     ],
     ids=lambda value: getattr(value, "name", ""),
 )
-def test_an_unexpected_exit_is_found(fault: Fault, facts: Facts, found: list[str]) -> None:
+def test_an_unexpected_exit_is_found(fault: Fault, facts: Measurements, found: list[str]) -> None:
     after = PIDS | {"notify": 4}
     assert unexpected_exits(PIDS, after, fault, facts) == found
     assert unexpected_exits(PIDS, PIDS, fault, facts) == []

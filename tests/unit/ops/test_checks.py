@@ -47,7 +47,7 @@ def test_two_checks_run_at_a_time(
 
 def test_every_unit_test_is_in_one_of_two_halves_that_take_about_as_long() -> None:
     unit = checks.REPOSITORY / checks.UNIT
-    halves = [[checks.REPOSITORY / part for part in half] for half in checks._halves(unit)]
+    halves = [[checks.REPOSITORY / part for part in half] for half in checks._split_in_two(unit)]
     found = [path for half in halves for part in half for path in part.rglob("test_*.py")]
     assert sorted(found) == sorted(unit.rglob("test_*.py"))
     times = [sum(map(checks.weight, half)) for half in halves]

@@ -81,8 +81,8 @@ def test_a_step_in_the_story_of_a_case_has_a_name(step: case.Step) -> None:
 
 def test_a_field_that_no_form_can_ask_for_is_an_error() -> None:
     with pytest.raises(ValueError, match="no form can ask for weight"):
-        forms._kind("weight", {"type": "number"})
+        forms._input_type("weight", {"type": "number"})
 
 
 def test_the_committed_forms_are_those_of_the_api() -> None:
-    assert forms.PATH.read_text("utf-8") == forms.rendered(), "run ./qiaotou web"
+    assert forms.PATH.read_text("utf-8") == forms.render_forms(), "run ./qiaotou web"

@@ -47,13 +47,17 @@ class Api:
             query = {**query, "cursor": page["next_cursor"]}
 
     def answer(self, message_id: UUID) -> dict[str, Any]:
-        """Return what came of a message to the system. Raises: ApiProblem, ApiUnavailable."""
+        """Return the system's answer to a message. Raises: ApiProblem, ApiUnavailable."""
         return self._json("GET", f"/department/answers/{message_id}")
 
     def upload(self, *, name: str, content: bytes, kind: str, key: UUID) -> UUID:
         """Upload a photo or a paper and return its id. Raises: ApiProblem, ApiUnavailable."""
         stored = self._json(
-            "POST", "/media", files={"file": (name, content)}, data={"kind": kind}, headers=_keyed(key)
+            "POST",
+            "/media",
+            files={"file": (name, content)},
+            data={"kind": kind},
+            headers=_idempotency_header(key),
         )
         return UUID(stored["media_id"])
 
@@ -64,14 +68,17 @@ class Api:
     def hand_in(self, order_id: UUID, result: Mapping[str, object], *, key: UUID) -> Receipt:
         """Hand in a result, which changes no state. Raises: ApiProblem, ApiUnavailable."""
         stored = self._json(
-            "POST", f"/department/orders/{order_id}/results", json=result, headers=_keyed(key)
+            "POST", f"/department/orders/{order_id}/results", json=result, headers=_idempotency_header(key)
         )
         return Receipt(id=UUID(stored["result_id"]), sha256=stored["sha256"])
 
     def hand_in_statement(self, order_id: UUID, statement: Mapping[str, object], *, key: UUID) -> Receipt:
         """Hand in a statement, which changes no state. Raises: ApiProblem, ApiUnavailable."""
         stored = self._json(
-            "POST", f"/department/orders/{order_id}/statements", json=statement, headers=_keyed(key)
+            "POST",
+            f"/department/orders/{order_id}/statements",
+            json=statement,
+            headers=_idempotency_header(key),
         )
         return Receipt(id=UUID(stored["statement_id"]), sha256=stored["sha256"])
 
@@ -82,7 +89,9 @@ class Api:
         Raises: ApiProblem, ApiUnavailable.
         """
         asked = {"category": category}
-        return self._json("POST", "/department/sandbox/orders", json=asked, headers=_keyed(uuid4()))
+        return self._json(
+            "POST", "/department/sandbox/orders", json=asked, headers=_idempotency_header(uuid4())
+        )
 
     def _json(self, method: str, path: str, **parts: Any) -> dict[str, Any]:
         answer = self._request(method, path, **parts)
@@ -100,26 +109,26 @@ class Api:
                 reason, wait_s = type(error).__name__, pause_s
             else:
                 if answer.status_code not in AGAIN:
-                    return _checked(answer)
-                reason, wait_s = f"status {answer.status_code}", _longer(pause_s, answer)
+                    return _raise_for_problem(answer)
+                reason, wait_s = f"status {answer.status_code}", _apply_retry_after(pause_s, answer)
             if wait_s is not None:
                 log.info("%s %s: %s, once more in %.1f s", method, path, reason, wait_s)
                 self._sleep(wait_s)
         raise ApiUnavailable(f"{method} {path}: {reason}")
 
 
-def _keyed(key: UUID) -> dict[str, str]:
+def _idempotency_header(key: UUID) -> dict[str, str]:
     return {"Idempotency-Key": str(key)}
 
 
-def _longer(pause_s: float | None, answer: requests.Response) -> float | None:
-    asked = answer.headers.get("Retry-After", "")
-    if pause_s is None or not asked.isdecimal():
+def _apply_retry_after(pause_s: float | None, answer: requests.Response) -> float | None:
+    retry_after = answer.headers.get("Retry-After", "")
+    if pause_s is None or not retry_after.isdecimal():
         return pause_s
-    return min(max(pause_s, float(asked)), LONGEST_PAUSE_S)
+    return min(max(pause_s, float(retry_after)), LONGEST_PAUSE_S)
 
 
-def _checked(answer: requests.Response) -> requests.Response:
+def _raise_for_problem(answer: requests.Response) -> requests.Response:
     if answer.ok:
         return answer
     try:

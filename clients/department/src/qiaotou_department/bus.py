@@ -13,7 +13,7 @@ class Bus(Protocol):
         """Start consuming, one message at a time."""
 
     def next(self, timeout_s: float) -> Delivery | None:
-        """Return the next message, besides those that are held already."""
+        """Return the next message, without waiting for held ones to be acknowledged."""
 
     def publish(self, message: Message) -> None:
         """Publish a message and wait for the confirm."""

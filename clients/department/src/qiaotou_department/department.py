@@ -223,7 +223,7 @@ class Department:
         return None if isinstance(message, Task) else message
 
     def _is_settled(self, delivery: Delivery, task: Task) -> bool:
-        """Return whether a message needs no handler: its work is done, or the order is sent once more."""
+        """Return whether a message needs no handler: it was already handled, or will be sent again."""
         if self._held.is_done(delivery):
             return True
         return isinstance(task, Offer) and self._reconciling.is_repeated(task, attempts=delivery.attempts)

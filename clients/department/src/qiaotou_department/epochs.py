@@ -1,4 +1,4 @@
-"""Notices that the system was restored from a backup, by its message or by the epoch of other messages."""
+"""Detects a restore from a backup, by the restore message or by the epoch of other messages."""
 
 import json
 import logging

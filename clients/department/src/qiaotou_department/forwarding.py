@@ -1,4 +1,4 @@
-"""`qiaotou-department forward`: brings the messages of the queue to a program that speaks HTTP only."""
+"""`qiaotou-department forward`: forwards the queue's messages to an HTTP endpoint."""
 
 import logging
 import threading

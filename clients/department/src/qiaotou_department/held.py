@@ -1,7 +1,7 @@
-"""The orders that a program holds besides the one in hand.
+"""Unacknowledged orders that a program holds while it handles another one.
 
-The broker counts a delivery of each when the program crashes, and ends a channel on which one waits too long.
-So there are few, and none for long.
+The broker counts a delivery of each if the program crashes, and closes a channel on which one waits too long.
+So only a few are held, and only briefly.
 """
 
 import time
@@ -39,7 +39,7 @@ class Held:
         self._ahead.append(waiting)
 
     def suspect(self, waiting: Waiting) -> bool:
-        """Keep an order that has often come back until the others are done; return whether it is one."""
+        """Defer an often redelivered order until the others are done; return whether it was deferred."""
         if waiting[0].attempts < SUSPECTED_AFTER:
             return False
         self._suspected.append((time.monotonic(), waiting))
@@ -50,7 +50,7 @@ class Held:
         self._failed.append((time.monotonic() + pause_s, delivery))
 
     def next(self, *, idle: bool) -> Waiting | None:
-        """Return the order whose turn it is, if any; `idle` if the queue has no other."""
+        """Return the next order to handle, if any; `idle` means that the queue is empty."""
         if self._ahead:
             return self._ahead.popleft()
         if self._suspected and (idle or time.monotonic() - self._suspected[0][0] > LONGEST_S):
@@ -69,7 +69,7 @@ class Held:
         self._done.append(delivery.body)
 
     def is_done(self, delivery: Delivery) -> bool:
-        """Return whether this is such an order, which the broker has sent again."""
+        """Return whether a delivery repeats an order that is already finished."""
         return delivery.body in self._done
 
     def clear(self) -> None:

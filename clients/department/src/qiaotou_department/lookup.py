@@ -46,7 +46,7 @@ class Lookup:
         return None
 
     def is_known(self, answer: Answer) -> bool:
-        """Return whether a step has had this answer, which the queue brings too."""
+        """Return whether this answer from the queue was already read over HTTP."""
         return answer.in_reply_to in self._known
 
 

@@ -122,7 +122,7 @@ def read(body: bytes) -> Incoming | None:
 def offer_of(order: Mapping[str, Any], *, department: str, correlation_id: str) -> Offer:
     """Convert an order that was read over HTTP."""
     part = LEAD if order["department"] == department else CO_HANDLER
-    return _offer({**order, "part": part}, {"correlationid": correlation_id})
+    return _parse_offer({**order, "part": part}, {"correlationid": correlation_id})
 
 
 def answer_of(found: Mapping[str, Any]) -> Answer | None:
@@ -131,13 +131,13 @@ def answer_of(found: Mapping[str, Any]) -> Answer | None:
         return None
     return Answer(
         in_reply_to=UUID(found["in_reply_to"]),
-        order_id=_id(found["order_id"]),
+        order_id=_optional_uuid(found["order_id"]),
         state=found["state"],
         code=found["code"],
     )
 
 
-def _offer(data: Mapping[str, Any], event: Mapping[str, Any]) -> Offer:
+def _parse_offer(data: Mapping[str, Any], event: Mapping[str, Any]) -> Offer:
     return Offer(
         order_id=UUID(data["order_id"]),
         case_id=UUID(data["case_id"]),
@@ -151,7 +151,7 @@ def _offer(data: Mapping[str, Any], event: Mapping[str, Any]) -> Offer:
         grid=data["grid"],
         offered_at=datetime.fromisoformat(data["offered_at"]),
         correlation_id=event["correlationid"],
-        due_at=_moment(data.get("due_at")),
+        due_at=_optional_datetime(data.get("due_at")),
         provisional=bool(data.get("provisional", False)),
         designated=bool(data.get("designated", False)),
         again=int(data.get("again", 0)),
@@ -159,7 +159,7 @@ def _offer(data: Mapping[str, Any], event: Mapping[str, Any]) -> Offer:
     )
 
 
-def _changed(data: Mapping[str, Any], _: Mapping[str, Any]) -> Change:
+def _parse_change(data: Mapping[str, Any], _: Mapping[str, Any]) -> Change:
     review_on = data.get("review_on")
     return Change(
         order_id=UUID(data["order_id"]),
@@ -167,42 +167,44 @@ def _changed(data: Mapping[str, Any], _: Mapping[str, Any]) -> Change:
         number=data["number"],
         change=data["change"],
         state=data["state"],
-        due_at=_moment(data.get("due_at")),
+        due_at=_optional_datetime(data.get("due_at")),
         review_on=None if review_on is None else date.fromisoformat(review_on),
     )
 
 
-def _accepted(data: Mapping[str, Any], _: Mapping[str, Any]) -> Answer:
+def _parse_acceptance(data: Mapping[str, Any], _: Mapping[str, Any]) -> Answer:
     return Answer(
         in_reply_to=UUID(data["in_reply_to"]),
-        order_id=_id(data.get("order_id")),
+        order_id=_optional_uuid(data.get("order_id")),
         state=data["state"],
         open_orders=data.get("open_orders"),
     )
 
 
-def _refused(data: Mapping[str, Any], _: Mapping[str, Any]) -> Answer:
+def _parse_refusal(data: Mapping[str, Any], _: Mapping[str, Any]) -> Answer:
     return Answer(
-        in_reply_to=UUID(data["in_reply_to"]), order_id=_id(data.get("order_id")), code=str(data["code"])
+        in_reply_to=UUID(data["in_reply_to"]),
+        order_id=_optional_uuid(data.get("order_id")),
+        code=str(data["code"]),
     )
 
 
-def _restored(data: Mapping[str, Any], _: Mapping[str, Any]) -> Restored:
-    return Restored(epoch=int(data["epoch"]), known_until=_moment(data.get("known_until")))
+def _parse_restore(data: Mapping[str, Any], _: Mapping[str, Any]) -> Restored:
+    return Restored(epoch=int(data["epoch"]), known_until=_optional_datetime(data.get("known_until")))
 
 
-def _id(text: str | None) -> UUID | None:
+def _optional_uuid(text: str | None) -> UUID | None:
     return None if text is None else UUID(text)
 
 
-def _moment(text: str | None) -> datetime | None:
+def _optional_datetime(text: str | None) -> datetime | None:
     return None if text is None else datetime.fromisoformat(text)
 
 
 _READERS: dict[str, Callable[[Mapping[str, Any], Mapping[str, Any]], Incoming]] = {
-    OFFERED: _offer,
-    CHANGED: _changed,
-    ACCEPTED: _accepted,
-    REFUSED: _refused,
-    RESTORED: _restored,
+    OFFERED: _parse_offer,
+    CHANGED: _parse_change,
+    ACCEPTED: _parse_acceptance,
+    REFUSED: _parse_refusal,
+    RESTORED: _parse_restore,
 }

@@ -19,7 +19,7 @@ from qiaotou_department.sender import Sender
 
 
 class Voice(Protocol):
-    """Sends an order's messages and returns the answers; `Department` is one."""
+    """The interface that sends an order's messages and returns the answers; `Department` implements it."""
 
     def ask(self, message: Message, *, reached: Callable[[], bool]) -> Answer:
         """Publish and wait for the answer. `reached` checks whether the step has been taken."""

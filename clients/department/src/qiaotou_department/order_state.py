@@ -40,7 +40,7 @@ def extension_asked(days: int, *, due_at: datetime | None) -> Reached:
 
     def reached(order: View) -> bool:
         is_extended = due_at is not None and due_of(order) not in (None, due_at)
-        return is_extended or _asked(order) == ("extension", days, None, None)
+        return is_extended or _open_request(order) == ("extension", days, None, None)
 
     return reached
 
@@ -48,7 +48,7 @@ def extension_asked(days: int, *, due_at: datetime | None) -> Reached:
 def suspension_asked(reason: str, until: date) -> Reached:
     """Return a function that tells whether this request is open or has been granted."""
     wanted = ("suspension", None, reason, until.isoformat())
-    return lambda order: order["state"] == "suspended" or _asked(order) == wanted
+    return lambda order: order["state"] == "suspended" or _open_request(order) == wanted
 
 
 def due_of(order: View) -> datetime | None:
@@ -57,6 +57,6 @@ def due_of(order: View) -> datetime | None:
     return None if due_at is None else datetime.fromisoformat(due_at)
 
 
-def _asked(order: View) -> tuple[Any, ...]:
+def _open_request(order: View) -> tuple[Any, ...]:
     request = order.get("asked") or {}
     return tuple(request.get(field) for field in ("kind", "days", "reason", "review_on"))

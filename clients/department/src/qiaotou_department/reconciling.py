@@ -12,10 +12,10 @@ AGAIN_AFTER_S = 60.0
 
 
 class Reconciling:
-    """Tells which offers are repeated.
+    """Tracks a reconcile request, and decides which offers are duplicates.
 
-    Before the answer these are all but the orders that were in hand when a program crashed: only the old
-    message has the number of their deliveries. After it, their copies are dropped.
+    Before the answer, all offers are dropped except orders that were being handled when a program crashed:
+    only the old message has their delivery count. After the answer, the copies of those orders are dropped.
     """
 
     def __init__(self) -> None:
@@ -30,16 +30,16 @@ class Reconciling:
 
     @property
     def is_due(self) -> bool:
-        """Whether the system should be asked."""
+        """Whether a reconcile request should be sent now."""
         return self._due_at is not None and self._due_at <= time.monotonic()
 
     def ask(self, message_id: UUID) -> None:
-        """Note the message with which the system was asked."""
+        """Record the id of the reconcile request."""
         self._due_at, self._asked = None, message_id
         self._kept.clear()
 
     def hear(self, answer: Answer) -> None:
-        """Note an answer; if it refuses the request, the system is asked again later."""
+        """Record an answer; a refused request is retried later."""
         if answer.in_reply_to != self._asked:
             return
         self._asked, self._copies = None, answer.open_orders or 0

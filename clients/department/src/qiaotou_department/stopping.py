@@ -1,4 +1,4 @@
-"""Ends a program on SIGTERM or SIGINT, after the order in hand."""
+"""Stops a program on SIGTERM or SIGINT, after the current order."""
 
 import signal
 import threading
@@ -9,7 +9,7 @@ from types import FrameType
 
 @contextmanager
 def stopped_by_signals(stop: Callable[[], None]) -> Iterator[None]:
-    """Call `stop` on a signal; in another thread than the main one, signals are left alone."""
+    """Call `stop` on a signal; outside the main thread, no signal handlers are installed."""
     if threading.current_thread() is not threading.main_thread():
         yield
         return

@@ -28,7 +28,7 @@ class Terminal:
     def report(self, event: str, **facts: object) -> None:
         """Print one event."""
         if self._as_json:
-            click.echo(json.dumps({"event": event, **facts}, default=_plain, ensure_ascii=False))
+            click.echo(json.dumps({"event": event, **facts}, default=_to_text, ensure_ascii=False))
             return
         click.echo(say(self.lang, event, **{**facts, **self._in_words(facts)}))
 
@@ -44,7 +44,9 @@ class Terminal:
             sys.exit(NOT_TAKEN)
 
     def _in_words(self, facts: dict[str, Any]) -> dict[str, str]:
-        times = {name: _shown(facts.get(name)) or missing[self.lang] for name, missing in NO_TIME.items()}
+        times = {
+            name: _format_time(facts.get(name)) or missing[self.lang] for name, missing in NO_TIME.items()
+        }
         return times | {name: word(self.lang, name, str(facts[name])) for name in WORDS if name in facts}
 
 
@@ -88,12 +90,12 @@ def work(command: F) -> F:
     return text(files(note(command)))
 
 
-def _shown(time: datetime | str | None) -> str:
+def _format_time(time: datetime | str | None) -> str:
     if time is None:
         return ""
     moment = datetime.fromisoformat(time) if isinstance(time, str) else time
     return moment.astimezone(DISTRICT_TIME).strftime("%Y-%m-%d %H:%M")
 
 
-def _plain(fact: object) -> str:
+def _to_text(fact: object) -> str:
     return fact.isoformat() if isinstance(fact, datetime) else str(fact)

@@ -125,7 +125,7 @@ def language() -> str:
 
 
 def say(lang: str, key: str, **facts: object) -> str:
-    """Return one line."""
+    """Return a text in the given language."""
     return TEXTS[lang][key].format(**facts)
 
 

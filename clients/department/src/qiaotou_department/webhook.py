@@ -1,4 +1,4 @@
-"""Sends a department's messages by HTTP, signed as Standard Webhooks has it."""
+"""Sends a department's messages by HTTP, signed according to Standard Webhooks."""
 
 import base64
 import binascii
@@ -42,9 +42,9 @@ class Webhook:
         parts = urlsplit(self.url)
         if parts.scheme not in {"https", "http"} or not parts.hostname or parts.username:
             raise BadSettings("the address has to be https://HOST/PATH, without a login")
-        if parts.scheme == "http" and not _is_own(parts.hostname):
+        if parts.scheme == "http" and not _is_local_host(parts.hostname):
             raise BadSettings("outside of this machine, use https://")
-        if len(_key(self.secret)) < SHORTEST_SECRET_BYTES:
+        if len(_decode_secret(self.secret)) < SHORTEST_SECRET_BYTES:
             raise BadSettings(f"QIAOTOU_WEBHOOK_SECRET needs {SHORTEST_SECRET_BYTES} bytes or more")
 
     def send(self, body: bytes) -> None:
@@ -79,7 +79,9 @@ class Webhook:
     def _open(self, host: str, port: int) -> socket.socket:
         """Connect to the first permitted address of a host that answers."""
         found = [str(entry[4][0]) for entry in socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)]
-        permitted = [each for each in found if _is_own(host) or is_permitted(each, private=self.private)]
+        permitted = [
+            each for each in found if _is_local_host(host) or is_permitted(each, private=self.private)
+        ]
         if not permitted:
             raise NotDelivered(f"{host} is in a private network; --private permits that")
         for address in permitted[:-1]:
@@ -91,11 +93,11 @@ class Webhook:
 def sign(body: bytes, *, secret: str, identifier: str, timestamp: int) -> str:
     """Return the header `webhook-signature`; `timestamp` in seconds since 1970."""
     signed = f"{identifier}.{timestamp}.".encode() + body
-    return f"v1,{base64.b64encode(hmac.digest(_key(secret), signed, hashlib.sha256)).decode()}"
+    return f"v1,{base64.b64encode(hmac.digest(_decode_secret(secret), signed, hashlib.sha256)).decode()}"
 
 
 def is_permitted(address: str, *, private: bool) -> bool:
-    """Return whether messages may go to an IP address that a name leads to."""
+    """Return whether messages may be sent to a resolved IP address."""
     found = ipaddress.ip_address(address)
     found = getattr(found, "ipv4_mapped", None) or found
     if found.is_loopback or found.is_link_local or found.is_multicast or found.is_unspecified:
@@ -103,7 +105,7 @@ def is_permitted(address: str, *, private: bool) -> bool:
     return found.is_global or private
 
 
-def _is_own(host: str) -> bool:
+def _is_local_host(host: str) -> bool:
     """Return whether a URL names this machine itself."""
     try:
         return host == "localhost" or ipaddress.ip_address(host).is_loopback
@@ -111,7 +113,7 @@ def _is_own(host: str) -> bool:
         return False
 
 
-def _key(secret: str) -> bytes:
+def _decode_secret(secret: str) -> bytes:
     try:
         return base64.b64decode(secret.removeprefix(PREFIX), validate=True)
     except binascii.Error as error:

@@ -84,10 +84,10 @@ def read_object(path: Path) -> Object:
     try:
         content = json.loads(
             path.read_text("utf-8"),
-            object_pairs_hook=_object,
-            parse_float=_refused,
-            parse_constant=_refused,
-            parse_int=_whole,
+            object_pairs_hook=_parse_object,
+            parse_float=_reject_non_integer,
+            parse_constant=_reject_non_integer,
+            parse_int=_parse_integer,
         )
         canonical(content)
     except (OSError, ValueError, RecursionError) as error:
@@ -97,7 +97,7 @@ def read_object(path: Path) -> Object:
     return content
 
 
-def _object(pairs: list[tuple[str, Any]]) -> Object:
+def _parse_object(pairs: list[tuple[str, Any]]) -> Object:
     found = dict(pairs)
     if len(found) != len(pairs):
         raise ValueError("a name stands twice in one object")
@@ -107,12 +107,12 @@ def _object(pairs: list[tuple[str, Any]]) -> Object:
     return found
 
 
-def _whole(text: str) -> int:
+def _parse_integer(text: str) -> int:
     number = int(text) if len(text) <= len(str(_LARGEST)) + 1 else _LARGEST + 1
     if abs(number) > _LARGEST or text == "-0":
         raise ValueError(f"{text[:20]} is no number that every reader takes alike")
     return number
 
 
-def _refused(text: str) -> NoReturn:
+def _reject_non_integer(text: str) -> NoReturn:
     raise ValueError(f"{text[:20]} is no whole number")

@@ -56,12 +56,12 @@ def verify(folder: Path, *, key: str | None = None) -> Report:
     terms = _terms(publication)
     found = figures(cases, terms)
     findings = [
-        *_signatures(publication, key),
-        *_lives(publication, cases, terms),
-        *_figures(publication, found),
-        *_rankings(publication, found, terms),
-        *_seals(publication, cases),
-        *_log(publication),
+        *_check_signatures(publication, key),
+        *_check_timelines(publication, cases, terms),
+        *_check_figures(publication, found),
+        *_check_rankings(publication, found, terms),
+        *_check_seals(publication, cases),
+        *_check_log(publication),
     ]
     return Report(
         findings=findings,
@@ -95,7 +95,7 @@ def _terms(publication: Publication) -> Terms:
     )
 
 
-def _signatures(publication: Publication, key: str | None) -> Iterator[Finding]:
+def _check_signatures(publication: Publication, key: str | None) -> Iterator[Finding]:
     if key is not None and publication.manifest.get("key") != key:
         yield Finding("key", "the publication is signed by another key than the one given")
     if not publication.manifest_is_signed():
@@ -106,8 +106,8 @@ def _signatures(publication: Publication, key: str | None) -> Iterator[Finding]:
         yield Finding("files", f"{name} is not the file that the manifest speaks of")
 
 
-def _lives(publication: Publication, cases: list[Case], terms: Terms) -> Iterator[Finding]:
-    begin, end = (_day(publication.manifest[name]) for name in ("from", "to"))
+def _check_timelines(publication: Publication, cases: list[Case], terms: Terms) -> Iterator[Finding]:
+    begin, end = (_start_of_day(publication.manifest[name]) for name in ("from", "to"))
     for case in cases:
         for fault in case.faults:
             yield Finding("events", f"{case.number}: {fault}")
@@ -119,7 +119,7 @@ def _lives(publication: Publication, cases: list[Case], terms: Terms) -> Iterato
     yield from (Finding("events", f"{each['number']}: an entry after the cut-off") for each in late)
 
 
-def _figures(publication: Publication, found: dict[Key, Ratio]) -> Iterator[Finding]:
+def _check_figures(publication: Publication, found: dict[Key, Ratio]) -> Iterator[Finding]:
     said = publication.lines("figures.jsonl")
     keys = [(line["scope"], line["group"], line["figure"]) for line in said]
     if keys != sorted(keys) or len(set(keys)) < len(keys):
@@ -137,13 +137,13 @@ def _figures(publication: Publication, found: dict[Key, Ratio]) -> Iterator[Find
             )
 
 
-def _rankings(publication: Publication, found: dict[Key, Ratio], terms: Terms) -> Iterator[Finding]:
+def _check_rankings(publication: Publication, found: dict[Key, Ratio], terms: Terms) -> Iterator[Finding]:
     own = [rank._asdict() for rank in rankings(found, terms)]
     if publication.lines("rankings.jsonl") != own:
         yield Finding("rankings", "they are not those that follow from the figures")
 
 
-def _seals(publication: Publication, cases: list[Case]) -> Iterator[Finding]:
+def _check_seals(publication: Publication, cases: list[Case]) -> Iterator[Finding]:
     sealed = publication.lines("seals.jsonl")
     archived = {case.case_id for case in cases if case.state == "archived"}
     in_log = {leaf["case_id"]: leaf["seal"] for leaf in publication.lines("log.jsonl")}
@@ -165,21 +165,21 @@ def _seals(publication: Publication, cases: list[Case]) -> Iterator[Finding]:
         yield Finding("seals", f"{len(missing & set(places))} archived cases of the log have no seal here")
 
 
-def _log(publication: Publication) -> Iterator[Finding]:
+def _check_log(publication: Publication) -> Iterator[Finding]:
     leaves = publication.lines("log.jsonl")
     if [leaf["index"] for leaf in leaves] != list(range(len(leaves))):
         yield Finding("log", "its leaves do not count from 0 without a gap")
-    root = merkle.root_of([_leaf(leaf) for leaf in leaves]).hex()
+    root = merkle.root_of([_leaf_hash(leaf) for leaf in leaves]).hex()
     if (publication.head.get("size"), publication.head.get("root")) != (len(leaves), root):
         yield Finding("log", "its leaves do not lead to the signed root")
 
 
-def _leaf(leaf: Object) -> bytes:
+def _leaf_hash(leaf: Object) -> bytes:
     content: dict[str, Any] = {"case_id": leaf["case_id"], "seal": leaf["seal"]}
     return merkle.leaf_hash(rfc8785.dumps(content))
 
 
-def _day(text: str) -> datetime:
+def _start_of_day(text: str) -> datetime:
     return datetime.combine(date.fromisoformat(text), time(), SHANGHAI).astimezone(UTC)
 
 

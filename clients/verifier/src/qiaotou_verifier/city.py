@@ -1,4 +1,4 @@
-"""The figures of several districts together: whole numbers are added up, and rates are never averaged."""
+"""Adds up the figures of several districts: counts are summed, and rates are never averaged."""
 
 from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
@@ -13,7 +13,7 @@ _SAME = ("from", "to", "cut_off")
 
 
 class City(NamedTuple):
-    """The figures of each published folder, their sums, and what does not agree in each."""
+    """The figures of each published folder, their sums, and the failed checks of each."""
 
     period: Mapping[str, str]
     districts: Mapping[str, Mapping[str, Ratio]]
@@ -22,7 +22,7 @@ class City(NamedTuple):
 
     @property
     def holds(self) -> bool:
-        """Whether every publication agrees with itself."""
+        """Whether every publication passed its checks."""
         return not any(self.findings.values())
 
 
@@ -32,7 +32,7 @@ def add_up(folders: Sequence[Path], *, keys: Collection[str] = ()) -> City:
     Raises: Unreadable, also if two folders are of the same cell or of different periods.
     """
     manifests = {str(folder): read_object(folder, "manifest.json") for folder in folders}
-    period = _common(manifests)
+    period = _common_period(manifests)
     reports = {
         name: verify(Path(name), key=None if not keys or manifest["key"] in keys else "none of those given")
         for name, manifest in manifests.items()
@@ -46,7 +46,7 @@ def add_up(folders: Sequence[Path], *, keys: Collection[str] = ()) -> City:
     )
 
 
-def _common(manifests: Mapping[str, Object]) -> Mapping[str, str]:
+def _common_period(manifests: Mapping[str, Object]) -> Mapping[str, str]:
     """Return the period of all publications. Raises: Unreadable."""
     first = next(iter(manifests))
     by_key: dict[str, str] = {}

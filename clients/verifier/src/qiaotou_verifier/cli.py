@@ -112,14 +112,14 @@ def _as_json(report: Report) -> str:
     facts = report._asdict() | {
         "holds": report.holds,
         "findings": [finding._asdict() for finding in report.findings],
-        "totals": _shown(report.totals),
-        "communities": {code: _shown(found) for code, found in report.communities.items()},
+        "totals": _figures_as_json(report.totals),
+        "communities": {code: _figures_as_json(found) for code, found in report.communities.items()},
         "ranks": [rank._asdict() for rank in report.ranks],
     }
     return json.dumps(facts, ensure_ascii=False)
 
 
-def _shown(figures: Mapping[str, Ratio]) -> dict[str, list[object]]:
+def _figures_as_json(figures: Mapping[str, Ratio]) -> dict[str, list[object]]:
     return {name: [*ratio, ratio.value] for name, ratio in figures.items()}
 
 
@@ -127,8 +127,8 @@ def _city_as_json(city: City) -> str:
     facts = {
         "holds": city.holds,
         **city.period,
-        "totals": _shown(city.totals),
-        "districts": {name: _shown(figures) for name, figures in city.districts.items()},
+        "totals": _figures_as_json(city.totals),
+        "districts": {name: _figures_as_json(figures) for name, figures in city.districts.items()},
         "findings": {name: [each._asdict() for each in found] for name, found in city.findings.items()},
     }
     return json.dumps(facts, ensure_ascii=False)
@@ -146,7 +146,7 @@ def _city_as_text(city: City) -> str:
     return "\n".join([*lines, good if city.holds else "✗ Some checks failed; see the lines marked ✗."])
 
 
-def _went_back(report: Report) -> str:
+def _restore_note(report: Report) -> str:
     """Return the note that a restore may have removed cases of earlier publications."""
     return (
         f"! Epoch {report.epoch}: the district's system was restored from a backup. What it published in a "
@@ -162,7 +162,7 @@ def _as_text(report: Report) -> str:
     lines = [
         f"{read}, {report.seals} seals, a log of {report.log_size}",
         f"上报 reported {completion.denominator}   结案 closed {completion.numerator}   {rates}",
-        *([_went_back(report)] if report.epoch > FIRST_EPOCH else []),
+        *([_restore_note(report)] if report.epoch > FIRST_EPOCH else []),
         *(f"✗ {line}" for line in shown(report.findings)),
         good if report.holds else "✗ Some checks failed; see the lines marked ✗.",
     ]

@@ -52,7 +52,7 @@ def vote(
         asked = Asked(
             key=key,
             printed=shown,
-            receipts=tuple(map(_kept, receipts)),
+            receipts=tuple(map(_parse_receipt, receipts)),
             earlier=tuple(map(_digest_of, earlier)),
         )
         report = verify_vote(read(bundle), asked)
@@ -69,7 +69,7 @@ def _digest_of(given: str) -> str:
     return read(path).digest if path.is_file() else given.strip()
 
 
-def _kept(given: str) -> Kept:
+def _parse_receipt(given: str) -> Kept:
     """Parse a voter's receipt, or a file that contains it with the ballot's leaf.
 
     Raises: Unreadable.
@@ -89,7 +89,7 @@ def _as_json(report: VoteReport, lang: str) -> str:
             "check": line.check,
             "state": line.state.value,
             "findings": [{"finding": each.name, "values": each.values} for each in line.texts],
-            "text": _said(line, lang),
+            "text": _format_findings(line, lang),
         }
         for line in report.lines
     ]
@@ -100,12 +100,13 @@ def _as_json(report: VoteReport, lang: str) -> str:
 
 def _as_text(report: VoteReport, lang: str) -> str:
     lines = [
-        f"{_SIGNS[line.state]} {texts.line(lang, line.check, _said(line, lang))}" for line in report.lines
+        f"{_SIGNS[line.state]} {texts.line(lang, line.check, _format_findings(line, lang))}"
+        for line in report.lines
     ]
     return "\n".join([*lines, texts.say(lang, "holds" if report.holds else "does_not_hold")])
 
 
-def _said(line: Line, lang: str) -> str:
+def _format_findings(line: Line, lang: str) -> str:
     text = ("；" if lang == "zh" else "; ").join(
         texts.say(lang, each.name, **each.values) for each in line.texts
     )

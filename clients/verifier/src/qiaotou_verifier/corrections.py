@@ -1,4 +1,4 @@
-"""Checks what a vote's bundle says of earlier counts and notices: somebody decided to replace each."""
+"""Checks a bundle's corrections: each replaced count or notice needs a recorded decision."""
 
 from collections.abc import Iterator
 
@@ -22,7 +22,7 @@ def replaced(bundle: Bundle) -> set[str]:
 
 
 def faults(bundle: Bundle) -> Iterator[Fault]:
-    """Return the corrections that nobody decided, or that are not in the order of time."""
+    """Yield a fault for each correction that has no decision or is out of chronological order."""
     vote, last = bundle.content["vote"], None
     for number, each in enumerate(corrections_of(bundle), start=1):
         count, decided_at = each["count"], each["decided_at"]
@@ -44,12 +44,16 @@ def facts(bundle: Bundle) -> Fault:
     found = corrections_of(bundle)
     if not found:
         return fault("never_corrected")
-    return fault("corrected", corrections=" · ".join(_told(each, bundle.content) for each in found))
+    return fault(
+        "corrected", corrections=" · ".join(_describe_correction(each, bundle.content) for each in found)
+    )
 
 
-def _told(correction: Object, content: Object) -> str:
+def _describe_correction(correction: Object, content: Object) -> str:
     objection = correction["objection_id"]
-    changed = _of_notice(correction, content["vote"]) or _of_count(correction, content["totals"])
+    changed = _describe_notice_change(correction, content["vote"]) or _describe_count_change(
+        correction, content["totals"]
+    )
     parts = (
         correction["decided_at"],
         correction["decided_by"],
@@ -60,7 +64,7 @@ def _told(correction: Object, content: Object) -> str:
     return ", ".join(part for part in parts if part)
 
 
-def _of_notice(correction: Object, vote: Object) -> str:
+def _describe_notice_change(correction: Object, vote: Object) -> str:
     notice = correction["notice"]
     if notice is None:
         return ""
@@ -71,7 +75,7 @@ def _of_notice(correction: Object, vote: Object) -> str:
     return "notice: " + (", ".join(changed) or "unchanged")
 
 
-def _of_count(correction: Object, now: Object) -> str:
+def _describe_count_change(correction: Object, now: Object) -> str:
     before = correction["count"]["totals"]
     said = before["options"] | {"invalid": before["invalid"]}
     found = {

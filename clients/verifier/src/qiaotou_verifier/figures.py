@@ -122,24 +122,24 @@ def rankings(found: Mapping[Key, Ratio], terms: Terms) -> list[Rank]:
     ranks: list[Rank] = []
     for name in sorted(RANKED):
         rates = {community: found["community", community, name] for community in communities}
-        ranks += _ranked(name, rates, terms.minimum_volume)
+        ranks += _rank_by_rate(name, rates, terms.minimum_volume)
     return ranks
 
 
-def _ranked(name: str, rates: Mapping[str, Ratio], minimum_volume: int) -> Iterator[Rank]:
+def _rank_by_rate(name: str, rates: Mapping[str, Ratio], minimum_volume: int) -> Iterator[Rank]:
     enough = [each for each, rate in rates.items() if rate.denominator >= max(1, minimum_volume)]
     few = rates.keys() - set(enough)
-    first = cmp_to_key(_compared)
+    first = cmp_to_key(_compare_rates)
     place = 1
     while enough:
         best = min(enough, key=lambda each: first(rates[each]))
-        sharing = sorted(each for each in enough if _compared(rates[each], rates[best]) == 0)
+        sharing = sorted(each for each in enough if _compare_rates(rates[each], rates[best]) == 0)
         yield from (Rank(name, community, place, few=False) for community in sharing)
         place += len(sharing)
         enough = [each for each in enough if each not in sharing]
     yield from (Rank(name, each, None, few=True) for each in sorted(rates) if each in few)
 
 
-def _compared(one: Ratio, other: Ratio) -> int:
+def _compare_rates(one: Ratio, other: Ratio) -> int:
     """Compare two rates, the higher one first, without dividing."""
     return other.numerator * one.denominator - one.numerator * other.denominator

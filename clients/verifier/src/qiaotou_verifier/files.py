@@ -57,12 +57,14 @@ class Publication:
     def manifest_is_signed(self) -> bool:
         """Return whether the manifest is signed by the key that it names."""
         unsigned = {name: value for name, value in self.manifest.items() if name != "signature"}
-        return _signed(unsigned, self.manifest.get("signature"), self.manifest.get("key"), _MANIFEST_MARK)
+        return _has_valid_signature(
+            unsigned, self.manifest.get("signature"), self.manifest.get("key"), _MANIFEST_MARK
+        )
 
     def head_is_signed(self) -> bool:
         """Return whether the log's head is signed by the manifest's key."""
         said = {name: self.head.get(name) for name in ("district", "root", "size", "time")}
-        return _signed(said, self.head.get("signature"), self.manifest.get("key"), _HEAD_MARK)
+        return _has_valid_signature(said, self.head.get("signature"), self.manifest.get("key"), _HEAD_MARK)
 
     def _read(self, name: str) -> Iterator[Object]:
         try:
@@ -84,7 +86,7 @@ def read_object(folder: Path, name: str) -> Object:
         raise Unreadable(f"{name}: {error}") from error
 
 
-def _signed(content: Object, signature: object, key: object, mark: bytes) -> bool:
+def _has_valid_signature(content: Object, signature: object, key: object, mark: bytes) -> bool:
     try:
         public = Ed25519PublicKey.from_public_bytes(bytes.fromhex(str(key)))
         public.verify(bytes.fromhex(str(signature)), mark + rfc8785.dumps(content))

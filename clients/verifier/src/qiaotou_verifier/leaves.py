@@ -23,7 +23,7 @@ class Fault(NamedTuple):
 
 
 class Choosing(NamedTuple):
-    """What a ballot may contain: the options, their maximum number, and the fields of its leaf."""
+    """The constraints on a ballot: its options, their maximum number, and the fields of its leaf."""
 
     options: frozenset[str]
     most: int
@@ -44,7 +44,7 @@ def roll_faults(leaves: Iterable[Object]) -> Iterator[Fault]:
     """Yield invalid leaves of the roll, and those in the wrong order."""
     before = ""
     for number, leaf in enumerate(leaves, 1):
-        if not _is(leaf, ROLL) or not _roll_values(leaf):
+        if not _has_fields(leaf, ROLL) or not _is_valid_roll_leaf(leaf):
             yield fault("leaf_form", number=number)
             continue
         entitlement = leaf["entitlement_id"]
@@ -57,14 +57,14 @@ def ballot_faults(leaves: Iterable[Object], receipts: Iterable[bytes], choosing:
     """Yield invalid ballots, and those that are not ordered by receipt."""
     before, seen = b"", set[str]()
     for number, (leaf, receipt) in enumerate(zip(leaves, receipts, strict=True), 1):
-        if not _is(leaf, choosing.fields) or not _ballot_values(leaf):
+        if not _has_fields(leaf, choosing.fields) or not _is_valid_ballot_leaf(leaf):
             yield fault("leaf_form", number=number)
             continue
         if receipt < before:
             yield fault("leaf_order", number=number)
         if leaf["ballot_id"] in seen:
             yield fault("ballot_twice", number=number, ballot=leaf["ballot_id"])
-        if not _possible(leaf["choice"], choosing):
+        if not _is_valid_choice(leaf["choice"], choosing):
             yield fault("choice", number=number, ballot=leaf["ballot_id"])
         before = receipt
         seen.add(leaf["ballot_id"])
@@ -85,16 +85,16 @@ def entitlement_faults(ballots: Iterable[Object], roll: Iterable[Object]) -> Ite
         used.add(entitlement)
 
 
-def _is(leaf: object, fields: frozenset[str]) -> bool:
+def _has_fields(leaf: object, fields: frozenset[str]) -> bool:
     return isinstance(leaf, dict) and leaf.keys() == fields
 
 
-def _roll_values(leaf: Object) -> bool:
+def _is_valid_roll_leaf(leaf: Object) -> bool:
     named = _UUID(str(leaf["entitlement_id"])) is not None and is_hash(leaf["electors"])
     return named and _is_area(leaf["area_hundredths_m2"])
 
 
-def _ballot_values(leaf: Object) -> bool:
+def _is_valid_ballot_leaf(leaf: Object) -> bool:
     if _UUID(str(leaf["ballot_id"])) is None or not is_hash(leaf["nonce"]):
         return False
     choice = leaf["choice"]
@@ -105,8 +105,8 @@ def _ballot_values(leaf: Object) -> bool:
     return _UUID(str(leaf["entitlement_id"])) is not None and _is_area(leaf["area_hundredths_m2"])
 
 
-def _possible(choice: list[str], choosing: Choosing) -> bool:
-    """Return whether a choice is possible; an empty one is that of an invalid paper ballot."""
+def _is_valid_choice(choice: list[str], choosing: Choosing) -> bool:
+    """Return whether a choice is allowed; an empty one stands for an invalid paper ballot."""
     return len(set(choice)) == len(choice) <= choosing.most and choosing.options.issuperset(choice)
 
 

@@ -37,21 +37,21 @@ def table() -> Iterator[Object]:
 
 def _answer(number: int, line: bytes) -> Answer:
     try:
-        asked = json.loads(line.decode("utf-8-sig"), object_pairs_hook=_once_each)
-        return Answer(number, _answered(asked))
+        query = json.loads(line.decode("utf-8-sig"), object_pairs_hook=_reject_duplicate_keys)
+        return Answer(number, _evaluate(query))
     except (ValueError, RecursionError) as error:
         return Answer(number, None, f"not JSON: {error}")
     except Unjudgeable as error:
         return Answer(number, None, str(error))
 
 
-def _answered(asked: object) -> Object:
-    if not isinstance(asked, dict) or sorted(asked) != sorted(_FIELDS):
+def _evaluate(query: object) -> Object:
+    if not isinstance(query, dict) or sorted(query) != sorted(_FIELDS):
         raise Unjudgeable('not an object with "rule" and "counts", and those alone')
-    return what_if(asked["rule"], asked["counts"])
+    return what_if(query["rule"], query["counts"])
 
 
-def _once_each(pairs: list[tuple[str, object]]) -> Object:
+def _reject_duplicate_keys(pairs: list[tuple[str, object]]) -> Object:
     found = dict(pairs)
     if len(found) < len(pairs):
         raise Unjudgeable("a name stands twice")

@@ -14,8 +14,8 @@ YES_NO = ["yes", "no", "abstain"]
 
 def totals_of(ballots: Iterable[Object], options: Sequence[str]) -> Object:
     """Return the number and the area of all ballots, of those for each option, and of invalid ones."""
-    whole, invalid = _nothing(), _nothing()
-    by_option = {option: _nothing() for option in options}
+    whole, invalid = _zero_total(), _zero_total()
+    by_option = {option: _zero_total() for option in options}
     for ballot in ballots:
         area = ballot.get("area_hundredths_m2", 0)
         _add(whole, area)
@@ -52,7 +52,7 @@ def elected(rule: str, counts: Mapping[str, Any], totals: Object, seats: int) ->
         key=lambda each: (-each[0], each[1]),
     )
     seated, tied = list[str](), list[str]()
-    for group in _by_ballots(enough):
+    for group in _group_by_votes(enough):
         if len(seated) == seats:
             break
         if len(seated) + len(group) > seats:
@@ -69,12 +69,12 @@ def elected(rule: str, counts: Mapping[str, Any], totals: Object, seats: int) ->
     }
 
 
-def _by_ballots(ranked: Iterable[tuple[int, str]]) -> Iterator[list[str]]:
+def _group_by_votes(ranked: Iterable[tuple[int, str]]) -> Iterator[list[str]]:
     for _, group in groupby(ranked, key=itemgetter(0)):
         yield [code for _, code in group]
 
 
-def _nothing() -> Object:
+def _zero_total() -> Object:
     return {"heads": 0, "area_hundredths_m2": 0}
 
 

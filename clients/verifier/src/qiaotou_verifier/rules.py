@@ -18,7 +18,7 @@ LARGEST = 2**53 - 1
 
 
 class Unjudgeable(Exception):  # noqa: N818 - named for what it tells the caller
-    """There is no such rule, or counts that it needs are missing."""
+    """The rule does not exist, or counts that it needs are missing."""
 
 
 class Share(NamedTuple):
@@ -33,8 +33,8 @@ class Share(NamedTuple):
     def text(self) -> str:
         """The share as an inequality of integers: `2p > n`."""
         left, right = (
-            _times(self.fraction.denominator, self.part),
-            _times(self.fraction.numerator, self.whole),
+            _format_term(self.fraction.denominator, self.part),
+            _format_term(self.fraction.numerator, self.whole),
         )
         return f"{left} {self.sign} {right}"
 
@@ -173,7 +173,7 @@ def what_if(code: object, counts: object) -> Object:
 
     Without any count of yes it says only whether enough take part. Raises: Unjudgeable.
     """
-    rule, given = known(code), _numbers(counts)
+    rule, given = known(code), _validate_counts(counts)
     asking, deciding = _names(rule.may_ask), _names((*rule.take_part, *rule.agree))
     superfluous = sorted(given.keys() - asking - deciding)
     if superfluous:
@@ -194,16 +194,21 @@ def decide(code: object, counts: Mapping[str, int], *, counted: bool = True) -> 
 
     `counted` false: who agrees is not known yet, and `passed` is None. Raises: Unjudgeable.
     """
-    rule, given = known(code), _numbers(counts)
-    present = _weighed(rule.take_part, given)
-    agreed = _weighed(rule.agree, given) if counted else []
+    rule, given = known(code), _validate_counts(counts)
+    present = _evaluate_shares(rule.take_part, given)
+    agreed = _evaluate_shares(rule.agree, given) if counted else []
     short, against = _failing(present), _failing(agreed)
     if short:
-        return {"valid": False, "passed": None, "decided_by": _shown(short), "inequalities": present}
+        return {
+            "valid": False,
+            "passed": None,
+            "decided_by": _format_inequalities(short),
+            "inequalities": present,
+        }
     return {
         "valid": True,
         "passed": not against if counted else None,
-        "decided_by": _shown(against or agreed or present),
+        "decided_by": _format_inequalities(against or agreed or present),
         "inequalities": present + agreed,
     }
 
@@ -247,12 +252,12 @@ def _as_data(shares: Iterable[Share]) -> list[Object]:
 
 
 def _demand(rule: Rule, given: Mapping[str, int]) -> Object:
-    ways = _weighed([share for share in rule.may_ask if share.part in given] or rule.may_ask, given)
+    ways = _evaluate_shares([share for share in rule.may_ask if share.part in given] or rule.may_ask, given)
     met = [way for way in ways if way["holds"]]
-    return {"met": bool(met), "decided_by": _shown(met or ways), "inequalities": ways}
+    return {"met": bool(met), "decided_by": _format_inequalities(met or ways), "inequalities": ways}
 
 
-def _weighed(shares: Iterable[Share], counts: Mapping[str, int]) -> list[Object]:
+def _evaluate_shares(shares: Iterable[Share], counts: Mapping[str, int]) -> list[Object]:
     missing = sorted(_names(shares) - counts.keys())
     if missing:
         raise Unjudgeable(f"counts: {', '.join(missing)} missing")
@@ -267,7 +272,7 @@ def _names(shares: Iterable[Share]) -> set[str]:
     return {name for share in shares for name in (share.part, share.whole)}
 
 
-def _numbers(counts: object) -> dict[str, int]:
+def _validate_counts(counts: object) -> dict[str, int]:
     if not isinstance(counts, Mapping):
         raise Unjudgeable("counts: not an object")
     for name, value in counts.items():
@@ -281,15 +286,17 @@ def _numbers(counts: object) -> dict[str, int]:
     return dict(counts)
 
 
-def _shown(weighed: Iterable[Object]) -> str:
-    return " and ".join(f"{each['inequality']}: {_sides(each['left'], each['right'])}" for each in weighed)
+def _format_inequalities(weighed: Iterable[Object]) -> str:
+    return " and ".join(
+        f"{each['inequality']}: {_format_comparison(each['left'], each['right'])}" for each in weighed
+    )
 
 
-def _sides(left: int, right: int) -> str:
+def _format_comparison(left: int, right: int) -> str:
     if not right:
         return f"{left} of 0"
     return f"{left} {'=' if left == right else '<>'[left > right]} {right}"
 
 
-def _times(number: int, name: str) -> str:
+def _format_term(number: int, name: str) -> str:
     return name if number == 1 else f"{number}{name}"

@@ -1,4 +1,4 @@
-"""What is said of a vote's bundle, in both languages: the checks by name, and what each found."""
+"""The Chinese and English texts of a vote's report: the names of the checks, and their findings."""
 
 import os
 import re
@@ -161,13 +161,13 @@ WORDS: dict[str, dict[str, str]] = {
 
 
 def language() -> str:
-    """Return the language that the environment asks for, English where it does not say."""
+    """Return the language of the environment, by default English."""
     asked = next((os.environ[name] for name in ("LC_ALL", "LC_MESSAGES", "LANG") if os.environ.get(name)), "")
     return "zh" if asked.startswith("zh") else "en"
 
 
 def line(lang: str, check: str, said: str) -> str:
-    """Return what a check found, behind its name."""
+    """Return a report line: the name of a check, followed by its findings."""
     zh, en = CHECKS[check]
     return f"{zh}：{said}" if lang == "zh" else f"{en}: {said}"
 

@@ -21,20 +21,20 @@ class Check(NamedTuple):
     facts: Callable[[Bundle], Fault]
 
 
-def _signature(bundle: Bundle) -> Iterator[Fault]:
+def _check_signature(bundle: Bundle) -> Iterator[Fault]:
     if not bundle.is_signed():
         yield fault("not_signed")
 
 
-def _signed(bundle: Bundle) -> Fault:
+def _signature_facts(bundle: Bundle) -> Fault:
     return fault("signed", key=bundle.content["key"], digest=bundle.digest)
 
 
-def _vote(bundle: Bundle) -> Iterator[Fault]:
+def _check_vote(bundle: Bundle) -> Iterator[Fault]:
     vote, rule, roll = (bundle.content[name] for name in ("vote", "rule", "roll"))
     if vote["mode"] not in _FIELDS:
         yield fault("mode", mode=vote["mode"])
-    if not _options_fit(vote, electing=_elects(bundle)):
+    if not _options_fit(vote, electing=_is_election(bundle)):
         yield fault("options")
     if moment(vote["opened_at"]) > moment(vote["closed_at"]):
         yield fault("times")
@@ -56,7 +56,7 @@ def _options_fit(vote: Object, *, electing: bool) -> bool:
     return bool(options == recount.YES_NO and seats == 1 and not standing)
 
 
-def _elects(bundle: Bundle) -> bool:
+def _is_election(bundle: Bundle) -> bool:
     """Whether the rule is one for elections."""
     return rules.known(bundle.content["rule"]["code"]).subject in _ELECTING
 
@@ -66,7 +66,7 @@ def _vote_facts(bundle: Bundle) -> Fault:
     return fault("vote_facts", **{name: vote[name] for name in ("mode", "place", "opened_at", "closed_at")})
 
 
-def _question(bundle: Bundle) -> Iterator[Fault]:
+def _check_question(bundle: Bundle) -> Iterator[Fault]:
     question = bundle.content["vote"]["question"]
     asked = {name: question[name] for name in ("text", "title")}
     if sha256(canonical(asked)).hexdigest() != question["sha256"]:
@@ -77,7 +77,7 @@ def _question_facts(bundle: Bundle) -> Fault:
     return fault("question_facts", sha256=bundle.content["vote"]["question"]["sha256"])
 
 
-def _rule(bundle: Bundle) -> Iterator[Fault]:
+def _check_rule(bundle: Bundle) -> Iterator[Fault]:
     rule = bundle.content["rule"]
     if sha256(canonical(rule)).hexdigest() != bundle.content["rule_hash"]:
         yield fault("rule_hash")
@@ -88,16 +88,16 @@ def _rule_facts(bundle: Bundle) -> Fault:
     return fault("rule_facts", code=bundle.content["rule"]["code"], rule_hash=bundle.content["rule_hash"])
 
 
-def _roll(bundle: Bundle) -> Iterator[Fault]:
+def _check_roll(bundle: Bundle) -> Iterator[Fault]:
     roll = bundle.content["roll"]
     entries = roll["leaves"]
     wrong = list(leaves.roll_faults(entries))
     yield from wrong
-    yield from _differs("count", roll["count"], len(entries))
+    yield from _check_equal("count", roll["count"], len(entries))
     if all(each.name != "leaf_form" for each in wrong):
         area = sum(leaf["area_hundredths_m2"] for leaf in entries)
-        yield from _differs("area", roll["area_hundredths_m2"], area)
-    yield from _differs("root", roll["root"], _root(hashes_of(entries)))
+        yield from _check_equal("area", roll["area_hundredths_m2"], area)
+    yield from _check_equal("root", roll["root"], _root(hashes_of(entries)))
 
 
 def _roll_facts(bundle: Bundle) -> Fault:
@@ -105,10 +105,10 @@ def _roll_facts(bundle: Bundle) -> Fault:
     return fault("roll_facts", count=roll["count"], area=roll["area_hundredths_m2"], root=roll["root"])
 
 
-def _ballots(bundle: Bundle) -> Iterator[Fault]:
+def _check_ballots(bundle: Bundle) -> Iterator[Fault]:
     content = bundle.content
     vote = content["vote"]
-    yield from _too_many(content)
+    yield from _check_participant_count(content)
     if bundle.ballots is None:
         if vote["mode"] != "open":
             yield fault("ballots_missing")
@@ -118,11 +118,11 @@ def _ballots(bundle: Bundle) -> Iterator[Fault]:
     yield from wrong
     if vote["mode"] == "open" and all(each.name != "leaf_form" for each in wrong):
         yield from leaves.entitlement_faults(bundle.ballots, content["roll"]["leaves"])
-    yield from _differs("count", content["ballots_count"], len(bundle.ballots))
-    yield from _differs("root", content["ballots_root"], _root(bundle.receipts))
+    yield from _check_equal("count", content["ballots_count"], len(bundle.ballots))
+    yield from _check_equal("root", content["ballots_root"], _root(bundle.receipts))
 
 
-def _too_many(content: Object) -> Iterator[Fault]:
+def _check_participant_count(content: Object) -> Iterator[Fault]:
     """Check that ballots and quarantined entitlements are all participants, and no more than the roll has."""
     given, apart = content["ballots_count"], content["quarantined"]
     participated, count = content["participated"], content["roll"]["count"]
@@ -136,55 +136,55 @@ def _ballots_facts(bundle: Bundle) -> Fault:
     return fault("ballots_facts", count=len(bundle.ballots), root=bundle.content["ballots_root"])
 
 
-def _tally(bundle: Bundle) -> Iterator[Fault]:
+def _check_tally(bundle: Bundle) -> Iterator[Fault]:
     content = bundle.content
     said = content["totals"]
     if bundle.ballots is None:
-        yield from _sums(content, said)
+        yield from _check_sums(content, said)
         return
     found = recount.totals_of(bundle.ballots, content["vote"]["options"])
     for name in ("all", "invalid"):
-        yield from _differs("totals", said[name], found[name], option=name)
+        yield from _check_equal("totals", said[name], found[name], option=name)
     for option in sorted(said["options"].keys() | found["options"].keys()):
-        yield from _differs(
+        yield from _check_equal(
             "totals", said["options"].get(option), found["options"].get(option), option=option
         )
 
 
-def _sums(content: Object, said: Object) -> Iterator[Fault]:
+def _check_sums(content: Object, said: Object) -> Iterator[Fault]:
     """Without ballots, check that the totals of the options add up to the total of all."""
-    yield from _differs("count", content["ballots_count"], said["all"]["heads"])
+    yield from _check_equal("count", content["ballots_count"], said["all"]["heads"])
     if content["vote"]["seats"] > 1:
         return
     parts = [*said["options"].values(), said["invalid"]]
     found = {name: sum(part[name] for part in parts) for name in ("heads", "area_hundredths_m2")}
-    yield from _differs("totals", said["all"], found, option="all")
+    yield from _check_equal("totals", said["all"], found, option="all")
 
 
 def _tally_facts(bundle: Bundle) -> Fault:
     totals = bundle.content["totals"]
     named: Object = totals["options"] | {"invalid": totals["invalid"]}
-    shown = ", ".join(f"{option} {_shown(total)}" for option, total in named.items())
+    shown = ", ".join(f"{option} {_format_value(total)}" for option, total in named.items())
     return fault("tally_facts", totals=shown)
 
 
-def _outcome(bundle: Bundle) -> Iterator[Fault]:
+def _check_outcome(bundle: Bundle) -> Iterator[Fault]:
     content = bundle.content
     counts, said, rule = content["counts"], content["outcome"], content["rule"]["code"]
     for name, found in recount.counts_of(content["roll"], content["totals"]).items():
         if name in counts:
-            yield from _differs("counts", counts[name], found, name=name)
+            yield from _check_equal("counts", counts[name], found, name=name)
     try:
         own = (
             recount.elected(rule, counts, content["totals"], content["vote"]["seats"])
-            if _elects(bundle)
+            if _is_election(bundle)
             else rules.decide(rule, counts)
         )
     except rules.Unjudgeable as error:
         yield fault("not_decidable", why=str(error))
         return
     for name in sorted(own.keys() | said.keys()):
-        yield from _differs("outcome_differs", said.get(name), own.get(name), name=name)
+        yield from _check_equal("outcome_differs", said.get(name), own.get(name), name=name)
 
 
 def _outcome_facts(bundle: Bundle) -> Fault:
@@ -194,17 +194,17 @@ def _outcome_facts(bundle: Bundle) -> Fault:
     return fault("decided", decided=" · ".join([outcome["decided_by"], *elected]))
 
 
-def _differs(text: str, said: object, found: object, /, **values: object) -> Iterator[Fault]:
+def _check_equal(text: str, said: object, found: object, /, **values: object) -> Iterator[Fault]:
     # JSON tells true from 1; Python's == does not.
     if canonical(said) != canonical(found):
-        yield fault(text, said=_shown(said), found=_shown(found), **values)
+        yield fault(text, said=_format_value(said), found=_format_value(found), **values)
 
 
 def _root(hashes: list[bytes]) -> str:
     return merkle.root_of(hashes).hex()
 
 
-def _shown(value: object) -> str:
+def _format_value(value: object) -> str:
     if isinstance(value, Mapping) and value.keys() == {"heads", "area_hundredths_m2"}:
         heads, area = value["heads"], value["area_hundredths_m2"]
         return f"{heads} ({area})" if area else f"{heads}"
@@ -212,13 +212,13 @@ def _shown(value: object) -> str:
 
 
 CHECKS: tuple[Check, ...] = (
-    Check("signature", _signature, _signed),
-    Check("vote", _vote, _vote_facts),
-    Check("question", _question, _question_facts),
-    Check("rule", _rule, _rule_facts),
-    Check("roll", _roll, _roll_facts),
-    Check("ballots", _ballots, _ballots_facts),
-    Check("tally", _tally, _tally_facts),
-    Check("outcome", _outcome, _outcome_facts),
+    Check("signature", _check_signature, _signature_facts),
+    Check("vote", _check_vote, _vote_facts),
+    Check("question", _check_question, _question_facts),
+    Check("rule", _check_rule, _rule_facts),
+    Check("roll", _check_roll, _roll_facts),
+    Check("ballots", _check_ballots, _ballots_facts),
+    Check("tally", _check_tally, _tally_facts),
+    Check("outcome", _check_outcome, _outcome_facts),
     Check("corrections", corrections.faults, corrections.facts),
 )

@@ -68,19 +68,19 @@ def verify_vote(bundle: Bundle, asked: Asked | None = None) -> VoteReport:
     """Recompute a vote from its bundle."""
     asked = asked or Asked()
     signature, *inner = (
-        _line(each.name, partial(each.faults, bundle), partial(each.facts, bundle)) for each in CHECKS
+        _run_check(each.name, partial(each.faults, bundle), partial(each.facts, bundle)) for each in CHECKS
     )
-    lines = [signature, _key(bundle, asked), _board(bundle, asked), *inner]
-    lines += [_earlier(bundle, digest.lower()) for digest in asked.earlier]
+    lines = [signature, _check_key(bundle, asked), _check_notice_board(bundle, asked), *inner]
+    lines += [_check_earlier_bundle(bundle, digest.lower()) for digest in asked.earlier]
     if asked.receipts and bundle.ballots is None:
         lines += [Line("receipt", State.NOT_DONE, [fault("ballots_not_public")]) for _ in asked.receipts]
     elif asked.receipts:
-        known = _receipts(bundle)
-        lines += [_receipt(kept, known) for kept in asked.receipts]
+        known = _ballots_by_receipt(bundle)
+        lines += [_check_receipt(kept, known) for kept in asked.receipts]
     return VoteReport(lines, bundle.digest)
 
 
-def _key(bundle: Bundle, asked: Asked) -> Line:
+def _check_key(bundle: Bundle, asked: Asked) -> Line:
     if asked.key is None:
         return Line("key", State.NOT_DONE, [fault("no_key")])
     found = bundle.content.get("key")
@@ -89,7 +89,7 @@ def _key(bundle: Bundle, asked: Asked) -> Line:
     return Line("key", State.HOLDS, [fault("known_key")])
 
 
-def _board(bundle: Bundle, asked: Asked) -> Line:
+def _check_notice_board(bundle: Bundle, asked: Asked) -> Line:
     if not asked.printed:
         return Line("board", State.NOT_DONE, [fault("nothing_printed")])
     found = {
@@ -105,25 +105,25 @@ def _board(bundle: Bundle, asked: Asked) -> Line:
                 yield fault("not_as_printed", name=name, printed=printed, found=found[name])
 
     names = ", ".join(name for name, _ in asked.printed)
-    return _line("board", faults, lambda: fault("as_printed", names=names))
+    return _run_check("board", faults, lambda: fault("as_printed", names=names))
 
 
-def _earlier(bundle: Bundle, digest: str) -> Line:
+def _check_earlier_bundle(bundle: Bundle, digest: str) -> Line:
     def faults() -> Iterator[Fault]:
         if digest not in {bundle.digest, *replaced(bundle)}:
             yield fault("replaced_silently", digest=digest)
 
     same = digest == bundle.digest
-    return _line(
+    return _run_check(
         "earlier", faults, lambda: fault("still_valid" if same else "replaced_by_decision", digest=digest)
     )
 
 
-def _receipts(bundle: Bundle) -> dict[str, Object]:
+def _ballots_by_receipt(bundle: Bundle) -> dict[str, Object]:
     return {receipt.hex(): leaf for receipt, leaf in zip(bundle.receipts, bundle.ballots or (), strict=True)}
 
 
-def _receipt(kept: Kept, known: dict[str, Object]) -> Line:
+def _check_receipt(kept: Kept, known: dict[str, Object]) -> Line:
     receipt = kept.receipt.lower()
 
     def faults() -> Iterator[Fault]:
@@ -135,14 +135,14 @@ def _receipt(kept: Kept, known: dict[str, Object]) -> Line:
         if receipt not in known:
             yield fault("receipt_missing", receipt=receipt)
 
-    return _line(
+    return _run_check(
         "receipt",
         faults,
         lambda: fault("included", receipt=receipt, choice=", ".join(known[receipt]["choice"]) or "-"),
     )
 
 
-def _line(check: str, faults: Callable[[], Iterable[Fault]], facts: Callable[[], Fault]) -> Line:
+def _run_check(check: str, faults: Callable[[], Iterable[Fault]], facts: Callable[[], Fault]) -> Line:
     try:
         found = list(faults())
         if not found:
