@@ -5,13 +5,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import SitDown
-from tests.e2e.deciding import CLERKS, entered
+from tests.e2e.deciding import CLERKS, drafted, entered
 from tests.e2e.desk import check, picture
 from tests.e2e.district import a_photo
 from tests.e2e.neighbours import heads_of, signed_in
+from tests.e2e.phone import handset
 from tests.e2e.test_kindergarten import COMMITTEE, GRID, Neighbourhood, cast, made
 from tests.support import clock
 
@@ -106,6 +107,26 @@ def test_a_committee_leads_a_vote_by_one_page(
     check(page)
     counted = people.committee.get(vote).json()
     assert (counted["state"], counted["totals"]["options"]["no"]) == ("certified", 1)
+
+
+def test_the_desk_asks_for_an_unclear_subject_and_residents_see_the_doubt(
+    district: Any, sit_down: SitDown, browser: Browser
+) -> None:
+    people = Neighbourhood(district, [])
+    vote = drafted(people, title="义务理发", text="是否免费为老人理发")
+    vote_id = vote.rpartition("/")[2]
+    page = sit_down(COMMITTEE, f"/desk/decisions#{vote_id}")
+    section = page.get_by_role("region", name="下一步")
+    section.get_by_label("事项类别").select_option("other")
+    check(page)
+    take(page, "修改草案")
+    take(page, "确定规则")
+    section.get_by_role("heading", name="编制名册").wait_for()
+    assert people.committee.get(vote).json()["topic_subject"] == "other"
+    expect(page.get_by_role("note")).to_contain_text("此事项可能涉及")
+    with handset(browser, district.base) as phone:
+        phone.sign_in("resident")
+        expect(phone.open(vote).get_by_role("note")).to_contain_text("此事项可能涉及")
 
 
 def test_a_committee_leads_a_hearing_by_one_page(district: Any, sit_down: SitDown) -> None:

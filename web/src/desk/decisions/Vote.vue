@@ -4,6 +4,7 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { DecisionAction } from '../../api/types'
 import { moment } from '../../words/time'
+import DoubtedSubjects from '../../phone/decide/DoubtedSubjects.vue'
 import Listing from '../../ui/Listing.vue'
 import Actions from '../forms/Actions.vue'
 import { formOf, type View } from '../forms/form'
@@ -45,6 +46,12 @@ const others = computed<View>(() => ({
   given: givenToCorrect(other.value, vote.value!),
   actions: offered.answer.value?.actions.filter(isOffered),
 }))
+/** A draft whose words leave its subject open is edited first, so that the committee names the subject. */
+const clarification = computed(() =>
+  vote.value?.doubted_subjects?.length && !vote.value.topic_subject
+    ? offered.answer.value?.actions.find(each => each.step === 'edit' && isOffered(each))
+    : undefined,
+)
 const rollIsOpen = ref(false)
 const until = computed(() => {
   const { state, opens_at, closes_at } = vote.value!
@@ -73,9 +80,14 @@ async function refresh() {
       <p class="soft">{{ t.vote }} · {{ t.states[vote.state] }}</p>
       <h2>{{ vote.title }}</h2>
       <p>{{ vote.text }}</p>
+      <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
     </header>
     <div class="now">
-      <Next v-if="action && formOf(action.step)" :action="action" :form="action.step" :view="view" @done="refresh" />
+      <template v-if="clarification">
+        <p>{{ t.nameSubject }}</p>
+        <Next :action="clarification" form="edit" :view="{ ...view, given: givenToCorrect('edit', vote) }" @done="refresh" />
+      </template>
+      <Next v-else-if="action && formOf(action.step)" :action="action" :form="action.step" :view="view" @done="refresh" />
       <section v-else class="next" :aria-label="t.next">
         <h3>{{ t.waiting[vote.state] ?? t.states[vote.state] }}</h3>
         <p v-if="until" class="day">{{ t.until(moment(until)) }}</p>
@@ -90,7 +102,7 @@ async function refresh() {
       </details>
       <details v-if="others.actions?.length" class="others">
         <summary>{{ t.others }}</summary>
-        <Actions v-model="other" :view="others" :without="[action?.step ?? '', 'answer_objection']" @done="refresh" />
+        <Actions v-model="other" :view="others" :without="[action?.step ?? '', clarification?.step ?? '', 'answer_objection']" @done="refresh" />
       </details>
     </div>
     <Path class="path" :stages="pathOf(vote)" :is-over="isOver" />

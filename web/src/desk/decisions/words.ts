@@ -109,7 +109,6 @@ const zh = {
   lacks: {
     not_studied: '先登记党组织的意见',
     hearing_required: '这类事项须先举行听证会',
-    subject_needed: '先在草案中写明事项类别',
     rule_unfit: '没有适用的规则，请检查投票方式和范围',
     objections_open: '异议已答复',
     objection_upheld: '异议成立，须重新办理',
@@ -128,6 +127,7 @@ const zh = {
     signed_before: '笔录已经有人签署',
   } as Record<string, string>,
   others: '其他操作',
+  nameSubject: '请先选明事项类别。都不符合的，选“其他公共事务”。',
   passed: '通过',
   notPassed: '未通过',
   noQuorum: '未达法定人数',
@@ -263,7 +263,6 @@ const en: typeof zh = {
   lacks: {
     not_studied: 'Record the Party organisation’s opinion first',
     hearing_required: 'This subject needs a hearing first',
-    subject_needed: 'Say in the draft what it is about',
     rule_unfit: 'No rule fits: check who votes and how',
     objections_open: 'Objections answered',
     objection_upheld: 'An objection was upheld: do this again',
@@ -282,6 +281,7 @@ const en: typeof zh = {
     signed_before: 'Somebody has signed the minutes',
   },
   others: 'Other steps',
+  nameSubject: 'Say first what it is about. Choose “Other public matters” if no subject fits.',
   passed: 'Passed',
   notPassed: 'Not passed',
   noQuorum: 'Too few took part',

@@ -5,6 +5,7 @@ import { Problem } from '../../api/call'
 import type { EntitlementView, VoteView } from '../../api/types'
 import { moment, since } from '../../words/time'
 import { cast, NotKept, type StoredBallot } from './ballots'
+import DoubtedSubjects from './DoubtedSubjects.vue'
 import { t } from './words'
 
 /** One question: read and choose, look at it once more, cast it. */
@@ -65,6 +66,7 @@ async function send() {
   <form v-else novalidate @submit.prevent="turn(true)">
     <h1 ref="heading" tabindex="-1">{{ vote.title }}</h1>
     <p class="text">{{ vote.text }}</p>
+    <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
     <dl>
       <div><dt>{{ t.who }}</dt><dd>{{ t.electors[vote.roll_kind] }}</dd></div>
       <div v-if="vote.closes_at"><dt>{{ t.untilWhen }}</dt><dd>{{ moment(vote.closes_at) }} <strong class="left">{{ since(Date.parse(vote.closes_at)) }}</strong></dd></div>

@@ -10,6 +10,7 @@ import { moment } from '../../words/time'
 import Frame from '../Frame.vue'
 import Ballot from './Ballot.vue'
 import { keptBallots, sendKept, type StoredBallot } from './ballots'
+import DoubtedSubjects from './DoubtedSubjects.vue'
 import Mandates from './Mandates.vue'
 import Objection from './Objection.vue'
 import Receipt from './Receipt.vue'
@@ -107,6 +108,7 @@ onScopeDispose(() => clearInterval(timer))
             <p>{{ mine.answer.value.items.length ? t.used : t.notOnRollHow }}</p>
           </section>
           <p class="text">{{ vote.text }}</p>
+          <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
           <Objection v-if="may('resident')" :vote="vote" />
           <Mandates v-if="vote.subject !== 'question' && !isPublished" :vote="vote" />
           <a v-if="isPublished" class="button" :href="`/recount/${of}`">{{ t.seeAll }}</a>

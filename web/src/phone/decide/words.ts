@@ -4,6 +4,8 @@ import type { Answer } from './check'
 const zh = {
   votes: '表决',
   voteNow: '去投票',
+  doubted: (subjects: string): string =>
+    `此事项可能涉及“${subjects}”。这类事项须先听证或须更高的同意比例，本次按一般事项办理。`,
   opens: (when: string): string => `${when}开始投票`,
   until: (when: string, left: string): string => `${when}截止（${left}）`,
   states: {
@@ -108,6 +110,8 @@ const zh = {
 const en: typeof zh = {
   votes: 'Votes',
   voteNow: 'Vote',
+  doubted: subjects =>
+    `This may be about “${subjects}”, which needs a hearing or a larger majority. It is being treated as an ordinary question.`,
   opens: when => `Opens ${when}`,
   until: (when, left) => `Until ${when} (${left})`,
   states: {

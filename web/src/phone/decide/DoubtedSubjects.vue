@@ -1,0 +1,25 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { read } from '../../api/answers'
+import { nameOf } from '../../words/words'
+import { t } from './words'
+
+/** The warning that a vote may be about listed subjects, although it is treated as an ordinary question. */
+const props = defineProps<{ codes: string[] }>()
+
+const subjects = read(() => '/topics/subjects').answer
+const names = computed(() =>
+  props.codes.map(code => nameOf(subjects.value?.items.find(each => each.code === code)) || code).join(' / '),
+)
+</script>
+
+<template>
+  <p role="note">{{ t.doubted(names) }}</p>
+</template>
+
+<style scoped>
+p {
+  color: var(--lantern);
+  font-weight: 600;
+}
+</style>
