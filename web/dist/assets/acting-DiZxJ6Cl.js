@@ -1,1 +1,0 @@
-import{Bt as e,Ht as t,Tt as n,Wn as r}from"./index-D_R_sqP1.js";function i(i){let a=r(!1),o=r(``);async function s(r,s={}){a.value=!0,o.value=``;try{await t(r,{body:s,key:n()})}catch(t){return o.value=[t.message,t instanceof e&&t.detail].filter(Boolean).join(`。`),t instanceof e?t.code:`unreachable`}finally{a.value=!1,i()}}return{act:s,fault:o,isBusy:a}}export{i as t};

@@ -1,1 +1,0 @@
-import{Un as e}from"./index-D_R_sqP1.js";function t(){let t=e({busy:!1,fault:``,async run(e){if(!t.busy){t.busy=!0,t.fault=``;try{await e()}catch(e){let{message:n,detail:r}=e;t.fault=[n,r].filter(Boolean).join(` `)}finally{t.busy=!1}}}});return t}export{t};

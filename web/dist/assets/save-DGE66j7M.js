@@ -1,1 +1,0 @@
-import{Gt as e,Wt as t}from"./index-D_R_sqP1.js";async function n(n,r={}){var i;let a=await e(n,r);if(!a.ok)throw await t(a);let o=document.createElement(`a`);o.href=URL.createObjectURL(await a.blob()),o.download=((i=a.headers.get(`Content-Disposition`))==null?void 0:i.split(`"`)[1])??``,o.click(),setTimeout(()=>URL.revokeObjectURL(o.href),6e4)}export{n as t};

@@ -1,1 +1,0 @@
-import{at as e,en as t,rn as n}from"./index-D_R_sqP1.js";var r=(r,i)=>r||t(e.value.find(({code:e})=>e===i))||n.noWords;export{r as t};
