@@ -29,27 +29,30 @@ def commands(programs: Mapping[str, click.Command] = PROGRAMS) -> dict[str, Sche
     """Return the schema of every command, keyed by its full name."""
     found: dict[str, Schema] = {}
     for name, program in programs.items():
-        found.update(
-            _commands(name, program.to_info_dict(click.Context(program, **program.context_settings)))
-        )
+        context = click.Context(program, **program.context_settings)
+        found.update(_commands(name, program.to_info_dict(context), context.help_option_names))
     return found
 
 
-def _commands(name: str, info: Mapping[str, Any]) -> Iterator[tuple[str, Schema]]:
+def _commands(name: str, info: Mapping[str, Any], help_words: list[str]) -> Iterator[tuple[str, Schema]]:
     arguments = [each for each in info["params"] if each["param_type_name"] == "argument"]
     places = {f"argument {at}": each for at, each in enumerate(arguments, start=1)}
     options = [each for each in info["params"] if each["param_type_name"] == "option"]
-    said = {word: each for each in options for word in (*each["opts"], *each["secondary_opts"])} | places
+    # click caches a command's help option, with the words of whichever context has invoked it first.
+    options = [each | {"opts": help_words} if each["name"] == "help" else each for each in options]
+    parameters = {
+        word: each for each in options for word in (*each["opts"], *each["secondary_opts"])
+    } | places
     yield (
         name,
         {
             "type": "object",
-            "properties": {word: _parameter_schema(each) for word, each in said.items()},
-            "required": [word for word, each in said.items() if each["required"]],
+            "properties": {word: _parameter_schema(each) for word, each in parameters.items()},
+            "required": [word for word, each in parameters.items() if each["required"]],
         },
     )
     for word, command in info.get("commands", {}).items():
-        yield from _commands(f"{name} {word}", command)
+        yield from _commands(f"{name} {word}", command, help_words)
 
 
 def _parameter_schema(info: Mapping[str, Any]) -> Schema:

@@ -30,6 +30,8 @@ def test_the_http_api_does_what_it_did(released: Baseline) -> None:
 def test_every_correction_is_still_one() -> None:
     today = json.loads(openapi.PATH.read_bytes())
     breaks = [each for old in baselines() for each in http_api.breaks(old.read("openapi"), today)]
+    current = surface.surface()
+    breaks += [each for old in baselines() for each in surface.breaks(old.read("surface"), current)]
     reported = {each for each in corrections() if NARROWED not in each}
     assert reported <= {f"{each.where}: {each.what}" for each in breaks}
 
@@ -62,5 +64,6 @@ def test_messages_of_then_are_read_whole(released: Baseline) -> None:
 
 @EVERY
 def test_commands_packages_metrics_variables_and_roles_are_there(released: Baseline) -> None:
-    found = report(released.version, surface.breaks(released.read("surface"), surface.surface()))
+    breaks = surface.breaks(released.read("surface"), surface.surface())
+    found = report(released.version, breaks, corrected=corrections())
     assert not found, found
