@@ -29,11 +29,11 @@ def combine(rows: Sequence[UnsentRow], *, lanes: Sequence[str] = LANES) -> list[
     last: dict[str, list[UnsentRow]] = {}
     for row in rows:
         lane = _lane(row, lanes)
-        if lane not in last or not _has_room(last[lane], row):
+        if lane not in last or not _fits_in_group(last[lane], row):
             last[lane] = []
             groups.append(last[lane])
         last[lane].append(row)
-    return [OutgoingBatch(_message(group, _lane(group[0], lanes)), tuple(group)) for group in groups]
+    return [OutgoingBatch(_build_message(group, _lane(group[0], lanes)), tuple(group)) for group in groups]
 
 
 def _lane(row: UnsentRow, lanes: Sequence[str]) -> str:
@@ -46,7 +46,8 @@ def _lane(row: UnsentRow, lanes: Sequence[str]) -> str:
     return lanes[crc32(row.ordering_key.encode()) % len(lanes)]
 
 
-def _has_room(group: list[UnsentRow], row: UnsentRow) -> bool:
+def _fits_in_group(group: list[UnsentRow], row: UnsentRow) -> bool:
+    """Return whether a row can join a group: an event of the same stream, within the size limits."""
     return (
         row.exchange == group[0].exchange == EVENTS_EXCHANGE
         and _stream(row) == _stream(group[0])
@@ -60,7 +61,8 @@ def _stream(row: UnsentRow) -> str:
     return ".".join(row.type.split(".")[:2])
 
 
-def _message(rows: list[UnsentRow], lane: str) -> Message:
+def _build_message(rows: list[UnsentRow], lane: str) -> Message:
+    """Build the broker message for a group of outbox rows."""
     first = rows[0]
     single = Message(str(first.id), first.exchange, first.routing_key, lane, first.type, bytes(first.body))
     if len(rows) == 1:

@@ -22,7 +22,7 @@ _JSON = "application/json"
 _POLL_S = 5.0
 
 
-class _Server(ThreadingMixIn, WSGIServer):
+class _ThreadingServer(ThreadingMixIn, WSGIServer):
     daemon_threads = True
 
 
@@ -54,7 +54,9 @@ class HealthServer:
     def start(self) -> None:
         """Start listening. Raises: OSError if the port is in use."""
         if self._port:
-            self._server = make_server(self._host, self._port, self._app, _Server, _QuietRequestHandler)
+            self._server = make_server(
+                self._host, self._port, self._app, _ThreadingServer, _QuietRequestHandler
+            )
             serve = partial(self._server.serve_forever, poll_interval=_POLL_S)
             threading.Thread(target=serve, name="observer", daemon=True).start()
 
@@ -64,6 +66,7 @@ class HealthServer:
             self._server.server_close()
 
     def _app(self, environ: dict[str, Any], start_response: Callable[..., Any]) -> Iterable[bytes]:
+        """Serve `/health`, the additional JSON pages and, at every other path, the metrics."""
         path = environ.get("PATH_INFO", "")
         if path in self._pages:
             return _json_response(start_response, "200 OK", self._pages[path]())

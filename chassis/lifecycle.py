@@ -65,7 +65,10 @@ class LifeCycle(Generic[State, Step, Role, F]):
             self._rows[row.source, row.kind, row.step].append(row)
 
     def roles_of(self, step: Step, state: State | None) -> frozenset[Role]:
-        """Return the roles that may request a step in `state`; if it is illegal there, in any state."""
+        """Return the roles that may request a step in `state`.
+
+        If the step is illegal in that state, return the roles that may request it in any state.
+        """
         rows = self._rows.get((state, Trigger.COMMAND, step)) or [
             row for row in self.table if (row.kind, row.step) == (Trigger.COMMAND, step)
         ]
@@ -77,7 +80,10 @@ class LifeCycle(Generic[State, Step, Role, F]):
         return list(found)
 
     def ways_on(self, state: State | None) -> list[Step]:
-        """Return the steps to suggest in a refusal; in a final state, those that create a new object."""
+        """Return the possible next steps, which a refusal suggests to the caller.
+
+        In a final state, these are the steps that create a new object.
+        """
         return self.commands_in(state) or self.commands_in(None)
 
     def refusals(self, state: State | None, step: Step, facts: F) -> list[Refusal] | None:

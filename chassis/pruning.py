@@ -127,7 +127,10 @@ def _sent_batches(
 
 
 def _applied_by_all(source: str, sent: list[SentEvent], databases: Mapping[str, Database]) -> list[SentEvent]:
-    """Return the events that all subscribers have applied; one without a database has applied none."""
+    """Return the events that all subscribers have applied.
+
+    A subscriber whose database is not given counts as having applied none.
+    """
     for service in STREAMS:
         followed = [each for each in sent if follows(service, each.type)]
         if followed:
@@ -142,6 +145,7 @@ def _applied_by_all(source: str, sent: list[SentEvent], databases: Mapping[str, 
 
 
 def _applied_positions(source: str, sent: list[SentEvent], follower: Database) -> set[int]:
+    """Return the outbox positions of the events in `sent` that one subscriber has applied."""
     with follower.reading() as connection:
         return {
             position for (position,) in direct.rows(connection, _APPLIED, _query_parameters(source, sent))

@@ -7,9 +7,9 @@ Field = str | int | float | bool | None
 
 
 class Refusal(Exception):  # noqa: N818 - a refusal is an answer, not a fault
-    """A request was refused and changed nothing; `code` is the public reason.
+    """A request was refused and changed nothing.
 
-    `says` is the default for `detail`.
+    `code` is the public error code. `says` is the default message, used if no `detail` is given.
     """
 
     code: ClassVar[str] = "invalid"
@@ -40,27 +40,28 @@ class MalformedCursor(Refusal):
 
 
 class Forbidden(Refusal):
-    """The caller's role or place does not permit this."""
+    """The caller's role or place does not permit the request."""
 
     code = "forbidden"
 
 
 class NotFound(Refusal):
-    """It does not exist, or is not visible to this caller."""
+    """The requested object does not exist, or is not visible to the caller."""
 
     code = "not_found"
 
 
 class Conflict(Refusal):
-    """Something with this id already exists."""
+    """An object with this id already exists."""
 
     code = "conflict"
 
 
 class IllegalTransition(Refusal):
-    """The step is not possible in this state; `state` is `-` where the object does not exist yet.
+    """The step is not allowed in the object's current state.
 
-    `possible` are the steps of its `life_cycle` that can be asked for now.
+    The field `state` is `-` if the object does not exist yet. The field `possible` lists the steps that can
+    be requested now, and `life_cycle` names the life cycle that they belong to.
     """
 
     code = "illegal_transition"
@@ -77,7 +78,7 @@ class IllegalTransition(Refusal):
 
 
 class StaleVersion(Refusal):
-    """The caller has seen an older version only."""
+    """The object has changed since the version that the caller expected."""
 
     code = "stale_version"
 

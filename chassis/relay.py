@@ -70,7 +70,10 @@ class DestinationBackoff:
         return [destination for destination, until in self._until.items() if until > now]
 
     def failed(self, destination: str, now: float, *, is_certain: bool = True) -> None:
-        """Pause a destination after a failure; with `is_certain`, also double its next pause."""
+        """Pause a destination after a failed delivery.
+
+        `is_certain` says that the destination itself caused the failure; its next pause is then doubled.
+        """
         self._until[destination] = now + self._pause[destination]
         if is_certain:
             self._pause[destination] = min(self._pause[destination] * 2, _LONGEST_HOLD_S)
@@ -159,6 +162,7 @@ class DatabaseRelay(threading.Thread):
         return bool(connection.scalar(sa.text("SELECT pg_try_advisory_lock(:key)"), {"key": _LOCK_KEY}))
 
     def _relay(self, connection: Connection, publisher: Publisher) -> None:
+        """Poll the outbox and publish unsent rows until `stopping` is set."""
         listener = OutboxListener(connection, self._stopping)
         poll, busy_at = _SHORTEST_POLL_S, time.monotonic()
         while not self._stopping.is_set():

@@ -80,6 +80,7 @@ class _Call:
         self.error: Exception | None = None
 
     def settle(self, body: bytes = b"", error: Exception | None = None) -> None:
+        """Complete the call with a reply or an error, and wake the waiting thread."""
         self.body, self.error = body, error
         # A reply and the end of the connection can coincide.
         with suppress(RuntimeError):
@@ -143,6 +144,7 @@ class _Session:
             self._settle(correlation_id, body)
 
     def _settle(self, correlation_id: str, body: bytes) -> None:
+        """Pass a reply to its pending call, or tell the circuit breaker that the reply came late."""
         call = self.calls.pop(correlation_id, None)
         if call is not None:
             call.settle(body)
@@ -216,6 +218,7 @@ class RpcClient:
             self._attempt.session.end(NoAnswer())
 
     def _request(self, request: Request[T], key: str, body: bytes, context: Context, timeout_s: float) -> T:
+        """Send a request and decode the result. Raises: RemoteRefusal, ServiceUnavailable, NoAnswer."""
         reply = rpc.decode_reply(self._send_through_breaker(request.service, key, body, context, timeout_s))
         if reply.error is None:
             decoder: msgspec.json.Decoder[T] = _answer_decoder(type(request))
@@ -240,6 +243,7 @@ class RpcClient:
             self._breaker.end(service, permit, answered=answered)
 
     def _send(self, key: str, body: bytes, context: Context, timeout_s: float) -> bytes:
+        """Publish a request and wait for the body of the reply."""
         until = time.monotonic() + timeout_s
         if context.deadline is None:
             context = msgspec.structs.replace(context, deadline=time.time() + timeout_s)

@@ -106,7 +106,7 @@ class Year(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def version(self) -> str:
         """A hash of the year's content, 12 hex digits."""
-        return _digest(msgspec.json.encode(self))
+        return _version_hash(msgspec.json.encode(self))
 
 
 class Calendar(msgspec.Struct, frozen=True, kw_only=True):
@@ -131,7 +131,7 @@ class Calendar(msgspec.Struct, frozen=True, kw_only=True):
             off=tuple(day.toordinal() for each in ordered for day in each.holidays),
             on=tuple(day.toordinal() for each in ordered for day in each.working_weekends),
             settled=frozenset(each.year for each in ordered if not each.provisional),
-            version=_digest(msgspec.json.encode((hours, ordered))),
+            version=_version_hash(msgspec.json.encode((hours, ordered))),
         )
 
     @property
@@ -144,7 +144,7 @@ class Calendar(msgspec.Struct, frozen=True, kw_only=True):
         return self.days_before(day.toordinal() + 1) > self.days_before(day.toordinal())
 
     def provisional(self, first: date, last: date) -> bool:
-        """Return whether a day from `first` to `last` may still change."""
+        """Return whether any day from `first` to `last` may still change when a year is published."""
         return any(year not in self.settled for year in range(first.year, (last + _PUBLISHED_AHEAD).year + 1))
 
     def days_before(self, ordinal: int) -> int:
@@ -195,5 +195,5 @@ def since_midnight(local: datetime) -> timedelta:
     )
 
 
-def _digest(content: bytes) -> str:
+def _version_hash(content: bytes) -> str:
     return sha256(content).hexdigest()[:_VERSION_DIGITS]

@@ -107,8 +107,8 @@ def extended(due_at: datetime, days: int, limit: Limit, calendar: Calendar) -> D
 def remaining(now: datetime, due_at: datetime, limit: Limit, calendar: Calendar) -> timedelta:
     """Return how much of a limit is left at `now`; never less than zero.
 
-    For working days, the days after today, each as one day; for working hours, working time; otherwise
-    elapsed time.
+    A limit in working days counts each working day after today as one whole day. A limit in working hours
+    counts working time. Any other limit counts elapsed time.
     """
     if now >= due_at:
         return NOTHING

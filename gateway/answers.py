@@ -114,7 +114,7 @@ class EvidenceFile(msgspec.Struct, frozen=True, kw_only=True):
 class EvidenceFiles(msgspec.Struct, frozen=True, kw_only=True):
     """The evidence of a case that the caller may see, oldest first.
 
-    `exactly` says whether the caller may see the positions where photos were taken.
+    The flag `exactly` is true if the caller may also see the positions where photos were taken.
     """
 
     items: tuple[EvidenceFile, ...]
@@ -136,7 +136,11 @@ class DepartmentOrder(OrderView, frozen=True, kw_only=True):
 
 
 class Approvals(msgspec.Struct, frozen=True, kw_only=True):
-    """The orders that wait for the dispatcher: those with a request, and those to redirect."""
+    """The orders that wait for the dispatcher's decision.
+
+    `asked` lists the orders with a request for an extension or a suspension. `redirect` lists the orders that
+    must be redirected.
+    """
 
     asked: OrderPage
     redirect: OrderPage

@@ -110,7 +110,7 @@ def public_url() -> str:
 
 
 def system_time() -> datetime:
-    """Return the cell's time, or this machine's if the cell clock has not been read yet."""
+    """Return the cell's time, or this machine's time if the cell clock has not been read yet."""
     return app_services().clock.now() or datetime.now(UTC)
 
 

@@ -34,7 +34,7 @@ class Filters(Protocol):
         """Return the filters of an account, sorted by name."""
 
     def find(self, account_id: str, name: str) -> SavedFilter | None:
-        """Return one filter."""
+        """Return an account's filter of this name, or None."""
 
     def keep(self, account_id: str, saved: SavedFilter) -> bool:
         """Save a filter, replacing one with the same name. Return False if there are too many."""

@@ -29,7 +29,7 @@ class Master:
         self._url = f"http://{workers_at}/api/v1/healthz"
         self._seen: dict[str, bool] = {}
         self._until = 0.0
-        checks = {name: self._check(name) for name in _NAMES}
+        checks = {name: self._worker_check(name) for name in _NAMES}
         self._watch = CellMonitor(settings)
         self._health_server = HealthServer(
             settings.metrics_port,
@@ -53,7 +53,8 @@ class Master:
         """Remove the gauges of an ended worker."""
         multiprocess.mark_process_dead(pid)  # type: ignore[no-untyped-call]
 
-    def _check(self, name: str) -> Any:
+    def _worker_check(self, name: str) -> Any:
+        """Return a function that reports whether a worker passes the health check of this name."""
         return lambda: self._fetch_worker_checks().get(name, False)
 
     def _fetch_worker_checks(self) -> dict[str, bool]:

@@ -69,7 +69,7 @@ def revoke_keys(repository: SqlSessions, program: str) -> int:
     return repository.revoke_all(account_of_program(program).account_id, kind=PROGRAM)
 
 
-def _repository() -> SqlSessions:
+def _open_session_repository() -> SqlSessions:
     url = GatewaySettings.from_env().database_url
     if not url:
         raise click.UsageError("QIAOTOU_DATABASE_URL is not set")
@@ -86,14 +86,14 @@ def main() -> None:
 @click.option("--days", default=DAYS, show_default=True, type=click.IntRange(1, 3650))
 def issue_command(department: str, days: int) -> None:
     """Print a new token. Earlier ones stay valid."""
-    click.echo(issue(_repository(), department, days=days))
+    click.echo(issue(_open_session_repository(), department, days=days))
 
 
 @main.command("revoke")
 @click.option("--department", required=True, help="The department's code, e.g. CGJ.")
 def revoke_command(department: str) -> None:
     """Revoke all tokens of a department."""
-    click.echo(f"{revoke(_repository(), department)} revoked")
+    click.echo(f"{revoke(_open_session_repository(), department)} revoked")
 
 
 if __name__ == "__main__":

@@ -56,6 +56,7 @@ class WebClient:
         return [] if environ["REQUEST_METHOD"] == "HEAD" else [body]
 
     def _page_for(self, environ: dict[str, Any]) -> StaticFile | None:
+        """Return the static file for a request, or None if the API should handle the request."""
         path: str = environ["PATH_INFO"]
         is_elsewhere = path.lstrip("/").partition("/")[0] in _ELSEWHERE
         if environ["REQUEST_METHOD"] not in ("GET", "HEAD") or is_elsewhere:

@@ -86,12 +86,15 @@ class Cell:
 
     @property
     def digest(self) -> str:
-        """A short name that is unique to this folder."""
+        """A short name that is unique to the cell's folder."""
         return hashlib.sha256(str(self.folder).encode()).hexdigest()[:8]
 
     @property
     def name(self) -> str:
-        """The prefix of its databases and the name of its virtual host; `qiaotou` for the default folder."""
+        """The cell's name, which prefixes its databases and names its virtual host.
+
+        The cell in the default folder is named `qiaotou`.
+        """
         own = re.sub(r"\W+", "_", self.folder.name.lower())
         name = "qiaotou" if own == DEFAULT_FOLDER.name else f"qiaotou_{own}"[:40]
         # A Chinese character has three bytes, and PostgreSQL cuts the names of databases.
@@ -169,13 +172,13 @@ class Cell:
 
     @property
     def known_mode(self) -> str | None:
-        """The mode of its last start, None if it has never been started."""
+        """The mode in which the cell was last started, or None if it has never been started."""
         path = self.run / "mode"
         return path.read_text(encoding="utf-8") if path.exists() else None
 
     @property
     def mode(self) -> str:
-        """The mode of its last start; `production`, the strictest, if it is unknown."""
+        """The mode in which the cell was last started; `production`, the strictest, if that is unknown."""
         return self.known_mode or "production"
 
     def save_mode(self, mode: str) -> None:
@@ -226,7 +229,7 @@ class Cell:
             raise LostSecretsError(f"{self._secrets_path} is damaged. {_COPY}") from error
 
     def has_data(self) -> bool:
-        """Return whether databases or departments use the secrets."""
+        """Return whether the cell has databases or department settings, which depend on its secrets."""
         clusters = (self.folder / part / "postgres" / "data" for part in (".", "elsewhere"))
         return any(map(_exists, clusters)) or any(self.departments.glob("*.env"))
 

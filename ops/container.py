@@ -77,7 +77,10 @@ def prepare(cell: Cell, *, mode: str) -> None:
 
 
 def load_program(name: str) -> Program:
-    """Return the program that `prepare` wrote. Raises: OperatorError, also if its mode differs."""
+    """Load the program that `prepare` wrote for a process.
+
+    Raises: OperatorError, also if the program was prepared for another mode.
+    """
     path = _program_file(name)
     if not path.exists():
         raise OperatorError(f"{path} is missing: the container prepare has to run first.")
@@ -104,7 +107,10 @@ def exec_program(program: Program) -> None:
 
 
 def _program_file(name: str) -> Path:
-    """Return the file for a process. Those of one kind share a folder, since they have the same secrets."""
+    """Return the path of a process's program file.
+
+    Processes of one kind share a folder, since they have the same secrets.
+    """
     kind = kind_of(name)
     file = "program.json" if name == kind else f"{name}.json"
     return Path(os.environ.get("QIAOTOU_SETTINGS", "/settings")) / kind / file

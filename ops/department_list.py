@@ -59,7 +59,7 @@ class DepartmentList:
         self._write(replace(amended, removed=removed))
 
     def begin_before_reform(self) -> None:
-        """Let a demo start with a street office and seven communities."""
+        """Make a demo cell start before the reform, with a street office and seven communities."""
         self.path.parent.mkdir(parents=True, exist_ok=True)
         self._write(replace(self.amendments(), before_reform=True))
 

@@ -24,7 +24,7 @@ _KEPT = ("PATH", "HOME", "LANG", "LC_ALL", "TZ", "TMPDIR", "SSL_CERT_FILE")
 
 
 class Program(msgspec.Struct, frozen=True, kw_only=True):
-    """A command with its environment; `user` is set if it must not run as the caller."""
+    """A command with its environment. `user` is the system user to run it as, if not the current one."""
 
     name: str
     command: tuple[str, ...]
@@ -90,7 +90,7 @@ class RunningProgram:
             raise OperatorError(f"{self.program.name} has exited with {self.process.returncode}:\n{tail}")
 
     def stop(self) -> None:
-        """Stop it with its own signal, and kill it if that takes too long."""
+        """Send the program its stop signal, and kill it if it does not exit in time."""
         if self.process.poll() is None:
             self.process.send_signal(signal.Signals[f"SIG{self.program.stop_signal}"])
         try:
@@ -104,10 +104,10 @@ def as_user(name: str | None) -> dict[str, object]:
     """Return the arguments with which `subprocess` runs a command as another user."""
     if name is None:
         return {}
-    return {"user": name, "group": _group_of(name), "extra_groups": []}
+    return {"user": name, "group": _primary_group_id(name), "extra_groups": []}
 
 
-def _group_of(user: str) -> int:
+def _primary_group_id(user: str) -> int:
     import pwd  # noqa: PLC0415 - there is none on systems where nobody changes user
 
     return pwd.getpwnam(user).pw_gid
@@ -117,11 +117,11 @@ def processes_of(folder: Path) -> dict[int, int]:
     """Return the processes of the cell in `folder`, as pid -> parent's pid."""
     wanted = f"{CELL_VARIABLE}={folder}".encode()
     found = {}
-    for entry, environment in _environments():
+    for entry, environment in _read_environments():
         if wanted not in environment.split(b"\0"):
             continue
         try:
-            state, parent = _state(entry)
+            state, parent = _read_state_and_parent(entry)
         except OSError:
             continue
         if state != _ZOMBIE:
@@ -129,23 +129,23 @@ def processes_of(folder: Path) -> dict[int, int]:
     return found
 
 
-def _environments() -> Iterator[tuple[Path, bytes]]:
-    """Return each process with its environment, as far as it may be read.
+def _read_environments() -> Iterator[tuple[Path, bytes]]:
+    """Yield the /proc folder and the environment of each process, as far as they are readable.
 
-    For a moment after `exec` it is empty, so the empty ones are read a second time.
+    An environment is empty for a moment after `exec`, so empty environments are read a second time.
     """
     empty = []
     for entry in Path("/proc").iterdir():
         if entry.name.isdigit():
-            if environment := _environment(entry):
+            if environment := _read_environment(entry):
                 yield entry, environment
             else:
                 empty.append(entry)
     time.sleep(0.005)
-    yield from ((entry, _environment(entry)) for entry in empty)
+    yield from ((entry, _read_environment(entry)) for entry in empty)
 
 
-def _environment(entry: Path) -> bytes:
+def _read_environment(entry: Path) -> bytes:
     try:
         return (entry / "environ").read_bytes()
     except OSError:
@@ -155,12 +155,12 @@ def _environment(entry: Path) -> bytes:
 def is_alive(pid: int) -> bool:
     """Return whether a process runs; a zombie does not."""
     try:
-        return _state(Path("/proc") / str(pid))[0] != _ZOMBIE
+        return _read_state_and_parent(Path("/proc") / str(pid))[0] != _ZOMBIE
     except OSError:
         return False
 
 
-def _state(entry: Path) -> tuple[str, int]:
+def _read_state_and_parent(entry: Path) -> tuple[str, int]:
     """Return the state of a process and its parent's pid."""
     status = (entry / "stat").read_text().rpartition(")")[2].split()
     return status[0], int(status[1])
@@ -171,15 +171,15 @@ def end_processes(folder: Path, *, within_s: float = 20) -> list[int]:
     left = processes_of(folder)
     for pid in (pid for pid, parent in left.items() if parent not in left):
         # On SIGTERM PostgreSQL waits for its clients; on SIGINT it does not.
-        _signal([pid], signal.SIGINT if is_postgres(pid) else signal.SIGTERM)
+        _send_signal([pid], signal.SIGINT if is_postgres(pid) else signal.SIGTERM)
     until = time.monotonic() + within_s
     while (alive := processes_of(folder)) and time.monotonic() < until:
         time.sleep(0.1)
-    _signal(list(alive), signal.SIGKILL)
+    _send_signal(list(alive), signal.SIGKILL)
     return sorted(left)
 
 
-def _signal(pids: list[int], number: signal.Signals) -> None:
+def _send_signal(pids: list[int], number: signal.Signals) -> None:
     for pid in pids:
         try:
             os.kill(pid, number)

@@ -10,7 +10,7 @@ OPEN_AFTER_S = 2.0
 
 
 class Permit(NamedTuple):
-    """Permission for one call. A trial tests whether the service responds again."""
+    """Permission for one call. A trial call tests whether the service responds again."""
 
     is_trial: bool
 
@@ -39,7 +39,10 @@ class CircuitBreaker:
             return Permit(service in self._open)
 
     def end(self, service: str, permit: Permit, *, answered: bool) -> None:
-        """Record the result of a call. If other callers were answered meanwhile, only this call was slow."""
+        """Record whether a call was answered, and open or close the service's circuit.
+
+        An unanswered call does not open the circuit if the service has recently answered other calls.
+        """
         with self._lock:
             now = self._clock()
             if answered:

@@ -124,6 +124,7 @@ class Consumer:
             self._consume(link, queue)
 
     def _consume(self, link: Link, queue: str) -> None:
+        """Subscribe to a queue and store the consumer tag."""
         self._tags[queue] = link.consume(queue, self._on_message)
 
     def _on_message(self, message: Inbound) -> None:
@@ -150,6 +151,7 @@ class Consumer:
                 break
 
     def _read_available(self, link: Link) -> None:
+        """Read the messages that have already arrived, up to one full batch."""
         while len(self._pending) < MAX_BATCH and link.drain(0):
             pass
 
@@ -158,6 +160,7 @@ class Consumer:
         return full and time.monotonic() - self._arrivals[0] < max(BUSY_WITHIN_S, self._linger_s)
 
     def _handle_pending(self, link: Link) -> None:
+        """Handle the next batch of received messages, retrying with back-off until the handler succeeds."""
         batch, self._pending = self._pending[:MAX_BATCH], self._pending[MAX_BATCH:]
         if not batch:
             return
@@ -187,6 +190,7 @@ class Consumer:
             link.drain(left)
 
     def _shut_down(self, link: Link, tags: list[str]) -> None:
+        """Cancel the subscriptions, handle the messages still in transit, and close the connection."""
         for tag in tags:
             link.cancel(tag)
         quiet_since = time.monotonic()

@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 
 class Inbound(NamedTuple):
-    """One delivery. The broker has checked `user_id` if it is set."""
+    """A message delivered by the broker. If `user_id` is set, the broker has verified that sender."""
 
     body: bytes
     queue: str

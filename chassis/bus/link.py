@@ -42,7 +42,10 @@ class Link:
         return tag
 
     def queue_exists(self, queue: str) -> bool:
-        """Return whether a queue exists. Uses a separate channel, which the broker closes if it does not."""
+        """Return whether a queue exists.
+
+        The check uses a separate channel, because the broker closes the channel if the queue is missing.
+        """
         with self._write_lock:
             channel = open_channel(self._connection)
             exists = True
@@ -137,12 +140,12 @@ class Link:
         )
 
     def ack(self, delivery_tag: int, *, multiple: bool = False) -> None:
-        """Acknowledge one message, or all messages up to it."""
+        """Acknowledge one message or, with `multiple`, all messages up to this delivery tag."""
         with self._write_lock:
             self.channel.basic_ack(delivery_tag, multiple=multiple)
 
     def cancel(self, tag: str) -> None:
-        """Stop taking messages, without waiting: those in transit still arrive."""
+        """Cancel a consumer without waiting for the broker. Messages in transit still arrive."""
         with self._write_lock:
             self.channel.request_cancel(tag)
 

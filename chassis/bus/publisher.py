@@ -28,7 +28,7 @@ class Published(NamedTuple):
 
 
 class Publisher:
-    """Publishes on a link in confirm mode; each call of `publish_all` settles all of its messages."""
+    """Publishes messages in confirm mode, and reports which of them the broker has confirmed."""
 
     def __init__(self, uri: str) -> None:
         self._link = Link(uri)
@@ -73,6 +73,7 @@ class Publisher:
         self._link.drop()
 
     def _fail_outstanding(self) -> None:
+        """Mark all unconfirmed messages as failed. Raises: TimeoutError if none was confirmed."""
         if not self._confirmed:
             raise TimeoutError("the broker did not confirm in time")
         self._failed.update(self._outstanding.values())
@@ -105,5 +106,6 @@ class Publisher:
         self._failed.add(message.properties["message_id"])
 
     def _settle(self, delivery_tag: int, *, multiple: bool) -> list[str]:
+        """Stop tracking the messages that an ack or a nack covers, and return their ids."""
         tags = [tag for tag in self._outstanding if tag <= delivery_tag] if multiple else [delivery_tag]
         return [self._outstanding.pop(tag) for tag in tags if tag in self._outstanding]

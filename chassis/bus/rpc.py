@@ -30,6 +30,8 @@ class Problem(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class _Error(msgspec.Struct, frozen=True, kw_only=True):
+    """The error in a reply: nameko's fields, plus the problem if the request was refused."""
+
     exc_type: str
     exc_path: str = ""
     exc_args: list[str] = []

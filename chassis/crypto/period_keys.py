@@ -31,10 +31,11 @@ class DestroyedKeyError(RuntimeError):
 
 
 class KeyFile(msgspec.Struct, frozen=True, kw_only=True):
-    """The content of the key file: the key (hex) of `period`, the oldest period that is retained.
+    """The content of the key file.
 
-    All stored data is encrypted with the key of the period `settled` or a later one; 0 means unknown.
-    `deleted` maps the persons whose data a restored backup must not bring back to the time of their deletion.
+    `period` is the oldest period that is retained, and `key` is its key in hex. `settled` is the earliest
+    period whose key may have encrypted stored data; 0 means unknown. `deleted` maps each deleted person to
+    the time of deletion, so that a restored backup does not bring their data back.
     """
 
     period: int
@@ -63,7 +64,7 @@ class KeyFile(msgspec.Struct, frozen=True, kw_only=True):
         return msgspec.structs.replace(self, period=oldest, key=key, settled=max(self.settled, period))
 
     def with_deleted(self, deleted: dict[UUID, datetime], *, now: datetime) -> "KeyFile":
-        """Return a copy with these deletions added, dropping those that no readable backup can undo."""
+        """Return a copy with these deletions added, and without those older than every readable backup."""
         merged = self.deleted | deleted
         return msgspec.structs.replace(
             self, deleted={each: at for each, at in merged.items() if now - at <= UNREADABLE_AFTER}
@@ -120,7 +121,7 @@ class PeriodKeys:
 
     @property
     def deleted(self) -> dict[UUID, datetime]:
-        """The deleted persons whom a restored backup must not bring back, with their deletion times."""
+        """The deletion time of each deleted person, whose data a restored backup must not bring back."""
         return self._file.deleted
 
     def key_of(self, period: int) -> bytes:

@@ -129,6 +129,7 @@ class Vault:
         return found
 
     def _key(self, header: bytes) -> bytes:
+        """Return the encryption key that a header identifies. Raises: UnsealableError."""
         key = self._keys.get(int.from_bytes(header[-_NUMBER_BYTES:]))
         if key is None:
             raise UnsealableError("the version of the key is unknown")
@@ -183,6 +184,7 @@ class Vault:
             raise
 
     def _recipients(self) -> list[Recipient]:
+        """Return the key pairs that a received file may be encrypted for, newest first."""
         keys = [self._index_key]
         if self.periods is not None:
             keys = [*(self._index_key_of(self.periods, each) for each in reversed(self.periods.kept)), *keys]

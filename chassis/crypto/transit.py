@@ -36,7 +36,7 @@ class Recipient:
         sender, content = sealed[:_KEY_BYTES], sealed[_KEY_BYTES:]
         try:
             shared = self._key.exchange(X25519PublicKey.from_public_bytes(sender))
-            packed = _cipher(shared, sender, self.public).decrypt(_NONCE, content, None)
+            packed = _derive_cipher(shared, sender, self.public).decrypt(_NONCE, content, None)
             reader = zlib.decompressobj()
             found = reader.decompress(packed, largest)
         except (InvalidTag, ValueError, zlib.error) as error:
@@ -51,9 +51,10 @@ def seal_for(public: bytes, content: bytes) -> bytes:
     key = X25519PrivateKey.generate()
     sender = key.public_key().public_bytes_raw()
     shared = key.exchange(X25519PublicKey.from_public_bytes(public))
-    return sender + _cipher(shared, sender, public).encrypt(_NONCE, zlib.compress(content), None)
+    return sender + _derive_cipher(shared, sender, public).encrypt(_NONCE, zlib.compress(content), None)
 
 
-def _cipher(shared: bytes, sender: bytes, recipient: bytes) -> AESGCM:
+def _derive_cipher(shared: bytes, sender: bytes, recipient: bytes) -> AESGCM:
+    """Derive a file's cipher from the shared secret and both public keys."""
     derived = HKDF(SHA256(), length=32, salt=None, info=_PURPOSE + sender + recipient).derive(shared)
     return AESGCM(derived)

@@ -100,7 +100,7 @@ class Database:
 
     @contextmanager
     def transaction(self, context: Context, *, opening: Sequence[direct.Query] = ()) -> Iterator[UnitOfWork]:
-        """Yield a unit of work and commit at the end. The caller must keep and flush its changes."""
+        """Yield a unit of work and commit at the end. The caller must call `keep` and `flush` on it."""
         with self.engine.connect() as connection:
             with connection.begin():
                 uow = UnitOfWork(connection, source=self.source, context=context, opening=opening)
@@ -120,6 +120,7 @@ class Database:
 
     @contextmanager
     def _autocommit(self) -> Iterator[Connection]:
+        """Yield an autocommit connection, and remove it from the pool if it was lost."""
         with self.engine.connect() as connection:
             try:
                 # PostgreSQL applies `read only` to transactions that are begun explicitly, and here there are

@@ -39,7 +39,7 @@ def migrate(url: str, package: str, *, to: str = "head", timeout_s: float = TIME
 
     Raises: MigrationBlockedError after `timeout_s`; SchemaTooNewError.
     """
-    config = _config(package)
+    config = _alembic_config(package)
     config.attributes["url"] = _sqlalchemy_url(url)
     until, pause_s = time.monotonic() + timeout_s, LOCK_WAIT_S
     while True:
@@ -67,20 +67,22 @@ def pending(url: str, package: str) -> list[str]:
         current = MigrationContext.configure(connection).get_current_revision()
     if current is not None and current not in revisions(package):
         raise SchemaTooNewError(current)
-    needed = ScriptDirectory.from_config(_config(package)).iterate_revisions("head", current or "base")
+    needed = ScriptDirectory.from_config(_alembic_config(package)).iterate_revisions(
+        "head", current or "base"
+    )
     return [each.doc for each in reversed([*needed])]
 
 
 def revisions(package: str) -> set[str]:
     """Return every revision that `package` can migrate from."""
-    return {each.revision for each in ScriptDirectory.from_config(_config(package)).walk_revisions()}
+    return {each.revision for each in ScriptDirectory.from_config(_alembic_config(package)).walk_revisions()}
 
 
 def _sqlalchemy_url(url: str) -> str:
     return url.replace("postgresql://", "postgresql+psycopg://", 1)
 
 
-def _config(package: str) -> Config:
+def _alembic_config(package: str) -> Config:
     config = Config()
     config.set_main_option("script_location", str(resources.files(package)))
     return config

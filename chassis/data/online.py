@@ -18,7 +18,7 @@ def add_column(op: Operations, table: str, column: str, kind: str, *, default: s
 
     Old code need not know the column; the rows that it inserts get the default.
     """
-    with _autocommit(op) as connection:
+    with _autocommit_connection(op) as connection:
         connection.execute(sa.text(f"ALTER TABLE {table} ADD COLUMN IF NOT EXISTS {column} {kind}"))
         if default is not None:
             connection.execute(sa.text(f"ALTER TABLE {table} ALTER {column} SET DEFAULT {default}"))
@@ -31,7 +31,7 @@ def fill(op: Operations, statement: str) -> int:
     WHERE origin IS NULL ORDER BY id LIMIT 500 FOR UPDATE)`.
     """
     filled = 0
-    with _autocommit(op) as connection:
+    with _autocommit_connection(op) as connection:
         while rows := connection.execute(sa.text(statement)).rowcount:
             filled += rows
     return filled
@@ -39,7 +39,7 @@ def fill(op: Operations, statement: str) -> int:
 
 def build_index(op: Operations, name: str, on: str) -> None:
     """Build an index, e.g. `on="cases (origin)"`, without blocking writes."""
-    with _autocommit(op) as connection:
+    with _autocommit_connection(op) as connection:
         if connection.scalar(_IS_INDEX_VALID, {"name": name}):
             return
         # It waits for running queries on the table, but blocks nobody itself.
@@ -53,7 +53,7 @@ def build_index(op: Operations, name: str, on: str) -> None:
 def require(op: Operations, table: str, column: str) -> None:
     """Make a column NOT NULL; other transactions can write while the table is scanned."""
     check = f"{table}_{column}_given"
-    with _autocommit(op) as connection:
+    with _autocommit_connection(op) as connection:
         connection.execute(
             sa.text(
                 f"ALTER TABLE {table} DROP CONSTRAINT IF EXISTS {check}, "
@@ -67,6 +67,6 @@ def require(op: Operations, table: str, column: str) -> None:
 
 
 @contextmanager
-def _autocommit(op: Operations) -> Iterator[sa.Connection]:
+def _autocommit_connection(op: Operations) -> Iterator[sa.Connection]:
     with op.get_context().autocommit_block():
         yield op.get_bind()

@@ -32,7 +32,7 @@ class Outbox(Journal[OutboxMessage]):
     has_written = False
 
     def event(self, payload: envelope.Payload, *, subject: str, sequence: int, ordering_key: str) -> None:
-        """Publish an event. `sequence` counts the events of this source about `subject`, from 1."""
+        """Add an event to the outbox. `sequence` numbers this source's events about `subject`, from 1."""
         self._add(payload, (EVENTS_EXCHANGE, payload.type, "events"), (subject, sequence, ordering_key))
 
     def to_department(
@@ -45,6 +45,7 @@ class Outbox(Journal[OutboxMessage]):
     def _add(
         self, payload: envelope.Payload, route: tuple[str, str, str], place: tuple[str, int, str]
     ) -> None:
+        """Wrap a payload in a CloudEvent and append it to the outbox."""
         exchange, routing_key, destination = route
         subject, sequence, ordering_key = place
         if not ordering_key:

@@ -60,7 +60,7 @@ class PipeliningConnection(HookedConnection):
         """Execute statements after those that were deferred, in one round trip. Raises: psycopg.Error."""
         before, self._deferred = self._deferred, []
         if not self.autocommit and self.pgconn.transaction_status == TransactionStatus.IDLE:
-            before.insert(0, self._begin())
+            before.insert(0, self._begin_statement())
         try:
             sent = self._send([*before, *statements])
             results = self.wait(self._results(len(sent)))
@@ -110,7 +110,8 @@ class PipeliningConnection(HookedConnection):
         if self._deferred:
             self.run([])
 
-    def _begin(self) -> Statement:
+    def _begin_statement(self) -> Statement:
+        """Return the BEGIN statement."""
         return Statement(BoundStatement(self.begin_command(), (), (), ()))
 
     def _send(self, statements: Sequence[Statement]) -> list[_PendingRequest]:
@@ -163,5 +164,6 @@ class PipeliningConnection(HookedConnection):
                 raise errors.error_from_result(result)
 
     def _forget(self, key: _Key | None) -> None:
+        """Remove a prepared statement from the cache, and mark its name as unused."""
         if key is not None and (name := self._names.pop(key, None)):
             self._unused.append(name)

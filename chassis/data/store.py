@@ -43,7 +43,7 @@ class Change(NamedTuple, Generic[K, A]):
 
 
 class Staged:
-    """A part of the unit of work that is staged per message and flushed per batch."""
+    """The base of stores and journals, whose changes are staged per message and written per batch."""
 
     flush_order: ClassVar[int] = 0
 
@@ -93,7 +93,7 @@ class Store(Staged, Generic[K, A]):
             self._loaded.update({key: found.get(key) for key in missing})
 
     def get(self, key: K) -> A | None:
-        """Return the value as the current message sees it, or None."""
+        """Return the value for `key`, including changes by the current message; None if there is none."""
         if key in self._staged:
             return self._staged[key]
         if key in self._kept:

@@ -73,12 +73,13 @@ class _TableMapping(Generic[V]):
     def _rows(
         cls, connection: Connection, clause: str, parameters: Mapping[str, object]
     ) -> Iterator[dict[str, Any]]:
+        """Yield the rows selected by `clause`, as dictionaries."""
         for row in direct.rows(connection, f"{cls._select} {clause}", parameters):
             yield dict(zip(cls._columns, row, strict=True))
 
 
 class TableStore(_TableMapping[V], Store[K, V], Generic[K, V]):
-    """Frozen structs by the primary key of their table.
+    """A store of frozen structs, keyed by the primary key of their table.
 
     `class Topics(TableStore[UUID, Topic], table=topic, lock="UPDATE")` is a complete repository. With `lock`,
     rows are locked when they are read, in the order of their keys. With `upsert`, a value replaces any
@@ -100,13 +101,13 @@ class TableStore(_TableMapping[V], Store[K, V], Generic[K, V]):
         # Keys may come from a caller, and PostgreSQL rejects null characters even in comparisons.
         valid_keys = [key for key in keys if not isinstance(key, str) or "\0" not in key]
         parts = [valid_keys] if len(cls._sql.key) == 1 else map(list, zip(*valid_keys, strict=True))
-        return cls._by_key(
+        return cls._load_by_key(
             connection, f"{cls._sql.by_key} {lock}", dict(zip(cls._sql.key, parts, strict=True))
         )
 
     def lock_where(self, clause: str, parameters: Mapping[str, object]) -> list[V]:
         """Load values by a clause that locks their rows."""
-        found = self._by_key(self.connection, clause, parameters)
+        found = self._load_by_key(self.connection, clause, parameters)
         self._loaded.update(found)
         return list(found.values())
 
@@ -122,7 +123,7 @@ class TableStore(_TableMapping[V], Store[K, V], Generic[K, V]):
         """
         on_conflict = self._sql.on_conflict
         new = [each for each in changes if each.old is None or on_conflict]
-        rows = [self._key(each.key) | self.to_row(each.new) for each in new]
+        rows = [self._key_to_columns(each.key) | self.to_row(each.new) for each in new]
         filled = [name for name in next(iter(rows), ()) if any(row[name] is not None for row in rows)]
         rows = [{name: row[name] for name in filled} for row in rows]
         bulk.insert(self.connection, self.table, rows, on_conflict=on_conflict)
@@ -130,6 +131,7 @@ class TableStore(_TableMapping[V], Store[K, V], Generic[K, V]):
             self._update([each for each in changes if each.old is not None])
 
     def _update(self, changes: list[Change[K, V]]) -> None:
+        """Update existing rows, writing only the columns that changed in at least one row."""
         changed = set[str]()
         for old, new in ((each.old, each.new) for each in changes):
             # Identity first: `msgspec.structs.replace` keeps the objects that it does not replace.
@@ -137,19 +139,24 @@ class TableStore(_TableMapping[V], Store[K, V], Generic[K, V]):
             changed.update(name for name in other if getattr(old, name) != getattr(new, name))
         # In a fixed order, so that equal changes make equal statements.
         names = [name for name in self._mapped_columns if name in changed and name not in self._sql.key]
-        rows = [self._key(each.key) | {name: getattr(each.new, name) for name in names} for each in changes]
+        rows = [
+            self._key_to_columns(each.key) | {name: getattr(each.new, name) for name in names}
+            for each in changes
+        ]
         if names:
             bulk.update(self.connection, self.table, rows, key=self._sql.key)
 
     @classmethod
-    def _by_key(cls, connection: Connection, clause: str, parameters: Mapping[str, object]) -> dict[K, V]:
+    def _load_by_key(
+        cls, connection: Connection, clause: str, parameters: Mapping[str, object]
+    ) -> dict[K, V]:
         found: dict[Any, V] = {}
         for row in cls._rows(connection, clause, parameters):
             first, *rest = (row[name] for name in cls._sql.key)
             found[(first, *rest) if rest else first] = cls.from_row(row)
         return found
 
-    def _key(self, key: Any) -> dict[str, Any]:
+    def _key_to_columns(self, key: Any) -> dict[str, Any]:
         names = self._sql.key
         return dict(zip(names, key if len(names) > 1 else (key,), strict=True))
 

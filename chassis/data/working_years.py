@@ -58,7 +58,7 @@ class _CachedCalendar(NamedTuple):
 
 
 class WorkingYears(TableStore[int, Year], table=working_years, upsert=True):
-    """The years, and the calendar as the current message sees it."""
+    """The store of calendar years, which also builds the working-day calendar from them."""
 
     def __init__(self, uow: Unit) -> None:
         super().__init__(uow)

@@ -48,9 +48,10 @@ class QueryEntrypoint(Entrypoint):  # type: ignore[misc]
 
     def _on_batch(self, link: Link, batch: list[Inbound]) -> None:
         for message in batch:
-            self._spawn(link, message)
+            self._spawn_worker(link, message)
 
-    def _spawn(self, link: Link, message: Inbound) -> None:
+    def _spawn_worker(self, link: Link, message: Inbound) -> None:
+        """Start a worker for one query, and send the reply when the worker finishes."""
         consumer = cast("Consumer", self._consumer)
         consumer.in_flight += 1
 

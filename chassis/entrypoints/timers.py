@@ -42,9 +42,11 @@ class _MonotonicTimer(Timer):  # type: ignore[misc]
             due = max(due + self._interval_after(now - began), now)
 
     def _interval_after(self, took_s: float) -> float:  # noqa: ARG002 - for subclasses
+        """Return the seconds between runs, given that the last run took `took_s`."""
         return float(self.interval)
 
     def _is_needed(self) -> bool:
+        """Return whether to run the method at this tick. Subclasses may skip ticks."""
         return True
 
     def _is_stopped_within(self, seconds: float) -> bool:
@@ -94,9 +96,11 @@ class AfterChanges(_MonotonicTimer):
         self._began_at = -math.inf
 
     def _interval_after(self, took_s: float) -> float:
+        """Return the seconds between runs, which grow with the duration of the last run."""
         return max(super()._interval_after(took_s), min(took_s * INTERVAL_PER_RUN, self._longest_s))
 
     def _is_needed(self) -> bool:
+        """Return whether to run at this tick: always while the process is active, rarely while idle."""
         now, changed_at = time.monotonic(), database_of(self.container).changed_at
         is_at_rest = changed_at + RESTS_AFTER_S < self._began_at
         if is_at_rest and now - self._began_at < RESTING_INTERVAL_S:

@@ -14,7 +14,7 @@ class ChainEntry(Protocol):
 
     @property
     def stands(self) -> bool:
-        """Whether the entry is intact: its content still matches its hash."""
+        """Whether the entry is intact, meaning that its content still matches its hash."""
 
 
 def chain_hash(last: bytes, text: str) -> bytes:

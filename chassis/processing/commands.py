@@ -40,7 +40,10 @@ R = TypeVar("R", bound=msgspec.Struct)
 
 
 class CommandRoute(NamedTuple):
-    """A command type with its handler, the data to prefetch, and whether it is logged (`kept`)."""
+    """A command type with its handler and the data to prefetch.
+
+    `kept` says whether commands of this type are written to the command log.
+    """
 
     message: type[Any]
     handler: Callable[[Any, UnitOfWork], msgspec.Struct]
@@ -64,7 +67,10 @@ def command(
 
 
 class Request(NamedTuple):
-    """A command to execute, with its context and its source message; `kept` as in `CommandRoute`."""
+    """A command to execute, with its context and the message that it came from.
+
+    `kept` says whether the command is written to the command log.
+    """
 
     command_id: UUID
     command: Any
@@ -188,6 +194,7 @@ class CommandProcessor:
         return outcomes
 
     def _run_request(self, request: Request, uow: UnitOfWork) -> Outcome:
+        """Execute one request. Keep its changes on success, and discard them if it is refused."""
         uow.context = request.context
         uow.cause = request.command_id
         try:
@@ -201,6 +208,7 @@ class CommandProcessor:
         return outcome
 
     def _execute(self, request: Request, uow: UnitOfWork) -> bytes:
+        """Call the command's handler, or return the logged reply if the command is a repeat."""
         if request.context.passed(time.time()):
             raise Expired
         route = self.routes[type(request.command)]
@@ -219,6 +227,7 @@ class CommandProcessor:
 
 
 def _fingerprint(request: Request) -> bytes:
+    """Return a hash of the command and its caller, leaving out secrets and computed fields."""
     principal = request.context.principal
     subject = "" if principal is None else principal.subject
     # A fast hash of a password, stored next to the slow one, would defeat the purpose of the slow one.

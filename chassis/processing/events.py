@@ -82,6 +82,7 @@ class EventProcessor:
             self._process(database, events[start : start + _EVENTS_AT_ONCE])
 
     def _process(self, database: Database, batch: Sequence[Inbound]) -> None:
+        """Apply a batch at once, or message by message if any message was redelivered."""
         metrics.BATCH_SIZE.labels(self.service, "event").observe(len(batch))
         if any(message.redelivered for message in batch):
             for message in batch:
@@ -217,6 +218,7 @@ class EventProcessor:
             metrics.INBOX_ROLLED_BACK.labels(self.service).inc()
 
     def _handle(self, incoming: IncomingEvent, uow: UnitOfWork) -> None:
+        """Call the handler of one event, if it has one. Raises: _EventFailedError, infrastructure errors."""
         uow.cause = incoming.event.id
         uow.context = Context(correlation_id=incoming.event.correlationid, principal=the_system())
         route = self.routes.get(incoming.event.type)

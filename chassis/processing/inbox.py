@@ -113,10 +113,10 @@ class Inbox:
         if self._applied:
             moved = {each.key: self._cursors[each.key] for each in self._applied}
             direct.execute(
-                connection, _ADVANCE, _as_arrays([(*key, at) for key, at in sorted(moved.items())])
+                connection, _ADVANCE, _to_array_parameters([(*key, at) for key, at in sorted(moved.items())])
             )
         if self._released:
-            direct.execute(connection, _RELEASE, _as_arrays(self._released))
+            direct.execute(connection, _RELEASE, _to_array_parameters(self._released))
         bulk.insert(
             connection,
             inbox_waiting,
@@ -141,6 +141,7 @@ class Inbox:
         return epoch >= latest
 
     def _accept(self, each: IncomingEvent) -> None:
+        """Mark an event as ready to apply, and advance its aggregate's cursor."""
         self._cursors[each.key] = each.event.sequence
         self._applied.append(each)
 
@@ -164,6 +165,7 @@ class Inbox:
             self._accept(held)
 
     def _hold(self, each: IncomingEvent) -> None:
+        """Hold back an event that arrived early, or record a fork if another event has its sequence."""
         place = (*each.key, each.event.sequence)
         stored = self._waiting.get(each.key, {}).get(each.event.sequence)
         first_id = (
@@ -183,7 +185,7 @@ class Inbox:
         ids = {
             (source, aggregate, sequence): event_id
             for source, aggregate, sequence, event_id in direct.rows(
-                self._uow.connection, _APPLIED, _as_arrays(places)
+                self._uow.connection, _APPLIED, _to_array_parameters(places)
             )
         }
         ids.update({(*each.key, each.event.sequence): each.event.id for each in self._applied})
@@ -194,7 +196,7 @@ class Inbox:
         )
 
 
-def _as_arrays(places: list[tuple[str, str, int]]) -> dict[str, list[Any]]:
+def _to_array_parameters(places: list[tuple[str, str, int]]) -> dict[str, list[Any]]:
     return {
         "sources": [place[0] for place in places],
         "aggregates": [place[1] for place in places],

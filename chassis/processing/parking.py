@@ -90,7 +90,7 @@ def clear_attempts(database: Database, key: str) -> None:
 
 
 def was_applied(database: Database, message: Inbound) -> bool:
-    """Return whether an event has been committed; if so, it did not cause the crash."""
+    """Return whether an event was committed, in which case the event did not cause the crash."""
     event = _try_decode(message)
     if event is None:
         return False

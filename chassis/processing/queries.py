@@ -69,7 +69,7 @@ class QueryProcessor:
         try:
             body = msgspec.json.encode(self.routes[method].handler(database, context, query))
         except Exception as error:  # noqa: BLE001 - every caller gets an answer
-            return self._encode_refusal(method, _refusal_of(error, method))
+            return self._encode_refusal(method, _to_refusal(error, method))
         finally:
             metrics.RPC_SECONDS.labels(self.service, method).observe(time.perf_counter() - started)
         metrics.RPC_REQUESTS.labels(self.service, method, "ok").inc()
@@ -86,7 +86,8 @@ class QueryProcessor:
         return rpc.encode_refusal(refusal)
 
 
-def _refusal_of(error: Exception, method: str) -> Refusal:
+def _to_refusal(error: Exception, method: str) -> Refusal:
+    """Return the refusal to send for an exception, and log the exception if it is not a refusal."""
     if isinstance(error, Refusal):
         return error
     if is_infrastructure_error(error):

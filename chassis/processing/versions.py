@@ -43,6 +43,6 @@ def versions_of(payload: type[Any]) -> list[Version]:
 
 
 def family(type_: str) -> str:
-    """Return a type without its version: `x.y.happened` of `x.y.happened.v2`."""
+    """Return a message type without its version: `x.y.happened` for `x.y.happened.v2`."""
     name, mark, _ = type_.rpartition(".v")
     return name if mark else type_

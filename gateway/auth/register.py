@@ -11,10 +11,10 @@ READ_AGAIN_S = 1.0
 
 
 class ResidentRegister:
-    """Provides the revision of residents' accounts, and the status of sessions from an older revision.
+    """Provides the revision number of residents' accounts, and checks sessions from an older revision.
 
-    `status_of` takes the caller and the last sign-out before their sign-in. Both functions return None if
-    registry does not answer.
+    `revision` fetches the current revision from registry. `status_of` fetches a session's status, given the
+    caller and the last sign-out before their sign-in. Both functions return None if registry does not answer.
     """
 
     def __init__(

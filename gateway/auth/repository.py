@@ -83,7 +83,7 @@ class SqlSessions:
     def add(self, session: Session) -> None:
         """Store a session."""
         with self._database.engine.begin() as connection:
-            connection.execute(_ADD, _parameters(session))
+            connection.execute(_ADD, _session_parameters(session))
 
     def find(self, token_hash: bytes) -> Session | None:
         """Return a session that is neither revoked nor expired."""
@@ -106,7 +106,7 @@ class SqlSessions:
     def record_place(self, session: Session) -> None:
         """Store a session's new place after a reorganisation or a change in the register."""
         with self._database.engine.begin() as connection:
-            connection.execute(_RECORD_PLACE, _parameters(session))
+            connection.execute(_RECORD_PLACE, _session_parameters(session))
 
     def revoke(self, token_hash: bytes, reason: SessionEnd | None = None) -> None:
         """End a session."""
@@ -119,7 +119,7 @@ class SqlSessions:
             connection.execute(_CLOSE, {"account_id": account_id})
 
     def ended(self, token_hash: bytes) -> EndedSession | None:
-        """Return a session that was revoked with a reason, or None."""
+        """Return a session that was revoked with a recorded reason, or None for any other token."""
         with self._database.reading() as connection:
             row = connection.execute(_ENDED, {"token_hash": token_hash}).one_or_none()
         return None if row is None else EndedSession(row.account_id, SessionEnd(row.end_reason))
@@ -135,7 +135,11 @@ class SqlSessions:
 
     def appoint(self, account_id: str, *, display_name: str, appointments: Sequence[Appointment]) -> None:
         """Update the display name and the appointments in an account's sessions."""
-        given = {"account_id": account_id, "display_name": display_name, "appointments": _json(appointments)}
+        given = {
+            "account_id": account_id,
+            "display_name": display_name,
+            "appointments": _to_json(appointments),
+        }
         with self._database.engine.begin() as connection:
             connection.execute(_APPOINT, given)
 
@@ -150,12 +154,14 @@ class SqlSessions:
             return connection.execute(_FORGET_SESSIONS, {"kept": after}).rowcount
 
 
-def _json(value: object) -> str:
+def _to_json(value: object) -> str:
     return msgspec.json.encode(value).decode()
 
 
-def _parameters(session: Session) -> dict[str, Any]:
-    return msgspec.structs.asdict(session) | {name: _json(getattr(session, name)) for name in _JSON_COLUMNS}
+def _session_parameters(session: Session) -> dict[str, Any]:
+    return msgspec.structs.asdict(session) | {
+        name: _to_json(getattr(session, name)) for name in _JSON_COLUMNS
+    }
 
 
 def _session_from_row(row: sa.Row[Any]) -> Session:
@@ -172,18 +178,18 @@ class SqlFilters:
 
     def all(self, account_id: str) -> tuple[SavedFilter, ...]:
         """Return the filters of an account, sorted by name."""
-        return self._read(_FILTERS, {"account_id": account_id})
+        return self._fetch_filters(_FILTERS, {"account_id": account_id})
 
     def find(self, account_id: str, name: str) -> SavedFilter | None:
-        """Return a filter."""
-        return next(iter(self._read(_FIND_FILTER, {"account_id": account_id, "name": name})), None)
+        """Return an account's filter of this name, or None."""
+        return next(iter(self._fetch_filters(_FIND_FILTER, {"account_id": account_id, "name": name})), None)
 
     def keep(self, account_id: str, saved: SavedFilter) -> bool:
         """Save a filter, replacing one with the same name. Return False if there are too many."""
         row = {
             "account_id": account_id,
             **msgspec.structs.asdict(saved),
-            "parameters": _json(saved.parameters),
+            "parameters": _to_json(saved.parameters),
         }
         with self._database.engine.begin() as connection:
             # The lock prevents two requests from both adding the last allowed filter.
@@ -199,6 +205,6 @@ class SqlFilters:
         with self._database.engine.begin() as connection:
             connection.execute(_DELETE_FILTER, {"account_id": account_id, "name": name})
 
-    def _read(self, query: sa.TextClause, parameters: dict[str, str]) -> tuple[SavedFilter, ...]:
+    def _fetch_filters(self, query: sa.TextClause, parameters: dict[str, str]) -> tuple[SavedFilter, ...]:
         with self._database.reading() as connection:
             return tuple(SavedFilter(**row) for row in connection.execute(query, parameters).mappings())

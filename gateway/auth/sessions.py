@@ -85,7 +85,7 @@ class Session(msgspec.Struct, frozen=True, kw_only=True):
             return self
         standing = standing_on(self.appointments, day)
         further = {FURTHER_GRIDS: " ".join(standing.further_grids)} if standing.further_grids else {}
-        return msgspec.structs.replace(self, roles=standing.roles, scope=_scope(standing) | further)
+        return msgspec.structs.replace(self, roles=standing.roles, scope=_place_to_scope(standing) | further)
 
     def account(self) -> Account:
         """Return the account of the session."""
@@ -104,7 +104,8 @@ class Session(msgspec.Struct, frozen=True, kw_only=True):
 class Caller(msgspec.Struct, frozen=True):
     """The session of a request, with the principal that is sent to the services.
 
-    It is unconfirmed if the register has changed and registry cannot be reached to check the session.
+    `is_confirmed` is False if the register of residents has changed and registry cannot be reached to check
+    the session.
     """
 
     session: Session
@@ -135,7 +136,7 @@ class SessionRepository(Protocol):
         """End the sessions of a permanently closed account."""
 
     def ended(self, token_hash: bytes) -> EndedSession | None:
-        """Return a session that was revoked with a reason, or None."""
+        """Return a session that was revoked with a recorded reason, or None for any other token."""
 
     def record_use(self, session: Session) -> None:
         """Store a session's last use and its new expiry."""
@@ -168,6 +169,8 @@ class _HasPlace(Protocol):
 
 
 class _CachedCaller(msgspec.Struct, frozen=True):
+    """A cached caller, with its expiry (monotonic seconds) and the register's revision at that time."""
+
     caller: Caller
     until: float
     revision: int
@@ -209,11 +212,11 @@ class Sessions:
         token = PREFIX + secrets.token_urlsafe(32)
         now = datetime.now(UTC)
         session = Session(
-            token_hash=_hash(token),
+            token_hash=_hash_token(token),
             kind=kind,
             account_id=account.account_id,
             roles=account.roles,
-            scope=_scope(account) | (SHARED_PHONE if account.shared_phone else {}),
+            scope=_place_to_scope(account) | (SHARED_PHONE if account.shared_phone else {}),
             display_name=account.display_name,
             created_at=now,
             expires_at=now + (self._lifetime if device is None else ON_DEVICE),
@@ -230,9 +233,9 @@ class Sessions:
 
         None if there is no such session, if it has ended, or if none of its roles is valid today.
         """
-        if not _is_token(token):
+        if not _has_token_format(token):
             return None
-        token_hash = _hash(token)
+        token_hash = _hash_token(token)
         cached = self._cache.get(token_hash)
         if cached is None or self._is_stale(cached):
             cached = self._load(token_hash)
@@ -244,7 +247,7 @@ class Sessions:
 
     def ended(self, token: str) -> EndedSession | None:
         """Return why a token's session was revoked; None if it expired or no reason was recorded."""
-        return self._repository.ended(_hash(token)) if _is_token(token) else None
+        return self._repository.ended(_hash_token(token)) if _has_token_format(token) else None
 
     def revoke(self, session: Session) -> None:
         """End a session; in this process it is refused immediately."""
@@ -261,17 +264,17 @@ class Sessions:
     def close_account(self, account_id: str) -> None:
         """End the sessions of a permanently closed account."""
         self._repository.close_account(account_id)
-        self._evict(account_id)
+        self._evict_from_cache(account_id)
 
     def revoke_staff(self, account_id: str) -> None:
         """End all sessions of a person's account."""
         self._repository.revoke_staff(account_id)
-        self._evict(account_id)
+        self._evict_from_cache(account_id)
 
     def appoint(self, account_id: str, *, display_name: str, appointments: Sequence[Appointment]) -> None:
         """Apply an account's new name and appointments to its open sessions."""
         self._repository.appoint(account_id, display_name=display_name, appointments=appointments)
-        self._evict(account_id)
+        self._evict_from_cache(account_id)
 
     def sweep(self) -> int:
         """Delete the sessions that ended long ago; return their number."""
@@ -281,9 +284,11 @@ class Sessions:
         return cached.until < self._monotonic() or cached.revision < self._revision_for(cached.caller.session)
 
     def _revision_for(self, session: Session) -> int:
+        """Return the register's current revision for a resident's session, and 0 for other sessions."""
         return self._register.revision() if session.follows_register else 0
 
     def _load(self, token_hash: bytes) -> _CachedCaller | None:
+        """Load a session, bring its roles and place up to date, and cache it; None if it is not valid."""
         session = self._repository.find(token_hash)
         if session is None or session.limited().expires_at <= datetime.now(UTC):
             return None
@@ -342,7 +347,7 @@ class Sessions:
     def _today(self) -> date:
         return local_day(self._system_time() or datetime.now(UTC))
 
-    def _evict(self, account_id: str) -> None:
+    def _evict_from_cache(self, account_id: str) -> None:
         with self._lock:
             for token_hash, cached in list(self._cache.items()):
                 if cached.caller.session.account_id == account_id:
@@ -360,20 +365,20 @@ class Sessions:
         return cached
 
 
-def _scope(at: _HasPlace) -> dict[str, str]:
+def _place_to_scope(at: _HasPlace) -> dict[str, str]:
     places = {"community": at.community, "grid": at.grid, "department": at.department}
     return {place: code for place, code in places.items() if code is not None}
 
 
 def _scope_after_move(session: Session, to: _HasPlace) -> dict[str, str]:
     """Return a session's scope with its place replaced by `to`."""
-    return _scope(to) | (SHARED_PHONE if session.account().shared_phone else {})
+    return _place_to_scope(to) | (SHARED_PHONE if session.account().shared_phone else {})
 
 
-def _is_token(token: str) -> bool:
+def _has_token_format(token: str) -> bool:
     return token.startswith(PREFIX) and len(token) <= _LONGEST_TOKEN
 
 
-def _hash(token: str) -> bytes:
+def _hash_token(token: str) -> bytes:
     # A fast hash is enough for a token with 256 random bits.
     return sha256(token.encode()).digest()

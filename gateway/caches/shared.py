@@ -34,6 +34,7 @@ class SharedResult(Generic[T]):
 
 
 def _run_to_future(make: Callable[[], T]) -> "Future[T]":
+    """Call `make` and return a completed future with its result or its exception."""
     made: Future[T] = Future()
     try:
         made.set_result(make())

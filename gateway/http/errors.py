@@ -148,7 +148,7 @@ def _handle_unexpected_error(error: Exception) -> Response:
 
 
 def log_exception(event: str, error: Exception) -> None:
-    """Log an exception and where it was raised. Its message is left out, because it may quote the request."""
+    """Log an exception's type and origin. The message is left out, because it may quote the request."""
     frames = traceback.extract_tb(error.__traceback__)[-_FRAMES:]
     log.error(
         event,

@@ -74,12 +74,12 @@ class Parser(FlaskParser):
             raise MalformedRequest("the body is no JSON") from error
 
     def load_querystring(self, req: Request, schema: ma.Schema) -> Any:
-        """Return the parameters of a query. Raises: Invalid for one that is repeated."""
+        """Return the parameters of a query string. Raises: Invalid if a parameter is repeated."""
         _refuse_repeated(req.args)
         return super().load_querystring(req, schema)
 
     def load_form(self, req: Request, schema: ma.Schema) -> Any:
-        """Return the fields of a form. Raises: Invalid for one that is repeated."""
+        """Return the fields of a form. Raises: Invalid if a field is repeated."""
         _refuse_repeated(req.form)
         return super().load_form(req, schema)
 

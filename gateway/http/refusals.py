@@ -7,7 +7,7 @@ from chassis.refusal import Field, Invalid, Refusal
 
 
 class Unauthenticated(Refusal):
-    """The request has no session, or the session has ended; `ended` may say why."""
+    """The request has no session, or the session has ended. The field `ended` may give the reason."""
 
     code: ClassVar[str] = "unauthenticated"
 

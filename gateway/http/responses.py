@@ -21,6 +21,8 @@ _WITH_BODY = (200, 201, 202)
 
 
 class _Versioned(Protocol):
+    """A response body that has a version number."""
+
     version: int
 
 

@@ -45,11 +45,11 @@ def check_version() -> None:
 
     after_this_request(add_version)
     if request.headers.get(RESUMABLE) != VERSION:
-        after_this_request(_add_versions)
+        after_this_request(_add_version_header)
         raise UnsupportedTusVersion(header=RESUMABLE)
 
 
-def _add_versions(response: Response) -> Response:
+def _add_version_header(response: Response) -> Response:
     response.headers["Tus-Version"] = VERSION
     return response
 

@@ -57,7 +57,7 @@ class IdentityProvider:
     ) -> None:
         self.name = settings.name
         self._login_claim = settings.login_claim
-        self._client = _Client(settings, monotonic)
+        self._client = _OidcClient(settings, monotonic)
         self._slots = BoundedSemaphore(slots)
 
     def begin(self, redirect_uri: str) -> tuple[str, Ticket]:
@@ -102,6 +102,7 @@ class IdentityProvider:
 
     @contextmanager
     def _provider_slot(self) -> Iterator[None]:
+        """Limit concurrent requests to the provider, and convert their errors to refusals."""
         if not self._slots.acquire(timeout=_SLOT_WAIT_S):
             raise ProviderUnavailable
         try:
@@ -124,15 +125,17 @@ class _Session(OAuth2Session):  # type: ignore[misc]
     def __init__(self, *arguments: Any, **options: Any) -> None:
         super().__init__(*arguments, default_timeout=_TIMEOUTS_S, **options)
         self.max_redirects = 0
-        self.mount("https://", _Adapter())
+        self.mount("https://", _TlsAdapter())
 
 
-class _Adapter(HTTPAdapter):
+class _TlsAdapter(HTTPAdapter):
     def init_poolmanager(self, *arguments: Any, **options: Any) -> None:
         super().init_poolmanager(*arguments, **options, ssl_context=ssl.create_default_context())
 
 
-class _Client(OAuth2Mixin, OpenIDMixin, BaseApp):  # type: ignore[misc]
+class _OidcClient(OAuth2Mixin, OpenIDMixin, BaseApp):  # type: ignore[misc]
+    """Authlib's OpenID Connect client, with validated and cached provider metadata."""
+
     client_cls = _Session
 
     def __init__(self, settings: ProviderSettings, monotonic: Callable[[], float]) -> None:

@@ -46,7 +46,7 @@ class NewMessage(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class AccountChange(msgspec.Struct, frozen=True, kw_only=True):
-    """An account's new roles and place. An account that was signed out has none."""
+    """An account's new roles and place. An account that was signed out has no roles and no place."""
 
     account_id: UUID
     roles: frozenset[str] = frozenset()
@@ -99,8 +99,9 @@ def read(body: bytes) -> list[AnyChange]:
 def concerns(principal: Principal, change: News) -> bool:
     """Return whether to send a change to a principal.
 
-    A case's changes go to its reporter, staff, departments and district roles; a decision's go to its
-    community.
+    A change of a case goes to the reporter, the staff of its grid and community, its departments and the
+    district's staff. A change of a decision goes to its community and the district's staff. A new message
+    goes to its recipients.
     """
     if isinstance(change, NewMessage):
         return principal.subject in change.recipients
@@ -111,12 +112,12 @@ def concerns(principal: Principal, change: News) -> bool:
         principal.has(*_DISTRICT)
         or (principal.has(*_COMMUNITY) and scope.get("community") == change.community)
         or (principal.has(Role.GRID_WORKER) and change.grid in principal.grids)
-        or (principal.has(Role.DEPARTMENT) and scope.get("department") in _departments(change))
+        or (principal.has(Role.DEPARTMENT) and scope.get("department") in _involved_departments(change))
         or principal.subject == str(change.reporter_id)
     )
 
 
-def _departments(change: Change) -> tuple[str | None, ...]:
+def _involved_departments(change: Change) -> tuple[str | None, ...]:
     return (change.department, change.lead, *change.co_handlers)
 
 

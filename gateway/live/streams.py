@@ -160,6 +160,7 @@ class Streams:
                 self._send(stream, overview)
 
     def _send(self, stream: Stream, data: bytes) -> None:
+        """Buffer data for a stream and try to send it; close the stream if its client is too far behind."""
         stream.unread += data
         if len(stream.unread) > _MOST_UNREAD_BYTES:
             self._drop(stream)
@@ -167,6 +168,7 @@ class Streams:
             self._write(stream)
 
     def _write(self, stream: Stream) -> None:
+        """Write as much of a stream's buffer as its socket accepts without blocking."""
         try:
             sent = stream.connection.send(stream.unread)
         except BlockingIOError:
@@ -202,6 +204,7 @@ class Streams:
                 self._send(stream, _HEARTBEAT)
 
     def _drop(self, stream: Stream) -> None:
+        """Close a stream and stop tracking it."""
         if self._open.pop(stream.connection.fileno(), None) is not None:
             self._selector.unregister(stream.connection)
             stream.connection.close()

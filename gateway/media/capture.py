@@ -34,7 +34,7 @@ class Capture(msgspec.Struct, frozen=True, kw_only=True):
 def of_photo(picture: Image.Image) -> Capture:
     """Read position and time from a photo's EXIF data, ignoring invalid values."""
     return _build_capture(
-        _read_or_none(lambda: _photo_place(picture)), _read_or_none(lambda: _photo_time(picture))
+        _read_or_none(lambda: _read_photo_position(picture)), _read_or_none(lambda: _read_photo_time(picture))
     )
 
 
@@ -61,15 +61,17 @@ def _build_capture(place: tuple[float, float] | None, at: datetime | None) -> Ca
     return Capture(longitude_deg=longitude_deg, latitude_deg=latitude_deg, taken_at=at)
 
 
-def _photo_place(picture: Image.Image) -> tuple[float, float] | None:
+def _read_photo_position(picture: Image.Image) -> tuple[float, float] | None:
     gps = picture.getexif().get_ifd(IFD.GPSInfo)
     if GPS.GPSLatitude not in gps or GPS.GPSLongitude not in gps:
         return None
-    latitude = _degrees(gps[GPS.GPSLatitude], gps.get(GPS.GPSLatitudeRef), "S")
-    return _valid_position(_degrees(gps[GPS.GPSLongitude], gps.get(GPS.GPSLongitudeRef), "W"), latitude)
+    latitude = _to_decimal_degrees(gps[GPS.GPSLatitude], gps.get(GPS.GPSLatitudeRef), "S")
+    return _valid_position(
+        _to_decimal_degrees(gps[GPS.GPSLongitude], gps.get(GPS.GPSLongitudeRef), "W"), latitude
+    )
 
 
-def _degrees(parts: Sequence[Any], side: object, negative: str) -> float:
+def _to_decimal_degrees(parts: Sequence[Any], side: object, negative: str) -> float:
     """Return degrees, minutes and seconds as degrees; west and south are negative."""
     degrees, minutes, seconds = (float(part) for part in parts)
     return (-1 if side == negative else 1) * (degrees + minutes / 60 + seconds / 3600)
@@ -81,7 +83,7 @@ def _valid_position(longitude: float, latitude: float) -> tuple[float, float] | 
     return (longitude, latitude) if possible and (longitude, latitude) != (0, 0) else None
 
 
-def _photo_time(picture: Image.Image) -> datetime | None:
+def _read_photo_time(picture: Image.Image) -> datetime | None:
     """Return when a photo was taken. The default time zone is that of China."""
     exif, gps = (picture.getexif().get_ifd(directory) for directory in (IFD.Exif, IFD.GPSInfo))
     text = exif.get(Base.DateTimeOriginal)

@@ -86,9 +86,9 @@ class MediaRenderer:
         self._videos = videos
 
     def render(self, original: Path, file_type: FileType, *, folder: Path) -> Rendition:
-        """Return the served file, made in `folder`. Documents are served as they are.
+        """Make the file to serve in `folder`, and return it. Documents are served unchanged.
 
-        Raises: MediaTypeRefused, PayloadTooLarge; for videos what `Videos.make` raises.
+        Raises: MediaTypeRefused, PayloadTooLarge; for videos, the errors of `Videos.make`.
         """
         if file_type.kind is MediaKind.DOCUMENT:
             return Rendition(file=original, mime=file_type.mime)
@@ -138,7 +138,7 @@ def _is_heavy(original: Path, file_type: FileType) -> bool:
         return True
     with _open_image(original, file_type) as picture:
         is_drafted = file_type == JPEG and not picture.info.get("progressive")
-        return _pixels(picture) > _MOST_PIXELS_HERE and not is_drafted
+        return _pixel_count(picture) > _MOST_PIXELS_HERE and not is_drafted
 
 
 def _reduce_in_subprocess(original: Path, file_type: FileType, folder: Path) -> Path:
@@ -155,7 +155,7 @@ def _reduce_in_subprocess(original: Path, file_type: FileType, folder: Path) -> 
         most_written_bytes=_MOST_REDUCED_BYTES,
     )
     if too_many:
-        raise _too_many_pixels(limit)
+        raise _too_many_pixels_error(limit)
     return png
 
 
@@ -163,7 +163,7 @@ def _open_image(original: Path, file_type: FileType) -> Image.Image:
     return Image.open(original, formats=[_FORMATS[file_type.mime]])
 
 
-def _pixels(picture: Image.Image) -> int:
+def _pixel_count(picture: Image.Image) -> int:
     return picture.width * picture.height
 
 
@@ -171,15 +171,15 @@ def _pixel_limit(file_type: FileType) -> int:
     return MAX_PIXELS if file_type in (JPEG, HEIC) else MAX_PIXELS_UNDRAFTED
 
 
-def _too_many_pixels(limit: int) -> PayloadTooLarge:
+def _too_many_pixels_error(limit: int) -> PayloadTooLarge:
     return PayloadTooLarge(f"at most {limit // 1_000_000} million pixels", limit_pixels=limit)
 
 
 def _render_photo(original: Path, file_type: FileType, into: Path) -> Rendition:
     with _open_image(original, file_type) as picture:
         limit = _pixel_limit(file_type)
-        if _pixels(picture) > limit:
-            raise _too_many_pixels(limit)
+        if _pixel_count(picture) > limit:
+            raise _too_many_pixels_error(limit)
         # With this gap, a JPEG is decoded at the smallest fraction of its size that is not smaller.
         picture.thumbnail(served_size(*picture.size), Image.Resampling.LANCZOS, reducing_gap=1.0)
         capture = of_photo(picture)
@@ -196,7 +196,7 @@ def _render_photo(original: Path, file_type: FileType, into: Path) -> Rendition:
 
 
 def _without_metadata(picture: Image.Image) -> Image.Image:
-    """Return a copy with the pixels only. Transparent ones get a white background."""
+    """Return a copy of a picture with only its pixels. Transparent areas become white."""
     bare = Image.new("RGB", picture.size, _WHITE)
     if picture.has_transparency_data:
         seen = picture.convert("RGBA")

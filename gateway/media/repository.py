@@ -19,14 +19,14 @@ def _insert_if_absent(table: str, *columns: str) -> sa.TextClause:
     return sa.text(f"INSERT INTO {table} ({names}) VALUES ({values}) ON CONFLICT DO NOTHING")  # noqa: S608
 
 
-def _select(value: type[msgspec.Struct], rest: str) -> sa.TextClause:
+def _select_struct_fields(value: type[msgspec.Struct], rest: str) -> sa.TextClause:
     return sa.text(f"SELECT {', '.join(value.__struct_fields__)} {rest}")
 
 
 _ADD_UPLOAD = _insert_if_absent("uploads", *Upload.__struct_fields__, *Capture.__struct_fields__, "preview")
-_UPLOADS = _select(Upload, "FROM uploads WHERE media_id = ANY(:media_ids)")
+_UPLOADS = _select_struct_fields(Upload, "FROM uploads WHERE media_id = ANY(:media_ids)")
 # The capture data is restricted and has a query of its own.
-_CAPTURE = _select(Capture, "FROM uploads WHERE media_id = :media_id")
+_CAPTURE = _select_struct_fields(Capture, "FROM uploads WHERE media_id = :media_id")
 _PREVIEWS = sa.text("SELECT media_id, preview FROM uploads WHERE media_id = ANY(:media_ids)")
 _KEEP_PREVIEW = sa.text("UPDATE uploads SET preview = :made WHERE media_id = :id AND preview IS NULL")
 _USE = sa.text("UPDATE uploads SET is_used = true WHERE media_id = ANY(:media_ids) RETURNING media_id")
@@ -35,7 +35,7 @@ _DROP_UNUSED = sa.text(
     " RETURNING original_path, shown_path, poster_path"
 )
 _ADD_TRANSFER = _insert_if_absent("transfers", *Transfer.__struct_fields__)
-_TRANSFER = _select(
+_TRANSFER = _select_struct_fields(
     Transfer, "FROM transfers WHERE transfer_id = :transfer_id AND expires_at > clock_timestamp()"
 )
 _REFUSE = sa.text("UPDATE transfers SET refused = :code WHERE transfer_id = :transfer_id")

@@ -39,7 +39,10 @@ _PERMANENT_REFUSALS: dict[str, type[Refusal]] = {
 
 
 class Transfer(msgspec.Struct, frozen=True, kw_only=True):
-    """A resumable upload of `length_bytes`, stored up to `offset_bytes`. `refused` is an error code."""
+    """A resumable upload of `length_bytes`, of which `offset_bytes` are stored.
+
+    `refused` is the error code if the file was refused, and otherwise None.
+    """
 
     transfer_id: UUID
     owner: str
@@ -96,9 +99,9 @@ class Transfers:
     def open(
         self, transfer_id: UUID, *, media_id: UUID, owner: str, length_bytes: int, metadata: str, kind: str
     ) -> Transfer:
-        """Start a transfer; a retry returns the first one. The hint `kind` allows an early size check.
+        """Start a transfer; a retry returns the existing transfer.
 
-        Raises: PayloadTooLarge, TooManyUploads, KeyReused.
+        The hint `kind` allows an early size check. Raises: PayloadTooLarge, TooManyUploads, KeyReused.
         """
         limit = MAX_BYTES[MediaKind(kind)] if kind in list(MediaKind) else LARGEST_BYTES
         if length_bytes > limit:
@@ -175,6 +178,7 @@ class Transfers:
         return found
 
     def _begin(self, transfer: Transfer) -> Transfer:
+        """Create the file and the row of a new transfer. Raises: TooManyUploads."""
         if self._repository.count_open(transfer.owner) >= MOST_OPEN:
             raise TooManyUploads("finish or delete some uploads first", limit=MOST_OPEN)
         path = self._storage.begin()
@@ -184,6 +188,7 @@ class Transfers:
         return found
 
     def _extend(self, transfer: Transfer, piece: bytes) -> Transfer:
+        """Append one piece, and check the file's type once enough bytes have arrived."""
         at, until = transfer.offset_bytes, transfer.offset_bytes + len(piece)
         if until > transfer.length_bytes:
             raise PayloadTooLarge("longer than the declared length", limit_bytes=transfer.length_bytes)
@@ -201,6 +206,7 @@ class Transfers:
         return msgspec.structs.replace(transfer, offset_bytes=until)
 
     def _store(self, transfer: Transfer) -> Upload:
+        """Store the file of a complete transfer as an upload."""
         try:
             with self._recording_refusals(transfer):
                 received = received_file(self._storage.locate(transfer.path))

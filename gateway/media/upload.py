@@ -49,7 +49,7 @@ class Upload(msgspec.Struct, frozen=True, kw_only=True):
     is_used: bool = False
 
     def paths(self) -> frozenset[str]:
-        """Return the paths of all its files."""
+        """Return the paths of all files of this upload."""
         named = (self.original_path, self.shown_path, self.poster_path)
         return frozenset(path for path in named if path is not None)
 
@@ -84,7 +84,7 @@ class UploadRepository(Protocol):
 
 
 class Uploads:
-    """Stores and finds uploads. They can be cached, because their only change is being marked as used."""
+    """Stores and finds uploads, and caches them: an upload never changes, except to be marked as used."""
 
     def __init__(
         self, repository: UploadRepository, storage: Storage, inspector: Inspector, renderer: MediaRenderer
@@ -99,9 +99,9 @@ class Uploads:
     def store(
         self, received: ReceivedFile, *, media_id: UUID, owner: str, declared: str | None = None
     ) -> Upload:
-        """Store a file; a repeat with the same id returns the first one.
+        """Store a file; a repeat with the same id returns the existing upload.
 
-        Raises: MediaTypeRefused, PayloadTooLarge, KeyReused; for videos what `Videos.make` raises.
+        Raises: MediaTypeRefused, PayloadTooLarge, KeyReused; for videos, the errors of `Videos.make`.
         """
         earlier = self.find([media_id]).get(media_id)
         if earlier is None:
@@ -148,7 +148,7 @@ class Uploads:
         return self._repository.capture(upload.media_id)
 
     def previews(self, media_ids: Sequence[UUID]) -> dict[UUID, bytes]:
-        """Return the previews of photos and videos. Missing ones of older uploads are made now."""
+        """Return the previews of photos and videos, generating any that older uploads lack."""
         if not media_ids:
             return {}
         found = self._repository.previews(media_ids)
@@ -159,6 +159,7 @@ class Uploads:
         return {media_id: preview for media_id, preview in (found | made).items() if preview}
 
     def _preview(self, upload: Upload) -> bytes:
+        """Generate the preview of a photo or a video. A document's preview is empty."""
         if upload.kind == MediaKind.DOCUMENT:
             return b""
         return preview_of_file(self._storage.locate(upload.poster_path or upload.shown_path))

@@ -62,6 +62,8 @@ _FORMS = {
 
 
 class _Rotation(msgspec.Struct, frozen=True):
+    """The rotation of a stream in degrees, as ffprobe reports it."""
+
     rotation: float = 0
 
 
@@ -84,11 +86,15 @@ class _Stream(msgspec.Struct, frozen=True):
 
 
 class _Container(msgspec.Struct, frozen=True):
+    """The duration and the tags of a video file, as ffprobe reports them."""
+
     duration: str | None = None
     tags: dict[str, str] = {}
 
 
 class _Probe(msgspec.Struct, frozen=True):
+    """The output of ffprobe: a file's streams and its container."""
+
     streams: tuple[_Stream, ...] = ()
     format: _Container = _Container()
 
@@ -136,22 +142,23 @@ class Videos:
         if not self._making.acquire(timeout=_WAIT_S):
             raise Unavailable("other videos are being processed; try again")
         try:
-            return _make(original, _READERS[file_type.mime], folder)
+            return _render_video(original, _READERS[file_type.mime], folder)
         except (ProgramFailedError, msgspec.MsgspecError, ValueError, OverflowError) as error:
             raise MediaTypeRefused("the video cannot be read; record it again or choose another") from error
         finally:
             self._making.release()
 
 
-def _make(original: Path, reader: str, folder: Path) -> RenderedVideo:
-    probe = _probe(original, reader, folder)
+def _render_video(original: Path, reader: str, folder: Path) -> RenderedVideo:
+    """Validate a video, copy its streams without metadata, and write its poster."""
+    probe = _run_ffprobe(original, reader, folder)
     picture = _validate_video_stream(probe)
     form = _choose_output_format(probe.media, reader)
     video, poster = folder / f"shown.{form.muxer}", folder / "poster.jpg"
     _copy_streams(original, reader, video, form)
     # The duration of the copy is measured; that of the original is only declared.
-    length = _probe(video, reader, folder).duration or timedelta()
-    _check_length(length, probe.duration)
+    length = _run_ffprobe(video, reader, folder).duration or timedelta()
+    _check_duration(length, probe.duration)
     # The first frame is often dark, but it can be the only one if the picture is shorter than the sound.
     for at in (min(length / 2, timedelta(seconds=1)), timedelta()):
         _write_poster(video, reader, poster, at=at)
@@ -195,7 +202,8 @@ def _choose_output_format(media: Sequence[_Stream], reader: str) -> _OutputForma
     return form
 
 
-def _check_length(length: timedelta, declared: timedelta | None) -> None:
+def _check_duration(length: timedelta, declared: timedelta | None) -> None:
+    """Check that a video is neither too long nor truncated. Raises: VideoTooLong, MediaTypeRefused."""
     if length > LONGEST + _OVERSHOOT:
         raise VideoTooLong(limit_seconds=LONGEST.seconds)
     cut_short = declared is not None and length < declared * _CUT_SHORT - timedelta(seconds=_CUT_SHORT_S)
@@ -211,7 +219,7 @@ def _input_arguments(file: Path, reader: str, *, codecs: frozenset[str]) -> list
     ]
 
 
-def _probe(file: Path, reader: str, folder: Path) -> _Probe:
+def _run_ffprobe(file: Path, reader: str, folder: Path) -> _Probe:
     reading = _input_arguments(file, reader, codecs=_EVERY_CODEC)
     output = run(
         ["ffprobe", "-v", "error", "-of", "json", "-show_entries", _ASKED, *reading],

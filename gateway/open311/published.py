@@ -56,7 +56,7 @@ def requests(query: ListPublishedCases) -> list[Value]:
     cases = send_query(query).items
     known = names()
     grids = {each.code: each for each in send_query(ListPlaces(tier=Tier.GRID, ended=True))} if cases else {}
-    return [_service_request(each, known, grids.get(each.grid)) for each in cases]
+    return [_to_service_request(each, known, grids.get(each.grid)) for each in cases]
 
 
 def exists(number: str) -> bool:
@@ -64,7 +64,9 @@ def exists(number: str) -> bool:
     return bool(send_query(ListPublishedCases(numbers=(code_in_path(number),))).items)
 
 
-def _service_request(case: PublishedCase, names_by_code: Mapping[str, Name], grid: PlaceView | None) -> Value:
+def _to_service_request(
+    case: PublishedCase, names_by_code: Mapping[str, Name], grid: PlaceView | None
+) -> Value:
     places = (name_of(names_by_code, case.grid), name_of(names_by_code, case.community))
     return {
         "service_request_id": case.number,

@@ -27,7 +27,7 @@ def encode(name: str, value: Value, form: str) -> bytes:
     """Encode a document; `name` is the XML root element, which JSON omits."""
     if form == "json":
         return msgspec.json.encode(value)
-    return bytes(ET.tostring(_element(name, value), encoding="utf-8", xml_declaration=True))
+    return bytes(ET.tostring(_to_xml_element(name, value), encoding="utf-8", xml_declaration=True))
 
 
 def answer(name: str, value: Value, form: str, *, status: int = 200) -> Response:
@@ -35,14 +35,14 @@ def answer(name: str, value: Value, form: str, *, status: int = 200) -> Response
     return Response(encode(name, value, form), status=status, content_type=f"{TYPES[form]}; charset=utf-8")
 
 
-def _element(name: str, value: Value) -> ET.Element:
+def _to_xml_element(name: str, value: Value) -> ET.Element:
     element = ET.Element(name)
     if isinstance(value, Mapping):
-        element.extend(_element(key, inner) for key, inner in value.items())
+        element.extend(_to_xml_element(key, inner) for key, inner in value.items())
     elif isinstance(value, bool):
         element.text = str(value).lower()
     elif isinstance(value, str | int | float):
         element.text = _NOT_IN_XML.sub("", str(value))
     elif value is not None:
-        element.extend(_element(_ITEMS[name], each) for each in value)
+        element.extend(_to_xml_element(_ITEMS[name], each) for each in value)
     return element

@@ -53,7 +53,7 @@ def program_of(api_key: str) -> Caller:
 
 
 def report(sent: Form, category: CategoryView) -> str:
-    """Report a case and return its number; a repeat within an hour returns that of the first.
+    """Report a case and return its number. A repeat within an hour returns the first case's number.
 
     Raises: Invalid for a place or text that cannot be used.
     """
@@ -126,7 +126,10 @@ def _parse_position(form: Form) -> Point | None:
 
 
 def _find_grid(form: Form, point: Point | None) -> str:
-    """Return the grid of `address_id`, else of the position, else of a building that the address names."""
+    """Return the grid of a report.
+
+    It is taken from `address_id`, else from the position, else from a building that the address names.
+    """
     if point is None and not form["address_id"] and not form["address_string"]:
         raise Invalid("say where it is: lat and long, address_string or address_id")
     grid = send_query(FindGrid(building=form["address_id"])).grid if is_code(form["address_id"]) else None
@@ -154,4 +157,5 @@ def _grid_from_address(address: str) -> str | None:
 
 
 def _normalise(text: str) -> str:
+    """Return text in lower case with only its letters and digits, for matching names."""
     return "".join(character for character in text.casefold() if character.isalnum())

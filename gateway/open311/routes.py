@@ -32,6 +32,8 @@ View = Callable[..., Response]
 
 
 def _route(method: str, *paths: str) -> Callable[[View], View]:
+    """Return a decorator that registers a view at these paths."""
+
     def declare(view: View) -> View:
         for path in paths:
             ROUTES.add((method, path))

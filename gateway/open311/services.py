@@ -34,7 +34,7 @@ class Services:
 
     def all(self) -> list[Value]:
         """Return every service."""
-        return [self._service(each) for each in self._by_code.values()]
+        return [self._to_service(each) for each in self._by_code.values()]
 
     def find(self, code: str) -> CategoryView:
         """Return the category of a service. Raises: NotFound."""
@@ -53,7 +53,8 @@ class Services:
             return f"由{department}在{number}{unit.zh}内办理"
         return f"Handled within {number} {unit.en}{'' if number == 1 else 's'} by: {department}"
 
-    def _service(self, category: CategoryView) -> Value:
+    def _to_service(self, category: CategoryView) -> Value:
+        """Convert a category to an Open311 service."""
         group = self._names.get(category.parent or "")
         words = (category.name_zh, category.name_en, *((group.zh, group.en) if group else ()))
         return {

@@ -21,7 +21,8 @@ class Urgency(StrEnum):
 class Affected(msgspec.Struct, frozen=True, kw_only=True):
     """The subject of a problem: a process or a department by code, or the cell as a whole.
 
-    `figure` describes its severity, if it has one. `since` cannot be earlier than `watched_since`.
+    `figure` is the measured value that shows how severe the problem is, if there is one. `since` is when the
+    problem began; it cannot be earlier than `watched_since`, when monitoring began.
     """
 
     code: str
@@ -50,9 +51,11 @@ class Watched(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ProcessView(msgspec.Struct, frozen=True, kw_only=True):
-    """The status of a process. `failing` names the dependencies it cannot reach: `database` or `broker`.
+    """The status of a process.
 
-    For the message bus, `messages` means that it accepts none, and `queues` that its queues have stopped.
+    `failing` lists the health checks that fail. `database` and `broker` mean that the process cannot reach
+    that server. For the message bus itself, `messages` means that it accepts no messages, and `queues` means
+    that its queues have stopped.
     """
 
     code: str
@@ -74,8 +77,9 @@ class DepartmentQueue(msgspec.Struct, frozen=True, kw_only=True):
 class ServiceQueues(msgspec.Struct, frozen=True, kw_only=True):
     """The message counts of a service.
 
-    `messages` wait in its queues, `unsent` in its outbox, `waiting` for an earlier one; `parked` ones could
-    not be handled. A count is null while no process reports it.
+    `messages` counts the messages in the service's queues, and `unsent` those in its outbox. `waiting` counts
+    the events that wait for an earlier event. `parked` counts the messages that could not be handled. A count
+    is null while no process reports it.
     """
 
     code: str
@@ -109,9 +113,10 @@ class Disk(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Operations(msgspec.Struct, frozen=True, kw_only=True):
-    """The state of the cell at the time `at`: its problems and its parts. `names` translates every code.
+    """The state of the cell at the time `at`: its problems and its parts.
 
-    `certificate_until` is the expiry of the public URL's certificate. The last two times are null if unknown.
+    `names` gives the display name of every code. `certificate_until` is the expiry of the public URL's
+    certificate, and `backed_up_at` is the time of the last backup; each is null if unknown.
     """
 
     at: datetime

@@ -51,10 +51,10 @@ class CounterHistory:
             return 0
         earliest = self._seen[-1][0] - within
         then = next(samples for at, samples in self._seen if at >= earliest)
-        before = _by_labels(selector.of(then))
-        now = _by_labels(selector.of(self._now))
+        before = _values_by_labels(selector.of(then))
+        now = _values_by_labels(selector.of(self._now))
         return sum(value - (old if (old := before.get(key, 0)) <= value else 0) for key, value in now.items())
 
 
-def _by_labels(samples: Sequence[Sample]) -> dict[frozenset[tuple[str, str]], float]:
+def _values_by_labels(samples: Sequence[Sample]) -> dict[frozenset[tuple[str, str]], float]:
     return {frozenset(each.labels.items()): each.value for each in samples}

@@ -13,6 +13,8 @@ _PAGE = "/desk/operations"
 
 
 class _Texts(NamedTuple):
+    """The fixed phrases and punctuation of an alert e-mail in one language."""
+
     begun: str
     over: str
     since: str
@@ -58,6 +60,7 @@ class _Report:
         self._texts = _TEXTS[language]
 
     def lines(self, notice: Notice) -> Iterator[str]:
+        """Yield the lines of the e-mail body: the new alerts with advice, then the resolved alerts."""
         texts = self._texts
         for title, keys in ((texts.begun, notice.begun), (texts.over, notice.over)):
             if keys:

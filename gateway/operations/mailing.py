@@ -163,6 +163,7 @@ class AlertMailer:
         )
 
     def _save(self) -> None:
+        """Save the list of sent alerts, so that a new process does not send them again."""
         if self._record is None:
             return
         try:

@@ -27,7 +27,7 @@ class Notice(NamedTuple):
 
 
 class Notices:
-    """Tracks which alerts have been sent; `told` are those that an earlier process sent."""
+    """Tracks which alerts have been sent. `told` initially lists the alerts sent by an earlier process."""
 
     def __init__(self, told: Iterable[Key] = ()) -> None:
         self.told = set(told)

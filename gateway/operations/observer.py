@@ -61,7 +61,7 @@ class Observer:
         self.holding: set[tuple[str, str]] = set()
         self._begun_at: datetime | None = None
         self._since = ConditionStarts()
-        self._growth = CounterHistory(_counters_of(rules))
+        self._growth = CounterHistory(_counter_names(rules))
 
     def look(self, now: Callable[[], datetime]) -> Operations:
         """Scrape every process and return the state of the cell."""
@@ -151,7 +151,8 @@ def observer_of(settings: GatewaySettings, further: Callable[[], Sequence[Sample
     )
 
 
-def _counters_of(rules: Sequence[Rule]) -> frozenset[str]:
+def _counter_names(rules: Sequence[Rule]) -> frozenset[str]:
+    """Return the names of the counters whose increase the rules use."""
     shares = (each for rule in rules for each in rule.conditions if isinstance(each, Share))
     return frozenset(part.metric for each in shares for part in (each.part, each.whole))
 

@@ -68,8 +68,8 @@ def scrape_all(targets: Sequence[Target], *, wanted: frozenset[str]) -> list[Scr
 def _scrape(target: Target, *, wanted: frozenset[str]) -> Scrape:
     is_broker = target.process == BROKER
     try:
-        text = _get(target, "/metrics")
-        told = _get(target, _QUEUES) if is_broker else _get(target, "/health")
+        text = _http_get(target, "/metrics")
+        told = _http_get(target, _QUEUES) if is_broker else _http_get(target, "/health")
         found = parse(f"{text}\n{told}" if is_broker else text, wanted=wanted)
         about = _broker_fields(found) if is_broker else _health_fields(json.loads(told))
     except (OSError, HTTPException, ValueError):
@@ -80,7 +80,7 @@ def _scrape(target: Target, *, wanted: frozenset[str]) -> Scrape:
     return Scrape(process=target.process, up=True, samples=samples, **about)
 
 
-def _get(target: Target, path: str) -> str:
+def _http_get(target: Target, path: str) -> str:
     with closing(HTTPConnection(target.host, target.port, timeout=_TIMEOUT_S)) as connection:
         connection.request("GET", path)
         return connection.getresponse().read().decode()
@@ -88,6 +88,7 @@ def _get(target: Target, path: str) -> str:
 
 def _health_fields(health: Mapping[str, Any]) -> dict[str, Any]:
     # A process from before an upgrade does not tell its version.
+    """Return the fields of a `Scrape` from a process's health report."""
     started = health.get("started_at")
     return {
         "health": health["checks"],
@@ -97,6 +98,7 @@ def _health_fields(health: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _broker_fields(samples: Iterable[Sample]) -> dict[str, Any]:
+    """Return the fields of a `Scrape` from the broker's metrics."""
     by_name = {each.name: each for each in samples}
     version, uptime = by_name.get(_BROKER_VERSION), by_name.get(_BROKER_UPTIME)
     terms = by_name.get(_BROKER_TERMS)

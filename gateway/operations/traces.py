@@ -30,7 +30,7 @@ _MOST_ALIKE = 20
 
 
 class Progress(StrEnum):
-    """The delivery state of a message: as in `Reception`, or `underway` before it has arrived."""
+    """The delivery state of a message in one service; `underway` means that it has not arrived yet."""
 
     UNDERWAY = "underway"
     APPLIED = Reception.APPLIED
@@ -119,7 +119,7 @@ class Tracer:
         subjects: dict[tuple[str, str], set[str]] = defaultdict(set)
         for source, messages in sent.items():
             for message in messages:
-                for service in _receivers(message):
+                for service in _receiving_services(message):
                     subjects[service, source].add(message.subject)
         queries = [
             to(service, ListReceived)(source=source, subjects=tuple(sorted(about)))
@@ -142,7 +142,7 @@ class Tracer:
             return None
 
 
-def _receivers(message: SentMessage) -> Iterator[str]:
+def _receiving_services(message: SentMessage) -> Iterator[str]:
     if not message.destination.startswith(_DEPARTMENT):
         yield from (service for service in STREAMS if follows(service, message.type))
 
@@ -158,7 +158,9 @@ def _to_traced_message(
         created_at=message.created_at,
         sent_at=message.sent_at,
         department=message.destination.removeprefix(_DEPARTMENT) if is_for_department else None,
-        received=tuple(_to_handling(each, received.get((each, message.id))) for each in _receivers(message)),
+        received=tuple(
+            _to_handling(each, received.get((each, message.id))) for each in _receiving_services(message)
+        ),
     )
 
 

@@ -43,6 +43,7 @@ class CellMonitor:
         return self._answer
 
     def _watch(self) -> None:
+        """Poll the cell's state in a loop, more often while the operations page is open."""
         while True:
             try:
                 state = self._observer.look(_now)

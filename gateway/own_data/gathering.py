@@ -29,7 +29,8 @@ Ask = Callable[[Query[Any]], Any]
 class OwnData(msgspec.Struct, frozen=True, kw_only=True):
     """All data that the services hold on a person at the time `at`.
 
-    `joined` are the reports of others that they have joined, `statements` their comments on decisions.
+    `joined` lists other people's reports that the person has joined. `statements` lists the person's comments
+    on decisions.
     """
 
     at: datetime
@@ -43,7 +44,7 @@ class OwnData(msgspec.Struct, frozen=True, kw_only=True):
 
 def own_data() -> OwnData:
     """Collect the caller's personal data. Raises: RemoteRefusal."""
-    return _collect(send_query(GetOwnRecord()), send_query)
+    return _collect_own_data(send_query(GetOwnRecord()), send_query)
 
 
 def data_for_handout(person_id: UUID, reason: str) -> OwnData:
@@ -52,7 +53,7 @@ def data_for_handout(person_id: UUID, reason: str) -> OwnData:
     The other services are queried on the person's behalf. Raises: RemoteRefusal.
     """
     record = send_query(HandOutRecord(person_id=person_id, reason=reason))
-    return _without_confidential(_collect(record, _query_on_behalf_of(person_id)))
+    return _without_confidential(_collect_own_data(record, _query_on_behalf_of(person_id)))
 
 
 def _without_confidential(data: OwnData) -> OwnData:
@@ -70,7 +71,7 @@ def _without_confidential(data: OwnData) -> OwnData:
 def open_cases_of(person_id: UUID) -> int:
     """Return the number of a person's reports that are still open. Raises: RemoteRefusal."""
     ask_for = _query_on_behalf_of(person_id)
-    pages = _pages(lambda cursor: ask_for(ListOwnReports(cursor=cursor)))
+    pages = _fetch_all_pages(lambda cursor: ask_for(ListOwnReports(cursor=cursor)))
     return sum(each.state not in _SETTLED for page in pages for each in page.items)
 
 
@@ -85,26 +86,26 @@ def _query_on_behalf_of(person_id: UUID) -> Ask:
     return ask_for_them
 
 
-def _collect(record: PersonRecord, ask_for: Ask) -> OwnData:
-    pages = list(_pages(lambda cursor: ask_for(ListOwnReports(cursor=cursor))))
-    messages = _pages(
-        lambda cursor: ask_for(ListMessages(cursor=cursor, limit=_LARGEST_PAGE, everything=True))
+def _collect_own_data(record: PersonRecord, run_query: Ask) -> OwnData:
+    pages = list(_fetch_all_pages(lambda cursor: run_query(ListOwnReports(cursor=cursor))))
+    messages = _fetch_all_pages(
+        lambda cursor: run_query(ListMessages(cursor=cursor, limit=_LARGEST_PAGE, everything=True))
     )
     return OwnData(
         at=system_time(),
         record=record,
         reports=tuple(each for page in pages for each in page.items),
         joined=pages[0].joined,
-        votes=ask_for(ListOwnVotes()).items,
-        statements=ask_for(ListOwnStatements()).items,
+        votes=run_query(ListOwnVotes()).items,
+        statements=run_query(ListOwnStatements()).items,
         messages=tuple(each for page in messages for each in page.items),
     )
 
 
-def _pages(ask_after: Callable[[str | None], Any]) -> Iterator[Any]:
+def _fetch_all_pages(fetch_page: Callable[[str | None], Any]) -> Iterator[Any]:
     cursor = None
     while True:
-        page = ask_after(cursor)
+        page = fetch_page(cursor)
         yield page
         if (cursor := page.next_cursor) is None:
             return

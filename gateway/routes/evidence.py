@@ -53,7 +53,10 @@ def for_department(order: OrderView) -> EvidenceListing:
 
 
 def _with_results(listing: EvidenceListing, orders: Sequence[OrderView]) -> EvidenceListing:
-    """Add the evidence of the orders' results. Intake only holds that of accepted results."""
+    """Add the evidence of the orders' results to a listing.
+
+    Intake's listing only has the evidence of accepted results.
+    """
     known = {each.media_id for each in listing.items}
     more = tuple(
         HeldEvidence(**msgspec.structs.asdict(piece), stage="result", cycle=order.cycle)

@@ -30,7 +30,7 @@ routes = Routes("files", "The files of a case.")
 def case_evidence(case_id: UUID) -> Response:
     """Return the evidence of a case, with links that are valid for ten minutes."""
     listing = evidence.list_for_case(case_id)
-    return answer(EvidenceFiles(items=_with_links(listing.items), exactly=listing.exactly))
+    return answer(EvidenceFiles(items=_to_evidence_files(listing.items), exactly=listing.exactly))
 
 
 @routes.view("GET", f"{ORDER}/evidence", DEPARTMENT, answer=EvidenceFiles, problems=("unknown_order",))
@@ -41,7 +41,7 @@ def order_evidence(order_id: UUID) -> Response:
     """
     order = send_query(GetOrder(order_id=order_id))
     listing = evidence.for_department(order)
-    return answer(EvidenceFiles(items=_with_links(listing.items), exactly=listing.exactly))
+    return answer(EvidenceFiles(items=_to_evidence_files(listing.items), exactly=listing.exactly))
 
 
 @routes.view("GET", "/files/<token>", PUBLIC, binary=SHOWN_TYPES, problems=("not_found", "link_expired"))
@@ -79,7 +79,7 @@ def media_position(case_id: UUID, media_id: UUID) -> Response:
     return answer(MediaPosition(media_id=media_id, point=point, taken_at=capture.taken_at))
 
 
-def _with_links(items: Iterable[HeldEvidence]) -> tuple[EvidenceFile, ...]:
+def _to_evidence_files(items: Iterable[HeldEvidence]) -> tuple[EvidenceFile, ...]:
     expires_at = (datetime.now(UTC) + LIFETIME).replace(microsecond=0)
     return tuple(_to_evidence_file(each, expires_at) for each in items)
 

@@ -33,7 +33,7 @@ Summary = TypeVar("Summary", bound=CaseSummary)
 def cases(page: CasePage) -> CasePage:
     """Return a page of cases with previews and with the names of its codes."""
     return msgspec.structs.replace(
-        page, items=_with_previews(page.items), names=_names(_codes_of_cases(page.items))
+        page, items=_with_previews(page.items), names=_names_by_code(_codes_of_cases(page.items))
     )
 
 
@@ -45,18 +45,18 @@ def triage(page: TriagePage) -> TriagePage:
         *(code for each in suggested for code in (each.category, each.lead)),
     )
     items = _with_colleagues(_with_previews(page.items))
-    return msgspec.structs.replace(page, items=items, names=_names(codes))
+    return msgspec.structs.replace(page, items=items, names=_names_by_code(codes))
 
 
 def dangers(found: OpenDangers) -> OpenDangers:
     """Return open dangers with the names of their places and departments."""
     codes = (code for each in found.items for code in (each.community, each.grid, each.lead))
-    return msgspec.structs.replace(found, names=_names(codes))
+    return msgspec.structs.replace(found, names=_names_by_code(codes))
 
 
 def nearby(found: NearbyCases) -> NearbyCases:
     """Return nearby cases with their previews."""
-    previews = _previews(each.picture for each in found.items)
+    previews = _preview_urls(each.picture for each in found.items)
     items = (
         msgspec.structs.replace(each, preview=previews.get(each.picture)) if each.picture else each
         for each in found.items
@@ -66,19 +66,19 @@ def nearby(found: NearbyCases) -> NearbyCases:
 
 def orders(page: OrderPage) -> OrderPage:
     """Return a page of orders with excerpts of their cases and with the names of its codes."""
-    items = _with_reports(page.items)
-    return msgspec.structs.replace(page, items=items, names=_names(_codes(items)))
+    items = _with_case_excerpts(page.items)
+    return msgspec.structs.replace(page, items=items, names=_names_by_code(_codes_of_orders(items)))
 
 
 def order(view: OrderView) -> OrderView:
     """Return an order with the excerpt of its case."""
-    return _with_reports([view])[0]
+    return _with_case_excerpts([view])[0]
 
 
 def agenda(found: Agenda) -> Agenda:
     """Return an agenda with excerpts of the cases that it shows first."""
     items = (*found.waiting, *(item for meeting in found.meetings for item in meeting.items))
-    excerpts = _excerpts({each.case_id for each in items[:EXCERPTS_MAX]})
+    excerpts = _fetch_excerpts({each.case_id for each in items[:EXCERPTS_MAX]})
 
     def with_excerpts(listed: Iterable[AgendaItem]) -> tuple[AgendaItem, ...]:
         return tuple(
@@ -94,22 +94,22 @@ def agenda(found: Agenda) -> Agenda:
     return Agenda(waiting=with_excerpts(found.waiting), meetings=meetings)
 
 
-def _with_reports(views: Iterable[OrderView]) -> tuple[OrderView, ...]:
+def _with_case_excerpts(views: Iterable[OrderView]) -> tuple[OrderView, ...]:
     views = tuple(views)
-    excerpts = _excerpts({each.case_id for each in views if not each.sandbox})
-    previews = _previews(each.picture for each in excerpts.values())
-    return tuple(_with_report(each, excerpts.get(each.case_id), previews) for each in views)
+    excerpts = _fetch_excerpts({each.case_id for each in views if not each.sandbox})
+    previews = _preview_urls(each.picture for each in excerpts.values())
+    return tuple(_with_case_excerpt(each, excerpts.get(each.case_id), previews) for each in views)
 
 
-def _with_report(view: OrderView, excerpt: CaseExcerpt | None, previews: dict[UUID, str]) -> OrderView:
+def _with_case_excerpt(view: OrderView, excerpt: CaseExcerpt | None, previews: dict[UUID, str]) -> OrderView:
     if excerpt is None:
         return view
     preview = previews.get(excerpt.picture) if excerpt.picture else None
     return msgspec.structs.replace(view, **msgspec.structs.asdict(excerpt), preview=preview)
 
 
-def _excerpts(case_ids: set[UUID]) -> dict[UUID, CaseExcerpt]:
-    """Return the excerpts of cases, none while intake is not available."""
+def _fetch_excerpts(case_ids: set[UUID]) -> dict[UUID, CaseExcerpt]:
+    """Return the excerpts of cases by id; empty while intake is unavailable."""
     if not case_ids:
         return {}
     try:
@@ -119,12 +119,12 @@ def _excerpts(case_ids: set[UUID]) -> dict[UUID, CaseExcerpt]:
     return {each.case_id: each for each in found.items}
 
 
-def _previews(pictures: Iterable[UUID | None]) -> dict[UUID, str]:
+def _preview_urls(pictures: Iterable[UUID | None]) -> dict[UUID, str]:
     found = app_services().uploads.previews([each for each in pictures if each is not None])
     return {media_id: data_url(preview) for media_id, preview in found.items()}
 
 
-def _names(codes: Iterable[str | None]) -> dict[str, Name]:
+def _names_by_code(codes: Iterable[str | None]) -> dict[str, Name]:
     known = app_services().names.get() or {}
     return {
         code: known[code] for code in sorted({code for code in codes if code is not None}) if code in known
@@ -140,7 +140,7 @@ def _with_colleagues(items: tuple[TriageItem, ...]) -> tuple[TriageItem, ...]:
 
 def _with_previews(items: Iterable[Summary]) -> tuple[Summary, ...]:
     items = tuple(items)
-    previews = _previews(each.picture for each in items)
+    previews = _preview_urls(each.picture for each in items)
     return tuple(
         msgspec.structs.replace(each, preview=previews.get(each.picture)) if each.picture else each
         for each in items
@@ -151,7 +151,7 @@ def _codes_of_cases(items: Iterable[CaseSummary]) -> Iterable[str | None]:
     return (code for each in items for code in (each.community, each.grid, each.category, each.lead))
 
 
-def _codes(views: Iterable[OrderView]) -> Iterable[str | None]:
+def _codes_of_orders(views: Iterable[OrderView]) -> Iterable[str | None]:
     for each in views:
         yield from (each.community, each.grid, each.category, each.department, *each.co_handlers)
         yield None if each.ending is None else each.ending.suggested

@@ -14,8 +14,8 @@ from gateway.schemas.fields import QueryFlag, Strict
 routes = Routes("live", "Live changes.")
 
 
-class _Wanted(Strict):
-    """What else than changes a page wants to hear."""
+class _StreamOptions(Strict):
+    """The query parameters of the stream. `overview` also subscribes to the district overview."""
 
     overview = QueryFlag(load_default=False)
 
@@ -24,7 +24,7 @@ class _Wanted(Strict):
     "GET",
     "/changes",
     SIGNED_IN,
-    query=_Wanted,
+    query=_StreamOptions,
     binary=("text/event-stream",),
     problems=("unavailable", "forbidden"),
 )

@@ -28,6 +28,8 @@ Row = dict[str, Any]
 
 
 class _CsvOptions(msgspec.Struct):
+    """The query parameters of a CSV file, in addition to the filters of its list."""
+
     plain_codes: PlainCodes = False
 
 

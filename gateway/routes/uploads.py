@@ -74,10 +74,10 @@ def begin_upload() -> Response:
         metadata=sent,
         kind=values.get("kind", ""),
     )
-    transfer = _with_body(transfer)
+    transfer = _append_initial_body(transfer)
     upload = app_services().transfers.finish(transfer)
     location = f"/uploads/{transfer.transfer_id}"
-    return _with_state(
+    return _add_state_headers(
         answer(_upload_state(transfer, upload), status=201, location=location), transfer, upload
     )
 
@@ -99,7 +99,7 @@ def upload_state(upload_id: UUID) -> Response:
         tus.check_version()
     transfer = app_services().transfers.find(upload_id, owner=principal().subject)
     upload = app_services().transfers.finish(transfer)
-    response = _with_state(answer(_upload_state(transfer, upload)), transfer, upload)
+    response = _add_state_headers(answer(_upload_state(transfer, upload)), transfer, upload)
     response.headers[tus.LENGTH] = str(transfer.length_bytes)
     if transfer.metadata:
         response.headers[tus.METADATA] = transfer.metadata
@@ -125,7 +125,7 @@ def add_piece(upload_id: UUID) -> Response:
     tus.require_content_type()
     transfer = app_services().transfers.find(upload_id, owner=principal().subject)
     transfer = _append_body(transfer, at=tus.integer_header(tus.OFFSET))
-    return _with_state(Response(status=204), transfer, app_services().transfers.finish(transfer))
+    return _add_state_headers(Response(status=204), transfer, app_services().transfers.finish(transfer))
 
 
 @routes.view(
@@ -143,8 +143,8 @@ def give_upload_up(upload_id: UUID) -> Response:
     return Response(status=204)
 
 
-def _with_body(transfer: Transfer) -> Transfer:
-    """Append the body of a creation, if it has one. Raises: UnsupportedMediaType."""
+def _append_initial_body(transfer: Transfer) -> Transfer:
+    """Append the body of the request that creates an upload, if it has one. Raises: UnsupportedMediaType."""
     if not request.content_length and "Transfer-Encoding" not in request.headers:
         return transfer
     tus.require_content_type()
@@ -170,7 +170,7 @@ def _upload_state(transfer: Transfer, upload: Upload | None) -> UploadState:
     )
 
 
-def _with_state(response: Response, transfer: Transfer, upload: Upload | None) -> Response:
+def _add_state_headers(response: Response, transfer: Transfer, upload: Upload | None) -> Response:
     """Add the state of an upload to the headers."""
     response.headers[tus.RESUMABLE] = tus.VERSION
     response.headers[tus.OFFSET] = str(transfer.offset_bytes)

@@ -74,13 +74,14 @@ def build(app: Flask) -> Document:
         complete_operation(spec["paths"][path][method.lower()], operation, schemas=schemas)
     return {
         **spec,
-        "info": _info(),
+        "info": _info_object(),
         "servers": [{"url": "/", "description": "The cell that serves this document."}],
         "components": {"schemas": schemas, **shared_components(CODES)},
     }
 
 
-def _info() -> Document:
+def _info_object() -> Document:
+    """Return the `info` object of the OpenAPI document."""
     return {
         "title": "Qiaotou",
         "version": VERSION,

@@ -11,7 +11,7 @@ from gateway.app_services import send_query
 from gateway.http.refusals import invalid
 
 
-class _Coded(Protocol):
+class _HasCode(Protocol):
     code: str
 
 
@@ -36,7 +36,7 @@ def check_codes(query: Mapping[str, Any]) -> None:
         raise invalid("", dict.fromkeys(wrong, "not_one_of_these"))
 
 
-def _exists(code: str, listing: Query[Iterable[_Coded]]) -> bool:
+def _exists(code: str, listing: Query[Iterable[_HasCode]]) -> bool:
     """Return whether registry lists a code; True while registry is unavailable."""
     try:
         return any(each.code == code for each in send_query(listing, timeout_s=_TIMEOUT_S))

@@ -49,6 +49,8 @@ class Operation(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class _Blueprint(Blueprint):  # type: ignore[misc]
+    """flask-smorest's blueprint, with the gateway's own parser."""
+
     ARGUMENTS_PARSER: ClassVar[Parser] = _parser
 
 
@@ -70,9 +72,9 @@ class Routes:
         finish: Finish | None = None,
         problems: Sequence[str] = (),
     ) -> None:
-        """Declare a route for a query. The fields that are not in the path are parameters.
+        """Declare a route for a query. The query's fields that are not in the path become query parameters.
 
-        `finish` is that of `query_view`.
+        `finish` can add to the service's answer; see `query_view`.
         """
         schema = query_of(message, without={*_PARAMETER.findall(path), *without})
         view = self.view("GET", path, access, answer=message.answer_type(), query=schema, problems=problems)
@@ -95,7 +97,7 @@ class Routes:
     ) -> None:
         """Declare a route for a command. The body has the fields that the gateway does not fill in.
 
-        `makes`, `check`, `work_out` and `location` are those of `command_view`.
+        See `command_view` for the meaning of `makes`, `check`, `work_out` and `location`.
         """
         given = {*_PARAMETER.findall(path), *generated_fields(message, makes)}
         view = self.view(
@@ -163,7 +165,7 @@ class Routes:
             for location, schema in reversed(arguments):
                 function = self.blueprint.arguments(schema, location=location, example=example)(function)
             if arguments:
-                function = _with_arguments(view, arguments, described=function)
+                function = _with_argument_parsing(view, arguments, described=function)
             self.blueprint.add_url_rule(
                 path, view.__name__, function, methods=[method], provide_automatic_options=False
             )
@@ -172,8 +174,13 @@ class Routes:
         return declare
 
 
-def _with_arguments(view: View, arguments: Sequence[tuple[str, ma.Schema]], *, described: View) -> View:
-    """Return a view that parses its own arguments, in fewer steps than the documented `described`."""
+def _with_argument_parsing(
+    view: View, arguments: Sequence[tuple[str, ma.Schema]], *, described: View
+) -> View:
+    """Wrap a view so that its arguments are parsed directly, in fewer steps than flask-smorest takes.
+
+    `described` is the same view with flask-smorest's decorators, whose documentation is copied.
+    """
 
     @wraps(described)
     def run(**path: Any) -> Response:

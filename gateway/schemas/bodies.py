@@ -14,45 +14,49 @@ from gateway.schemas.derived import body_of, nested_struct
 from gateway.schemas.fields import Day, Flag, OneOf, QueryFlag, Strict, Text
 
 
-def _length(least: int, most: int) -> validate.Length:
+def _length_validator(least: int, most: int) -> validate.Length:
     return validate.Length(min=least, max=most, error="length")
 
 
 class _OnDevice(Strict):
+    """A base schema that adds an optional device name to a sign-in."""
+
     device = Text(
         load_default=None,
         allow_none=True,
-        validate=_length(1, 80),
+        validate=_length_validator(1, 80),
         metadata={"description": "A name for this device. Its session lasts 30 days from the last use."},
     )
 
 
 class OwnCredentials(Strict):
-    """A login, its password and, if the account has a second factor, a code of it."""
+    """A login, its password and, if the account has a second factor, a second-factor code."""
 
-    login = Text(required=True, validate=_length(1, 128))
-    password = Text(required=True, load_only=True, validate=_length(1, 1024), metadata={"format": "password"})
+    login = Text(required=True, validate=_length_validator(1, 128))
+    password = Text(
+        required=True, load_only=True, validate=_length_validator(1, 1024), metadata={"format": "password"}
+    )
     code = Text(
         load_only=True,
-        validate=_length(1, 64),
+        validate=_length_validator(1, 64),
         metadata={"description": "Of the authenticator app, or a recovery code."},
     )
 
 
 class Credentials(_OnDevice, OwnCredentials):
-    """A login, its password and, if the account has a second factor, a code of it."""
+    """A login, its password, a second-factor code if the account needs one, and an optional device name."""
 
 
 class ProviderAnswer(_OnDevice):
     """The parameters from the identity provider's redirect, and a second-factor code if one is needed."""
 
-    authorization_code = Text(required=True, load_only=True, validate=_length(1, 4096))
-    state = Text(required=True, load_only=True, validate=_length(1, 256))
+    authorization_code = Text(required=True, load_only=True, validate=_length_validator(1, 4096))
+    state = Text(required=True, load_only=True, validate=_length_validator(1, 256))
     code = Text(
         load_default=None,
         allow_none=True,
         load_only=True,
-        validate=_length(1, 64),
+        validate=_length_validator(1, 64),
         metadata={"description": "Of the authenticator app, or a recovery code."},
     )
 
@@ -60,16 +64,18 @@ class ProviderAnswer(_OnDevice):
 class SecondFactorCode(OwnCredentials):
     """A login and its password, and a code of the new authenticator app."""
 
-    code = Text(required=True, load_only=True, validate=_length(1, 64))
+    code = Text(required=True, load_only=True, validate=_length_validator(1, 64))
 
 
-def _password() -> Text:
-    return Text(required=True, load_only=True, validate=_length(12, 128), metadata={"format": "password"})
-
-
-def _email() -> Text:
+def _password_field() -> Text:
     return Text(
-        validate=validate.And(_length(1, LONGEST_ADDRESS), _is_address),
+        required=True, load_only=True, validate=_length_validator(12, 128), metadata={"format": "password"}
+    )
+
+
+def _email_field() -> Text:
+    return Text(
+        validate=validate.And(_length_validator(1, LONGEST_ADDRESS), _validate_email_address),
         metadata={
             "format": "email",
             "description": "Where the link is sent, if there is a mail server.",
@@ -77,7 +83,7 @@ def _email() -> Text:
     )
 
 
-def _is_address(text: str) -> None:
+def _validate_email_address(text: str) -> None:
     if EMAIL_ADDRESS.fullmatch(text) is None:
         raise ValidationError("no_address")
 
@@ -85,54 +91,56 @@ def _is_address(text: str) -> None:
 class NewAccount(body_of(InviteAccount, without=("command_id", "account_id"))):  # type: ignore[misc]
     """A new account, whose owner will be invited to set a password."""
 
-    email = _email()
+    email = _email_field()
 
 
 class InvitationAddress(Strict):
     """The address for an invitation, and whether to reset a lost second factor too."""
 
-    email = _email()
+    email = _email_field()
     remove_second_factor = Flag()
 
 
 class NewPassword(Strict):
     """The token of an invitation, and a password of 12 to 128 characters."""
 
-    token = Text(required=True, load_only=True, validate=_length(1, 128))
-    password = _password()
+    token = Text(required=True, load_only=True, validate=_length_validator(1, 128))
+    password = _password_field()
 
 
 class PasswordChange(Strict):
     """The current password, and a new one of 12 to 128 characters."""
 
-    current = Text(required=True, load_only=True, validate=_length(1, 1024), metadata={"format": "password"})
-    new = _password()
+    current = Text(
+        required=True, load_only=True, validate=_length_validator(1, 1024), metadata={"format": "password"}
+    )
+    new = _password_field()
 
 
 class CodeRequest(Strict):
     """The phone of a resident."""
 
-    phone = Text(required=True, validate=_length(1, 32), metadata={"description": "Digits alone."})
+    phone = Text(required=True, validate=_length_validator(1, 32), metadata={"description": "Digits alone."})
 
 
 class PhoneNumber(CodeRequest):
     """The phone of a resident who calls, and the name where several people share it."""
 
-    name = Text(load_default=None, allow_none=True, load_only=True, validate=_length(1, 64))
+    name = Text(load_default=None, allow_none=True, load_only=True, validate=_length_validator(1, 64))
 
 
 class PersonSearch(Strict):
     """The search term for a person: a name, a phone or an identity number."""
 
-    name = Text(load_only=True, validate=_length(2, 64))
-    phone = Text(load_only=True, validate=_length(1, 32))
-    id_number = Text(load_only=True, validate=_length(1, 32))
+    name = Text(load_only=True, validate=_length_validator(2, 64))
+    phone = Text(load_only=True, validate=_length_validator(1, 32))
+    id_number = Text(load_only=True, validate=_length_validator(1, 32))
 
 
 class HomeSearch(Strict):
     """A part of an address, such as `1号楼101`."""
 
-    address = Text(required=True, load_only=True, validate=_length(1, 64))
+    address = Text(required=True, load_only=True, validate=_length_validator(1, 64))
 
 
 class OneTimeCode(Strict):
@@ -157,7 +165,7 @@ class CodeSignIn(OneTimeCode, _OnDevice):
         load_default=None,
         allow_none=True,
         load_only=True,
-        validate=_length(4, 4),
+        validate=_length_validator(4, 4),
         metadata={"description": "The last four characters of the identity number; needed to vote."},
     )
 
@@ -169,7 +177,7 @@ class UploadForm(Strict):
 
 
 class ImportForm(Strict):
-    """The kind of the rows, whether the file is only checked, and whether it corrects persons on record."""
+    """The options of an import: the kind of rows, a dry run, and whether to correct persons on record."""
 
     kind = OneOf(ImportKind, required=True)
     dry_run = QueryFlag(load_default=False)
@@ -206,7 +214,7 @@ class HandOut(Strict):
 
     reason = Text(
         required=True,
-        validate=_length(1, 400),
+        validate=_length_validator(1, 400),
         metadata={"description": "5 to 200 characters; it stays on record.", **length(5, 200)},
     )
 
@@ -218,7 +226,7 @@ class Reveal(HandOut):
         OneOf(Revealable),
         required=True,
         data_key="fields",
-        validate=_length(1, len(Revealable)),
+        validate=_length_validator(1, len(Revealable)),
         post_load=tuple,
     )
 
@@ -230,7 +238,7 @@ class Supposition(Strict):
 
 
 class _Agenda(Strict):
-    """An agenda without ids, which the gateway makes, and the counts before the assembly."""
+    """An assembly's agenda and the counts known beforehand. The gateway generates the points' ids."""
 
     counts = nested_struct(
         Counts,
@@ -245,7 +253,7 @@ class _Agenda(Strict):
     agenda = fields.List(
         fields.Nested(body_of(Point, without=("point_id",), name="AgendaPoint")),
         required=True,
-        validate=_length(1, 20),
+        validate=_length_validator(1, 20),
     )
 
 

@@ -16,7 +16,10 @@ _RESULT = ("result_id", "result_sha256")
 
 
 class _HandedIn(Strict):
-    """A body with a statement or a result, inline or by id and hash. Both are optional unless `needed`."""
+    """A body with a statement or a result, given either inline or by id and hash.
+
+    If `needed` is False, the body may have neither.
+    """
 
     NAMES: ClassVar[tuple[str, ...]]
     CONTENT: ClassVar[tuple[str, ...]]
@@ -39,7 +42,7 @@ def _text_field() -> Text:
     return Text(metadata={"description": description, **length(1, LONGEST_TEXT)})
 
 
-def _sha256() -> Text:
+def _sha256_field() -> Text:
     return Text(validate=validate.Regexp("^[0-9a-f]{64}$", error="not_a_sha256"))
 
 
@@ -49,7 +52,7 @@ class _Statement(_HandedIn):
 
     text = _text_field()
     statement_id = fields.UUID()
-    statement_sha256 = _sha256()
+    statement_sha256 = _sha256_field()
 
 
 class _ReturnStatement(_Statement):
@@ -68,7 +71,7 @@ class _Result(_HandedIn):
     contact = nested_struct(ContactRecord)
     evidence = evidence()
     result_id = fields.UUID()
-    result_sha256 = _sha256()
+    result_sha256 = _sha256_field()
 
 
 Completion = body_of(CompleteOrder, without=(*_NEVER_SENT, *_RESULT), base=_Result, name="Completion")

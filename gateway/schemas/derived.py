@@ -83,20 +83,24 @@ def fields_of(message: type[msgspec.Struct]) -> tuple[inspect.Field, ...]:
 
 def is_evidence(field: inspect.Field) -> bool:
     """Return whether a field holds references to uploads."""
-    return isinstance(field.type, inspect.VarTupleType) and _is_evidence(field.type)
+    return isinstance(field.type, inspect.VarTupleType) and _is_evidence_tuple(field.type)
 
 
-def _is_evidence(type_: inspect.VarTupleType) -> bool:
+def _is_evidence_tuple(type_: inspect.VarTupleType) -> bool:
     return isinstance(type_.item_type, inspect.StructType) and type_.item_type.cls is Evidence
 
 
 def _schema_fields(
     message: type[msgspec.Struct], without: Collection[str], **options: Any
 ) -> dict[str, fields.Field[Any]]:
-    return {each.name: _field(each, **options) for each in fields_of(message) if each.name not in without}
+    return {
+        each.name: _to_schema_field(each, **options)
+        for each in fields_of(message)
+        if each.name not in without
+    }
 
 
-def _field(field: inspect.Field, *, in_query: bool, nullable: bool) -> fields.Field[Any]:
+def _to_schema_field(field: inspect.Field, *, in_query: bool, nullable: bool) -> fields.Field[Any]:
     if is_evidence(field):
         return evidence()
     options: dict[str, Any] = {"required": field.required}
@@ -143,7 +147,9 @@ def _field_class(
     match type_:
         case inspect.StrType():
             return Text, {
-                "validate": _length(keywords.get("minLength"), keywords.get("maxLength"), error="length")
+                "validate": _length_validator(
+                    keywords.get("minLength"), keywords.get("maxLength"), error="length"
+                )
             }
         case inspect.IntType(ge=low, le=high) | inspect.FloatType(ge=low, le=high):
             limits = validate.Range(
@@ -156,7 +162,9 @@ def _field_class(
             return OneOf, {"values": values}
         case inspect.VarTupleType(item_type=item):
             least = keywords.get("minItems")
-            number = _length(least, keywords.get("maxItems"), error="too_many" if least is None else "length")
+            number = _length_validator(
+                least, keywords.get("maxItems"), error="too_many" if least is None else "length"
+            )
             return fields.List, {
                 "cls_or_instance": _field_for_type(item),
                 "validate": number,
@@ -171,13 +179,13 @@ def nested_struct(
     cls: type[msgspec.Struct], schema: type[ma.Schema] | None = None, **options: Any
 ) -> fields.Nested:
     """Return a field for an object that is converted to a struct of the contracts."""
-    return fields.Nested(schema or _schema_of(cls), post_load=lambda sent: cls(**sent), **options)
+    return fields.Nested(schema or _schema_for_struct(cls), post_load=lambda sent: cls(**sent), **options)
 
 
 @cache
-def _schema_of(cls: type[msgspec.Struct]) -> type[ma.Schema]:
+def _schema_for_struct(cls: type[msgspec.Struct]) -> type[ma.Schema]:
     return Position if cls is Point else body_of(cls, name=_SCHEMA_NAMES.get(cls.__name__, ""))
 
 
-def _length(least: int | None, most: int | None, *, error: str) -> validate.Length | None:
+def _length_validator(least: int | None, most: int | None, *, error: str) -> validate.Length | None:
     return None if least is None and most is None else validate.Length(min=least, max=most, error=error)

@@ -43,7 +43,7 @@ class Saved(Strict):
     )
 
     @ma.validates_schema(skip_on_field_errors=True)
-    def _parameters_of_the_list(self, data: Mapping[str, Any], **_options: Any) -> None:
+    def _validate_list_parameters(self, data: Mapping[str, Any], **_options: Any) -> None:
         wrong: dict[str, Any] = _SCHEMAS[data["list"]]().validate(data["parameters"])
         wrong |= {name: ["not_kept"] for name in _NOT_SAVED if name in data["parameters"]}
         if wrong:

@@ -76,6 +76,7 @@ class PacedSocket(socket.socket):
             left = left[self.send(left, flags) :]
 
     def _transfer(self, transfer: Callable[[Any, int], Any], what: Any, flags: int) -> Any:
+        """Send or receive, first without blocking and then within the time budget."""
         if self.gettimeout() is None:
             # Most often there is no need to wait.
             with suppress(BlockingIOError):
@@ -85,6 +86,7 @@ class PacedSocket(socket.socket):
 
     @contextmanager
     def _waiting(self) -> Iterator[None]:
+        """Limit a blocking call to the remaining time budget, and deduct the time that it takes."""
         timeout, started = self.gettimeout(), time.monotonic()
         self.settimeout(self._left if timeout is None else min(timeout, self._left))
         try:
@@ -97,4 +99,5 @@ class PacedSocket(socket.socket):
             self.settimeout(timeout)
 
     def _restore(self, amount: int) -> None:
+        """Add to the time budget the time that `amount` bytes take at the minimum rate."""
         self._left = min(self._most, self._left + amount / PACE_BYTES_PER_S)

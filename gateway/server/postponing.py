@@ -15,7 +15,10 @@ _threads = BoundedSemaphore(_MOST_ON_THREADS)
 
 @contextmanager
 def waiting_thread(*, wanted: bool) -> Iterator[bool]:
-    """Yield whether the current request may keep its thread while it waits; only if `wanted`."""
+    """Try to reserve a long-polling slot for the block, and yield whether that succeeded.
+
+    A request with a slot may keep its thread while it waits. No slot is reserved unless `wanted` is true.
+    """
     may_wait = wanted and _threads.acquire(blocking=False)
     try:
         yield may_wait
@@ -32,10 +35,11 @@ def can_postpone() -> bool:
 
 def postponed() -> Response:
     """Return a response that sends nothing: the worker calls the application again later."""
-    return Response(_postponing(request.environ["gunicorn.socket"]))
+    return Response(_postponing_body(request.environ["gunicorn.socket"]))
 
 
-def _postponing(client: object) -> Iterator[bytes]:
+def _postponing_body(client: object) -> Iterator[bytes]:
+    """Return a response body that marks the request as postponed instead of sending data."""
     client.is_postponed = True  # type: ignore[attr-defined]
     # gunicorn treats this as a closed connection: it sends nothing.
     raise OSError(errno.EPIPE, "postponed")

@@ -36,7 +36,7 @@ class GunicornCollector(Collector):
 
     def collect(self) -> Iterator[Metric]:
         """Yield both sums. The time of ended workers is part of the master's reaped time."""
-        processes = self._processes()
+        processes = self._read_master_and_workers()
         if self._master not in processes:
             return
         ticks = processes[self._master].reaped + sum(each.own for each in processes.values())
@@ -49,16 +49,16 @@ class GunicornCollector(Collector):
         memory.add_metric([], sum(each.pages for each in processes.values()) * self._page_bytes)
         yield memory
 
-    def _processes(self) -> dict[int, _Process]:
+    def _read_master_and_workers(self) -> dict[int, _Process]:
         found = {}
         for entry in self._proc.glob("[0-9]*"):
-            process = _read(entry)
+            process = _read_process_stat(entry)
             if process is not None and self._master in (int(entry.name), process.parent):
                 found[int(entry.name)] = process
         return found
 
 
-def _read(entry: Path) -> _Process | None:
+def _read_process_stat(entry: Path) -> _Process | None:
     try:
         fields = (entry / "stat").read_text().rpartition(")")[2].split()
     except OSError:

@@ -118,6 +118,7 @@ class Worker(BaseWorker):  # type: ignore[misc]
                 self._register(Connection(self.cfg, accepted, client, ready.getsockname()))
 
     def _register(self, connection: Connection) -> None:
+        """Start polling a new connection, with a deadline for the head of its first request."""
         connection.on_ready = self._receive
         connection.deadline = time.monotonic() + HEAD_S
         self._connections.add(connection)
@@ -150,6 +151,7 @@ class Worker(BaseWorker):  # type: ignore[misc]
         self._wait(connection)
 
     def _wait(self, connection: Connection, event: int = _READABLE) -> None:
+        """Hand a connection back to the poller until `event` occurs. Does not block."""
         self._waiting[connection.descriptor] = connection
         self._poller.modify(connection.descriptor, event)
 
@@ -255,6 +257,7 @@ class Worker(BaseWorker):  # type: ignore[misc]
         self._wait(connection)
 
     def _drain(self, connection: Connection) -> None:
+        """Discard incoming data; close the connection at its end, at its deadline or after too much data."""
         chunk = connection.receive()
         connection.drained_bytes += len(chunk or b"")
         if chunk == b"" or connection.is_overdue() or connection.drained_bytes > _MAX_DRAINED_BYTES:

@@ -39,7 +39,7 @@ def figures(_words: Words, month: str = "", scope: str = "", cut_on: str = "") -
         "scope": chosen,
         "scopes": _SCOPES,
         "groups": [
-            (group.group, _rates(group.figures))
+            (group.group, _formatted_rates(group.figures))
             for group in send_query(GetFigures(scope=chosen, since=first, until=until, cut_on=cut)).groups
         ],
         "least": _LEAST,
@@ -51,7 +51,7 @@ def _first_group_figures(found: Figures) -> tuple[FigureView, ...]:
     return next((group.figures for group in found.groups), ())
 
 
-def _rates(found: tuple[FigureView, ...]) -> list[tuple[FigureView, str | None]]:
+def _formatted_rates(found: tuple[FigureView, ...]) -> list[tuple[FigureView, str | None]]:
     known = {each.figure: each for each in found}
     return [(known[name], format_figure(known[name])) for name in _RATES if name in known]
 
@@ -68,7 +68,10 @@ def _monthly_rates(today: date) -> list[tuple[date, list[tuple[FigureView, str |
         ),
         months,
     )
-    rates = [(first, _rates(_first_group_figures(each))) for first, each in zip(months, found, strict=True)]
+    rates = [
+        (first, _formatted_rates(_first_group_figures(each)))
+        for first, each in zip(months, found, strict=True)
+    ]
     while len(rates) > 1 and not any(figure.denominator for figure, _ in rates[-1][1]):
         rates.pop()
     return rates

@@ -46,7 +46,7 @@ def data(_words: Words) -> dict[str, Any]:
 def feed() -> Response:
     """Return the newest topics, hearings, assemblies and votes."""
     base = f"{public_url().rstrip('/')}{pages.ADDRESS}"
-    entries = _entries()
+    entries = _newest_feed_entries()
     root = Element("feed", xmlns=_ATOM)
     _add_text_elements(
         root,
@@ -73,7 +73,7 @@ def feed() -> Response:
     return response
 
 
-def _entries() -> list[Entry]:
+def _newest_feed_entries() -> list[Entry]:
     found = [
         *(
             (each.raised_at, "topic", each.title, f"/topics/{each.topic_id}")

@@ -48,7 +48,7 @@ def page(path: str, template: str, *, asks: tuple[str, ...] = ()) -> Callable[[V
             if any(len(argument) > _LONGEST for argument in given.values()):
                 raise NotFound
             words = _request_words()
-            make = partial(_render, template, view, words, parts, given)
+            make = partial(_render_page, template, view, words, parts, given)
             key = (f"{request.path}?{urlencode(given)}", _language_cache_key(words))
             return as_page(app_services().pages.get(key, make), words)
 
@@ -74,7 +74,7 @@ def as_page(html: str, words: Words, *, status: int = HTTPStatus.OK) -> Response
     return response
 
 
-def _render(template: str, view: View, words: Words, parts: Given, given: Given) -> str:
+def _render_page(template: str, view: View, words: Words, parts: Given, given: Given) -> str:
     return render_template(template, **_template_globals(words), **view(words, **parts, **given))
 
 
@@ -95,6 +95,7 @@ def _template_globals(words: Words) -> dict[str, Any]:
 
 
 def _request_words() -> Words:
+    """Return the translations for the request's language: `?lang=`, or else the browser's preference."""
     language = request.args.get("lang")
     return Words(chinese=language == "zh" if language in _LANGUAGES else wants_chinese())
 
@@ -134,12 +135,14 @@ def moment(words: Words, at: datetime) -> str:
 
 
 def _style() -> Response:
+    """Serve the site's style sheet."""
     response = Response("".join(path.read_text(encoding="utf-8") for path in _STYLE), content_type="text/css")
     response.headers["Cache-Control"] = "public, max-age=3600"
     return response
 
 
 def _nowhere(rest: str) -> Response:  # noqa: ARG001 - any other address
+    """Refuse any path that matches no page. Raises: NotFound."""
     raise NotFound
 
 

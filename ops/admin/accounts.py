@@ -34,7 +34,7 @@ class AccountAdmin:
         """Return the accounts of staff by login. Raises: OperatorError."""
         found: list[StaffAccount] = []
         query = ListAccounts(role=role, place=place, closed=closed, limit=staff_queries.MOST)
-        with self._registry() as database:
+        with self._open_registry_database() as database:
             while True:
                 page = staff_queries.list_accounts(database, AT_THE_MACHINE, query)
                 found += page.items
@@ -51,13 +51,13 @@ class AccountAdmin:
             display_name=name,
             appointments=(appointment,),
         )
-        with self._registry() as database:
+        with self._open_registry_database() as database:
             _run_in_transaction(database, lambda uow: staff_handlers.invite(command, uow))
             return self._issue_invitation(database, command.account_id)
 
     def reset_password(self, login: str, *, remove_second_factor: bool) -> InvitationIssued:
         """Revoke an account's password and sessions; return a new invitation. Raises: OperatorError."""
-        with self._registry() as database:
+        with self._open_registry_database() as database:
             account_id = _find_account_id(database, login)
             issued = self._issue_invitation(database, account_id, remove_second_factor=remove_second_factor)
         self._end_sessions(account_id, SqlSessions.revoke_staff)
@@ -65,7 +65,7 @@ class AccountAdmin:
 
     def close(self, login: str, *, successor: str | None, unattended: bool) -> StaffAccount:
         """Close an account, and end its sessions. Raises: OperatorError."""
-        with self._registry() as database:
+        with self._open_registry_database() as database:
             command = CloseAccount(
                 command_id=uuid7(),
                 account_id=_find_account_id(database, login),
@@ -88,7 +88,7 @@ class AccountAdmin:
         return invitations.issue(database, context_of_operator(), query)
 
     def _update_sessions(self, account: StaffAccount) -> None:
-        with self._sessions() as sessions:
+        with self._open_session_repository() as sessions:
             sessions.appoint(
                 str(account.account_id),
                 display_name=account.display_name,
@@ -96,17 +96,17 @@ class AccountAdmin:
             )
 
     def _end_sessions(self, account_id: UUID, end: Callable[[SqlSessions, str], None]) -> None:
-        with self._sessions() as sessions:
+        with self._open_session_repository() as sessions:
             end(sessions, str(account_id))
         time.sleep(CACHED_S)
 
     @contextmanager
-    def _registry(self) -> Iterator[Database]:
+    def _open_registry_database(self) -> Iterator[Database]:
         with service_database(self._databases, "registry") as database:
             yield database
 
     @contextmanager
-    def _sessions(self) -> Iterator[SqlSessions]:
+    def _open_session_repository(self) -> Iterator[SqlSessions]:
         with service_database(self._databases, "gateway") as database:
             yield SqlSessions(database)
 
@@ -120,7 +120,7 @@ def appointment(
     first_day: date | None,
     last_day: date | None,
 ) -> Appointment:
-    """Return an appointment; the code of a grid begins with that of its community."""
+    """Build an appointment. If only a grid is given, the community is taken from the grid's code."""
     return Appointment(
         roles=roles,
         community=community or (None if grid is None else grid.partition("-")[0]),

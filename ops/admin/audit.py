@@ -46,7 +46,9 @@ class AuditEntry(msgspec.Struct, frozen=True, kw_only=True):
         return not self.fault
 
 
-class _Head(msgspec.Struct):
+class _HeadLogLine(msgspec.Struct):
+    """A line of registry's log that records the latest hash of the audit chain."""
+
     event: str
     hash: str
     epoch: int
@@ -79,7 +81,9 @@ def logged_heads(connection: psycopg.Connection, folder: Path) -> list[str]:
     epoch = row[0] if row else 1
     files = {path for pattern in _LOGS for path in folder.glob(pattern)}
     found = (
-        msgspec.json.decode(line, type=_Head) for path in sorted(files) for line in _head_log_lines(path)
+        msgspec.json.decode(line, type=_HeadLogLine)
+        for path in sorted(files)
+        for line in _head_log_lines(path)
     )
     return list(dict.fromkeys(each.hash for each in found if each.epoch == epoch))
 

@@ -36,7 +36,7 @@ class CellCalendar:
             return all_years(connection)
 
     def missing(self) -> list[int]:
-        """Return the years that are needed now and not published: this one, and the next from December on."""
+        """Return the unpublished years among the current year and, from December on, the next year."""
         with self._database(OWNER) as database, database.reading() as connection:
             settled = {each.year for each in all_years(connection) if not each.provisional}
             now = cell_now(connection).astimezone(OFFICE_HOURS.zone)
@@ -49,7 +49,7 @@ class CellCalendar:
         found = {}
         for service in FOLLOWERS:
             with self._database(service) as database, database.reading() as connection:
-                held = _versions(connection)
+                held = _read_year_versions(connection)
             if late := sorted(year for year in published if held.get(year) != published[year]):
                 found[service] = late
         return found
@@ -67,5 +67,5 @@ class CellCalendar:
             database.close()
 
 
-def _versions(connection: Connection) -> dict[int, str]:
+def _read_year_versions(connection: Connection) -> dict[int, str]:
     return {row.year: row.version for row in connection.execute(_VERSIONS)}

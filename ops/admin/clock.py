@@ -72,8 +72,9 @@ class CellClock:
         return self._move(lambda _: REAL_TIME, backwards=backwards, within_s=within_s)
 
     def _move(
-        self, wanted: Callable[[Connections], timedelta], *, within_s: float, backwards: bool = False
+        self, new_offset: Callable[[Connections], timedelta], *, within_s: float, backwards: bool = False
     ) -> Reading:
+        """Set every database's clock offset to the result of `new_offset`, once the cell is idle."""
         if self._mode not in clock.MOVABLE_MODES:
             raise OperatorError(
                 f"The clock of a {self._mode} cell cannot be moved: it always shows real time. Only demo "
@@ -81,8 +82,8 @@ class CellClock:
             )
         with self._when_idle(within_s) as databases:
             with _transactions(databases) as connections:
-                ahead = wanted(connections)
-                if not backwards and ahead < max(_offsets(connections).values()):
+                ahead = new_offset(connections)
+                if not backwards and ahead < max(_read_offsets(connections).values()):
                     raise OperatorError("That would turn the clock back. Add --backwards if you mean it.")
                 for each in connections.values():
                     clock.set_offset(each, ahead, mode=self._mode)
@@ -96,6 +97,7 @@ class CellClock:
 
     @contextmanager
     def _when_idle(self, within_s: float) -> Iterator[dict[str, Database]]:
+        """Wait until the cell is idle, then yield its databases by service."""
         if self._kept is not None:
             traffic, databases = self._kept
             traffic.drain(within_s=within_s)
@@ -132,7 +134,7 @@ def _transactions(databases: dict[str, Database]) -> Iterator[Connections]:
 
 
 def _read_clock(connections: Connections) -> Reading:
-    offsets = _offsets(connections)
+    offsets = _read_offsets(connections)
     if len(set(offsets.values())) > 1:
         told = ", ".join(f"{service} {ahead}" for service, ahead in offsets.items())
         raise OperatorError(
@@ -142,7 +144,7 @@ def _read_clock(connections: Connections) -> Reading:
     return Reading(clock.cell_now(connections[service]), ahead)
 
 
-def _offsets(connections: Connections) -> dict[str, timedelta]:
+def _read_offsets(connections: Connections) -> dict[str, timedelta]:
     return {service: clock.offset(each) for service, each in connections.items()}
 
 

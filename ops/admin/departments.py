@@ -24,7 +24,10 @@ _REFERENCE_S = 30
 
 
 class DepartmentStatus(msgspec.Struct, frozen=True, kw_only=True):
-    """A department as `list` shows it; `waiting` is None where it has no queue."""
+    """A row of `./qiaotou department list`.
+
+    `waiting` is the number of messages in the department's queue, or None if it has no queue.
+    """
 
     code: str
     name_zh: str
@@ -57,7 +60,7 @@ class DepartmentAdmin:
                 code=each.code,
                 name_zh=each.name_zh,
                 name_en=each.name_en,
-                state=_state(each.code, removed),
+                state=_state_label(each.code, removed),
                 waiting=None if (queue := states[each.code]) is None else queue.messages,
                 consumers=0 if queue is None else queue.consumers,
             )
@@ -94,7 +97,7 @@ class DepartmentAdmin:
                 time.sleep(CACHED_S)
 
     def remove(self, code: str, *, drop_queue: bool) -> int:
-        """Revoke all access of a department; return how many messages its queue keeps.
+        """Revoke all access of a department; return the number of messages left in its queue.
 
         Raises: OperatorError.
         """
@@ -113,6 +116,7 @@ class DepartmentAdmin:
                 return DepartmentQueues(servers.broker.url("operator")).remove(code, drop=drop_queue)
 
     def _seed(self, servers: Servers) -> None:
+        """Load the reference data into registry, and wait until every service has received it."""
         seed(self._cell, servers, mode=self._cell.mode)
         wait_for_reference_data(servers.databases, seconds=_REFERENCE_S)
 
@@ -122,7 +126,7 @@ def is_built_in(code: str) -> bool:
     return code in department_codes()
 
 
-def _state(code: str, removed: tuple[str, ...]) -> str:
+def _state_label(code: str, removed: tuple[str, ...]) -> str:
     if code in removed:
         return "removed"
     return "of the district" if is_built_in(code) else "added"

@@ -38,7 +38,7 @@ _SLOW_OUTBOX_S = 10
 
 
 class Finding(msgspec.Struct, frozen=True):
-    """The result of one check, with advice if it is not good."""
+    """The result of one check, with advice if the check found a problem."""
 
     verdict: str
     about: str
@@ -49,12 +49,12 @@ def examine_machine(folder: Path) -> list[Finding]:
     """Check the machine before a cell is started in this folder."""
     there = next(each for each in folder.absolute().parents if each.exists())
     cell = Finding(GOOD, "cell", f"there is none in {folder}; ./qiaotou up starts one")
-    return [_check_python(), _check_free_space([there]), _check_memory(), _packages(), cell]
+    return [_check_python(), _check_free_space([there]), _check_memory(), _check_packages(), cell]
 
 
 def examine(cell: Cell) -> list[Finding]:
     """Check the machine and, as far as possible, the cell."""
-    found = [_check_python(), check_disk(cell), _check_memory(), _packages()]
+    found = [_check_python(), check_disk(cell), _check_memory(), _check_packages()]
     running = Supervisor(cell).is_running()
     found.extend(_check_running_cell(cell) if running else _check_stopped_cell(cell))
     return found
@@ -96,7 +96,7 @@ def _check_memory() -> Finding:
     return Finding(verdict, "memory", f"{free:.1f} GiB available; a cell needs about 1 GiB")
 
 
-def _packages() -> Finding:
+def _check_packages() -> Finding:
     if absent := debian.missing(broker=True):
         text = f"not installed: {', '.join(absent)}; ./qiaotou up installs them where it may"
         return Finding(WARN, "packages", text)
@@ -135,7 +135,9 @@ def _check_running_cell(cell: Cell) -> Iterator[Finding]:
             yield Finding(BAD, each.name, advice)
     yield _run_check("broker users", lambda: _check_broker_users(servers))
     yield _run_check("dead letters", lambda: check_dead_letters(unhandled_messages_of(cell).dead()))
-    yield _run_check("identity provider", lambda: check_identity_provider(_environment(cell, "gateway")))
+    yield _run_check(
+        "identity provider", lambda: check_identity_provider(_process_environment(cell, "gateway"))
+    )
     if any(each.name == "postgres" and each.state != OK for each in found):
         yield Finding(WARN, "other checks", "need the database; run ./qiaotou doctor again once it responds")
         return
@@ -145,9 +147,9 @@ def _check_running_cell(cell: Cell) -> Iterator[Finding]:
         yield _run_check(f"{service} lag", lambda service=service: _check_lag(servers, service))  # type: ignore[misc]
 
 
-def _run_check(about: str, look: Callable[[], Finding]) -> Finding:
+def _run_check(about: str, check: Callable[[], Finding]) -> Finding:
     try:
-        return look()
+        return check()
     except (OperatorError, psycopg.OperationalError) as error:
         return Finding(BAD, about, str(error).strip())
 
@@ -159,7 +161,7 @@ def _check_broker_users(servers: Servers) -> Finding:
 
 def check_delivery(cell: Cell, servers: Servers) -> Finding:
     """Check that codes and invitations can be sent, and whether recent ones were."""
-    environ = _environment(cell, "registry")
+    environ = _process_environment(cell, "registry")
     about, settings = "messages to people", settings_of(environ)
     missing = [
         name for name, given in (("text messages", settings.sms), ("e-mail", settings.email)) if not given
@@ -182,7 +184,7 @@ def check_identity_provider(environ: Mapping[str, str]) -> Finding:
     return Finding(GOOD, about, f"{settings.issuer} answers")
 
 
-def _environment(cell: Cell, process: str) -> dict[str, str]:
+def _process_environment(cell: Cell, process: str) -> dict[str, str]:
     return environment_of(Supervisor(cell).processes()[process].pid)
 
 

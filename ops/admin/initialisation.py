@@ -95,6 +95,7 @@ class Initialisation:
 
     @contextmanager
     def _database_running(self, servers: Servers) -> Iterator[None]:
+        """Run the cell's private PostgreSQL server, if it has one, for the duration of the block."""
         if servers.postgres is None:
             yield
             return
@@ -110,7 +111,7 @@ class Initialisation:
 
 
 def _create_secrets(cell: Cell, servers: Servers) -> None:
-    """Create every secret that the cell will use, so that the copy is complete."""
+    """Create every secret that the cell will use, so that the backup copy of its keys is complete."""
     definitions.of_cell(cell, DepartmentList(cell).codes())
     applications(cell, servers, mode=mode.PRODUCTION)
 

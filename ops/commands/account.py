@@ -45,7 +45,9 @@ def list_(admin: AccountAdmin, role: str | None, place: str | None, *, closed: b
     if as_json:
         click.echo(json.dumps(msgspec.to_builtins(found), ensure_ascii=False))
         return
-    Display().table(f"{len(found)} accounts", ("login", "name", "state", "roles", "place"), _rows(found))
+    Display().table(
+        f"{len(found)} accounts", ("login", "name", "state", "roles", "place"), _account_table_rows(found)
+    )
 
 
 @commands.command()
@@ -102,7 +104,7 @@ def close(admin: AccountAdmin, login: str, successor: str | None, *, unattended:
     click.echo(f"{login} is closed." if successor is None else f"{login} is closed; {successor} takes over.")
 
 
-def _rows(found: list[StaffAccount]) -> list[tuple[str, ...]]:
+def _account_table_rows(found: list[StaffAccount]) -> list[tuple[str, ...]]:
     return [
         (
             each.login,

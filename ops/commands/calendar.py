@@ -118,12 +118,12 @@ def _month_row(year: Year, month: int) -> tuple[str, ...]:
         f"{days[0]:%b}",
         "".join(_SIGNS[calendar.works(day), is_weekend(day)] for day in days),
         str(working_days_between(days[0], days[-1], calendar)),
-        _day_numbers(year.holidays, month),
-        _day_numbers(year.working_weekends, month),
+        _format_days_in_month(year.holidays, month),
+        _format_days_in_month(year.working_weekends, month),
     )
 
 
-def _day_numbers(days: Iterable[date], month: int) -> str:
+def _format_days_in_month(days: Iterable[date], month: int) -> str:
     return " ".join(str(day.day) for day in days if day.month == month)
 
 

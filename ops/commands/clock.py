@@ -66,7 +66,7 @@ def commands(context: click.Context, folder: Path) -> None:
 @click.pass_obj
 def show(clock: CellClock, *, as_json: bool) -> None:
     """Show the time of the cell, and its distance from real time."""
-    _print(clock.read(), as_json=as_json)
+    _print_reading(clock.read(), as_json=as_json)
 
 
 @commands.command()
@@ -74,7 +74,7 @@ def show(clock: CellClock, *, as_json: bool) -> None:
 @click.pass_obj
 def advance(clock: CellClock, by: timedelta) -> None:
     """Move the clock forward by BY, e.g. 3d, 12h or 90min, once the cell is idle."""
-    _print(clock.advance(by))
+    _print_reading(clock.advance(by))
 
 
 @commands.command("set")
@@ -83,19 +83,21 @@ def advance(clock: CellClock, by: timedelta) -> None:
 @click.pass_obj
 def set_(clock: CellClock, at: datetime | None, *, backwards: bool) -> None:
     """Set the clock to AT, e.g. 2012-06-18T09:00+08:00, or back to real time (now), once the cell is idle."""
-    _print(clock.reset(backwards=backwards) if at is None else clock.set(at, backwards=backwards))
+    _print_reading(clock.reset(backwards=backwards) if at is None else clock.set(at, backwards=backwards))
 
 
-def _print(reading: Reading, *, as_json: bool = False) -> None:
+def _print_reading(reading: Reading, *, as_json: bool = False) -> None:
     shown = reading.now.astimezone(SHANGHAI).isoformat(timespec="seconds")
     if as_json:
         click.echo(json.dumps({"now": shown, "ahead_s": reading.ahead.total_seconds()}))
         return
     words = (
-        "real time" if not reading.ahead else f"{abs(reading.ahead)} {_direction(reading.ahead)} real time"
+        "real time"
+        if not reading.ahead
+        else f"{abs(reading.ahead)} {_ahead_or_behind(reading.ahead)} real time"
     )
     click.echo(f"{shown}  {words}")
 
 
-def _direction(ahead: timedelta) -> str:
+def _ahead_or_behind(ahead: timedelta) -> str:
     return "ahead of" if ahead > timedelta() else "behind"

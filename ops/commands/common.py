@@ -15,7 +15,7 @@ F = TypeVar("F", bound=Callable[..., Any])
 
 
 def cell_option(function: F) -> F:
-    """Add `--cell` to a command, which gets it as `folder`."""
+    """Add the option `--cell` to a command, which receives the value as `folder`."""
     return click.option(
         "--cell",
         "folder",

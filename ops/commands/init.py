@@ -67,6 +67,7 @@ def _is_interactive() -> bool:
 
 
 def _prompt(question: str, option: str, *, usual: str | None = None) -> str:
+    """Prompt for a value. Without a terminal, raise an OperatorError that names `option`."""
     if not _is_interactive():
         raise OperatorError(f"{question}: name it with {option}.")
     return str(click.prompt(question, default=usual))

@@ -57,7 +57,7 @@ def import_(
     if as_json:
         click.echo(json.dumps(msgspec.to_builtins(view), ensure_ascii=False))
     else:
-        _show(display, view, result)
+        _print_import_result(display, view, result)
     sys.exit(0 if view.state is ImportState.DONE else 1)
 
 
@@ -70,7 +70,7 @@ def sample_(path: Path, kind: str) -> None:
     click.echo(f"{path} has the headings, and a second sheet that explains them.")
 
 
-def _show(display: Display, view: ImportView, result: Path | None) -> None:
+def _print_import_result(display: Display, view: ImportView, result: Path | None) -> None:
     columns = [(each.heading, each.read_as or "not used") for each in view.columns]
     display.table("Columns", ("heading", "read as"), columns)
     for each in view.faults[:_MOST_SHOWN]:

@@ -83,7 +83,7 @@ def restore(
     cell, display = Cell(folder), Display()
     if after_database:
         with cell.locked("cell"):
-            _show_rolled_back(cell_restore.finish_external_restore(cell, display), display)
+            _show_rollback_result(cell_restore.finish_external_restore(cell, display), display)
         return
     if keys_file is None:
         raise OperatorError("Name the backup and its keys: ./qiaotou restore OUT --keys FILE.")
@@ -94,7 +94,7 @@ def restore(
         return
     if replace:
         # Before anything is deleted.
-        _refuse_collateral_deletion(cell, out, keys_file)
+        _check_outside_data_folders(cell, out, keys_file)
         cell_restore.check_backup(cell, out, keys_file)
         if not yes:
             click.confirm(f"All data in {cell.folder} will be deleted. Continue?", abort=True)
@@ -107,7 +107,7 @@ def restore(
             period_keys.restore_from(cell, left)
         restored = cell_restore.Restore(Cell(folder), display).run(out, keys_file)
     _show_manifest(restored.manifest, display)
-    _show_rolled_back(restored.rolled_back, display)
+    _show_rollback_result(restored.rolled_back, display)
     if restored.without_file:
         display.error(f"{restored.without_file} uploads have no file: the backup does not contain them.")
     display.print("Start the cell with ./qiaotou up.")
@@ -122,7 +122,8 @@ def _copy_secrets(cell: Cell, keys_file: Path | None, display: Display) -> None:
     display.print(f"{keys_file} holds the secrets of {cell.folder}. Keep it in another place.")
 
 
-def _refuse_collateral_deletion(cell: Cell, *paths: Path) -> None:
+def _check_outside_data_folders(cell: Cell, *paths: Path) -> None:
+    """Check that `--replace` would not delete any of these paths. Raises: OperatorError."""
     for path in paths:
         if any(path.resolve().is_relative_to(each.resolve()) for each in data_folders(cell)):
             raise OperatorError(f"{path} would be deleted by --replace. Copy it to another place first.")
@@ -136,7 +137,7 @@ def _show_manifest(found: Manifest, display: Display) -> None:
     display.table(f"{found.cell}, {found.ended_at:%Y-%m-%d %H:%M:%S %Z}", ("file", "size", "SHA-256"), rows)
 
 
-def _show_rolled_back(done: RollbackResult, display: Display) -> None:
+def _show_rollback_result(done: RollbackResult, display: Display) -> None:
     sent = ", ".join(f"{number} of {service}" for service, number in done.sent_again.items() if number)
     display.print(f"The cell has started epoch {done.epoch}, by which its clients notice the restore.")
     display.print(f"Events that are sent again: {sent or 'none'}. Sessions that were ended: {done.sessions}.")

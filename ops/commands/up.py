@@ -74,7 +74,7 @@ def up(
     except KeyboardInterrupt:
         ignore_interrupts()
         with cell.locked("cell"):
-            _stop(cell, display)
+            _stop_cell(cell, display)
 
 
 @click.command()
@@ -83,7 +83,7 @@ def down(folder: Path) -> None:
     """Stop the cell, including processes that survived a crash."""
     cell, display = existing_cell(folder), Display()
     with cell.locked("cell"):
-        _stop(cell, display)
+        _stop_cell(cell, display)
 
 
 def _choose_mode(cell: Cell, option: str | None, *, lan: bool) -> str:
@@ -138,7 +138,7 @@ def _wait_until_stopped(cell: Cell, display: Display) -> None:
     display.print("The cell was stopped by another command.")
 
 
-def _stop(cell: Cell, display: Display) -> None:
+def _stop_cell(cell: Cell, display: Display) -> None:
     supervisor = Supervisor(cell)
     was_running = supervisor.is_running()
     with display.stage("Stopping the cell"):

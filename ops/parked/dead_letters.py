@@ -43,8 +43,8 @@ class FetchedLetters:
 
     def __init__(self, connection: Any, code: str) -> None:
         self._connection = connection
-        self._queue = _queue(code)
-        count = _count(connection, code)
+        self._queue = _dead_letter_queue(code)
+        count = _count_dead_letters(connection, code)
         self._channel = open_channel(connection)
         fetched = (self._channel.basic_get(self._queue) for _ in range(count))
         self.letters = [
@@ -79,12 +79,12 @@ class DeadLetters:
     def all(self) -> list[Parked]:
         """Return every dead letter, the oldest of each queue first. Raises: OperatorError."""
         with self._exclusive(), connected(self._broker.url("operator")) as connection:
-            return [each for code in self._departments for each in _peek(connection, code)]
+            return [each for code in self._departments for each in _peek_dead_letters(connection, code)]
 
     def counts(self) -> dict[str, int]:
         """Return the number of dead letters of each department that has any. Raises: OperatorError."""
         with connected(self._broker.url("operator")) as connection:
-            found = {code: _count(connection, code) for code in self._departments}
+            found = {code: _count_dead_letters(connection, code) for code in self._departments}
         return {code: number for code, number in found.items() if number}
 
     def replay(self, code: str, pick: Predicate, *, by: str, because: str) -> list[str]:
@@ -99,6 +99,7 @@ class DeadLetters:
         return self._settle(code, pick, action=SKIPPED, by=by, because=because)
 
     def _settle(self, code: str, pick: Predicate, *, action: str, by: str, because: str) -> list[str]:
+        """Replay or skip the dead letters that `pick` selects, logging each action; return their keys."""
         url = self._broker.url("operator")
         with self._exclusive() as record, connected(url) as connection, confirming_publisher(url) as publish:
             fetched = FetchedLetters(connection, code)
@@ -111,7 +112,7 @@ class DeadLetters:
                 with record.transaction():
                     settling.record(record, each, action=action, by=by, because=because)
                 if action == REPLAYED:
-                    publish(_original(code, each))
+                    publish(_original_message(code, each))
                 fetched.acknowledge(letter)
             fetched.requeue()
         return [letter.parked.key for letter in picked]
@@ -134,22 +135,23 @@ def code_of(key: str) -> str | None:
     return department_of_user(key.partition("/")[0])
 
 
-def _queue(code: str) -> str:
+def _dead_letter_queue(code: str) -> str:
     return f"{department_queue(code)}.dead"
 
 
-def _peek(connection: Any, code: str) -> list[Parked]:
+def _peek_dead_letters(connection: Any, code: str) -> list[Parked]:
+    """Return a department's dead letters, leaving them in the queue."""
     fetched = FetchedLetters(connection, code)
     fetched.requeue()
     return [each.parked for each in fetched.letters]
 
 
-def _count(connection: Any, code: str) -> int:
-    state = queue_state(connection, _queue(code))
+def _count_dead_letters(connection: Any, code: str) -> int:
+    state = queue_state(connection, _dead_letter_queue(code))
     return state.messages if state else 0
 
 
-def _original(code: str, each: Parked) -> Message:
+def _original_message(code: str, each: Parked) -> Message:
     """Return the message as the relay published it, without the headers that the broker added."""
     return Message(
         each.message_key, DEPARTMENTS_EXCHANGE, code, each.ordering_key or "", each.type or "", each.body
@@ -165,7 +167,7 @@ def _to_parked(code: str, message: Any) -> Parked:
     return Parked(
         service=department_queue(code),
         message_key=message.properties.get("message_id") or f"sha256:{sha256(body).hexdigest()}",
-        queue=_queue(code),
+        queue=_dead_letter_queue(code),
         routing_key=code,
         source=event.source if event else None,
         aggregate=event.subject if event else None,

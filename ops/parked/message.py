@@ -21,10 +21,10 @@ _REMEDIES = {
 
 
 class Parked(msgspec.Struct, frozen=True, kw_only=True):
-    """A parked message or a dead letter, and the events of its aggregate that wait for it.
+    """A parked message or a dead letter, with the events of its aggregate that it blocks.
 
-    `service` is a department's queue for a dead letter; `passed` is the last sequence number of the aggregate
-    that the service has processed.
+    `service` is the service that parked the message or, for a dead letter, the department's queue. `passed`
+    is the aggregate's last sequence number that the service has processed.
     """
 
     service: str = ""
@@ -49,34 +49,34 @@ class Parked(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def key(self) -> str:
-        """The name that commands use for it; two services may have parked the same event."""
+        """The key that identifies the message in commands; two services may have parked the same event."""
         return f"{self.service}/{self.message_key}"
 
     @property
     def is_open(self) -> bool:
-        """Whether it has been neither replayed nor skipped."""
+        """Whether the message has been neither replayed nor skipped."""
         return self.state in (PARKED, DEAD)
 
     @property
     def holds(self) -> bool:
-        """Whether it blocks its aggregate; conflicting events and dead letters do not."""
+        """Whether the message blocks its aggregate. Conflicting events and dead letters never do."""
         return self.state == PARKED and self.sequence is not None and self.sequence > self.passed
 
     @property
     def held_back(self) -> int:
-        """The number of events that wait for it."""
+        """The number of later events that this message blocks."""
         return self.waiting if self.holds else 0
 
     @property
     def remedy(self) -> str | None:
-        """Why it must not be replayed and what to do instead; None if it can be replayed."""
+        """Why the message must not be replayed and what to do instead; None if it can be replayed."""
         if self.state == DEAD:
             return None if self.ordering_key else _REMEDIES[ReplayObstacle.UNKNOWN]
         found = replay_obstacle(self.service, self)
         return None if found is None else _REMEDIES[found].format(queue=self.queue)
 
     def summary(self) -> dict[str, object]:
-        """Return everything except headers and body."""
+        """Return the message's fields, except its headers and body."""
         left_out = ("body", "headers", "message_key", "passed", "waiting", "waiting_since")
         facts = {name: getattr(self, name) for name in self.__struct_fields__ if name not in left_out}
         held = {"held_back": self.held_back, "held_since": self.waiting_since if self.holds else None}
@@ -93,11 +93,14 @@ class MessageFilter(msgspec.Struct, frozen=True, kw_only=True):
     since: datetime | None = None
 
     def matches(self, each: Parked) -> bool:
-        """Return whether a message is selected. `aggregate` is a case or an order that it mentions."""
+        """Return whether a message passes the filter.
+
+        The `aggregate` filter matches every message that mentions that case or order.
+        """
         return (
             self.service in (None, each.service)
             and (self.department is None or _belongs_to_department(self.department, each))
-            and (self.aggregate is None or _mentions(self.aggregate, each))
+            and (self.aggregate is None or _mentions_aggregate(self.aggregate, each))
             and (self.reason is None or self.reason.casefold() in each.reason.casefold())
             and (self.since is None or each.parked_at >= self.since)
         )
@@ -144,6 +147,7 @@ def format_duration(time: timedelta) -> str:
 
 
 def _blocked_since(each: Parked, held: list[Parked]) -> datetime | None:
+    """Return when the first event began to wait behind a parked message, or None if none is waiting."""
     times = [other.parked_at for other in held[1:]]
     if each.held_back and each.waiting_since is not None:
         times.append(each.waiting_since)
@@ -160,5 +164,5 @@ def _belongs_to_department(department: str, each: Parked) -> bool:
     )
 
 
-def _mentions(aggregate: str, each: Parked) -> bool:
+def _mentions_aggregate(aggregate: str, each: Parked) -> bool:
     return aggregate in (each.aggregate, each.ordering_key) or aggregate.encode() in each.body

@@ -57,7 +57,8 @@ class ParkedMessages:
         for service in STREAMS:
             with self._database(service) as connection:
                 found.extend(
-                    _with_service(service, row) for row in _rows(connection, _ALL if settled else _OPEN)
+                    _with_service(service, row)
+                    for row in _fetch_parked(connection, _ALL if settled else _OPEN)
                 )
         return sorted(found, key=lambda each: each.parked_at)
 
@@ -66,7 +67,7 @@ class ParkedMessages:
         service, _, message_key = key.partition("/")
         if service in STREAMS:
             with self._database(service) as connection:
-                for row in _rows(connection, _ONE, message_key):
+                for row in _fetch_parked(connection, _ONE, message_key):
                     return _with_service(service, row)
         raise OperatorError(f"There is no parked message {key}; ./qiaotou parked list shows them all.")
 
@@ -99,6 +100,7 @@ class ParkedMessages:
         return sorted(found, key=lambda each: each.settled_at)
 
     def _release_successor(self, each: Parked) -> bool:
+        """Republish the aggregate's next event if it is waiting; return whether there was one."""
         with self._database(each.service) as connection:
             place = (each.source, each.aggregate, (each.sequence or 0) + 1)
             row = connection.execute(_NEXT, place).fetchone()
@@ -110,6 +112,7 @@ class ParkedMessages:
 
     @contextmanager
     def _settling(self, each: Parked, state: str, *, by: str, because: str) -> Iterator[psycopg.Connection]:
+        """Lock a parked message and log the operator's action; set its new state after the block."""
         with self._database(each.service) as connection:
             row = connection.execute(_LOCKED, (each.message_key,)).fetchone()
             if row is None or row[0] != PARKED:
@@ -141,7 +144,7 @@ def _advance_cursor(connection: psycopg.Connection, each: Parked) -> None:
         connection.execute(_ADVANCE, (each.source, each.aggregate, sequence))
 
 
-def _rows(connection: psycopg.Connection, query: str, *values: str) -> list[Parked]:
+def _fetch_parked(connection: psycopg.Connection, query: str, *values: str) -> list[Parked]:
     with connection.cursor(row_factory=class_row(Parked)) as cursor:
         return cursor.execute(query, values).fetchall()
 

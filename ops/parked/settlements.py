@@ -16,9 +16,10 @@ _ALL = (
 
 
 class Settlement(msgspec.Struct, frozen=True, kw_only=True):
-    """An entry; `action` is replayed or skipped, `reason` is why the message was parked.
+    """A log entry that records an operator replaying or skipping a message.
 
-    `service` is the owner of the database.
+    `action` is `replayed` or `skipped`. `reason` is why the message was parked, and `because` is the
+    operator's explanation. `service` is the service whose database holds the entry.
     """
 
     service: str = ""
@@ -44,7 +45,10 @@ class Settlement(msgspec.Struct, frozen=True, kw_only=True):
         return f"{place}/{self.message_key}"
 
     def summary(self) -> dict[str, object]:
-        """Return the entry for printing; `stands` is False if it or an earlier entry was changed."""
+        """Return the entry's fields for printing.
+
+        The field `stands` is False if this entry or an earlier one was altered.
+        """
         facts = {name: getattr(self, name) for name in self.__struct_fields__ if name != "message_key"}
         return {"key": self.key} | facts | {"body_sha256": self.body_sha256.hex(), "hash": self.hash.hex()}
 

@@ -14,10 +14,10 @@ from ops.runtime.display import Display
 
 def show_list(display: Display, found: list[Parked], *, now: datetime) -> None:
     """Print a summary, then the message that blocks each aggregate."""
-    display.print(_heading([each for each in found if each.is_open], now))
+    display.print(_format_heading([each for each in found if each.is_open], now))
     for line in group_by_aggregate(found):
         display.print()
-        for text in _describe(line, now):
+        for text in _format_group(line, now):
             display.print(text)
 
 
@@ -32,7 +32,7 @@ def show_open(display: Display, unhandled: UnhandledMessages) -> None:
 
 
 def show_history(display: Display, found: list[Settlement]) -> None:
-    """Print the record, the oldest entry first, and whether it is intact."""
+    """Print the log of replayed and skipped messages, oldest first, and whether the log is intact."""
     columns = ("when", "who", "what", "message", "because")
     display.table(f"Settled · 已处置 · {len(found)}", columns, [_history_row(each) for each in found])
     changed = [each for each in found if not each.stands]
@@ -46,7 +46,7 @@ def show_history(display: Display, found: list[Settlement]) -> None:
         display.print(f"[green]✓[/green] {service:<10} intact up to [dim]{last.hash.hex()}[/dim]")
 
 
-def _heading(found: list[Parked], now: datetime) -> str:
+def _format_heading(found: list[Parked], now: datetime) -> str:
     if not found:
         return "[green]✓[/green] Nothing is parked and there are no dead letters · 无搁置消息，无死信"
     dead = sum(each.state == DEAD for each in found)
@@ -58,7 +58,7 @@ def _heading(found: list[Parked], now: datetime) -> str:
     return text
 
 
-def _describe(group: MessageGroup, now: datetime) -> list[str]:
+def _format_group(group: MessageGroup, now: datetime) -> list[str]:
     each = group.first
     age = format_duration(now - each.parked_at)
     sign = "[green]✓[/green]" if not each.is_open else "[red]●[/red]" if each.holds else "[yellow]●[/yellow]"
@@ -72,7 +72,7 @@ def _describe(group: MessageGroup, now: datetime) -> list[str]:
         f"  {escape(about)}{escape(of)}",
         f"  {escape(each.reason)}",
         f"  {_format_waiting(group, now)}",
-        f"  [cyan]→[/cyan] {escape(_advice(each))}",
+        f"  [cyan]→[/cyan] {escape(_format_advice(each))}",
     ]
     return lines if each.is_open else [*lines[:3], lines[-1]]
 
@@ -86,7 +86,7 @@ def _format_waiting(group: MessageGroup, now: datetime) -> str:
     return f"[bold]{group.behind}[/bold] waiting for it, since {format_duration(now - group.since)}"
 
 
-def _advice(each: Parked) -> str:
+def _format_advice(each: Parked) -> str:
     if not each.is_open:
         return f"{each.state} by {each.settled_by}"
     if each.remedy:

@@ -22,21 +22,22 @@ def pack(folder: Path, archive: Path, *, without: Collection[str] = ()) -> int:
     with archive.open("xb") as file:
         with tarfile.open(fileobj=file, mode="w|", format=tarfile.PAX_FORMAT) as tar:
             for path in files_below(folder, without=without):
-                number += _add(tar, path, str(path.relative_to(folder)))
+                number += _add_file(tar, path, str(path.relative_to(folder)))
         file.flush()
         os.fsync(file.fileno())
     return number
 
 
-def _add(tar: tarfile.TarFile, path: Path, name: str) -> bool:
+def _add_file(tar: tarfile.TarFile, path: Path, name: str) -> bool:
+    """Add a file to an archive; return False if the file has disappeared."""
     try:
         file = path.open("rb")
     except FileNotFoundError:
         return False
     with file:
-        facts = tarfile.TarInfo(name)
-        facts.size, facts.mode = os.fstat(file.fileno()).st_size, FILE_MODE
-        tar.addfile(facts, file)
+        info = tarfile.TarInfo(name)
+        info.size, info.mode = os.fstat(file.fileno()).st_size, FILE_MODE
+        tar.addfile(info, file)
     return True
 
 
@@ -53,7 +54,7 @@ def unpack(archive: Path, folder: Path, *, user: str | None) -> None:
                 raise OperatorError(f"{archive.name} contains {member.name}, which no backup does.")
             made += _create_folders(path if member.isdir() else path.parent, root)
             if member.isfile():
-                _extract(tar, member, path)
+                _extract_file(tar, member, path)
                 made.append(path)
     if owner is not None:
         for path in made:
@@ -71,7 +72,7 @@ def _create_folders(folder: Path, root: Path) -> list[Path]:
     return made
 
 
-def _extract(tar: tarfile.TarFile, member: tarfile.TarInfo, path: Path) -> None:
+def _extract_file(tar: tarfile.TarFile, member: tarfile.TarInfo, path: Path) -> None:
     source = tar.extractfile(member)
     descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, FILE_MODE)
     with os.fdopen(descriptor, "wb") as file:

@@ -46,7 +46,7 @@ _NOT_OURS = (
 
 
 class Backup:
-    """Backups of one running cell."""
+    """Makes backups of one running cell."""
 
     def __init__(self, cell: Cell, display: Display) -> None:
         self._cell = cell
@@ -105,6 +105,7 @@ class Backup:
         return made
 
     def _base_backup(self, folder: Path) -> None:
+        """Copy the database cluster into a folder with pg_basebackup. Raises: OperatorError."""
         address = make_conninfo(host=LOOPBACK, port=self._cell.ports["postgres"], user=SUPERUSER)
         done = subprocess.run(
             [
@@ -156,6 +157,7 @@ class Backup:
         return opened
 
     def _now(self) -> datetime:
+        """Return the database server's real time."""
         now: datetime = self._query_value("registry", "SELECT clock_timestamp()")
         return now
 
@@ -164,7 +166,7 @@ class Backup:
 
 
 def secret_votes(servers: Servers) -> int:
-    """Return how many secret votes are running, whose ballots no copy may have. Raises: OperatorError."""
+    """Return the number of running secret votes, whose ballots must not be copied. Raises: OperatorError."""
     return int(_query_value(servers, "governance", _SECRETS))
 
 

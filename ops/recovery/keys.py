@@ -66,6 +66,7 @@ class Keys(msgspec.Struct, frozen=True, kw_only=True):
         self._check_period(manifest)
 
     def _check_period(self, manifest: Manifest) -> None:
+        """Check that these keys include the period key that a backup needs. Raises: OperatorError."""
         if manifest.period is msgspec.UNSET:
             return
         if self.periods is None:
@@ -112,17 +113,17 @@ def check_destination(keys: Keys, path: Path) -> None:
             raise OperatorError(f"{path} exists and contains other keys, not this cell's. Name another file.")
         if _merge_keys(known, keys, at=datetime.now(UTC)) == known:
             return
-    _check_folder(path)
+    _check_parent_writable(path)
 
 
 def check_writable(path: Path) -> None:
     """Check that a new file can be created. Raises: OperatorError."""
     if path.exists():
         raise OperatorError(f"{path} exists already. Name another file.")
-    _check_folder(path)
+    _check_parent_writable(path)
 
 
-def _check_folder(path: Path) -> None:
+def _check_parent_writable(path: Path) -> None:
     folder = path.resolve().parent
     if not os.access(folder, os.W_OK | os.X_OK):
         raise OperatorError(f"The keys cannot be written to {path}: you have no write access to {folder}.")

@@ -31,10 +31,9 @@ class FileDigest(msgspec.Struct, frozen=True):
 class Manifest(msgspec.Struct, frozen=True, kw_only=True):
     """The description of a backup, whose point in time lies between `began_at` and `ended_at`.
 
-    `epoch` is the epoch of the cell, `schema` the newest migration of each database, `period` the first whose
-    key is needed for personal data. `seal` is an HMAC-SHA256
-    (hex) of the other fields under a secret of the cell, so that nobody without the keys can replace the
-    backup.
+    `epoch` is the cell's epoch. `schema` names the newest migration of each database. `period` is the
+    earliest key period that is needed to decrypt personal data. `seal` is an HMAC-SHA256 (hex) of the other
+    fields under a secret of the cell, so that nobody without the keys can replace the backup.
     """
 
     format: str = FORMAT

@@ -70,11 +70,14 @@ class RollbackResult(NamedTuple):
 
 
 def roll_forward(urls: Mapping[str, str]) -> RollbackResult:
-    """Prepare the databases at `urls` for an empty broker; it can be repeated."""
+    """Prepare restored databases for an empty broker. It is safe to run again.
+
+    Unprocessed events are marked to be sent again, a new epoch begins, and staff sessions are ended.
+    """
     with ExitStack() as stack:
         open_ = {name: stack.enter_context(psycopg.connect(url)) for name, url in urls.items()}
         services = {name: open_[name] for name in SERVICES}
-        sent_again = {name: _send_again(name, services) for name in SERVICES}
+        sent_again = {name: _mark_for_resending(name, services) for name in SERVICES}
         epoch = next_epoch(max(_query_int(each, _EPOCH) for each in services.values()), now=datetime.now(UTC))
         raised = {"sources": list(SERVICES), "epochs": [epoch] * len(SERVICES)}
         for connection in services.values():
@@ -92,8 +95,8 @@ def next_epoch(last: int, *, now: datetime) -> int:
     return max(last + 1, int((now - _EPOCHS_SINCE).total_seconds()))
 
 
-def _send_again(source: str, services: Mapping[str, psycopg.Connection]) -> int:
-    """Mark events as unsent that a follower of `source` has not processed; return their number."""
+def _mark_for_resending(source: str, services: Mapping[str, psycopg.Connection]) -> int:
+    """Mark the events of `source` that a subscriber has not processed as unsent; return their number."""
     own = services[source]
     types = [str(row[0]) for row in own.execute(_TYPES, (EVENTS_EXCHANGE,))]
     followers = [(each, kind) for kind in types for each in STREAMS if follows(each, kind)]

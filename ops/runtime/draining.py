@@ -48,7 +48,7 @@ _NOT_TAKEN = (
 
 
 class UrlSource(Protocol):
-    """Returns the URL of a service's database or of a broker user."""
+    """Provides the URL of a service's database or of a broker user."""
 
     def url(self, name: str, /) -> str:
         """Return the URL."""
@@ -103,17 +103,19 @@ class TrafficMonitor:
                 before = found
 
     def look(self) -> TrafficState:
-        """Return the current state, up to the first kind of traffic that is found.
+        """Check the cell for messages in flight, stopping at the first kind of traffic that is found.
 
         Senders are checked first: what they send in the meantime appears at the next check.
         """
         found: list[str] = []
         positions = []
         for service, connection in self._databases.items():
-            last, unsent, busy, waiting = _rows(connection, _STATE)[0]
+            last, unsent, busy, waiting = _fetch_rows(connection, _STATE)[0]
             positions.append(int(last))
             if unsent:
-                found += [f"{service} has {n} unsent for {where}" for where, n in _rows(connection, _UNSENT)]
+                found += [
+                    f"{service} has {n} unsent for {where}" for where, n in _fetch_rows(connection, _UNSENT)
+                ]
             if busy:
                 found.append(f"{service} has {busy} open transactions")
             if waiting:
@@ -131,11 +133,11 @@ class TrafficMonitor:
         events = [
             decode(bytes(row[0]))
             for connection, behind in zip(self._databases.values(), self._drained_to, strict=True)
-            for row in _rows(connection, _SENT, EVENTS_EXCHANGE, behind)
+            for row in _fetch_rows(connection, _SENT, EVENTS_EXCHANGE, behind)
         ]
         for service, connection in self._databases.items():
             heard = [event for event in events if follows(service, event.type)]
-            if heard and (missing := _query_int(connection, _NOT_TAKEN, *_columns(heard))):
+            if heard and (missing := _query_int(connection, _NOT_TAKEN, *_to_array_parameters(heard))):
                 yield f"{service} has not processed {missing} events"
 
 
@@ -169,12 +171,12 @@ def _translate_connection_errors() -> Iterator[None]:
 
 def _reply_queues(databases: Mapping[str, psycopg.Connection], bus: BusConnection) -> Iterator[str]:
     """Yield the reply queue of each department that has one."""
-    for (code,) in _rows(databases["dispatch"], "SELECT code FROM department"):
+    for (code,) in _fetch_rows(databases["dispatch"], "SELECT code FROM department"):
         if queue_state(bus, reply_queue(code)) is not None:
             yield reply_queue(code)
 
 
-def _columns(events: list[CloudEvent]) -> tuple[list[Any], ...]:
+def _to_array_parameters(events: list[CloudEvent]) -> tuple[list[Any], ...]:
     return (
         [event.source for event in events],
         [event.subject for event in events],
@@ -183,9 +185,9 @@ def _columns(events: list[CloudEvent]) -> tuple[list[Any], ...]:
     )
 
 
-def _rows(connection: psycopg.Connection, query: str, *values: object) -> list[tuple[Any, ...]]:
+def _fetch_rows(connection: psycopg.Connection, query: str, *values: object) -> list[tuple[Any, ...]]:
     return connection.execute(query.encode(), values).fetchall()
 
 
 def _query_int(connection: psycopg.Connection, query: str, *values: object) -> int:
-    return int(_rows(connection, query, *values)[0][0])
+    return int(_fetch_rows(connection, query, *values)[0][0])

@@ -13,7 +13,7 @@ PRODUCTION, DEMO = "production", "demo"
 def requested_mode(option: str | None = None) -> str | None:
     """Return the mode that `--mode` or the environment asks for, None if neither does.
 
-    Raises: OperatorError for an unknown one, and where the two differ.
+    Raises: OperatorError if the mode is unknown, or if the option and the environment disagree.
     """
     told = os.environ.get(VARIABLE) or None
     if told is not None and told not in MODES:

@@ -40,6 +40,7 @@ _PASSED_ON = (
 
 
 def _direct_url(_process: str, url: str) -> str:
+    """Return a server's URL unchanged: the default wiring, without a proxy."""
     return url
 
 
@@ -134,7 +135,7 @@ def _derive_key(cell: Cell, name: str) -> str:
 def _service_program(cell: Cell, servers: Servers, name: str, mode: str, wiring: Wiring) -> Program:
     service = kind_of(name)
     module = (wiring.modules.get(service, "chassis.run"), _CLASSES[service])
-    return _program(name, module, environment(cell, servers, name, mode=mode, wiring=wiring))
+    return _python_module_program(name, module, environment(cell, servers, name, mode=mode, wiring=wiring))
 
 
 def _relay_program(cell: Cell, servers: Servers, mode: str, wiring: Wiring) -> Program:
@@ -143,16 +144,18 @@ def _relay_program(cell: Cell, servers: Servers, mode: str, wiring: Wiring) -> P
         counts = cell.process_counts
         most = max(counts.get(service, 1) for service in SERVICES)
         variables["QIAOTOU_PROCESSES"] = str(max(wiring.processes, most))
-    return _program(_SENDING, ("chassis.relay",), variables)
+    return _python_module_program(_SENDING, ("chassis.relay",), variables)
 
 
 def _live_program(cell: Cell, servers: Servers, mode: str, wiring: Wiring) -> Program:
     variables = environment(cell, servers, "live", mode=mode, wiring=wiring)
-    return _program("live", ("gateway.live",), variables | {"QIAOTOU_LIVE_SOCKET": str(cell.live_socket)})
+    return _python_module_program(
+        "live", ("gateway.live",), variables | {"QIAOTOU_LIVE_SOCKET": str(cell.live_socket)}
+    )
 
 
 def _gateway_program(cell: Cell, servers: Servers, name: str, mode: str, wiring: Wiring) -> Program:
-    return _program(
+    return _python_module_program(
         name,
         ("gunicorn", "--no-control-socket", "--config", "gateway/gunicorn_conf.py", "gateway.wsgi:app"),
         environment(cell, servers, name, mode=mode, wiring=wiring)
@@ -183,6 +186,6 @@ def format_scrape_targets(addresses: Mapping[str, str]) -> str:
     return ",".join(f"{process}={address}" for process, address in addresses.items())
 
 
-def _program(name: str, module: tuple[str, ...], variables: dict[str, str]) -> Program:
+def _python_module_program(name: str, module: tuple[str, ...], variables: dict[str, str]) -> Program:
     command = (sys.executable, "-W", "ignore::DeprecationWarning", "-m", *module)
     return Program(name=name, command=command, environment=variables, directory=Path(REPOSITORY))

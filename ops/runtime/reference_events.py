@@ -38,7 +38,7 @@ def wait_for_reference_data(databases: Databases, *, seconds: float) -> None:
 
 
 def missing(urls: Mapping[str, str]) -> dict[str, int]:
-    """Return how many of the registry's events each service has neither taken nor parked."""
+    """Return, for each service, how many of registry's events it has neither applied nor parked."""
     with psycopg.connect(urls[SOURCE]) as connection:
         emitted = [row[0] for row in connection.execute(_SENT)]
     found = {}

@@ -134,17 +134,18 @@ class Startup:
 
     def _check_starting(self, names: Sequence[str], timeout: StartupTimeout) -> None:
         # Asking supervisor ten times a second would take a tenth of the CPU of a start.
+        """Check that the starting processes neither keep crashing nor hang. Raises: OperatorError."""
         if time.monotonic() < self._next_check:
             return
         self._next_check = time.monotonic() + _CHECK_EVERY_S
         known = self._supervisor.processes()
         for name in names:
             if name not in known or known[name].statename in ("BACKOFF", "FATAL", "EXITED"):
-                raise OperatorError(f"{name} exits again and again.\n{self._log_of(name)}")
+                raise OperatorError(f"{name} exits again and again.\n{self._log_tail(name)}")
         if timeout.is_over(names):
-            raise OperatorError(f"Not ready, and idle: {', '.join(names)}.\n{self._log_of(names[0])}")
+            raise OperatorError(f"Not ready, and idle: {', '.join(names)}.\n{self._log_tail(names[0])}")
 
-    def _log_of(self, name: str) -> str:
+    def _log_tail(self, name: str) -> str:
         path = self._cell.logs / f"{name}.log"
         lines = path.read_text(errors="replace").splitlines()[-25:] if path.exists() else []
         return "\n".join([*lines, f"(from {path})"])

@@ -42,6 +42,7 @@ class StartupTimeout:
         return now - self._active > _IDLE_S or now - self._began > LONGEST_S
 
     def _effort_of(self, names: Iterable[str]) -> float:
+        """Return the seconds that these programs have spent on a CPU or waiting for one."""
         known = self._supervisor.processes()
         return sum(effort_s(known[name].pid) for name in names if name in known)
 
@@ -59,7 +60,7 @@ def effort_s(pid: int) -> float:
 
 
 def _run_queue_s(pid: int) -> float:
-    """Return the second figure of each thread's schedstat: the time on the run queue."""
+    """Return the seconds that a process's threads have waited for a CPU, according to schedstat."""
     waited_ns = 0
     for each in Path(f"/proc/{pid}/task").glob("*/schedstat"):
         with suppress(OSError):

@@ -33,7 +33,7 @@ _UPTIME, _COUNTED_AFTER_S = "rabbitmq_erlang_uptime_seconds ", 30
 
 
 class Component(msgspec.Struct, frozen=True, kw_only=True):
-    """A component with its state; `since` in epoch seconds."""
+    """The state of one process or server. `since` is its start time in epoch seconds."""
 
     name: str
     state: str
@@ -49,13 +49,20 @@ def components(cell: Cell) -> list[Component]:
     servers = Servers(cell)
     known = Supervisor(cell).processes()
     found = [
-        _component("postgres", known, _database_address(cell, servers), lambda: _probe_database(servers)),
-        _component("rabbitmq", known, _broker_address(cell, servers), lambda: _probe_broker(cell, servers)),
-        *(_component(name, known, _address(cell, name), _health_of(cell, name)) for name in cell.processes),
+        _build_component(
+            "postgres", known, _database_address(cell, servers), lambda: _probe_database(servers)
+        ),
+        _build_component(
+            "rabbitmq", known, _broker_address(cell, servers), lambda: _probe_broker(cell, servers)
+        ),
+        *(
+            _build_component(name, known, _process_url(cell, name), _health_probe(cell, name))
+            for name in cell.processes
+        ),
     ]
     if prometheus.NAME in known:
         where = prometheus.address(cell)
-        found.append(_component(prometheus.NAME, known, where, lambda: _probe_prometheus(cell)))
+        found.append(_build_component(prometheus.NAME, known, where, lambda: _probe_prometheus(cell)))
     return found
 
 
@@ -112,19 +119,20 @@ def is_healthy(cell: Cell, name: str) -> bool:
     return health(_health_port(cell, name))[0]
 
 
-def _component(
-    name: str, known: dict[str, ProcessInfo], address: str, ask: Callable[[], tuple[bool, str]]
+def _build_component(
+    name: str, processes: dict[str, ProcessInfo], address: str, probe: Callable[[], tuple[bool, str]]
 ) -> Component:
-    process = known.get(name)
-    if known and process is None:
+    """Combine supervisor's information on a process with the result of its health probe."""
+    process = processes.get(name)
+    if processes and process is None:
         # A server that the cell does not manage.
-        well, detail = ask()
-        return Component(name=name, state=OK if well else FAILING, address=address, detail=detail)
+        healthy, detail = probe()
+        return Component(name=name, state=OK if healthy else FAILING, address=address, detail=detail)
     if process is None or not process.pid:
         described = process.description if process else ""
         return Component(name=name, state=STOPPED, address=address, detail=described)
-    well, detail = ask()
-    state = OK if well else STARTING if process.statename == "STARTING" else FAILING
+    healthy, detail = probe()
+    state = OK if healthy else STARTING if process.statename == "STARTING" else FAILING
     return Component(
         name=name, state=state, address=address, pid=process.pid, since=process.start, detail=detail
     )
@@ -150,7 +158,7 @@ def _probe_prometheus(cell: Cell) -> tuple[bool, str]:
     return well, "" if well else "no answer"
 
 
-def _health_of(cell: Cell, name: str) -> Callable[[], tuple[bool, str]]:
+def _health_probe(cell: Cell, name: str) -> Callable[[], tuple[bool, str]]:
     return lambda: health(_health_port(cell, name))
 
 
@@ -158,7 +166,7 @@ def _health_port(cell: Cell, name: str) -> int:
     return cell.ports[f"{name}-metrics"]
 
 
-def _address(cell: Cell, name: str) -> str:
+def _process_url(cell: Cell, name: str) -> str:
     return f"http://{LOOPBACK}:{cell.ports[GATEWAY if kind_of(name) == GATEWAY else f'{name}-metrics']}"
 
 

@@ -171,6 +171,7 @@ class Supervisor:
         return any(known[name].statename not in _ENDED for name in names if name in known)
 
     def _call(self, method: str, *arguments: object) -> Any:
+        """Call a method of supervisor's XML-RPC interface."""
         transport = SupervisorTransport(None, None, serverurl=f"unix://{self._cell.socket}")
         with xmlrpc.client.ServerProxy("http://127.0.0.1", transport=transport) as proxy:
             return getattr(proxy.supervisor, method)(*arguments)
@@ -191,10 +192,10 @@ def configuration(cell: Cell, programs: Sequence[Program]) -> str:
         run=ini_value(cell.run),
         user="user=root\n" if os.geteuid() == 0 else "",
     )
-    return head + "".join(_section(program, logs) for program in programs)
+    return head + "".join(_program_section(program, logs) for program in programs)
 
 
-def _section(program: Program, logs: str) -> str:
+def _program_section(program: Program, logs: str) -> str:
     variables = sorted(program.environment.items())
     return _PROGRAM.format(
         name=program.name,

@@ -89,8 +89,10 @@ class Databases:
         """Create an empty database; return its owner's URL."""
         create = sql.SQL("CREATE DATABASE {} OWNER {} ENCODING 'UTF8' TEMPLATE template0")
         with self._connected() as connection:
-            connection.execute(create.format(_id(name), _id(self.name(owner))))
-            connection.execute(sql.SQL("REVOKE CONNECT ON DATABASE {} FROM PUBLIC").format(_id(name)))
+            connection.execute(create.format(_sql_identifier(name), _sql_identifier(self.name(owner))))
+            connection.execute(
+                sql.SQL("REVOKE CONNECT ON DATABASE {} FROM PUBLIC").format(_sql_identifier(name))
+            )
         return self._address(name, owner)
 
     def rename(self, cell: str) -> None:
@@ -102,7 +104,7 @@ class Databases:
                 for each in named:
                     connection.execute(
                         sql.SQL("ALTER {} {} RENAME TO {}").format(
-                            sql.SQL(kind), _id(f"{cell}_{each}"), _id(self.name(each))
+                            sql.SQL(kind), _sql_identifier(f"{cell}_{each}"), _sql_identifier(self.name(each))
                         )
                     )
 
@@ -110,7 +112,9 @@ class Databases:
         """Grant the relay access to a database's outbox and to its record of applied events."""
         relay = sql.Identifier(self.name(_RELAY))
         with self._connected(database) as connection:
-            connection.execute(sql.SQL("GRANT CONNECT ON DATABASE {} TO {}").format(_id(database), relay))
+            connection.execute(
+                sql.SQL("GRANT CONNECT ON DATABASE {} TO {}").format(_sql_identifier(database), relay)
+            )
             connection.execute(sql.SQL("GRANT USAGE ON SCHEMA public TO {}").format(relay))
             for rights in (
                 "SELECT, DELETE, UPDATE (sent_at) ON outbox",
@@ -124,20 +128,30 @@ class Databases:
         # Copying files takes a third less work than the log for a small database.
         create = sql.SQL("CREATE DATABASE {} TEMPLATE {} OWNER {} STRATEGY FILE_COPY")
         with self._connected() as connection:
-            connection.execute(create.format(_id(name), _id(template), _id(self.name(owner))))
-            connection.execute(sql.SQL("REVOKE CONNECT ON DATABASE {} FROM PUBLIC").format(_id(name)))
+            connection.execute(
+                create.format(
+                    _sql_identifier(name), _sql_identifier(template), _sql_identifier(self.name(owner))
+                )
+            )
+            connection.execute(
+                sql.SQL("REVOKE CONNECT ON DATABASE {} FROM PUBLIC").format(_sql_identifier(name))
+            )
         return self._address(name, owner)
 
     def drop(self, name: str) -> None:
         """Drop a database even if it has connections."""
         with self._connected() as connection:
-            connection.execute(sql.SQL("DROP DATABASE IF EXISTS {} WITH (FORCE)").format(_id(name)))
+            connection.execute(
+                sql.SQL("DROP DATABASE IF EXISTS {} WITH (FORCE)").format(_sql_identifier(name))
+            )
 
     def _url(self, service: str, role: str) -> str:
+        """Return the URL with which a role connects to a service's database."""
         return self._address(self.name(service), role)
 
     def _address(self, database: str, role: str) -> str:
-        host = _host(self._admin_url)
+        """Return the URL with which a role connects to the database of this name."""
+        host = _host_and_port(self._admin_url)
         password = quote(self._cell.secret(f"database:{role}"), safe="")
         given = parse_qsl(urlsplit(self._admin_url).query, keep_blank_values=True)
         # Encoded also because a comma separates the relay's databases.
@@ -146,18 +160,24 @@ class Databases:
 
     @contextmanager
     def _connected(self, database: str | None = None) -> Iterator[psycopg.Connection]:
+        """Yield an administrator's autocommit connection. Raises: OperatorError."""
         url = self._admin_url
         if database is not None:
             url = urlunsplit(urlsplit(url)._replace(path=f"/{database}"))
         try:
             # The services set parameters like this one when they connect.
             connection = psycopg.connect(
-                url, autocommit=True, connect_timeout=10, options=f"{_options(url)}-c statement_timeout=0"
+                url,
+                autocommit=True,
+                connect_timeout=10,
+                options=f"{_server_options(url)}-c statement_timeout=0",
             )
         except psycopg.OperationalError as error:
             if "unsupported startup parameter" in str(error):
                 raise OperatorError(_POOLER) from error
-            raise OperatorError(f"PostgreSQL at {_host(url)} refuses the connection: {error}") from error
+            raise OperatorError(
+                f"PostgreSQL at {_host_and_port(url)} refuses the connection: {error}"
+            ) from error
         with connection:
             yield connection
 
@@ -170,23 +190,27 @@ class Databases:
             if known
             else "CREATE ROLE {} LOGIN NOSUPERUSER NOCREATEDB NOCREATEROLE PASSWORD {}"
         )
-        connection.execute(ensured.format(_id(name), sql.Literal(self._cell.secret(f"database:{role}"))))
+        connection.execute(
+            ensured.format(_sql_identifier(name), sql.Literal(self._cell.secret(f"database:{role}")))
+        )
         for setting, value in _PLANNING.items():
             change = sql.SQL("ALTER ROLE {} SET {} = {}")
-            connection.execute(change.format(_id(name), _id(setting), sql.Literal(value)))
+            connection.execute(
+                change.format(_sql_identifier(name), _sql_identifier(setting), sql.Literal(value))
+            )
 
     def _ensure_database(self, connection: psycopg.Connection, service: str) -> None:
         name = self.name(service)
         known = connection.execute("SELECT 1 FROM pg_database WHERE datname = %s", (name,)).fetchone()
         if not known:
             # The creator of a database must be a member of the role that owns it.
-            connection.execute(sql.SQL("GRANT {} TO CURRENT_USER").format(_id(name)))
+            connection.execute(sql.SQL("GRANT {} TO CURRENT_USER").format(_sql_identifier(name)))
             connection.execute(
                 sql.SQL("CREATE DATABASE {} OWNER {} ENCODING 'UTF8' TEMPLATE template0").format(
-                    _id(name), _id(name)
+                    _sql_identifier(name), _sql_identifier(name)
                 )
             )
-        connection.execute(sql.SQL("REVOKE CONNECT ON DATABASE {} FROM PUBLIC").format(_id(name)))
+        connection.execute(sql.SQL("REVOKE CONNECT ON DATABASE {} FROM PUBLIC").format(_sql_identifier(name)))
 
 
 def migrations_of(service: str) -> str:
@@ -201,14 +225,14 @@ def check_sessions(one: psycopg.Connection, other: psycopg.Connection) -> None:
         raise OperatorError(_POOLER)
 
 
-def _options(url: str) -> str:
-    """Return the server parameters that a URL sets, with a space behind them."""
+def _server_options(url: str) -> str:
+    """Return the server parameters that a URL sets, each followed by a space."""
     return "".join(f"{value} " for name, value in parse_qsl(urlsplit(url).query) if name == "options")
 
 
-def _host(url: str) -> str:
+def _host_and_port(url: str) -> str:
     return urlsplit(url).netloc.rpartition("@")[2]
 
 
-def _id(name: str) -> sql.Identifier:
+def _sql_identifier(name: str) -> sql.Identifier:
     return sql.Identifier(name)

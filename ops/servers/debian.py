@@ -108,7 +108,7 @@ def _install(look: Callable[[], dict[str, str]]) -> None:
     """Install the packages that `look` reports as missing. Raises: OperatorError."""
     if not (absent := look()):
         return
-    root = _as_root()
+    root = _root_command_prefix()
     if root is None or shutil.which("apt-get") is None:
         raise OperatorError("\n".join(absent.values()))
     with _no_service_starts(root):
@@ -118,7 +118,8 @@ def _install(look: Callable[[], dict[str, str]]) -> None:
         raise OperatorError("\n".join(still.values()))
 
 
-def _as_root() -> list[str] | None:
+def _root_command_prefix() -> list[str] | None:
+    """Return the prefix that runs a command as root: empty for root itself, None if sudo is unavailable."""
     if os.geteuid() == 0:
         return []
     sudo = shutil.which("sudo")

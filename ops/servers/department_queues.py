@@ -15,7 +15,7 @@ _CONSUMERS_GONE_S = 5.0
 
 
 class DepartmentQueues:
-    """The queues of departments; `url` is the operator's."""
+    """Inspects and deletes the queues of departments. `url` is the operator's broker URL."""
 
     def __init__(self, url: str) -> None:
         self._url = url
@@ -37,7 +37,7 @@ class DepartmentQueues:
                 bound = kombu.Queue(each.destination, channel=channel)
                 bound.unbind_from(kombu.Exchange(each.source), each.routing_key)
                 undo.callback(bound.bind_to, each.source, each.routing_key)
-            held = sum(_messages(connection, queue.name) for queue in department_queues(code))
+            held = sum(_count_remaining_messages(connection, queue.name) for queue in department_queues(code))
             if held and not drop:
                 return held
             undo.pop_all()
@@ -49,7 +49,7 @@ class DepartmentQueues:
 def retire_shared_replies(url: str) -> None:
     """Unbind the reply queue that departments shared in older versions, and delete it once it is empty.
 
-    `url` is the operator's. Raises: OperatorError.
+    `url` is the operator's broker URL. Raises: OperatorError.
     """
     with connected(url) as connection:
         if (state := queue_state(connection, SHARED_REPLIES_QUEUE)) is None:
@@ -60,7 +60,7 @@ def retire_shared_replies(url: str) -> None:
             queue.delete()
 
 
-def _messages(connection: Any, queue: str) -> int:
+def _count_remaining_messages(connection: Any, queue: str) -> int:
     """Return how many messages a queue holds after its consumers have gone. Raises: OperatorError."""
     state = None
 

@@ -32,7 +32,7 @@ class ExternalBroker:
         self._nodes = [urlsplit(url) for url in node_urls(uri)]
         first = self._nodes[0]
         self._login = (unquote(first.username or "guest"), unquote(first.password or "guest"))
-        apis = os.environ.get("RABBITMQ_API") or ";".join(map(_default_api, self._nodes))
+        apis = os.environ.get("RABBITMQ_API") or ";".join(map(_default_api_url, self._nodes))
         self._apis = [api.strip().rstrip("/") for api in apis.split(";") if api.strip()]
 
     def url(self, user: str) -> str:
@@ -58,11 +58,11 @@ class ExternalBroker:
 
     def delete_user(self, user: str) -> None:
         """Delete a broker user if it exists."""
-        self._request("DELETE", f"/api/users/{_quoted(user)}", or_absent=True)
+        self._request("DELETE", f"/api/users/{_url_quote(user)}", or_absent=True)
 
     def close_connections(self, user: str) -> None:
         """Try to close the connections of a user."""
-        self._request("DELETE", f"/api/connections/username/{_quoted(user)}", or_absent=True)
+        self._request("DELETE", f"/api/connections/username/{_url_quote(user)}", or_absent=True)
 
     def has_connections(self, user: str) -> bool:
         """Return whether a user has connections; new ones appear with a delay of some seconds."""
@@ -70,7 +70,7 @@ class ExternalBroker:
 
     def check_departments(self) -> None:
         """Check the topic permissions and limits of each department user. Raises: OperatorError."""
-        rights = self._request("GET", f"/api/vhosts/{_quoted(self._cell.name)}/topic-permissions").json()
+        rights = self._request("GET", f"/api/vhosts/{_url_quote(self._cell.name)}/topic-permissions").json()
         limits = {row["user"]: row["value"] for row in self._request("GET", "/api/user-limits").json()}
         check_permissions(self._departments, rights, limits)
 
@@ -80,6 +80,7 @@ class ExternalBroker:
     def _request(
         self, method: str, path: str, content: definitions.Entry | None = None, *, or_absent: bool = False
     ) -> requests.Response:
+        """Call the management API; `or_absent` also accepts status 404. Raises: OperatorError."""
         try:
             answer = self._send(method, path, content)
             if not (or_absent and answer.status_code == requests.codes.not_found):
@@ -102,25 +103,27 @@ class ExternalBroker:
         return self._send_to_first(method, path, content)
 
     def _send_to_first(self, method: str, path: str, content: definitions.Entry | None) -> requests.Response:
+        """Send a request to the first node in the list."""
         url = self._apis[0] + path
         return requests.request(method, url, json=content, auth=self._login, timeout=_TIMEOUTS_S)
 
 
-def _default_api(node: SplitResult) -> str:
+def _default_api_url(node: SplitResult) -> str:
     scheme, port = ("https", 15671) if node.scheme == "amqps" else ("http", 15672)
     return f"{scheme}://{node.hostname}:{port}"
 
 
-def _quoted(name: str) -> str:
+def _url_quote(name: str) -> str:
     return quote(name, safe="")
 
 
 def check_permissions(
     departments: tuple[str, ...], rights: Sequence[Mapping[str, str]], limits: Mapping[str, Mapping[str, int]]
 ) -> None:
-    """Check that no department can publish for another one, or use up the broker.
+    """Check that no department can publish as another department, or exhaust the broker's resources.
 
-    `rights` are the broker's topic permissions, `limits` those of its users by name. Raises: OperatorError.
+    `rights` are the broker's topic permissions. `limits` maps each user name to that user's limits. Raises:
+    OperatorError.
     """
     known = {(row["user"], row["exchange"], row["write"]) for row in rights}
     wanted = list(map(topology.department_user_rights, departments))

@@ -45,7 +45,7 @@ _ACCESS = (
 
 
 class PostgresServer:
-    """The server of one cell. `durable=False` is for temporary test databases only."""
+    """The private PostgreSQL server of one cell. `durable=False` is for temporary test databases only."""
 
     def __init__(self, cell: Cell, *, durable: bool = True) -> None:
         self._cell = cell
@@ -62,7 +62,7 @@ class PostgresServer:
 
     @property
     def user(self) -> str | None:
-        """The system user that it runs as, None for the caller."""
+        """The system user that the server runs as, or None for the current user."""
         return self._user
 
     def tool(self, name: str) -> Path:
@@ -116,11 +116,14 @@ class PostgresServer:
         )
 
     def make_home(self) -> None:
-        """Create the folder of its data."""
+        """Create the server's home folder, which holds its data."""
         system_user.make_private_folder(self._home, self._user)
 
     def wait(self, check: Callable[[], None], *, within_s: float = _START_S) -> None:
-        """Wait until it accepts queries; `check` raises if it has stopped. Raises: OperatorError."""
+        """Wait until the server accepts queries. Raises: OperatorError.
+
+        `check` is called while waiting, and raises if the server has stopped.
+        """
         until = time.monotonic() + within_s
         while True:
             try:
@@ -146,7 +149,7 @@ class PostgresServer:
             lock.unlink()
 
     def create(self, data: Path, *options: str) -> None:
-        """Create an empty cluster in a folder of its home. Raises: OperatorError."""
+        """Create an empty cluster in `data`, inside the server's home folder. Raises: OperatorError."""
         # initdb refuses a folder that an interrupted start has left.
         shutil.rmtree(data, ignore_errors=True)
         password = self._home / "password"
@@ -175,6 +178,7 @@ class PostgresServer:
             raise OperatorError(f"initdb failed: {made.stderr.strip()}")
 
     def _binaries(self) -> Path:
+        """Return the folder with PostgreSQL's programs. Raises: OperatorError if none is installed."""
         for folder in (_wheel_bin_folder(), *_system_bin_folders()):
             if folder is not None and (folder / "initdb").exists():
                 return self._ensure_accessible(folder)

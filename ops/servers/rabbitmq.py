@@ -105,7 +105,10 @@ class RabbitNode:
         shutil.rmtree(self._home / "mnesia", ignore_errors=True)
 
     def wait(self, check: Callable[[], None]) -> None:
-        """Wait until it accepts clients; `check` raises if it has stopped or hangs. Raises: OperatorError."""
+        """Wait until the node accepts clients. Raises: OperatorError.
+
+        `check` is called while waiting, and raises if the node has stopped or hangs.
+        """
         until = time.monotonic() + _START_S
         while not self._accepts_clients():
             check()
@@ -141,13 +144,13 @@ class RabbitNode:
         )
 
     def import_definitions(self) -> None:
-        """Import the cell's current definitions, which its next start also uses."""
+        """Import the cell's current definitions, and save them for the node's next start."""
         self._write_definitions()
         self.ctl("import_definitions", "definitions.json")
 
     def delete_user(self, user: str) -> None:
         """Delete a broker user if it exists."""
-        if user in self._users():
+        if user in self._list_users():
             self.ctl("delete_user", user)
 
     def close_connections(self, user: str) -> None:
@@ -181,7 +184,7 @@ class RabbitNode:
         if not (self._home / "mnesia").exists():
             self._first_start_marker.touch()
 
-    def _users(self) -> set[str]:
+    def _list_users(self) -> set[str]:
         return {row["user"] for row in json.loads(self.ctl("list_users", "--formatter=json"))}
 
     def _write_definitions(self) -> None:
@@ -216,12 +219,14 @@ class RabbitNode:
         )
 
     def _epmd(self) -> Program:
+        """Return the program for epmd, Erlang's port mapper."""
         found = shutil.which("epmd") or next(
             iter(map(str, Path("/usr/lib/erlang").glob("erts-*/bin/epmd"))), ""
         )
         return self._program("epmd", found, "-address", LOOPBACK, "-port", str(self._cell.ports["epmd"]))
 
     def _program(self, name: str, *command: str) -> Program:
+        """Return a program that runs with the node's user, folder and environment."""
         return Program(
             name=name,
             command=command,
@@ -255,6 +260,7 @@ class RabbitNode:
         }
 
     def _write(self, name: str, content: str, *, mode: int = 0o600) -> None:
+        """Write a file into the node's folder, owned by the node's user."""
         path = self._home / name
         path.unlink(missing_ok=True)
         path.write_text(content, encoding="utf-8")

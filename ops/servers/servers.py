@@ -24,7 +24,7 @@ class Broker(Protocol):
         """Return the URL of a broker user of the cell."""
 
     def wait(self, check: Callable[[], None]) -> None:
-        """Wait until it accepts clients."""
+        """Wait until the broker accepts clients."""
 
     def check_departments(self) -> None:
         """Check the topic permissions and limits of each department user. Raises: OperatorError."""

@@ -19,12 +19,12 @@ _CANDIDATES = ("qiaotou", "postgres", "rabbitmq", "nobody")
 
 
 def is_root() -> bool:
-    """Return whether this process may start others as another user."""
+    """Return whether this process runs as root, and so can start programs as another user."""
     return os.geteuid() == 0
 
 
 def unprivileged_user(*preferred: str) -> str | None:
-    """Return the user that a server runs as, None for the caller. Raises: OperatorError."""
+    """Return the user that a server runs as, or None for the current user. Raises: OperatorError."""
     if not is_root():
         return None
     for name in (*preferred, *_CANDIDATES):

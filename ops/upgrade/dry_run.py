@@ -106,10 +106,10 @@ def _copy_database(program: Callable[[str], Path], source: str, target: str) -> 
     read = [str(program("pg_dump")), "--no-password"]
     write = [str(program("psql")), "--no-psqlrc", "--quiet", "--no-password", "--set=ON_ERROR_STOP=1"]
     with (
-        subprocess.Popen(read, env=_environment(source), stdout=subprocess.PIPE) as reading,
+        subprocess.Popen(read, env=_libpq_environment(source), stdout=subprocess.PIPE) as reading,
         subprocess.Popen(
             write,
-            env=_environment(target),
+            env=_libpq_environment(target),
             stdin=reading.stdout,
             stdout=subprocess.DEVNULL,
             stderr=subprocess.PIPE,
@@ -122,7 +122,7 @@ def _copy_database(program: Callable[[str], Path], source: str, target: str) -> 
         raise OperatorError(f"The database cannot be copied: {errors.decode(errors='replace')[-1500:]}")
 
 
-def _environment(url: str) -> dict[str, str]:
+def _libpq_environment(url: str) -> dict[str, str]:
     known = conninfo_to_dict(url)
     return base_environment() | {
         variable: str(known[name]) for name, variable in _VARIABLES.items() if known.get(name)

@@ -22,9 +22,10 @@ _CHECKSUMS = "Data page checksum version:"
 
 
 def upgrade_postgresql(cell: Cell, display: Display, *, programs: Path | None = None) -> None:
-    """Bring the data to the installed major version, and keep the old data beside it.
+    """Upgrade the cell's data to the installed major version, and keep the old data beside the new.
 
-    `programs` has the programs of the old version. Raises: OperatorError; then the old data is unchanged.
+    `programs` is the folder with the old version's programs. Raises: OperatorError; the old data is then
+    unchanged.
     """
     if Supervisor(cell).is_running():
         raise OperatorError("The cell is running. Stop it with ./qiaotou down.")

@@ -43,7 +43,7 @@ def upgrade(cell: Cell, display: Display) -> None:
     changed = supervisor.reconfigure(_programs(cell, servers, supervisor))
     for kind in UPGRADE_ORDER:
         for name in cell.named([kind]):
-            _replace(cell, supervisor, display, name, is_changed=name in changed)
+            _replace_process(cell, supervisor, display, name, is_changed=name in changed)
         if kind == "registry":
             with display.stage("Loading reference data"):
                 seed(cell, servers, mode=cell.mode)
@@ -75,10 +75,12 @@ def change_process_counts(cell: Cell, display: Display, counts: dict[str, int]) 
     for name in cell.named(UPGRADE_ORDER):
         # One that does not run was left out by an earlier change that was broken off.
         if name in changed or not supervisor.processes()[name].pid:
-            _replace(cell, supervisor, display, name, is_changed=name in changed)
+            _replace_process(cell, supervisor, display, name, is_changed=name in changed)
 
 
-def _replace(cell: Cell, supervisor: Supervisor, display: Display, name: str, *, is_changed: bool) -> None:
+def _replace_process(
+    cell: Cell, supervisor: Supervisor, display: Display, name: str, *, is_changed: bool
+) -> None:
     """Replace one process, and wait until its successor is healthy. Raises: OperatorError."""
     does = "Replacing" if supervisor.processes()[name].pid else "Starting"
     with display.stage(f"{does} {name}"):

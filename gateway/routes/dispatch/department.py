@@ -34,7 +34,7 @@ _list = query_view(ListOrders, lists.orders)
 
 
 class OrdersAsked(ListOrders):
-    """The parameters of a department's list."""
+    """The query parameters of a department's list of orders."""
 
     q: Search | None = None
 

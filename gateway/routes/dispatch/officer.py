@@ -37,6 +37,8 @@ HandIn = Callable[[dict[str, Any], UUID, UUID], dict[str, Any]]
 
 
 def _statement_submitter(kind: StatementKind) -> HandIn:
+    """Return a function that submits the statement in a request body and returns its id and hash."""
+
     def hand_in(body: dict[str, Any], order_id: UUID, command: UUID) -> dict[str, Any]:
         if "text" not in body:
             return {}
@@ -80,6 +82,8 @@ def _declare_step(
     problems: tuple[str, ...],
     example: dict[str, Any],
 ) -> None:
+    """Declare the route of an officer's step, which first submits any statement or result in the body."""
+
     def view(body: dict[str, Any], order_id: UUID) -> Response:
         command, version = command_id(principal().subject), expected_version()
         named = hand_in(body, order_id, derived_id(command, "hand in"))

@@ -77,7 +77,8 @@ routes.query(f"{_ACCOUNT}/history", GetAccountHistory, OPERATOR, problems=("not_
 def invite_account(body: dict[str, Any]) -> Response:
     """Open an account, and invite its owner to set a password: by e-mail, or by the link that is returned.
 
-    A repeat with the same key returns the same account with a new invitation; the earlier one ends.
+    A repeat with the same key returns the same account with a new invitation, which replaces the earlier
+    invitation.
     """
     command, email = command_id(principal().subject), body.pop("email", None)
     account = send_command(
@@ -100,7 +101,7 @@ def invite_account(body: dict[str, Any]) -> Response:
     example={"email": "zhang.san@district.example"},
 )
 def issue_invitation(body: dict[str, Any], account_id: UUID) -> Response:
-    """Invite a user to set a new password, e.g. after losing it. The old one and all sessions end at once."""
+    """Invite a user to set a new password. The old password and all sessions are revoked at once."""
     with _ending_sessions(account_id):
         invitation = send_query(IssueInvitation(account_id=account_id, site=public_url(), **body))
     return answer(invitation, status=201)
@@ -116,7 +117,7 @@ def issue_invitation(body: dict[str, Any], account_id: UUID) -> Response:
     example={"appointments": [_EXAMPLE]},
 )
 def change_account(body: dict[str, Any], account_id: UUID) -> Response:
-    """Change the name of an account, or replace its appointments. What is left out stays.
+    """Change the name of an account, or replace its appointments. Omitted fields are unchanged.
 
     Open sessions have the new roles within two seconds.
     """

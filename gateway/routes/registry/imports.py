@@ -61,9 +61,10 @@ def import_sample(kind: str) -> Response:
 def start_import(form: dict[str, Any]) -> Response:
     """Import persons or units of your community in the background, from a file sent as the part `file`.
 
-    Up to 50,000 rows and 20 MB, or 5 MB once compressed; a longer file is refused at once. All rows are
-    imported, or none; with `skip_faulty` the right ones are, and the others are returned in the result file.
-    With `dry_run` nothing is imported. `correct` is that of `/people/imports`.
+    Up to 50,000 rows and 20 MB, or 5 MB once compressed; a larger file is refused at once. All rows are
+    imported, or none. With `skip_faulty`, the valid rows are imported and the others are returned in the
+    result file. With `dry_run` nothing is imported. With `correct`, persons on record are updated where the
+    file differs.
     """
     command = command_id(principal().subject)
     key = send_query(GetImportKey())

@@ -75,8 +75,8 @@ def get_own_data_file() -> Response:
 def hand_out_data(body: dict[str, Any], person_id: UUID) -> Response:
     """Return the file of `/me/data/file` for a person of your community, to be handed to them.
 
-    The request and its reason are recorded. Notes of visits and care are in it only for a clerk who reads
-    them in the diary too, and only while the person lives.
+    The request and its reason are recorded. The file includes notes of visits and care only if you may also
+    read those notes in the diary, and only while the person is alive.
     """
     return as_file(data_for_handout(person_id, body["reason"]))
 
@@ -91,11 +91,11 @@ def hand_out_data(body: dict[str, Any], person_id: UUID) -> Response:
     example={"agreed": False, "answer": "您名下还有房屋，请在过户后再申请"},
 )
 def answer_data_request(body: dict[str, Any], person_id: UUID, request_id: UUID) -> Response:
-    """Answer what a person of your community asks about their data.
+    """Answer a request that a person of your community has made about their data.
 
     Correct the data first, by `POST /people/{person_id}/corrections`. A deletion is carried out when a second
-    member of staff agrees, and cannot be undone. It is refused while the person owns property, is on the roll
-    of a vote that can still be contested, or has a report that is not settled.
+    member of staff agrees, and cannot be undone. A deletion is refused while the person owns property, is on
+    the roll of a vote that can still be contested, or has a report that is not settled.
     """
     receipt = send_command(
         AnswerDataRequest(

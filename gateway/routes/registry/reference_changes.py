@@ -92,9 +92,9 @@ routes.command(
 def load_reference(form: dict[str, Any]) -> Response:
     """Add and change places, categories, departments and outlines from a file, sent as the part `file`.
 
-    All of its rows count, or none. `on` is the day from which they hold, today by default. With `dry_run`
-    nothing is changed, and the answer lists what would change.
-    docs/operator/reference-data.md describes the columns.
+    All rows are applied, or none. `on` is the day on which the changes take effect, today by default. With
+    `dry_run` nothing is changed, and the answer lists what would change. docs/operator/reference-data.md
+    describes the columns.
     """
     command, content = command_id(principal().subject), only_file(request).stream.read()
     how = {"on": form["on"], "coordinates": form["coordinates"]}

@@ -12,7 +12,7 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.pruning import prune
 from contracts.streams import STREAMS, follows
-from ops.recovery.rollback import _send_again
+from ops.recovery.rollback import _mark_for_resending
 
 ASKED = Context(correlation_id="a test")
 FOLLOWERS = tuple(service for service in STREAMS if follows(service, "intake.case.told.v1"))
@@ -97,7 +97,9 @@ def test_an_event_goes_once_every_follower_has_applied_it(cell: Cell) -> None:
     ):
         followers = {"intake": intake, "dispatch": dispatch, "governance": governance, "notify": notify}
         # A restore sends again what is missing somewhere, and all of that is still there.
-        assert _send_again("intake", followers | dict.fromkeys(STREAMS.keys() - followers, intake)) == 3
+        assert (
+            _mark_for_resending("intake", followers | dict.fromkeys(STREAMS.keys() - followers, intake)) == 3
+        )
 
 
 def test_what_is_recent_unsent_or_needed_by_later_services_stays(cell: Cell) -> None:

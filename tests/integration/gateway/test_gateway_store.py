@@ -285,7 +285,7 @@ def test_when_a_department_goes_its_people_go_with_its_software_and_nobody_else(
 
 
 def test_the_command_prints_a_token_that_works(database: Database, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(tokens, "_repository", lambda: SqlSessions(database))
+    monkeypatch.setattr(tokens, "_open_session_repository", lambda: SqlSessions(database))
     printed = CliRunner().invoke(tokens.main, ["issue", "--department", "CGJ", "--days", "1"])
     assert printed.exit_code == 0, printed.output
     found = Sessions(SqlSessions(database), lifetime=timedelta(1)).find(printed.output.strip())

@@ -240,7 +240,7 @@ def test_one_video_is_made_at_a_time_and_others_do_not_wait_for_ever(
         working.set()
         done.wait(20)
 
-    monkeypatch.setattr(videos, "_make", slowly)
+    monkeypatch.setattr(videos, "_render_video", slowly)
     shared = Videos()
     first = threading.Thread(target=lambda: shared.make(tmp_path, MP4, folder=tmp_path))
     first.start()

@@ -65,7 +65,7 @@ class Station:
     def _administrator(self) -> str:
         name, password = "administrator", self.cell.secret("administrator")
         node = self.node()
-        if name not in node._users():
+        if name not in node._list_users():
             node.ctl("add_user", name, password)
             node.ctl("set_user_tags", name, "administrator")
         return f"amqp://{name}:{password}@127.0.0.1:{self.cell.ports['amqp']}/"

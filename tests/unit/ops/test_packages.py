@@ -15,7 +15,7 @@ def machine(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Any:
     made = _Machine(tmp_path / "policy-rc.d")
     monkeypatch.setattr(debian, "_POLICY", made.policy)
     monkeypatch.setattr(debian, "_run", made.run)
-    monkeypatch.setattr(debian, "_as_root", lambda: made.root)
+    monkeypatch.setattr(debian, "_root_command_prefix", lambda: made.root)
     monkeypatch.setattr(debian, "server_script", lambda: made.script)
     monkeypatch.setattr("ctypes.util.find_library", lambda _name: "libmagic.so.1")
     monkeypatch.setattr("shutil.which", made.which)
@@ -106,15 +106,15 @@ def test_a_cell_starts_without_ffmpeg_and_says_what_that_means(
     debian.install_missing(broker=True)
     (advice,) = debian.install_optional().values()
     assert "videos are refused" in advice
-    finding = doctor._packages()
+    finding = doctor._check_packages()
     assert (finding.verdict, finding.text) == (doctor.WARN, advice)
 
 
 def test_doctor_says_how_to_install_prometheus(machine: _Machine) -> None:
     machine.script = Path("/usr/lib/rabbitmq/bin/rabbitmq-server")
-    assert "prometheus" not in doctor._packages().text
+    assert "prometheus" not in doctor._check_packages().text
     machine.programs -= {"prometheus"}
-    finding = doctor._packages()
+    finding = doctor._check_packages()
     assert (finding.verdict, "sudo apt-get install prometheus" in finding.text) == (doctor.GOOD, True)
 
 
