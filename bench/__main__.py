@@ -84,20 +84,28 @@ def main(
     vote: bool,
     as_json: bool,
 ) -> None:
-    """Measure closed loops: loops a second and CPU milliseconds a loop; or how long queries take."""
+    """Measure closed loops (loops per second, CPU milliseconds per loop), or how long queries take."""
     if against is not None:
-        _print(_compare(against, smoke=smoke, quiet=as_json), tables.comparison_report, as_json=as_json)
+        _print_results(
+            _compare_with_revision(against, smoke=smoke, quiet=as_json),
+            tables.comparison_report,
+            as_json=as_json,
+        )
     elif vote:
         voted = _measure_vote(quiet=as_json)
-        _print(voted, tables.vote, as_json=as_json)
+        _print_results(voted, tables.vote, as_json=as_json)
         sys.exit(0 if voted.counted == voted.households else 1)
     elif search:
         found = _measure_search(cases or search_bench.CASES, quiet=as_json)
-        _print(found, tables.search, as_json=as_json)
+        _print_results(found, tables.search, as_json=as_json)
     elif desks:
-        _print(_measure_desks(cases or desk_bench.CASES, quiet=as_json), tables.desks, as_json=as_json)
+        _print_results(
+            _measure_desks(cases or desk_bench.CASES, quiet=as_json), tables.desks, as_json=as_json
+        )
     elif figures:
-        _print(_measure_figures(cases or figure_bench.CASES, quiet=as_json), tables.figures, as_json=as_json)
+        _print_results(
+            _measure_figures(cases or figure_bench.CASES, quiet=as_json), tables.figures, as_json=as_json
+        )
     else:
         _measure_loops(folder, in_flight, smoke=smoke, as_json=as_json)
 
@@ -111,11 +119,11 @@ def _measure_loops(folder: Path | None, in_flight: int, *, smoke: bool, as_json:
     else:
         with _running_cell(cell, Display(quiet=as_json)):
             found = _measure(cell, loops=loops, in_flight=in_flight)
-    _print(found, tables.loops, as_json=as_json)
+    _print_results(found, tables.loops, as_json=as_json)
     sys.exit(0 if found.loops == loops else 1)
 
 
-def _compare(revision: str, *, smoke: bool, quiet: bool) -> against_bench.ComparisonReport:
+def _compare_with_revision(revision: str, *, smoke: bool, quiet: bool) -> against_bench.ComparisonReport:
     plan = against_bench.SHORT if smoke else against_bench.FULL
     title = f"Both checkouts have taken {plan.loops} cases round, {plan.pairs} times in turn"
     try:
@@ -175,7 +183,7 @@ def _running_cell(cell: Cell, display: Display) -> Iterator[None]:
         Supervisor(cell).shut_down(STOP_STAGES)
 
 
-def _print(figures: Shown, show: Callable[[Shown], None], *, as_json: bool) -> None:
+def _print_results(figures: Shown, show: Callable[[Shown], None], *, as_json: bool) -> None:
     if as_json:
         click.echo(json.dumps(msgspec.to_builtins(figures), ensure_ascii=False))
     else:

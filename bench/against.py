@@ -1,8 +1,8 @@
 """`./qiaotou bench --against REVISION`: closed loops on this checkout and on another one, in turn.
 
-Absolute figures of a machine differ from hour to hour, and by what else runs on it. The ratio of two turns
-that follow each other is comparable, also on a busy machine. Each side has a new cell of its own, started by
-its own commands, and only one of them is under load at a time.
+A machine's absolute figures vary with the hour and with its other load. The ratio of two consecutive turns
+stays comparable, even on a busy machine. Each checkout starts a new cell with its own commands, and only one
+cell is under load at a time.
 """
 
 import shutil
@@ -55,12 +55,12 @@ class Pair(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def cpu_ratio(self) -> float:
-        """The CPU time per loop on this checkout, divided by that of the other."""
+        """The CPU time per loop on this checkout, divided by that on the other checkout."""
         return self.this.cpu_ms_per_loop["total"] / self.other.cpu_ms_per_loop["total"]
 
     @property
     def speed_ratio(self) -> float:
-        """The loops per second on this checkout, divided by those of the other."""
+        """The loops per second on this checkout, divided by those on the other checkout."""
         return self.this.loops_per_s / self.other.loops_per_s
 
 
@@ -122,7 +122,7 @@ class _Runner:
         )
 
     def run_alone(self, cases: int) -> alone.Waits:
-        """Process cases one at a time, each until it is answered."""
+        """Measure latencies with one case at a time, taking each case as far as its answer."""
         return alone.measure(LOOPBACK, self.cell.ports["gateway"], self._participants, cases=cases)
 
 
@@ -133,7 +133,7 @@ def compare(revision: str, plan: Plan) -> ComparisonReport:
         runners = {"this": _Runner(here), "other": _Runner(there)}
         reported, answered = _idle_latencies(runners)
         before = work.read_counters(here)
-        comparisons = tuple(_compare(runners, each, plan) for each in plan.in_flight)
+        comparisons = tuple(_compare_at_concurrency(runners, each, plan) for each in plan.in_flight)
         a_loop = work.per_loop(before, work.read_counters(here), runners["this"].loops)
         return ComparisonReport(
             revision=revision,
@@ -163,7 +163,7 @@ def _percentile(part: float, found: list[float]) -> float:
     return sorted(found)[int(len(found) * part)]
 
 
-def _compare(runners: dict[str, _Runner], in_flight: int, plan: Plan) -> Comparison:
+def _compare_at_concurrency(runners: dict[str, _Runner], in_flight: int, plan: Plan) -> Comparison:
     for each in runners.values():
         each.run(_WARM_UP, in_flight)
     pairs = [
@@ -186,16 +186,16 @@ def _checkout(revision: str) -> Path:
     """Return a working tree of a revision; it is cached with its installed packages."""
     folder = FOLDER / "checkout"
     # Names such as HEAD~1 mean another commit in the other working tree.
-    commit = _git("rev-parse", "--verify", f"{revision}^{{commit}}")
+    commit = _run_git("rev-parse", "--verify", f"{revision}^{{commit}}")
     if folder.exists():
-        _git("checkout", "--detach", "--force", commit, at=folder)
+        _run_git("checkout", "--detach", "--force", commit, at=folder)
     else:
-        _git("worktree", "prune")
-        _git("worktree", "add", "--detach", str(folder), commit)
+        _run_git("worktree", "prune")
+        _run_git("worktree", "add", "--detach", str(folder), commit)
     return folder
 
 
-def _git(*arguments: str, at: Path | None = None) -> str:
+def _run_git(*arguments: str, at: Path | None = None) -> str:
     done = subprocess.run(
         ["git", "-C", str(at or REPOSITORY), *arguments], capture_output=True, text=True, check=False
     )
@@ -207,24 +207,24 @@ def _git(*arguments: str, at: Path | None = None) -> str:
 @contextmanager
 def _running_cell(side: _Side) -> Iterator[Cell]:
     """Run a new cell with its own checkout's commands, without sample cases."""
-    _remove(side)
+    _remove_cell(side)
     try:
         # Earlier releases always begin without cases.
-        empty = ["--empty"] if "--empty" in _qiaotou(side, "up", "--help") else []
-        _qiaotou(side, "up", "--detach", *empty, "--cell", str(side.folder))
+        empty = ["--empty"] if "--empty" in _run_qiaotou(side, "up", "--help") else []
+        _run_qiaotou(side, "up", "--detach", *empty, "--cell", str(side.folder))
         yield Cell(side.folder)
     finally:
-        _remove(side)
+        _remove_cell(side)
 
 
-def _remove(side: _Side) -> None:
+def _remove_cell(side: _Side) -> None:
     """Stop and delete a cell, including one left behind by a killed run."""
     if side.folder.exists():
-        _qiaotou(side, "down", "--cell", str(side.folder))
+        _run_qiaotou(side, "down", "--cell", str(side.folder))
         shutil.rmtree(side.folder)
 
 
-def _qiaotou(side: _Side, *arguments: str) -> str:
+def _run_qiaotou(side: _Side, *arguments: str) -> str:
     command = [str(side.checkout / "qiaotou"), *arguments]
     done = subprocess.run(command, cwd=side.checkout, capture_output=True, text=True, check=False)
     if done.returncode:

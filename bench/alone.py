@@ -18,7 +18,7 @@ _LOOK_EVERY_S = 0.005
 
 
 class Waits(msgspec.Struct, frozen=True, kw_only=True):
-    """For each case: how long its report took, and the time from the result to the answer, in ms."""
+    """Two latencies per case, in milliseconds: of the report, and from the result to the answer."""
 
     reported: tuple[float, ...]
     answered: tuple[float, ...]
@@ -37,7 +37,7 @@ def measure(host: str, port: int, participants: Participants, *, cases: int) -> 
                 began = time.monotonic()
                 case_id = steps.report(client, participants, grid)["case_id"]
                 reported.append(_ms_since(began))
-                order_id = _order_of(case_id, orders)
+                order_id = _wait_for_order_id(case_id, orders)
                 result = steps.hand_in(client, participants, order_id)
                 began = time.monotonic()
                 department.complete(order_id, result)
@@ -48,7 +48,7 @@ def measure(host: str, port: int, participants: Participants, *, cases: int) -> 
     return Waits(reported=tuple(reported), answered=tuple(answered))
 
 
-def _order_of(case_id: str, orders: SimpleQueue[dict[str, Any]]) -> str:
+def _wait_for_order_id(case_id: str, orders: SimpleQueue[dict[str, Any]]) -> str:
     while True:
         order = orders.get(timeout=_PATIENCE_S)
         if order["case_id"] == case_id:

@@ -75,11 +75,11 @@ def measure(chromium: str, base: str) -> tuple[Latency, ...]:
         return tuple(
             latency(kind, spent)
             for login in SCREENS
-            for kind, spent in _measure_user(_signed_in_page(browser, base, login), login)
+            for kind, spent in _measure_desks_of_user(_signed_in_page(browser, base, login), login)
         )
 
 
-def _measure_user(page: Page, login: str) -> Iterator[tuple[str, list[float]]]:
+def _measure_desks_of_user(page: Page, login: str) -> Iterator[tuple[str, list[float]]]:
     for screen in SCREENS[login]:
         yield f"{login} opens {screen}", [_time_opening(page, screen) for _ in range(ROUNDS)]
     if searched := SEARCHES.get(login):

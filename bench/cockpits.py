@@ -117,7 +117,7 @@ def main(folder: Path, number: int) -> None:
 
 @contextmanager
 def _record_cpu(pids: dict[str, int], spent: list[float]) -> Iterator[None]:
-    """Append the CPU seconds that the cell spends within this block."""
+    """Append to `spent` the CPU seconds that the cell uses within the `with` block."""
     before = sum(cpu.seconds(pids).values()) - cpu.seconds({})["load"]
     yield
     spent.append(sum(cpu.seconds(pids).values()) - cpu.seconds({})["load"] - before)

@@ -7,23 +7,26 @@ import psutil
 
 
 def seconds(pids: Mapping[str, int]) -> dict[str, float]:
-    """Return user and system seconds by process, with child processes; this process is `load`."""
-    spent = {name: _tree_seconds(pid) for name, pid in pids.items()}
+    """Return the CPU seconds (user and system) of each process, including its children.
+
+    The calling process is listed under the name `load`.
+    """
+    spent = {name: _cpu_seconds_with_children(pid) for name, pid in pids.items()}
     own = os.times()
     spent["load"] = own.user + own.system
     return spent
 
 
-def _tree_seconds(pid: int) -> float:
+def _cpu_seconds_with_children(pid: int) -> float:
     try:
         root = psutil.Process(pid)
         processes = [root, *root.children(recursive=True)]
     except psutil.NoSuchProcess:
         return 0.0
-    return sum(_process_seconds(process) for process in processes)
+    return sum(_cpu_seconds(process) for process in processes)
 
 
-def _process_seconds(process: psutil.Process) -> float:
+def _cpu_seconds(process: psutil.Process) -> float:
     try:
         times = process.cpu_times()
     except psutil.NoSuchProcess:

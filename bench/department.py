@@ -8,11 +8,14 @@ from demo.subscriber import Subscriber
 
 
 class Department:
-    """Signs every order and calls `hand_in` with it; `complete` is called with the receipt of the result."""
+    """A simulated department that signs every order, and then passes the order to `hand_in`.
+
+    The caller hands in a result, and calls `complete` with the result's receipt.
+    """
 
     def __init__(self, code: str, amqp_uri: str, hand_in: Callable[[dict[str, Any]], None]) -> None:
         self._hand_in = hand_in
-        self._subscriber = Subscriber(code, amqp_uri, self._handle)
+        self._subscriber = Subscriber(code, amqp_uri, self._handle_message)
         self.refused: list[str] = []
 
     def start(self) -> None:
@@ -24,7 +27,7 @@ class Department:
         self._subscriber.stop()
 
     def repeat(self, order_id: str, receipt: dict[str, Any]) -> None:
-        """Send sign and complete again; repeats under the same id change nothing."""
+        """Resend an order's sign and complete messages; the system ignores duplicates by their ids."""
         self._sign(order_id)
         self.complete(order_id, receipt)
 
@@ -36,7 +39,7 @@ class Department:
     def _sign(self, order_id: str) -> None:
         self._subscriber.publish(SignOrder.type, order_id, {"order_id": order_id})
 
-    def _handle(self, kind: str, data: dict[str, Any]) -> None:
+    def _handle_message(self, kind: str, data: dict[str, Any]) -> None:
         if kind == OrderOffered.type:
             self._sign(data["order_id"])
             self._hand_in(data)

@@ -1,6 +1,7 @@
-"""`./qiaotou bench --desks`: the list of every desk, over HTTP and in a browser, with years of cases.
+"""`./qiaotou bench --desks`: measures every desk's list over HTTP and in a browser, with years of cases.
 
-Nothing falls due afterwards: no reminder is sent and no order offered again while the lists are measured.
+No time limit of the generated cases expires during the measurement, so no reminder is sent and no order is
+offered again.
 """
 
 import time
@@ -66,7 +67,7 @@ LISTS = {
 
 
 class DeskFigures(msgspec.Struct, frozen=True, kw_only=True):
-    """The latency of each list, by user: `latencies` over HTTP, `waits` in a browser."""
+    """The latency of each list, by user. `latencies` are measured over HTTP, and `waits` in a browser."""
 
     cases: int
     orders: int
@@ -93,7 +94,7 @@ def measure(cell: Cell, display: Display, *, cases: int) -> DeskFigures:
         found = tuple(
             latency(f"{login} {path}", _time_requests(client, path, token))
             for login, paths in LISTS.items()
-            for token in [_token(client, login)]
+            for token in [_sign_in(client, login)]
             for path in paths
         )
     with display.stage("every desk was opened in a browser"):
@@ -128,12 +129,12 @@ def fill(url_of: Callable[[str], str], number: int, *, until: datetime) -> int:
             cases = [life.case for life in lives]
             tasks = [order_records_of(case, limits[case.category], random) for case in cases if case.category]
             handled = [task for task in tasks if task is not None]
-            _write(intake, lives, _save_case)
-            _write(dispatch, handled, _save_order)
-            _write(notify, lives, _save_messages)
-            _write(governance, lives, _save_agenda_item)
+            _save_in_transaction(intake, lives, _save_case)
+            _save_in_transaction(dispatch, handled, _save_order)
+            _save_in_transaction(notify, lives, _save_messages)
+            _save_in_transaction(governance, lives, _save_agenda_item)
             orders += len(handled)
-        _write(intake, [_COUNTED], lambda statement, uow: uow.connection.execute(statement))
+        _save_in_transaction(intake, [_COUNTED], lambda statement, uow: uow.connection.execute(statement))
         learn_all(intake)
     return orders
 
@@ -148,7 +149,9 @@ def _empty_database(url: str, service: str, tables: str) -> Iterator[Database]:
         connection.execute(sa.text(f"VACUUM (ANALYZE) {tables}"))
 
 
-def _write(database: Database, records: list[Any], save: Callable[[Any, UnitOfWork], object]) -> None:
+def _save_in_transaction(
+    database: Database, records: list[Any], save: Callable[[Any, UnitOfWork], object]
+) -> None:
     with database.writing(Context(principal=the_system(), correlation_id="bench")) as uow:
         for record in records:
             save(record, uow)
@@ -183,7 +186,7 @@ def _save_order(task: OrderRecords, uow: UnitOfWork) -> None:
         uow.store(Results).put(task.result.id, task.result)
 
 
-def _token(client: Client, login: str) -> str:
+def _sign_in(client: Client, login: str) -> str:
     return str(client.post("/api/v1/sessions", {"login": login, "password": PASSWORD})["token"])
 
 

@@ -115,7 +115,7 @@ def measure(
         ):
             for kind, took in found:
                 spent.setdefault(kind, []).append(took)
-    latencies = tuple(_latency(kind, sorted(spent[kind])) for kind in sorted(spent))
+    latencies = tuple(_latency_percentiles(kind, sorted(spent[kind])) for kind in sorted(spent))
     return FigureResults(
         cases=cases,
         connections=connections,
@@ -170,6 +170,8 @@ def _random_period(random: Random) -> Any:
 
 
 def _figures_query(scope: Scope) -> Any:
+    """Return a function that queries the figures of this scope."""
+
     def ask(database: Database, _: Random, period: Any) -> None:
         queries.figures(database, _CONTEXT, GetFigures(scope=scope, **period))
 
@@ -193,7 +195,7 @@ _QUESTIONS: tuple[tuple[str, Any], ...] = (
 )
 
 
-def _latency(kind: str, ordered: list[float]) -> FigureLatency:
+def _latency_percentiles(kind: str, ordered: list[float]) -> FigureLatency:
     def at(share: float) -> float:
         return round(ordered[min(len(ordered) - 1, int(len(ordered) * share))] * 1000, 1)
 

@@ -39,14 +39,15 @@ def measure(cell: Cell, work: Work, pids: Mapping[str, int]) -> Floor:
     """Do the work of `LOOPS` loops in a cell where nothing else happens."""
     servers = {name: pids[name] for name in ("postgres", "rabbitmq")}
     before = seconds(servers)
-    _commit(Servers(cell).databases.url("intake"), work)
-    _send(Servers(cell).broker.url("operator"), work)
+    _run_commits(Servers(cell).databases.url("intake"), work)
+    _publish_and_consume(Servers(cell).broker.url("operator"), work)
     after = seconds(servers)
     spent = {name: round((after[name] - before[name]) * 1000 / LOOPS, 2) for name in after}
     return Floor(cpu_ms_per_loop={**spent, "total": round(sum(spent.values()), 2)})
 
 
-def _commit(url: str, work: Work) -> None:
+def _run_commits(url: str, work: Work) -> None:
+    """Commit as many transactions, rows and bytes as `LOOPS` loops would."""
     rows = max(1, round(work.rows / work.commits))
     content = "x" * max(1, int(work.wal_bytes / work.rows) - _OVERHEAD_BYTES)
     with psycopg.connect(url, autocommit=True) as connection:
@@ -59,11 +60,11 @@ def _commit(url: str, work: Work) -> None:
             connection.execute("DROP TABLE bench_floor")
 
 
-def _send(uri: str, work: Work) -> None:
+def _publish_and_consume(uri: str, work: Work) -> None:
     """Publish events to as many quorum queues as a loop's events reach, and consume them."""
     copies = max(1, round(work.deliveries / work.messages))
     total = round(work.deliveries / copies * LOOPS)
-    with _queues(uri, copies) as queues, closing(Link(uri)) as link:
+    with _temporary_queues(uri, copies) as queues, closing(Link(uri)) as link:
         takers = [threading.Thread(target=_consume, args=(uri, each, total)) for each in queues]
         for each in takers:
             each.start()
@@ -119,7 +120,7 @@ def _drain(link: Link, wanted: Callable[[], bool]) -> None:
 
 
 @contextmanager
-def _queues(uri: str, number: int) -> Iterator[list[str]]:
+def _temporary_queues(uri: str, number: int) -> Iterator[list[str]]:
     names = [f"{_NAME}.{each}" for each in range(number)]
     with closing(Link(uri)) as link:
         channel = link.channel

@@ -47,7 +47,7 @@ _HOUSEHOLDS = sa.text(
 
 
 class Import(NamedTuple):
-    """The seconds until a file was imported, and the peak memory of each process in MB."""
+    """The measurements of one import: its duration in seconds, and each process's peak memory in MB."""
 
     rows: int
     seconds: float
@@ -86,7 +86,7 @@ def measure(cell: Cell, persons: int, *, first: int) -> Import:
         connection.execute(_HOUSEHOLDS, given)
     content = make_import_file(persons, first=first)
     pids = [(each.name, each.pid) for each in components(cell) if each.pid and each.name in _MEASURED]
-    processes = {name: _with_children(pid) for name, pid in pids}
+    processes = {name: _pids_with_children(pid) for name, pid in pids}
     for each in (pid for family in processes.values() for pid in family):
         Path(f"/proc/{each}/clear_refs").write_text(_RESET_PEAK, encoding="ascii")
     with closing(Client(LOOPBACK, cell.ports["gateway"], retry_for_s=30)) as client:
@@ -103,7 +103,9 @@ def measure(cell: Cell, persons: int, *, first: int) -> Import:
     seconds = time.monotonic() - begun
     if view["new"] != persons:
         sys.exit(f"{view['new']} of {persons} persons were imported: {view['state']}, {view['faults'][:3]}")
-    return Import(persons, seconds, {name: max(map(_peak_mb, family)) for name, family in processes.items()})
+    return Import(
+        persons, seconds, {name: max(map(_peak_memory_mb, family)) for name, family in processes.items()}
+    )
 
 
 def make_import_file(persons: int, *, first: int) -> bytes:
@@ -111,11 +113,11 @@ def make_import_file(persons: int, *, first: int) -> bytes:
     stream = io.StringIO()
     table = csv.writer(stream)
     table.writerow(HEADING)
-    table.writerows(_rows(persons, first=first))
+    table.writerows(_person_rows(persons, first=first))
     return stream.getvalue().encode("gb18030")
 
 
-def _rows(persons: int, *, first: int) -> Iterator[tuple[str, ...]]:
+def _person_rows(persons: int, *, first: int) -> Iterator[tuple[str, ...]]:
     household, member = first, 0
     for number in range(first, first + persons):
         born = date(1940, 1, 1) + timedelta(days=number % 25_000)
@@ -134,12 +136,12 @@ def _rows(persons: int, *, first: int) -> Iterator[tuple[str, ...]]:
             household, member = household + 1, 0
 
 
-def _with_children(pid: int) -> list[int]:
+def _pids_with_children(pid: int) -> list[int]:
     children = Path(f"/proc/{pid}/task/{pid}/children").read_text(encoding="ascii").split()
     return [pid, *map(int, children)]
 
 
-def _peak_mb(pid: int) -> int:
+def _peak_memory_mb(pid: int) -> int:
     lines = Path(f"/proc/{pid}/status").read_text(encoding="ascii").splitlines()
     return next(int(line.split()[1]) // 1024 for line in lines if line.startswith("VmHWM"))
 

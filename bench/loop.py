@@ -56,15 +56,15 @@ class Loops:
         # By case id: when its order was last completed, the order's id, and the receipt of the result.
         self._handed_in: dict[str, tuple[float, str, dict[str, Any]]] = {}
         self._department = Department(
-            participants.department_code, participants.department_amqp, self._offered
+            participants.department_code, participants.department_amqp, self._on_order_offered
         )
         self.tally = Tally()
 
     def run(self, *, within_s: float) -> Tally:
         """Return when every case is archived, or after `within_s`."""
-        threads = [threading.Thread(target=self._work, daemon=True) for _ in range(THREADS)]
+        threads = [threading.Thread(target=self._run_worker, daemon=True) for _ in range(THREADS)]
         threads += [
-            threading.Thread(target=self._list, args=(grid,), daemon=True)
+            threading.Thread(target=self._poll_checks, args=(grid,), daemon=True)
             for grid in self._participants.grids
         ]
         if self._retry_for_s:
@@ -98,15 +98,15 @@ class Loops:
             if self._stopped.is_set():
                 return
             grid = self._participants.grids[number % len(self._participants.grids)]
-            self._tasks.put(lambda client, grid=grid: self._report(client, grid))  # type: ignore[misc]
+            self._tasks.put(lambda client, grid=grid: self._report_case(client, grid))  # type: ignore[misc]
 
-    def _work(self) -> None:
+    def _run_worker(self) -> None:
         with closing(LoadClient(*self._address, retry_for_s=self._retry_for_s)) as client:
             while not self._stopped.is_set():
                 with suppress(Empty):
-                    self._do(self._tasks.get(timeout=0.2), client)
+                    self._run_task(self._tasks.get(timeout=0.2), client)
 
-    def _do(self, task: Callable[[Client], None], client: Client) -> None:
+    def _run_task(self, task: Callable[[Client], None], client: Client) -> None:
         try:
             task(client)
         except (RefusedError, OSError) as error:
@@ -114,7 +114,7 @@ class Loops:
             self.tally.errors.append(str(error)[:300])
             self._slots.release()
 
-    def _list(self, grid: str) -> None:
+    def _poll_checks(self, grid: str) -> None:
         """Poll the list of cases that wait for a grid worker's check."""
         token = self._participants.workers[grid]
         with closing(LoadClient(*self._address, token=token, retry_for_s=self._retry_for_s)) as client:
@@ -131,26 +131,26 @@ class Loops:
             self._handed_in.pop(case["case_id"], None)
             if case["case_id"] not in self._seen:
                 self._seen.add(case["case_id"])
-                self._tasks.put(lambda client, case=case: self._check(client, case))  # type: ignore[misc]
+                self._tasks.put(lambda client, case=case: self._check_result(client, case))  # type: ignore[misc]
 
-    def _report(self, client: Client, grid: str) -> None:
+    def _report_case(self, client: Client, grid: str) -> None:
         began = time.monotonic()
         receipt = steps.report(client, self._participants, grid)
         self.tally.began[receipt["case_id"]] = began
 
-    def _offered(self, order: dict[str, Any]) -> None:
+    def _on_order_offered(self, order: dict[str, Any]) -> None:
         # An order may be delivered twice, e.g. after a lost connection, but has one result.
         if order["order_id"] in self._order_ids:
             return
         self._order_ids.add(order["order_id"])
-        self._tasks.put(lambda client: self._hand_in(client, order))
+        self._tasks.put(lambda client: self._hand_in_and_complete(client, order))
 
-    def _hand_in(self, client: Client, order: dict[str, Any]) -> None:
+    def _hand_in_and_complete(self, client: Client, order: dict[str, Any]) -> None:
         receipt = steps.hand_in(client, self._participants, order["order_id"])
         self._department.complete(order["order_id"], receipt)
         self._handed_in[order["case_id"]] = (time.monotonic(), order["order_id"], receipt)
 
-    def _check(self, client: Client, case: dict[str, Any]) -> None:
+    def _check_result(self, client: Client, case: dict[str, Any]) -> None:
         grid = case["grid"]
         path = f"/api/v1/cases/{case['case_id']}"
         client.post(
@@ -158,14 +158,14 @@ class Loops:
             {"evidence": [self._participants.photos_after[grid]]},
             token=self._participants.workers[grid],
         )
-        self._tasks.put(lambda again: self._visit(again, path, case))
+        self._tasks.put(lambda again: self._record_return_visit(again, path, case))
 
-    def _visit(self, client: Client, path: str, case: dict[str, Any]) -> None:
+    def _record_return_visit(self, client: Client, path: str, case: dict[str, Any]) -> None:
         body = {"resolved": True, "score": 5, "channel": "phone"}
         client.post(f"{path}/visits/satisfied", body, token=self._participants.clerks[case["community"]])
-        self._tasks.put(lambda again: self._archive(again, path, case))
+        self._tasks.put(lambda again: self._archive_case(again, path, case))
 
-    def _archive(self, client: Client, path: str, case: dict[str, Any]) -> None:
+    def _archive_case(self, client: Client, path: str, case: dict[str, Any]) -> None:
         client.post(f"{path}/archive", {}, token=self._participants.archivist)
         self.tally.ended[case["case_id"]] = time.monotonic()
         self._slots.release()

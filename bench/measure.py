@@ -1,4 +1,4 @@
-"""Measures loops a second, CPU time for a loop by process, and the duration of a loop."""
+"""Measures loops per second, each process's CPU time per loop, and the duration of a loop."""
 
 import statistics
 import time
@@ -15,9 +15,10 @@ WITHIN_S = 900.0
 
 
 class Figures(msgspec.Struct, frozen=True, kw_only=True):
-    """The measured figures. The `total` CPU time includes the load and the department.
+    """The results of a closed-loop measurement.
 
-    The time of a loop is that from report to archive, including the time until a list is polled.
+    The `total` CPU time includes the load generator and the simulated department. A loop lasts from report to
+    archive, including the wait for the next poll of a list.
     """
 
     loops: int
@@ -53,7 +54,7 @@ def measure(
     after = seconds(pids)
     done = max(1, len(tally.ended))
     spent = {name: round((after[name] - before[name]) * 1000 / done, 2) for name in after}
-    durations = sorted(_durations(tally)) or [0.0]
+    durations = sorted(_loop_durations(tally)) or [0.0]
     return Figures(
         loops=len(tally.ended),
         in_flight=in_flight,
@@ -67,5 +68,5 @@ def measure(
     )
 
 
-def _durations(tally: Tally) -> list[float]:
+def _loop_durations(tally: Tally) -> list[float]:
     return [ended - tally.began[case] for case, ended in tally.ended.items() if case in tally.began]

@@ -1,4 +1,4 @@
-"""`python -m bench.messages`: 50,000 messages are stored and sent, while cases go from report to archive."""
+"""`python -m bench.messages`: measures storing and sending 50,000 messages while closed loops run."""
 
 import os
 import statistics
@@ -84,22 +84,22 @@ def _measure_storing(cell: Cell, messages: int) -> list[tuple[str, str]]:
 
 
 def _measure_loops(cell: Cell) -> list[tuple[str, str]]:
-    """Return the CPU time per case while messages are sent, relative to adjacent turns without any."""
+    """Return the CPU time per case while messages are sent, relative to turns without messages."""
     port, pids = cell.ports["gateway"], {each.name: each.pid for each in components(cell) if each.pid}
     people = sign_in_participants(LOOPBACK, port, PASSWORD, settings(cell, DEPARTMENT))
     spent: dict[bool, list[dict[str, float]]] = {True: [], False: []}
     was_sending, busy = True, []
     for is_sending in _TURNS:
         if is_sending != was_sending:
-            _postpone(cell, hours=-1 if is_sending else 1)
+            _postpone_deliveries(cell, hours=-1 if is_sending else 1)
         was_sending = is_sending
         found = measure(LOOPBACK, port, people, pids, loops=_LOOPS, in_flight=64, warm_up=64)
         spent[is_sending].append(found.cpu_ms_per_loop)
         busy.append(found.cpu_ms_per_loop["total"] * found.loops_per_s)
     time.sleep(_QUIET_S / 2)
-    quiet = _cpu_ms_a_second(pids)
-    _postpone(cell, hours=-1)
-    sending = _cpu_ms_a_second(pids) - quiet
+    quiet = _cpu_ms_per_second(pids)
+    _postpone_deliveries(cell, hours=-1)
+    sending = _cpu_ms_per_second(pids) - quiet
     share = sending / statistics.median(busy)
     pairs = list(zip(spent[True], spent[False], strict=True))
     ratios = {
@@ -119,13 +119,13 @@ def _measure_loops(cell: Cell) -> list[tuple[str, str]]:
     ]
 
 
-def _cpu_ms_a_second(pids: dict[str, int]) -> float:
+def _cpu_ms_per_second(pids: dict[str, int]) -> float:
     before = sum(cpu.seconds(pids).values())
     time.sleep(_QUIET_S)
     return 1000 * (sum(cpu.seconds(pids).values()) - before) / _QUIET_S
 
 
-def _postpone(cell: Cell, *, hours: int) -> None:
+def _postpone_deliveries(cell: Cell, *, hours: int) -> None:
     with psycopg.connect(Servers(cell).databases.url("registry"), autocommit=True) as connection:
         with connection.transaction():
             connection.execute("LOCK delivery")

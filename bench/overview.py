@@ -1,7 +1,7 @@
-"""`python -m bench.overview`: what one overview costs while 100,000 cases are open.
+"""`python -m bench.overview`: measures the CPU cost of one overview query with 100,000 open cases.
 
-The cases are written into a running cell's database and taken back. CPU time is measured, because others may
-use the machine.
+The cases are written into a running cell's database and removed afterwards. CPU time is measured instead of
+wall time, because the machine may have other load.
 """
 
 import time

@@ -30,7 +30,7 @@ class Participants:
 
 
 def sign_in_participants(host: str, port: int, password: str, department: Mapping[str, str]) -> Participants:
-    """Sign everybody in. `department`: the environment variables of the department kit."""
+    """Sign in all participants. `department` holds the environment variables of the department kit."""
     with closing(Client(host, port, retry_for_s=30)) as client:
         return _sign_in_all(client, password, department)
 

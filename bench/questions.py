@@ -50,7 +50,7 @@ USERS = (DISPATCHER, INSPECTOR, CLERK, WORKER, RESIDENT, HOTLINE, OFFICER)
 
 
 class Kind(NamedTuple):
-    """A kind of query; `filters` returns random filters for one."""
+    """A kind of list query: its name, its user, and `filters`, a function that returns random filters."""
 
     name: str
     user: User
@@ -58,13 +58,14 @@ class Kind(NamedTuple):
 
 
 def _random_filters(**choices: tuple[str, ...] | str) -> Callable[[Random], dict[str, Any]]:
+    """Return a function that picks a random value for each filter from the given choices."""
     return lambda random: {
         name: chosen if isinstance(chosen, str) else random.choice(chosen) for name, chosen in choices.items()
     }
 
 
 def _deep_page_filters(**choices: tuple[str, ...] | str) -> Callable[[Random], dict[str, Any]]:
-    """Return filters for a page from the middle of a list, at a random day of the last five years."""
+    """Return a function that makes filters for a page starting at a random day of the last five years."""
 
     def filters(random: Random) -> dict[str, Any]:
         at = datetime.now(UTC) - timedelta(days=365 * 5) * random.random()

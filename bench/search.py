@@ -53,7 +53,7 @@ class Latency(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class SearchFigures(msgspec.Struct, frozen=True, kw_only=True):
-    """The measured response times, by way of access: `queries` on PostgreSQL, or `http`."""
+    """The measured response times, keyed by access path: `queries` (straight to PostgreSQL) or `http`."""
 
     cases: int
     connections: int
@@ -65,7 +65,10 @@ class SearchFigures(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ClientTask(msgspec.Struct, frozen=True, kw_only=True):
-    """The task of one client: where to send queries, and between which times (epoch seconds) they count."""
+    """The settings of one client process: where it sends queries, and when they are measured.
+
+    `begins_at` and `ends_at` are in epoch seconds.
+    """
 
     database_url: str = ""
     port: int = 0
@@ -146,7 +149,7 @@ def load(url: str, number: int) -> None:
 
 
 def run_client(task: ClientTask) -> list[tuple[str, float]]:
-    """Send queries without a pause; return the kind and the seconds of each one that counts."""
+    """Send queries without a pause; return the kind and duration in seconds of each measured query."""
     random = Random(task.seed)
     client: _QueryClient | _HttpClient = (
         _QueryClient(task.database_url) if task.database_url else _HttpClient(task.port, task.tokens)
@@ -178,6 +181,7 @@ def _run_clients(access: dict[str, Any], *, connections: int, seconds: float) ->
 
 
 def _http_access(cell: Cell) -> dict[str, Any]:
+    """Return the gateway's port and a token for each user."""
     port = cell.ports["gateway"]
     with closing(Client(LOOPBACK, port, retry_for_s=30)) as client:
         answers = {

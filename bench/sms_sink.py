@@ -29,7 +29,7 @@ class AcceptedSms(NamedTuple):
 
 
 class SmsSink:
-    """Starts and kills the provider; each message is a line of `journal`."""
+    """Starts and kills the fake provider, which logs each message as a line of the file `journal`."""
 
     def __init__(self, journal: Path) -> None:
         self._journal, self._port = journal, pick_free()
@@ -60,25 +60,29 @@ class SmsSink:
 
     def accepted(self) -> list[AcceptedSms]:
         """Return every message so far."""
-        return _read(self._journal)
+        return _read_journal(self._journal)
 
 
-def _read(journal: Path) -> list[AcceptedSms]:
+def _read_journal(journal: Path) -> list[AcceptedSms]:
     return [AcceptedSms(*json.loads(line)) for line in journal.read_text("utf-8").split("\n")[:-1]]
 
 
 class _Server(ThreadingHTTPServer):
+    """The HTTP server of the fake SMS provider."""
+
     request_queue_size = 256
 
     def __init__(self, port: int, journal: Path) -> None:
         self.keys: dict[str, list[str]] = defaultdict(list)
-        for each in _read(journal):
+        for each in _read_journal(journal):
             self.keys[each.phone].append(each.key)
         self.journal = journal.open("ab", buffering=0)
         super().__init__((LOOPBACK, port), _Handler)
 
 
 class _Handler(BaseHTTPRequestHandler):
+    """Handles the requests to the fake SMS provider."""
+
     server: _Server
 
     def do_POST(self) -> None:

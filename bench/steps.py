@@ -1,4 +1,4 @@
-"""The steps of a case that a measurement takes: its report, and the result of its order."""
+"""Two HTTP requests that the benchmarks share: reporting a case, and handing in an order's result."""
 
 from datetime import UTC, datetime
 from typing import Any
@@ -24,7 +24,7 @@ def report(client: Client, participants: Participants, grid: str) -> dict[str, A
 
 
 def hand_in(client: Client, participants: Participants, order_id: str) -> dict[str, Any]:
-    """Hand in the department's result; return the receipt, with which it completes the order."""
+    """Hand in the department's result; return the receipt that is needed to complete the order."""
     return client.post(
         f"/api/v1/department/orders/{order_id}/results",
         {

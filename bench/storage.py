@@ -48,7 +48,11 @@ _PATHS = {
 
 
 class Reading(NamedTuple):
-    """One measurement: the closed cases, each table's size with indexes in KB, and times in milliseconds."""
+    """One measurement of the stored data.
+
+    `cases` is the number of closed cases. `sizes` has each table's size in KB, with its indexes. `times` are
+    in milliseconds.
+    """
 
     cases: int
     sizes: dict[str, float]
@@ -79,7 +83,7 @@ def main(folder: Path, marks: Sequence[int]) -> None:
             _close_cases(port, participants, min(missing, _AT_A_TIME))
         time.sleep(_SETTLED_AFTER_S)
         times = _prune_and_time(urls) | _time_requests(port, participants)
-        readings.append(Reading(_count_closed(urls["intake"]), _sizes(urls), times))
+        readings.append(Reading(_count_closed(urls["intake"]), _table_sizes_kb(urls), times))
         Console(highlight=False).print(table(readings))
 
 
@@ -152,7 +156,7 @@ def _median_ms(work: Callable[[], object]) -> float:
     return statistics.median(taken)
 
 
-def _sizes(urls: dict[str, str]) -> dict[str, float]:
+def _table_sizes_kb(urls: dict[str, str]) -> dict[str, float]:
     sizes: dict[str, float] = {}
     for service, url in urls.items():
         with closing(psycopg.connect(url, autocommit=True)) as connection:

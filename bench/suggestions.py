@@ -37,13 +37,17 @@ class LabelledCase(NamedTuple):
 
 
 def measure(data: ReferenceData, *, learning: bool) -> Accuracy:
-    """Test every case, training on the other half if `learning`, otherwise only on sample words."""
-    cases = _cases(data)
+    """Return the accuracy of the suggestions over all cases.
+
+    With `learning`, each half of the cases is tested on a model trained on the other half. Otherwise the
+    model knows only the sample words.
+    """
+    cases = _labelled_cases(data)
     ranks: list[int] = []
     for half in (0, 1):
         learned = [each for each in cases if each.half != half] if learning else []
         knowledge = _train(data, learned)
-        ranks += [_rank(knowledge, each) for each in cases if each.half == half]
+        ranks += [_rank_of_correct_category(knowledge, each) for each in cases if each.half == half]
     return Accuracy(
         cases=len(ranks),
         first=round(ranks.count(0) / len(ranks), 3),
@@ -51,7 +55,7 @@ def measure(data: ReferenceData, *, learning: bool) -> Accuracy:
     )
 
 
-def _cases(data: ReferenceData) -> list[LabelledCase]:
+def _labelled_cases(data: ReferenceData) -> list[LabelledCase]:
     """Return the half-year's cases; a category's texts are assigned to the two halves alternately."""
     halves: dict[str, dict[str, int]] = defaultdict(dict)
     found = []
@@ -73,14 +77,14 @@ def _train(data: ReferenceData, cases: Iterable[LabelledCase]) -> BayesModel:
     )
 
 
-def _rank(knowledge: BayesModel, case: LabelledCase) -> int:
+def _rank_of_correct_category(knowledge: BayesModel, case: LabelledCase) -> int:
     """Return the position of the correct category among the suggestions, or `MOST` if it is missing."""
     guesses: Sequence[str] = [each.category for each in knowledge.guesses(case.text, most=MOST)]
     return guesses.index(case.category) if case.category in guesses else MOST
 
 
 def main() -> None:
-    """Print both figures."""
+    """Print the accuracy with and without learning."""
     data, console = reference_data.read(), Console(highlight=False)
     for title, learning in (("before a district has cases", False), ("with the other half learned", True)):
         found = measure(data, learning=learning)

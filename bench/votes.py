@@ -1,9 +1,9 @@
-"""`./qiaotou bench --vote`: the households of an estate cast secret ballots over HTTP, one each.
+"""`./qiaotou bench --vote`: each household of an estate casts one secret ballot over HTTP.
 
-Meanwhile the district goes on: cockpits are open, and a case is reported every second.
+There is background load: cockpits are open, and a case is reported every second.
 
 The vote goes through all its steps. Residents' sessions are created in the gateway's database before the
-measurement, because signing in by a code on a phone is not a part of voting.
+measurement, because signing in with an SMS code is not part of voting.
 """
 
 import secrets
@@ -121,7 +121,7 @@ def voters(cell: Cell, vote_id: str, *, electors: int = 1, most: int | None = No
     with closing(Database(databases.url("gateway"))) as gateway:
         sessions = Sessions(SqlSessions(gateway), lifetime=timedelta(hours=2))
         return [
-            Voter(entitlement_id, tuple(_token(sessions, each) for each in who[:electors]))
+            Voter(entitlement_id, tuple(_open_resident_session(sessions, each) for each in who[:electors]))
             for entitlement_id, who in rolled
         ]
 
@@ -180,10 +180,10 @@ class BallotLoad:
     def run(self) -> float:
         """Cast all ballots; return how many seconds it took."""
         began = time.monotonic()
-        run_in_threads(self._work for _ in range(CONNECTIONS))
+        run_in_threads(self._cast_ballots for _ in range(CONNECTIONS))
         return time.monotonic() - began
 
-    def _work(self) -> None:
+    def _cast_ballots(self) -> None:
         with closing(Client(LOOPBACK, self._port)) as client:
             while True:
                 try:
@@ -208,7 +208,7 @@ def run_in_threads(tasks: Iterable[Callable[[], None]]) -> None:
         thread.join()
 
 
-def _token(sessions: Sessions, account_id: UUID) -> str:
+def _open_resident_session(sessions: Sessions, account_id: UUID) -> str:
     account = Account(
         account_id=str(account_id),
         display_name="居民",

@@ -21,7 +21,7 @@ _QUORUM = 'queue_type="rabbit_quorum_queue"'
 
 
 class Work(NamedTuple):
-    """Counts of write transactions, rows, WAL bytes, and messages confirmed and taken from quorum queues."""
+    """Counters of server work: write transactions, rows, WAL bytes, and confirmed and consumed messages."""
 
     commits: float
     rows: float
@@ -44,6 +44,7 @@ def per_loop(before: Work, after: Work, loops: int) -> Work:
 
 
 def _message_counts(port: int) -> tuple[int, int]:
+    """Return how many messages the broker has confirmed, and how many were consumed from quorum queues."""
     with closing(http.client.HTTPConnection(LOOPBACK, port, timeout=10)) as connection:
         connection.request("GET", "/metrics")
         found = _COUNTER.findall(connection.getresponse().read().decode())

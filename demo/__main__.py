@@ -88,13 +88,13 @@ def main(
     if picture is not None:
         picture.write_text(display.svg(title="./qiaotou demo"), encoding="utf-8")
     if leave_running:
-        _show_access(Cell(folder), display)
+        _print_logins_and_commands(Cell(folder), display)
     if as_json:
         click.echo(json.dumps(msgspec.to_builtins(report), ensure_ascii=False))
     sys.exit(0 if report is None or report.is_consistent else 1)
 
 
-def _show_access(cell: Cell, display: Display) -> None:
+def _print_logins_and_commands(cell: Cell, display: Display) -> None:
     display.print()
     display.logins()
     display.print(f"\nAPI   {api_url(cell)}/api/v1")

@@ -70,7 +70,7 @@ class ActionExecutor:
         self._upload_ids(action.by, (*action.evidence_before, *action.evidence))
 
     def execute(self, case: PlannedCase, number: int, slot: Slot) -> None:
-        """Carry out one action of a case; repeating it changes nothing.
+        """Carry out one action of a case; repeating the action changes nothing.
 
         Raises: RefusedError, OSError, OperatorError.
         """
@@ -78,22 +78,25 @@ class ActionExecutor:
         key = f"{self._run}:{case.key}:{number}"
         match action.kind:
             case ActionKind.REPORT:
-                receipt = self._post("/cases", self._body(action), action.by, key)
+                receipt = self._post("/cases", self._request_body(action), action.by, key)
                 self._case_ids[case.key] = receipt["case_id"]
             case ActionKind.SPOT:
                 self._case_ids[case.key] = self._settle_on_spot(action, key)
             case ActionKind.MERGE:
                 master = self._case_ids[str(action.case)]
-                self._post(f"{self._path(case)}/merge", {"master": master}, action.by, key)
+                self._post(f"{self._case_path(case)}/merge", {"master": master}, action.by, key)
             case ActionKind.ADOPT | ActionKind.DECLINE:
                 item = self._conference.item(self._case_ids[case.key], action.cycle, slot)
                 self._post(f"{item}/{action.kind.value}", action.body, action.by, key)
             case kind if kind in _TO_CASE:
-                self._post(f"{self._path(case)}/{_TO_CASE[kind]}", self._body(action), action.by, key)
+                self._post(
+                    f"{self._case_path(case)}/{_TO_CASE[kind]}", self._request_body(action), action.by, key
+                )
             case _:
                 self._execute_on_order(case, action, key)
 
     def _execute_on_order(self, case: PlannedCase, action: Action, key: str) -> None:
+        """Carry out an action that concerns the case's work order."""
         order = self._departments.order(
             action.lead, self._case_ids[case.key], action.cycle, within_s=self._timeout_s
         )
@@ -104,9 +107,9 @@ class ActionExecutor:
             case kind if kind in _TO_ORDER:
                 self._post(f"/orders/{order}/{_TO_ORDER[kind]}", action.body, action.by, key)
             case ActionKind.SIGN:
-                self._send(action, SignOrder.type, order, {})
+                self._send_department_message(action, SignOrder.type, order, {})
             case ActionKind.ASK_SUSPENSION:
-                self._send(action, AskSuspension.type, order, action.body)
+                self._send_department_message(action, AskSuspension.type, order, action.body)
             case kind if kind in _STATEMENTS:
                 self._submit_statement(action, order, key)
             case _:
@@ -118,7 +121,9 @@ class ActionExecutor:
         path = f"/department/orders/{order}/statements"
         receipt = self._post(path, {"kind": kind.value} | body, action.by, key)
         categorised = {"statement_id": receipt["statement_id"], "statement_sha256": receipt["sha256"]}
-        self._send(action, message, order, categorised | {name: action.body[name] for name in fields})
+        self._send_department_message(
+            action, message, order, categorised | {name: action.body[name] for name in fields}
+        )
 
     def _submit_result(self, action: Action, order: str, key: str) -> None:
         path = f"/department/orders/{order}/results"
@@ -126,19 +131,20 @@ class ActionExecutor:
             path, action.body | {"evidence": self._upload_ids(action.by, action.evidence)}, action.by, key
         )
         categorised = {"result_id": receipt["result_id"], "result_sha256": receipt["sha256"]}
-        self._send(action, _RESULTS[action.kind], order, categorised)
+        self._send_department_message(action, _RESULTS[action.kind], order, categorised)
 
     def _settle_on_spot(self, action: Action, key: str) -> str:
+        """Report a case that was settled on the spot, and return its id."""
         evidence = {
             name: self._upload_ids(action.by, which)
             for name, which in (("before", action.evidence_before), ("after", action.evidence))
         }
         return str(self._post("/cases/on-the-spot", action.body | evidence, action.by, key)["case_id"])
 
-    def _send(self, action: Action, kind: str, order: str, data: JSON) -> None:
+    def _send_department_message(self, action: Action, kind: str, order: str, data: JSON) -> None:
         self._departments.send(action.by, kind, order, {"order_id": order} | data)
 
-    def _body(self, action: Action) -> JSON:
+    def _request_body(self, action: Action) -> JSON:
         return action.body | (
             {"evidence": self._upload_ids(action.by, action.evidence)}
             if action.kind in _WITH_EVIDENCE
@@ -146,9 +152,10 @@ class ActionExecutor:
         )
 
     def _upload_ids(self, who: str, names: tuple[str, ...]) -> list[str]:
+        """Return the media ids of the named pictures, uploading them as this user if necessary."""
         return [self._users.upload_id(who, name) for name in names]
 
-    def _path(self, case: PlannedCase) -> str:
+    def _case_path(self, case: PlannedCase) -> str:
         return f"/cases/{self._case_ids[case.key]}"
 
     def _post(self, path: str, body: JSON, who: str, key: str) -> JSON:

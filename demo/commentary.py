@@ -98,7 +98,7 @@ class Commentary:
         self._clock = ""
 
     def slot_started(self, slot: Slot) -> None:
-        """Show the time of this slot from now on."""
+        """Use this slot's time as the timestamp of the following lines."""
         self._clock = f"{slot.at:%H:%M}"
 
     def action_done(self, _slot: Slot, case: PlannedCase, action: Action) -> None:
@@ -108,9 +108,9 @@ class Commentary:
         details = f"{self._names.grids[case.grid]} · {self._names.categories[case.category]}"
         by_bus = _VIA_BUS if action.kind in SENT_BY_DEPARTMENTS else ""
         self._print(
-            f"[{colour}]{_fit_to_width(step, 5)}[/{colour}] {_fit_to_width(self._who(action), 28)} "
+            f"[{colour}]{_fit_to_width(step, 5)}[/{colour}] {_fit_to_width(self._actor_label(action), 28)} "
             f"[{colour}]{chinese}[/{colour}] {english}{by_bus}  [bold]{details}[/bold]",
-            text="" if action.kind in _REASON_IS_CODE else _text_of(action),
+            text="" if action.kind in _REASON_IS_CODE else _action_text(action),
         )
 
     def department_received(self, code: str, kind: str, data: dict[str, Any]) -> None:
@@ -123,7 +123,7 @@ class Commentary:
             return
         self._print(f"[dim]      → {self._names.departments[code]} department.{code}  {what}[/dim]")
 
-    def _who(self, action: Action) -> str:
+    def _actor_label(self, action: Action) -> str:
         name = self._names.departments.get(action.by)
         return f"{name} {action.by}" if name else _ROLES[action.by.partition("-")[0]]
 
@@ -133,7 +133,7 @@ class Commentary:
             self._console.print(f"[dim]{self._clock}[/dim]  {line}{words}")
 
 
-def _text_of(action: Action) -> str:
+def _action_text(action: Action) -> str:
     return str(action.body.get("text") or action.body.get("reason", ""))
 
 

@@ -77,7 +77,10 @@ class CommunityLife:
         )
 
     def slot_started(self, slot: Slot) -> None:
-        """Simulate a day in its first slot; grid workers write diaries weekly. Raises: RefusedError."""
+        """Simulate a day's activities in the day's first slot. Raises: RefusedError.
+
+        Grid workers write their diaries once a week.
+        """
         day = slot.day
         if day == self._day:
             return
@@ -95,7 +98,7 @@ class CommunityLife:
             self._post(_CLERK, f"/watches/{self._watch}/signs", {}, day)
             self._post(_WORKER, "/diary", {"household": _HOME, "person_id": _ELDER, "met": "spoke"}, day)
         if day.day == 1:
-            self._help(day)
+            self._record_help(day)
         self._day = day
 
     def counted(self) -> dict[str, int]:
@@ -105,7 +108,7 @@ class CommunityLife:
             "diaries": sum(len(self._get(f"worker-{each}", "/diary?limit=1")["items"]) for each in GRIDS),
         }
 
-    def _help(self, day: date) -> None:
+    def _record_help(self, day: date) -> None:
         """Record volunteers' help and an errand of the grid worker."""
         commitment = self._post(
             _WORKER, "/volunteers/tasks", {"place": _HOME, "about": "老人想理发", "on": str(day)}

@@ -13,7 +13,7 @@ _MEETINGS = f"{API}/conference/meetings"
 
 
 class Conference:
-    """Finds the agenda item of a case, and convenes a meeting where there is none."""
+    """Finds the agenda item of a case, and convenes a meeting if the case is on no agenda."""
 
     def __init__(self, users: Users, *, run: str) -> None:
         self._users = users
@@ -26,19 +26,21 @@ class Conference:
         with self._lock:
             key = (case_id, cycle)
             if key not in self._items:
-                self._items[key] = self._found(case_id) or self._called(case_id, slot)
+                self._items[key] = self._find_open_item(case_id) or self._convene_meeting(case_id, slot)
             return self._items[key]
 
-    def _called(self, case_id: str, slot: Slot) -> str:
+    def _convene_meeting(self, case_id: str, slot: Slot) -> str:
+        """Convene a meeting, and return the API path of the case's agenda item. Raises: LookupError."""
         meeting = {"held_on": slot.day.isoformat(), "title": _TITLE}
         token = self._users.token(DISPATCHER)
         self._users.client.post(_MEETINGS, meeting, token=token, key=f"{self._run}:{slot.number}")
-        found = self._found(case_id)
+        found = self._find_open_item(case_id)
         if found is None:
             raise LookupError(f"the case {case_id} is on no agenda")
         return found
 
-    def _found(self, case_id: str) -> str | None:
+    def _find_open_item(self, case_id: str) -> str | None:
+        """Return the API path of the case's undecided agenda item, or None."""
         agenda: dict[str, Any] = self._users.client.get(_AGENDA, token=self._users.token(DISPATCHER))
         for meeting in agenda["meetings"]:
             for item in meeting["items"]:

@@ -14,7 +14,7 @@ _RESEND_AFTER_S = 3.0
 
 
 class DepartmentRefusedError(OperatorError):
-    """The cell refused a department's message, so the plan does not match its state."""
+    """The cell refused a department's message: the plan does not match the cell's state."""
 
 
 class SentMessage(NamedTuple):
@@ -27,12 +27,12 @@ class SentMessage(NamedTuple):
 
 
 class Departments:
-    """Remembers the orders that each department was offered, and sends its replies."""
+    """Tracks the orders offered to each department, and sends the departments' replies."""
 
     def __init__(self, amqp_uris: Mapping[str, str], on_message: OnMessage) -> None:
         self._on_message = on_message
         self._subscribers = {
-            code: Subscriber(code, uri, lambda kind, data, code=code: self._receive(code, kind, data))  # type: ignore[misc]
+            code: Subscriber(code, uri, lambda kind, data, code=code: self._handle_message(code, kind, data))  # type: ignore[misc]
             for code, uri in amqp_uris.items()
         }
         self._changed = threading.Condition()
@@ -73,7 +73,7 @@ class Departments:
         Raises: DepartmentRefusedError for a refused message, OperatorError for a missing answer.
         """
         until = time.monotonic() + within_s
-        while not self._all_answered(_RESEND_AFTER_S):
+        while not self._wait_until_all_answered(_RESEND_AFTER_S):
             if time.monotonic() > until:
                 left = {sent.kind for sent in self._unanswered.values()}
                 raise OperatorError(f"After {within_s:.0f} s nobody has answered {', '.join(sorted(left))}.")
@@ -82,11 +82,12 @@ class Departments:
         if self._refused:
             raise DepartmentRefusedError(f"Departments were refused: {'; '.join(self._refused[:5])}")
 
-    def _all_answered(self, within_s: float) -> bool:
+    def _wait_until_all_answered(self, within_s: float) -> bool:
+        """Wait for the answers to all sent messages; return whether they arrived in time."""
         with self._changed:
             return self._changed.wait_for(lambda: not self._unanswered, within_s)
 
-    def _receive(self, code: str, kind: str, data: Message) -> None:
+    def _handle_message(self, code: str, kind: str, data: Message) -> None:
         with self._changed:
             if kind == OrderOffered.type:
                 self._orders[code, data["case_id"], data["cycle"]] = data["order_id"]

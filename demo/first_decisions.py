@@ -53,12 +53,14 @@ class _Committees:
         self._users = users
 
     def post(self, community: str, path: str, body: Mapping[str, Any]) -> dict[str, Any]:
+        """Send a POST request as a community's committee, and return the response."""
         token = self._users.token(_COMMITTEES[community])
         return self._users.client.post(
             f"{API}{path}", dict(body), token=token, key=f"first:{community}:{path}"
         )
 
     def wait_for_roll(self, vote: str) -> None:
+        """Wait until the vote's roll is published. Raises: TimeoutError."""
         until = time.monotonic() + _RETRY_FOR_S
         while self._users.client.get(f"{API}{vote}")["state"] != "roll_published":
             if time.monotonic() > until:
@@ -78,11 +80,11 @@ def add(cell: Cell, *, begun: datetime, now: datetime) -> None:
             topic = committees.post(community, "/topics", said)["topic_id"]
             committees.post(community, f"/topics/{topic}/admission", _ADMITTED)
             if said["subject"] == "public_facility":
-                _call_hearing(committees, community, topic, now)
+                _announce_hearing(committees, community, topic, now)
         _open_vote(committees, begun, now)
 
 
-def _call_hearing(committees: _Committees, community: str, topic: str, now: datetime) -> None:
+def _announce_hearing(committees: _Committees, community: str, topic: str, now: datetime) -> None:
     body = {"topic_id": topic, "title": "兴办幼儿园听证会", "seats": 15}
     hearing = f"/hearings/{committees.post(community, '/hearings', body)['hearing_id']}"
     notice = {

@@ -19,11 +19,11 @@ class RefusedError(RuntimeError):
 
 
 class Client:
-    """A connection of one user; not thread-safe.
+    """One user's HTTP connection to the gateway; not thread-safe.
 
-    Requests raise `RefusedError` if the gateway responds with a problem, and `OSError` if there is no
-    complete response, so that the outcome is unknown. Errors of the server and of the network are retried for
-    `retry_for_s`.
+    Requests raise `RefusedError` if the gateway responds with a problem document. They raise `OSError` if
+    there is no complete response; the outcome is then unknown. Server and network errors are retried for
+    `retry_for_s` seconds.
     """
 
     def __init__(self, host: str, port: int, token: str = "", *, retry_for_s: float = 0.0) -> None:
@@ -36,11 +36,11 @@ class Client:
     def post(self, path: str, body: dict[str, Any], *, token: str = "", key: str = "") -> dict[str, Any]:
         """Post JSON under an idempotency key, by default a new one."""
         headers = {"Idempotency-Key": key or uuid.uuid4().hex}
-        return self._ask("POST", path, json.dumps(body).encode(), token, headers)
+        return self._send_with_retries("POST", path, json.dumps(body).encode(), token, headers)
 
     def get(self, path: str, *, token: str = "") -> dict[str, Any]:
         """Get JSON."""
-        return self._ask("GET", path, None, token, {})
+        return self._send_with_retries("GET", path, None, token, {})
 
     def upload(
         self, path: str, name: str, content: bytes, *, token: str = "", key: str = "", **fields: str
@@ -59,22 +59,22 @@ class Client:
             "Content-Type": f"multipart/form-data; boundary={boundary}",
             "Idempotency-Key": key or uuid.uuid4().hex,
         }
-        return self._ask("POST", path, body, token, headers)
+        return self._send_with_retries("POST", path, body, token, headers)
 
     def close(self) -> None:
         """Close the connection."""
         self._connection.close()
 
-    def _ask(
+    def _send_with_retries(
         self, method: str, path: str, body: bytes | None, token: str, headers: dict[str, str]
     ) -> dict[str, Any]:
-        """Send a request, and repeat it with the same idempotency key if it can be retried."""
+        """Send a request; after a temporary error, repeat it with the same idempotency key."""
         bearer = token or self.token
         sent = {**self._headers, **headers} | ({"Authorization": f"Bearer {bearer}"} if bearer else {})
         until = time.monotonic() + self._retry_for_s
         while True:
             try:
-                return self._once(method, path, body, sent)
+                return self._send_once(method, path, body, sent)
             except (RefusedError, OSError) as error:
                 self.close()
                 final = (
@@ -84,7 +84,7 @@ class Client:
                     raise
                 time.sleep(_PAUSE_S)
 
-    def _once(self, method: str, path: str, body: bytes | None, sent: dict[str, str]) -> dict[str, Any]:
+    def _send_once(self, method: str, path: str, body: bytes | None, sent: dict[str, str]) -> dict[str, Any]:
         self.status, content = self._exchange(method, path, body or b"", sent)
         answer: dict[str, Any] = json.loads(content) if content else {}
         if self.status >= http.HTTPStatus.BAD_REQUEST:

@@ -51,7 +51,7 @@ class ProgressBar:
         assert self._task is not None, "it is used as a context"
         day = f"{slot.day.isoformat()} 周{_WEEKDAYS[slot.day.weekday()]}"
         with self._lock:
-            counted = self._summary()
+            counted = self._format_counts()
         self._bar.update(self._task, completed=slot.number, day=day, counted=counted)
         if slot.day.month != self._month and not self._console.is_terminal:
             self._console.print(f"{day}  {counted}")
@@ -70,7 +70,7 @@ class ProgressBar:
             if action.kind is ActionKind.REOPEN:
                 self._counted["closed"] -= 1
 
-    def _summary(self) -> str:
+    def _format_counts(self) -> str:
         counted = self._counted
         return (
             f"全区 上报 reported [bold]{counted['reported']:,}[/bold]  "

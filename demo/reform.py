@@ -35,7 +35,7 @@ class Reform:
         self.path = ""
 
     def furnish(self) -> None:
-        """Give the old units their budgets and their rooms. Raises: RefusedError."""
+        """Record the budgets and premises of the units that exist before the reform. Raises: RefusedError."""
         for code in (*OLD, OFFICE):
             yuan = _OFFICE_YUAN if code == OFFICE else _COMMUNITY_YUAN
             budget = {"community": code, "amount_fen": 100 * yuan, "document": "年度工作经费"}
@@ -44,14 +44,18 @@ class Reform:
         for code, (name, _, _, heir) in OLD.items():
             use = "centre" if heir in without_centre else "activity"
             without_centre.discard(heir)
-            self._room(f"chair-{code}", f"{name}办公用房", ("office", _OFFICE_M2), to=(heir, use))
-            self._room(f"chair-{code}", f"{name}活动室", ("activity", _ACTIVITY_M2), to=(heir, "activity"))
+            self._add_premises(f"chair-{code}", f"{name}办公用房", ("office", _OFFICE_M2), to=(heir, use))
+            self._add_premises(
+                f"chair-{code}", f"{name}活动室", ("activity", _ACTIVITY_M2), to=(heir, "activity")
+            )
         for floor, taker in zip(range(1, _FLOORS + 1), ("c01", "c01", "c03", "c05"), strict=True):
-            self._room(LEADERS[0], f"街道办公楼{floor}层", ("office", _FLOOR_M2), to=(taker, "activity"))
+            self._add_premises(
+                LEADERS[0], f"街道办公楼{floor}层", ("office", _FLOOR_M2), to=(taker, "activity")
+            )
 
     def draft(self, effective_on: date) -> None:
         """Draft the reorganisation. Raises: RefusedError."""
-        body = {"title": TITLE, "effective_on": str(effective_on), "plan": self._plan()}
+        body = {"title": TITLE, "effective_on": str(effective_on), "plan": self._reorganisation_plan()}
         self.path = (
             f"/reorganisations/{self.post('dispatcher', '/reorganisations', body)['reorganisation_id']}"
         )
@@ -97,7 +101,7 @@ class Reform:
         self.post("dispatcher", f"{self.path}/settlement", {})
 
     def units(self) -> list[tuple[str, ...]]:
-        """Return name, grids, staff, square metres and yuan of each old unit, then of each new one."""
+        """Return a table row per unit, old units first: name, grids, staff, square metres and yuan."""
         funds = {each["community"]: each for each in self.get("dispatcher", f"{self.path}/preview")["funds"]}
         units = self.get("dispatcher", self.path)["effects"]["units"]
         return [
@@ -121,12 +125,13 @@ class Reform:
         """Send a query. Raises: RefusedError."""
         return self._users.client.get(f"{API}{path}", token=self._users.token(login))
 
-    def _room(self, login: str, name: str, was: tuple[str, int], *, to: tuple[str, str]) -> None:
+    def _add_premises(self, login: str, name: str, was: tuple[str, int], *, to: tuple[str, str]) -> None:
+        """List premises in the directory, and remember their community and use after the reform."""
         rooms = {"use": was[0], "area_hundredths_m2": 100 * was[1], "tenure": "owned", "step_free": True}
         listed = self.post(login, "/directory", {"name": name, "premises": rooms})
         self._rooms.append({"listing_id": listed["listing_id"], "community": to[0], "use": to[1]})
 
-    def _plan(self) -> dict[str, Any]:
+    def _reorganisation_plan(self) -> dict[str, Any]:
         places = reference_data.read().places
         return {
             "founded": [

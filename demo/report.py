@@ -29,7 +29,7 @@ Ratio = tuple[int, int]
 
 
 class CommunityFigures(msgspec.Struct, frozen=True, kw_only=True):
-    """The figures of one community; a rank is None where it has too few cases."""
+    """The figures of one community. A rank is None if the community has too few cases to be ranked."""
 
     code: str
     reported: int
@@ -57,7 +57,7 @@ class Verification(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DemoReport(msgspec.Struct, frozen=True, kw_only=True):
-    """The figures of the five communities together, of each of them, and of the district."""
+    """The half-year's figures: for each reformed community, for all five together, and for the district."""
 
     seed: int
     scale: float
@@ -100,8 +100,8 @@ class ApiFigures:
     def __init__(self, cell: Cell, *, since: date, until: date) -> None:
         period = f"since={since.isoformat()}&until={until.isoformat()}"
         with closing(Client(LOOPBACK, cell.ports["gateway"], retry_for_s=_RETRY_FOR_S)) as client:
-            self.communities = _groups(client.get(f"{API}/figures?scope=community&{period}"))
-            self.district = _groups(client.get(f"{API}/figures?scope=district&{period}"))["*"]
+            self.communities = _parse_groups(client.get(f"{API}/figures?scope=community&{period}"))
+            self.district = _parse_groups(client.get(f"{API}/figures?scope=district&{period}"))["*"]
             self.ranks = {
                 rate: {
                     each["community"]: each["rank"]
@@ -111,19 +111,21 @@ class ApiFigures:
             }
 
 
-def _groups(answer: dict[str, Any]) -> dict[str, dict[str, Ratio]]:
-    return {group["group"]: dict(map(_figure, group["figures"])) for group in answer["groups"]}
+def _parse_groups(answer: dict[str, Any]) -> dict[str, dict[str, Ratio]]:
+    return {group["group"]: dict(map(_parse_figure, group["figures"])) for group in answer["groups"]}
 
 
-def _figure(item: dict[str, Any]) -> tuple[str, Ratio]:
+def _parse_figure(item: dict[str, Any]) -> tuple[str, Ratio]:
     return item["figure"], (item["numerator"], item["denominator"])
 
 
 def build_report(plan: Plan, api: ApiFigures, verified: Verification, folder: Path) -> DemoReport:
     """Add up the figures of the API and compare them with the plan."""
-    communities = tuple(_community(code, api) for code in REFORMED)
+    communities = tuple(_community_figures(code, api) for code in REFORMED)
     reported, closed = (sum(getattr(each, name) for each in communities) for name in ("reported", "closed"))
-    disputes, petitions, spot = (_sum(api.communities, name) for name in ("disputes", "petitions", "spot"))
+    disputes, petitions, spot = (
+        _sum_over_reformed_communities(api.communities, name) for name in ("disputes", "petitions", "spot")
+    )
     case_specs = plan.totals(REFORMED)
     counted = (reported, closed, *disputes, *petitions, spot[0])
     planned = (
@@ -160,7 +162,7 @@ def percent(ratio: Ratio) -> int | None:
     return (200 * above + below) // (2 * below) if below else None
 
 
-def _community(code: str, api: ApiFigures) -> CommunityFigures:
+def _community_figures(code: str, api: ApiFigures) -> CommunityFigures:
     figures = api.communities[code]
     closed, reported = figures[COMPLETION]
     headline, all_ = figures[REPORTING]
@@ -174,7 +176,7 @@ def _community(code: str, api: ApiFigures) -> CommunityFigures:
     )
 
 
-def _sum(communities: Mapping[str, Mapping[str, Ratio]], name: str) -> Ratio:
+def _sum_over_reformed_communities(communities: Mapping[str, Mapping[str, Ratio]], name: str) -> Ratio:
     pairs = [communities[code][name] for code in REFORMED]
     return sum(above for above, _ in pairs), sum(below for _, below in pairs)
 

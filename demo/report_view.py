@@ -60,9 +60,9 @@ def _community_table(report: DemoReport, names: Mapping[str, tuple[str, str]]) -
         str(report.reported),
         str(report.closed),
         str(report.open),
-        _percent((report.closed, report.reported)),
+        _format_percent((report.closed, report.reported)),
         "",
-        _percent((report.reported, report.reported + found)),
+        _format_percent((report.reported, report.reported + found)),
         "",
     )
     headers = (
@@ -78,19 +78,19 @@ def _community_table(report: DemoReport, names: Mapping[str, tuple[str, str]]) -
     for place, (header, footer) in enumerate(zip(headers, footers, strict=True)):
         table.add_column(header, footer, justify="right" if place else "left", no_wrap=True)
     for each in whole:
-        table.add_row(*_row(each, names))
+        table.add_row(*_community_cells(each, names))
     return table
 
 
-def _row(community: CommunityFigures, names: Mapping[str, tuple[str, str]]) -> Iterator[str]:
+def _community_cells(community: CommunityFigures, names: Mapping[str, tuple[str, str]]) -> Iterator[str]:
     yield " ".join(names[community.code])
     yield str(community.reported)
     yield str(community.closed)
     yield str(community.open)
-    yield _percent((community.closed, community.reported))
-    yield _rank(community.completion_rank)
-    yield _percent((community.reported, community.reported + community.found_by_others))
-    yield _rank(community.reporting_rank)
+    yield _format_percent((community.closed, community.reported))
+    yield _format_rank(community.completion_rank)
+    yield _format_percent((community.reported, community.reported + community.found_by_others))
+    yield _format_rank(community.reporting_rank)
 
 
 def _other_figures_table(report: DemoReport) -> Table:
@@ -102,7 +102,7 @@ def _other_figures_table(report: DemoReport) -> Table:
     table.add_row("当场解决 settled on the spot", f"{report.spot}, counted apart")
     table.add_row("\n[dim]全区 the whole district[/dim]")
     for name, words in _FIGURES.items():
-        table.add_row(words, _percent(report.district[name]))
+        table.add_row(words, _format_percent(report.district[name]))
     return table
 
 
@@ -144,17 +144,18 @@ def _relative_path(path: str) -> str:
     return str(Path(path).relative_to(here) if Path(path).is_relative_to(here) else path)
 
 
-def _percent(ratio: Ratio) -> str:
+def _format_percent(ratio: Ratio) -> str:
     above, below = ratio
     tenths = (2000 * above + below) // (2 * below) if below else None
     return "—" if tenths is None else f"{tenths // 10}.{tenths % 10}%"
 
 
-def _rank(rank: int | None) -> str:
+def _format_rank(rank: int | None) -> str:
     return "—" if rank is None else str(rank)
 
 
 def _tick(holds: bool) -> str:  # noqa: FBT001 - one thing is asked
+    """Return the mark that shows whether a check has passed."""
     return _YES if holds else _NO
 
 

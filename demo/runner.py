@@ -37,7 +37,7 @@ _IN_ORDER = tuple(ActionKind)
 
 
 class ProgressCallbacks(NamedTuple):
-    """Called when a slot starts, and from any thread when an action is done."""
+    """Two callbacks: one for the start of a slot, and one for a finished action, called from any thread."""
 
     slot_started: Callable[[Slot], None]
     action_done: Callable[[Slot, PlannedCase, Action], None]
@@ -46,9 +46,9 @@ class ProgressCallbacks(NamedTuple):
 class PlanRunner:
     """Runs a plan in a running cell.
 
-    The services' timers run every `timers_s`, so that a slot lasts at least two of their rounds. Temporary
-    errors are retried for `retry_for_s`; idempotency keys make sure that nothing is done twice. A slot lasts
-    at least `min_slot_s`, over which its actions are spread.
+    `timers_s` is the interval of the services' timers; a slot lasts at least two such intervals. Temporary
+    errors are retried for `retry_for_s` seconds; idempotency keys make sure that nothing is done twice.
+    `min_slot_s` is the minimum duration of a slot, and the slot's actions are spread over this time.
     """
 
     def __init__(
@@ -99,7 +99,7 @@ class PlanRunner:
         moved = time.monotonic()
         self._callbacks.slot_started(slot)
         futures = [
-            pool.submit(self._execute, slot, case, actions)
+            pool.submit(self._execute_actions, slot, case, actions)
             for case, actions in self._actions_by_slot[slot.number]
         ]
         # All of them, before an error is raised and the slot is retried.
@@ -108,30 +108,30 @@ class PlanRunner:
             each.result()
         for case, actions in self._actions_by_slot[slot.number + 1]:
             # Meanwhile. Errors are ignored here: the action itself will raise them.
-            pool.submit(self._prepare, case, actions)
+            pool.submit(self._prepare_actions, case, actions)
         self._departments.wait_for_answers(within_s=self._retry_for_s)
         time.sleep(max(0.0, self._min_slot_s - (time.monotonic() - moved)))
 
     def _move_clock(self, attempt: "Attempt") -> None:
-        """Move the clock once the cell is idle; on a retry it may have been moved already."""
-        if attempt.number > 1 and self._has_arrived(attempt.slot):
+        """Set the clock to the slot's time once the cell is idle, unless an earlier attempt already has."""
+        if attempt.number > 1 and self._is_clock_at(attempt.slot):
             return
         # Ahead by the time since the first attempt: some services may have been moved before it failed.
         at = attempt.slot.at + timedelta(seconds=attempt.elapsed_s)
         self._clock.set(at, backwards=attempt.slot.number == 0, within_s=self._retry_for_s)
 
-    def _has_arrived(self, slot: Slot) -> bool:
+    def _is_clock_at(self, slot: Slot) -> bool:
         try:
             reading = self._clock.read()
         except OperatorError:
             return False
         return timedelta(0) <= reading.now - slot.at < _SLOT_TOLERANCE
 
-    def _prepare(self, case: PlannedCase, actions: list[int]) -> None:
+    def _prepare_actions(self, case: PlannedCase, actions: list[int]) -> None:
         for number in actions:
             self._executor.prepare(case, number)
 
-    def _execute(self, slot: Slot, case: PlannedCase, actions: list[int]) -> None:
+    def _execute_actions(self, slot: Slot, case: PlannedCase, actions: list[int]) -> None:
         time.sleep(self._spread_s * (crc32(f"{case.key} {slot.number}".encode()) % 100) / 100)
         for number in actions:
             self._executor.execute(case, number, slot)
@@ -141,7 +141,7 @@ class PlanRunner:
 
 
 class Attempt:
-    """One attempt at a slot; `number` counts them."""
+    """One attempt to run a slot. `number` is the count of the attempts at this slot."""
 
     def __init__(self, slot: Slot, number: int = 0, began: float | None = None) -> None:
         self.slot = slot
@@ -154,12 +154,12 @@ class Attempt:
         return time.monotonic() - self._began
 
     def again(self, slot: Slot) -> "Attempt":
-        """Return the next attempt, or the first one at another slot."""
+        """Return the next attempt; the count and the timer restart if `slot` is a different slot."""
         return Attempt(slot, self.number + 1, self._began) if slot is self.slot else Attempt(slot, 1)
 
 
 def actions_by_slot(plan: Plan) -> dict[int, list[tuple[PlannedCase, list[int]]]]:
-    """Return the actions of each slot, as cases with the numbers of their actions.
+    """Return, for each slot number, the cases that act in the slot and the indexes of their actions.
 
     Messages of departments come first, since they cause the most work in the background; the rest follows in
     the order of the closed loop.

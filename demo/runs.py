@@ -54,7 +54,9 @@ def run_half_year(
     """Run the half-year in a new cell and report on it. Raises: OperatorError, RefusedError."""
     began = time.monotonic()
     data = reference_data.read()
-    cell, plan = _start(folder, display, lambda: half_year(seed, scale, data), before_reform=reform)
+    cell, plan = _start_cell_and_plan(
+        folder, display, lambda: half_year(seed, scale, data), before_reform=reform
+    )
     if reform:
         _run_reform(cell, display)
     display.print()
@@ -106,7 +108,7 @@ def _run_reform(cell: Cell, display: Display) -> None:
 def run_one_day(folder: Path, display: Display, *, seed: int) -> None:
     """Run one day in three minutes, with a commentary. Raises: OperatorError, RefusedError."""
     data = reference_data.read()
-    cell, plan = _start(folder, display, lambda: one_day(seed, data))
+    cell, plan = _start_cell_and_plan(folder, display, lambda: one_day(seed, data))
     display.print(f"\n[bold]{DAY.isoformat()}, 矿区一天 · a day of the district[/bold]\n")
     commentary = Commentary(display.console, Names.of(data))
     run_plan(
@@ -119,9 +121,10 @@ def run_one_day(folder: Path, display: Display, *, seed: int) -> None:
     _print_day_summary(cell, display)
 
 
-def _start(
+def _start_cell_and_plan(
     folder: Path, display: Display, make_plan: Callable[[], Plan], *, before_reform: bool = False
 ) -> tuple[Cell, Plan]:
+    """Start a cell, and compute the plan meanwhile."""
     with ThreadPoolExecutor(1) as pool:
         # Planning takes a second or two, in which the servers start.
         planning = pool.submit(make_plan)
@@ -148,7 +151,10 @@ def run_plan(
     min_slot_s: float = 0.0,
     on_message: OnMessage = lambda *_: None,
 ) -> None:
-    """Carry out a plan; `on_message` gets what departments receive. Raises: OperatorError, RefusedError."""
+    """Carry out a plan. Raises: OperatorError, RefusedError.
+
+    `on_message` is called with every message that a department receives.
+    """
     with running_plan(
         cell,
         plan,
@@ -199,7 +205,7 @@ def running_plan(
 
 
 def _slot_after(plan: Plan) -> Slot:
-    """Return a slot just after the plan's end, by which everything that was due has been done."""
+    """Return an extra slot just after the plan's end, in which the remaining due work is done."""
     last = plan.slots[-1]
     at = datetime.combine(last.day + timedelta(days=1), _JUST_AFTER_MIDNIGHT, SHANGHAI)
     return Slot(len(plan.slots), at, works=False)

@@ -24,8 +24,8 @@ _IDLE_S, _BEAT_S, _PAUSE_S = 0.5, 2.0, 0.5
 class Subscriber:
     """Consumes a department's queue in a thread, and publishes as that department.
 
-    `on_message` gets the type and the data of each message, in order; after a lost connection messages may be
-    repeated. `on_event` gets the whole envelope before it.
+    For each message, in order, `on_event` is called with the whole envelope, and then `on_message` with the
+    type and the data. After a lost connection, messages may be repeated.
     """
 
     def __init__(
@@ -56,10 +56,10 @@ class Subscriber:
         self._thread.join(timeout=5)
 
     def publish(self, kind: str, order_id: str, data: Message) -> str:
-        """Publish a message about an order; return its id, which the reply refers to.
+        """Publish a message about an order; return the message id, which the answer refers to.
 
-        There is no confirmation. The same content always has the same id, so it can be published again until
-        it is answered.
+        There is no publisher confirm. The same content always has the same id, so the message can be
+        published again until it is answered.
         """
         message_id = self.message_id_of(kind, order_id, data)
         link = self._link
@@ -67,7 +67,7 @@ class Subscriber:
             return message_id
         with contextlib.suppress(*LINK_ERRORS):
             link.publish(
-                json.dumps(self._event(kind, message_id, order_id, data)).encode(),
+                json.dumps(self._make_envelope(kind, message_id, order_id, data)).encode(),
                 exchange=REPLIES,
                 routing_key=self.code,
                 headers={ORDERING_KEY_HEADER: order_id},
@@ -86,38 +86,38 @@ class Subscriber:
     def _run(self) -> None:
         while not self._stopping.is_set():
             try:
-                self._session()
+                self._connect_and_consume()
             except LINK_ERRORS:
                 self._stopping.wait(_PAUSE_S)
 
-    def _session(self) -> None:
+    def _connect_and_consume(self) -> None:
         link = Link(self._uri)
         try:
             link.channel.basic_qos(0, _PREFETCH, a_global=False)
-            link.consume(department_queue(self.code), self._received)
+            link.consume(department_queue(self.code), self._handle_delivery)
             self._link = link
             while not self._stopping.is_set():
                 if link.drain(_IDLE_S):
                     while link.drain(0):
                         pass
                     link.ack(self._last_tag, multiple=True)
-                self._beat(link)
+                self._send_heartbeat_if_due(link)
         finally:
             self._link = None
             link.drop()
 
-    def _beat(self, link: Link) -> None:
+    def _send_heartbeat_if_due(self, link: Link) -> None:
         if time.monotonic() - self._beaten > _BEAT_S:
             self._beaten = time.monotonic()
             link.beat()
 
-    def _received(self, message: Inbound) -> None:
+    def _handle_delivery(self, message: Inbound) -> None:
         self._last_tag = message.delivery_tag
         event = json.loads(message.body)
         self._on_event(event)
         self._on_message(event["type"], event["data"])
 
-    def _event(self, kind: str, message_id: str, order_id: str, data: Message) -> Message:
+    def _make_envelope(self, kind: str, message_id: str, order_id: str, data: Message) -> Message:
         return {
             "specversion": "1.0",
             "id": message_id,

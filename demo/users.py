@@ -34,7 +34,7 @@ class OnceCache:
 
 
 class Users:
-    """The accounts of a demo cell by login, and the departments by code with their own tokens."""
+    """Tokens, uploads and HTTP connections of a demo cell's users (by login) and departments (by code)."""
 
     def __init__(self, host: str, port: int, *, departments: Mapping[str, str], retry_for_s: float) -> None:
         self._address = (host, port)
@@ -46,7 +46,7 @@ class Users:
         self._opened: list[Client] = []
 
     def close(self) -> None:
-        """Close every connection; no thread may still use one."""
+        """Close all connections; no thread may still be using them."""
         for each in self._opened:
             each.close()
 
@@ -75,13 +75,14 @@ class Users:
         with closing(self.new_client()) as client:
             return str(client.post(f"{API}/sessions", {"login": login, "password": PASSWORD})["token"])
 
-    def _upload(self, whose: str) -> str:
-        who, _, name = whose.partition(" ")
-        kept = self.client.upload(
+    def _upload(self, user_and_name: str) -> str:
+        """Upload a picture and return its media id; the argument is `<user> <picture name>`."""
+        who, _, name = user_and_name.partition(" ")
+        media = self.client.upload(
             f"{API}/media",
             file_name(name),
             content_of(name),
             token=self.token(who),
-            key=whose.replace(" ", ":"),
+            key=user_and_name.replace(" ", ":"),
         )
-        return str(kept["media_id"])
+        return str(media["media_id"])

@@ -1,7 +1,6 @@
-"""The forms of the web client, made from the OpenAPI document.
+"""Generates the web client's forms from the OpenAPI document.
 
-There is one for each step of a case, an order or the joint conference,
-and for those of a topic, a hearing and a vote.
+There is one form for each step of a case, an order, the joint conference, a topic, a hearing and a vote.
 """
 
 import json
@@ -100,7 +99,7 @@ def forms_of(api: dict[str, Any]) -> dict[str, Any]:
         forms[_NAMED.get(name) or re.sub("_(case|order|vote)$", "", name)] = {
             "path": path.removeprefix(PREFIX),
             "fields": [
-                *(_field(each, {"type": "string"}, is_required=True) for each in in_path),
+                *(_form_field(each, {"type": "string"}, is_required=True) for each in in_path),
                 *sorted(
                     (
                         each
@@ -118,7 +117,7 @@ def _hearing_forms(api: dict[str, Any], path: str, operation: dict[str, Any]) ->
     """Yield the forms of the hearing steps that take no input or only a reason."""
     body = _resolve(api, operation["requestBody"]["content"]["application/json"]["schema"])
     for step in _resolve(api, body["properties"]["step"])["enum"]:
-        reason = [_field("reason", body["properties"]["reason"], is_required=True)]
+        reason = [_form_field("reason", body["properties"]["reason"], is_required=True)]
         yield (
             f"hearing.{step}",
             {
@@ -148,7 +147,7 @@ def _resolve(api: dict[str, Any], schema: dict[str, Any]) -> dict[str, Any]:
 
 
 def _fields(api: dict[str, Any], schema: dict[str, Any], within: str = "") -> Iterator[Field]:
-    """Yield the fields of a body; those of an object within it are named `contact.at`."""
+    """Yield the form fields of a request body; nested fields get dotted names such as `contact.at`."""
     for name, each in schema.get("properties", {}).items():
         if name in _NOT_ASKED:
             continue
@@ -158,14 +157,14 @@ def _fields(api: dict[str, Any], schema: dict[str, Any], within: str = "") -> It
         elif "properties" in found:
             yield from _fields(api, found, within=f"{name}.")
         else:
-            yield _field(f"{within}{name}", found, is_required=is_required)
+            yield _form_field(f"{within}{name}", found, is_required=is_required)
 
 
 def _field_position(field: Field) -> int:
     return _ORDER.index(field["name"]) if field["name"] in _ORDER else len(_ORDER)
 
 
-def _field(name: str, schema: dict[str, Any], *, is_required: bool) -> Field:
+def _form_field(name: str, schema: dict[str, Any], *, is_required: bool) -> Field:
     field: Field = {"name": name, **_input_type(name, schema)}
     return {**field, "required": True} if is_required else field
 
@@ -217,7 +216,7 @@ def _render_form(form: dict[str, Any]) -> str:
 
 
 def write() -> None:
-    """Write the forms beside the component that shows them."""
+    """Write the forms' JSON file into the web client's sources."""
     PATH.write_text(render_forms(), encoding="utf-8")
 
 

@@ -70,9 +70,9 @@ class _RunningJob:
 
 
 def run(jobs: Sequence[Job], display: Display, *, verbose: bool = False) -> list[Result]:
-    """Run every job exactly once, in this order, even after one has failed.
+    """Run every job exactly once, in the given order, even after a job has failed.
 
-    A job's output is printed when it ends: always with `verbose`, otherwise only if it failed.
+    A job's output is printed when the job ends: always with `verbose`, otherwise only if the job failed.
     """
     waiting, results = list(jobs), []
     running: list[_RunningJob] = []

@@ -81,7 +81,7 @@ MACHINES = (
 
 def document(machines: Sequence[Machine] = MACHINES) -> str:
     """Return the whole page."""
-    return "\n".join([_HEAD, *map(_section, machines)])
+    return "\n".join([_HEAD, *map(_render_section, machines)])
 
 
 def diagram(machine: Machine) -> str:
@@ -89,7 +89,7 @@ def diagram(machine: Machine) -> str:
     edges: dict[tuple[str, str], list[str]] = {}
     for row in machine.module.TABLE:
         steps = edges.setdefault((row.source or OUTSIDE, row.target), [])
-        step = _with_chinese(row.step) + (f" {_CLOCK}" if row.kind is Trigger.TIMER else "")
+        step = _label_with_chinese(row.step) + (f" {_CLOCK}" if row.kind is Trigger.TIMER else "")
         if step not in steps:
             steps.append(step)
     states = [state for state in machine.module.State if any(state in edge for edge in edges)]
@@ -97,7 +97,7 @@ def diagram(machine: Machine) -> str:
     return "\n".join(
         [
             "stateDiagram-v2",
-            *(f'    state "{_with_chinese(state)}" as {state}' for state in states),
+            *(f'    state "{_label_with_chinese(state)}" as {state}' for state in states),
             *(f"    {a} --> {b} : {_BREAK.join(steps)}" for (a, b), steps in edges.items()),
             *(f"    {state} --> {OUTSIDE}" for state in states if state not in left),
         ]
@@ -109,11 +109,11 @@ def rows(machine: Machine) -> Iterator[tuple[str, ...]]:
     for row in machine.module.TABLE:
         chosen = [] if row.when is always else [f"when: {_summary_of(row.when)}"]
         yield (
-            _with_chinese(row.source) if row.source else "—",
+            _label_with_chinese(row.source) if row.source else "—",
             row.kind,
-            _with_chinese(row.step),
-            _with_chinese(row.target),
-            ", ".join(_with_chinese(role) for role in type(min(row.roles)) if role in row.roles),
+            _label_with_chinese(row.step),
+            _label_with_chinese(row.target),
+            ", ".join(_label_with_chinese(role) for role in type(min(row.roles)) if role in row.roles),
             _BREAK.join([*chosen, *map(_summary_of, row.guard)]),
             _BREAK.join(map(_summary_of, row.evidence)),
             row.limit,
@@ -121,7 +121,7 @@ def rows(machine: Machine) -> Iterator[tuple[str, ...]]:
         )
 
 
-def _section(machine: Machine) -> str:
+def _render_section(machine: Machine) -> str:
     path = f"../../{machine.module.__name__.replace('.', '/')}.py"
     lines = [
         f"## {machine.title}",
@@ -148,7 +148,7 @@ def _summary_of(condition: Callable[..., Any]) -> str:
     return re.split(r"\.(?:\s|$)", " ".join(text.split()), maxsplit=1)[0]
 
 
-def _with_chinese(word: StrEnum) -> str:
+def _label_with_chinese(word: StrEnum) -> str:
     """Return an enum value with the Chinese term from its trailing comment."""
     return f"{word} {chinese_words(type(word)).get(word, '')}".strip()
 

@@ -26,7 +26,7 @@ until you delete them, but cannot name a deleted person after 60 days.
 
 def page() -> str:
     """Return the whole page."""
-    return _HEAD + "".join(_lines()) + _FOOT
+    return _HEAD + "".join(_table_rows()) + _FOOT
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -40,13 +40,14 @@ def main(arguments: Sequence[str]) -> int:
     return 0 if is_current else 1
 
 
-def _lines() -> Iterator[str]:
+def _table_rows() -> Iterator[str]:
     for each in sorted(RETENTION, key=lambda rule: rule.period or timedelta.max):
         night = " ☾" if each.since else ""
-        yield f"| {each.holds} | {_period(each)} | {each.why} | {each.database}: `{each.table}`{night} |\n"
+        period = _period_text(each)
+        yield f"| {each.holds} | {period} | {each.why} | {each.database}: `{each.table}`{night} |\n"
 
 
-def _period(rule: Kept) -> str:
+def _period_text(rule: Kept) -> str:
     return "for good" if rule.period is None else f"{rule.period.days} days"
 
 

@@ -81,6 +81,7 @@ def _install_packages(display: Display) -> None:
 
 
 def _run_in_cell(display: Display, selection: Sequence[str]) -> int:
+    """Start the test cell, run the selected tests in it, and return pytest's exit code."""
     cell = Cell(TEST_FOLDER)
     with cell.locked("tests"):
         try:

@@ -20,7 +20,7 @@ CHECKS = ("format:check", "lint:styles", "test", "lint", "types")
 
 
 def build() -> None:
-    """Write the forms of the API's steps and the built client. Raises: OperatorError."""
+    """Generate the forms, and build the web client. Raises: OperatorError."""
     forms.write()
     prepare()
     run_script("types")
@@ -45,11 +45,14 @@ def run_script(name: str, *arguments: str) -> None:
 
 
 def stale() -> list[str]:
-    """Return the committed files that differ from a new build, after `prepare`. Raises: OperatorError."""
+    """Return the committed files that differ from a new build. Raises: OperatorError.
+
+    Call `prepare` first.
+    """
     with TemporaryDirectory() as folder:
         built = Path(folder) / "dist"
         run_script("build", "--outDir", str(built), "--logLevel", "error")
-        return list(_differences(built, DIST))
+        return list(_differing_files(built, DIST))
 
 
 def check() -> list[str]:
@@ -65,7 +68,7 @@ def check() -> list[str]:
     return [*problems, *(f"{name} {advice}" for name in stale())]
 
 
-def _differences(built: Path, committed: Path) -> Iterator[str]:
+def _differing_files(built: Path, committed: Path) -> Iterator[str]:
     files = ((top, file) for top in (built, committed) for file in top.rglob("*") if file.is_file())
     for name in sorted({str(file.relative_to(top)) for top, file in files}):
         pair = built / name, committed / name

@@ -23,9 +23,9 @@ from fault.reading import OnProgress, read
 
 
 class Verdict(msgspec.Struct, frozen=True, kw_only=True):
-    """The result of a check: accepted reports, violations of each kind, and `notes`.
+    """The result of a check: the accepted reports, the violations of each kind, and `notes`.
 
-    Notes count what is no violation, e.g. how many operations with an unknown outcome were carried out.
+    `notes` are informational counts, e.g. how many operations with an unknown outcome were carried out.
     """
 
     accepted: int
@@ -52,7 +52,7 @@ def check(folder: Path, state: FinalState) -> Verdict:
     run = RecordedRun(
         tuple(entries(folder)), tuple(received_messages(folder)), state, tuple(restores(folder))
     )
-    counts = count_by_kind(_violations(run))
+    counts = count_by_kind(_all_violations(run))
     return Verdict(
         accepted=sum(op.accepted for op in run.reports.values()),
         lost=counts[Kind.LOST],
@@ -60,7 +60,7 @@ def check(folder: Path, state: FinalState) -> Verdict:
         disordered=counts[Kind.DISORDERED],
         false_201=counts[Kind.FALSE_201],
         false_refusals=counts[Kind.FALSE_REFUSAL],
-        notes=_notes(run),
+        notes=_informational_counts(run),
     )
 
 
@@ -77,12 +77,12 @@ def read_and_check(
     return check(folder, state)
 
 
-def _violations(run: RecordedRun) -> Iterator[Violation]:
+def _all_violations(run: RecordedRun) -> Iterator[Violation]:
     for module in (reports, lifecycle, steps, messages_check, seals):
         yield from module.check(run)
 
 
-def _notes(run: RecordedRun) -> dict[str, int]:
+def _informational_counts(run: RecordedRun) -> dict[str, int]:
     unknown = [op for op in run.reports.values() if not op.accepted and not op.refused]
     done = sum(op.name in run.cases_of for op in unknown)
     return {

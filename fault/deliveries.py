@@ -5,10 +5,10 @@ import time
 
 
 class Deliveries:
-    """Notified of every order that a department receives, and when its report was accepted.
+    """Measures the time from the end of a fault to the first new order that a department receives.
 
-    Only an order whose report was accepted after the fault counts: it has passed the whole way from HTTP
-    through the database and the broker to a department.
+    An order counts only if its report was accepted after the fault: such an order has travelled the whole way
+    from HTTP through the database and the broker to a department.
     """
 
     def __init__(self) -> None:

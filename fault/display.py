@@ -19,7 +19,7 @@ _PLAIN_EVERY_S = 15.0
 
 
 class ProgressLine:
-    """Keeps a status line at the bottom of a terminal; without one, prints the status every 15 seconds."""
+    """Shows a status line at the bottom of the terminal; without a terminal, prints it every 15 seconds."""
 
     def __init__(self, console: Console, tally: Tally) -> None:
         self._console = console
@@ -77,12 +77,12 @@ class ProgressLine:
         printed_at = time.monotonic()
         while not self._stopped.wait(_EVERY_S):
             if self._console.is_terminal:
-                self._status.update(self._words())
+                self._status.update(self._status_text())
             elif time.monotonic() - printed_at > _PLAIN_EVERY_S:
                 printed_at = time.monotonic()
-                self._console.print(f"  {self._words()}", soft_wrap=True)
+                self._console.print(f"  {self._status_text()}", soft_wrap=True)
 
-    def _words(self) -> str:
+    def _status_text(self) -> str:
         tally, minutes = self._tally, int(time.monotonic() - self._began)
         return (
             f"{minutes // 60:02}:{minutes % 60:02} [bold]{self._phase}[/bold]  "
@@ -101,7 +101,7 @@ def print_figures(console: Console, figures: Figures) -> None:
     for goal in goals(short=figures.short):
         measured = getattr(figures, goal.name)
         sign = "[green]✓[/green]" if goal.is_met(measured) else "[red]✗[/red]"
-        table.add_row(goal.name, _number(measured), goal.words, sign)
+        table.add_row(goal.name, _format_figure(measured), goal.words, sign)
     console.print(table)
     for kind, examples in figures.violations.items():
         for words in examples:
@@ -109,7 +109,7 @@ def print_figures(console: Console, figures: Figures) -> None:
     console.print(f"Longest block: {escape(figures.longest_block)}")
 
 
-def _number(measured: float) -> str:
+def _format_figure(measured: float) -> str:
     if measured < 0 or measured >= NEVER:
         return "not measured"
     return f"{measured:,}" if isinstance(measured, int) else f"{measured:,.3f}".rstrip("0").rstrip(".")

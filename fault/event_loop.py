@@ -38,11 +38,11 @@ class EventLoop:
             self._poll.unregister(end.fileno())
 
     def call_at(self, due: float, end: socket.socket, call: Callable[[], None]) -> None:
-        """Call at a time (monotonic seconds) for a socket; replaces its earlier timer."""
+        """Schedule `call` for the time `due` (monotonic seconds), replacing the socket's earlier timer."""
         self._timers[id(end)] = (due, call)
 
     def run(self, call: Callable[[], None]) -> None:
-        """Run a function in the loop's thread and wait for it. Raises: TimeoutError."""
+        """Run a function in the loop's thread, and wait until it returns. Raises: TimeoutError."""
         done = threading.Event()
         self._calls.put((call, done))
         self._wake_up.send(b"!")
@@ -51,12 +51,12 @@ class EventLoop:
 
     def close(self) -> None:
         """End the thread."""
-        self.run(self._end)
+        self.run(self._mark_closed)
         self._thread.join(_CALL_S)
         for each in (self._wake_up, self._woken, self._poll):
             each.close()
 
-    def _end(self) -> None:
+    def _mark_closed(self) -> None:
         self._is_closed = True
 
     def _run(self) -> None:
@@ -68,6 +68,7 @@ class EventLoop:
                 self._run_timers()
 
     def _timeout_s(self) -> float | None:
+        """Return the seconds until the next timer is due; None if there is no timer."""
         if not self._timers:
             return None
         return max(0.0, min(due for due, _ in self._timers.values()) - time.monotonic())

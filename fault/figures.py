@@ -11,7 +11,7 @@ NEVER = 1e9
 class Figures(msgspec.Struct, frozen=True, kw_only=True):
     """The measured figures, explained in docs/developer/faults.md.
 
-    A figure that could not be measured misses its goal: it is -1 for a number, `NEVER` for seconds.
+    A figure that could not be measured is set to -1 (a count) or `NEVER` (a duration), and misses its goal.
     """
 
     seed: int

@@ -15,7 +15,7 @@ TAIL_LENGTH = 80
 
 
 class Line(msgspec.Struct, frozen=True, kw_only=True):
-    """One line of a case's timeline. `late`: a fact that arrived when it no longer counted."""
+    """One line of a case's timeline. `late` marks a fact that arrived too late to have any effect."""
 
     position: int
     at: datetime
@@ -28,7 +28,11 @@ class Line(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class FinalCase(msgspec.Struct, frozen=True, kw_only=True, tag="case", tag_field="what"):
-    """A case. `tail` is the end of its text, which contains its op; `listed`: some list of cases shows it."""
+    """A case as the API shows it at the end of a run.
+
+    `tail` is the end of the case's text, which contains the name of the operation that reported it. `life` is
+    the timeline. `listed` is true if the case appears in the list of cases.
+    """
 
     case_id: str
     number: str

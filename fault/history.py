@@ -1,6 +1,7 @@
-"""What clients and the runner of a fault run record, one JSON line each, outside of the cell.
+"""The records that a fault run writes as JSON lines, outside the cell.
 
-It imports nothing of the system, so that the checker that relies on it cannot share a mistake with it.
+This module imports nothing of the system, so that the checker, which relies on it, cannot share a mistake
+with the system.
 """
 
 from collections.abc import Iterator
@@ -26,11 +27,11 @@ class Outcome(StrEnum):
 
 
 class Entry(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """One line of `clients.jsonl`.
+    """One line of `clients.jsonl`: the start or the outcome of one attempt at an operation.
 
-    `at` in epoch seconds. `op` names one operation, e.g. reporting one lamp: all attempts share it, and
-    the idempotency key. The text of a report ends with its op, so that the case can be found whatever
-    the answer was. `took_s` is how long the client waited for this attempt.
+    `at` is in epoch seconds. `op` names the operation, e.g. reporting one lamp; all attempts have the same
+    `op` and the same idempotency key. The text of a report ends with its `op`, so that the case can be found
+    whatever the answer was. `took_s` is how long the client waited for this attempt.
     """
 
     at: float
@@ -73,10 +74,11 @@ class InjectedFault(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RestoreRecord(msgspec.Struct, frozen=True, kw_only=True):
-    """One line of `restores.jsonl`: the cell returned to its state at `point` and worked again at `back`.
+    """One line of `restores.jsonl`: a restore of the cell from a backup.
 
-    In epoch seconds; `point` is not later than the start of the backup. The cell may have lost anything
-    that was answered or sent in between.
+    `point` is the time to which the cell was restored, no later than the start of the backup. `back` is the
+    time at which the cell worked again. Both are in epoch seconds. The cell may have lost anything that was
+    answered or sent in between.
     """
 
     point: float
@@ -104,21 +106,21 @@ class Log:
 
 def entries(folder: Path) -> Iterator[Entry]:
     """Yield the clients' entries in the order in which they were written."""
-    yield from _lines(folder / CLIENTS, Entry)
+    yield from _read_json_lines(folder / CLIENTS, Entry)
 
 
 def received_messages(folder: Path) -> Iterator[ReceivedMessage]:
-    """Yield the messages that departments received, in that order."""
-    yield from _lines(folder / RECEIVED, ReceivedMessage)
+    """Yield the messages that departments received, in the order of arrival."""
+    yield from _read_json_lines(folder / RECEIVED, ReceivedMessage)
 
 
 def restores(folder: Path) -> Iterator[RestoreRecord]:
     """Yield the restores, in order; most runs have none."""
     if (folder / RESTORES).exists():
-        yield from _lines(folder / RESTORES, RestoreRecord)
+        yield from _read_json_lines(folder / RESTORES, RestoreRecord)
 
 
-def _lines(path: Path, kind: type[Record]) -> Iterator[Record]:
+def _read_json_lines(path: Path, kind: type[Record]) -> Iterator[Record]:
     decoder = msgspec.json.Decoder(kind)
     with path.open("rb") as file:
         for line in file:

@@ -43,27 +43,27 @@ class Inconsistencies(NamedTuple):
 
 def find_inconsistencies(url: Url, *, received: Iterable[str], departments: Iterable[str]) -> Inconsistencies:
     """Check every database. `url` returns a service's URL; `received`: the event ids that departments got."""
-    events = [row for service in SERVICES for row in _rows(url, service, _SENT, EVENTS_EXCHANGE)]
+    events = [row for service in SERVICES for row in _query_rows(url, service, _SENT, EVENTS_EXCHANGE)]
     queues = [department_queue(code) for code in departments]
-    sent = {row[0] for row in _rows(url, "dispatch", _SENT_TO, queues)}
+    sent = {row[0] for row in _query_rows(url, "dispatch", _SENT_TO, queues)}
     return Inconsistencies(
-        never_applied=sum(_not_applied(url, service, events) for service in SERVICES),
-        applied_out_of_order=sum(_number(url, service, _OUT_OF_ORDER) for service in SERVICES),
-        left_standing=sum(_number(url, service, _UNSETTLED) for service in SERVICES),
+        never_applied=sum(_count_unapplied_events(url, service, events) for service in SERVICES),
+        applied_out_of_order=sum(_query_number(url, service, _OUT_OF_ORDER) for service in SERVICES),
+        left_standing=sum(_query_number(url, service, _UNSETTLED) for service in SERVICES),
         never_heard=len(sent.difference(received)),
-        unlogged=_number(url, "intake", _UNLOGGED),
+        unlogged=_query_number(url, "intake", _UNLOGGED),
     )
 
 
-def _not_applied(url: Url, service: str, events: list[tuple[Any, ...]]) -> int:
-    applied = {row[0] for row in _rows(url, service, _APPLIED)}
+def _count_unapplied_events(url: Url, service: str, events: list[tuple[Any, ...]]) -> int:
+    applied = {row[0] for row in _query_rows(url, service, _APPLIED)}
     return sum(event_id not in applied for event_id, type_ in events if follows(service, type_))
 
 
-def _rows(url: Url, service: str, query: str, *values: object) -> list[tuple[Any, ...]]:
+def _query_rows(url: Url, service: str, query: str, *values: object) -> list[tuple[Any, ...]]:
     with psycopg.connect(url(service), connect_timeout=5) as connection:
         return connection.execute(query.encode(), values).fetchall()
 
 
-def _number(url: Url, service: str, query: str) -> int:
-    return int(_rows(url, service, query)[0][0])
+def _query_number(url: Url, service: str, query: str) -> int:
+    return int(_query_rows(url, service, query)[0][0])

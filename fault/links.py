@@ -1,8 +1,8 @@
 """The links of a cell: one proxy between each process and each of its servers.
 
-The proxies run in a separate process, `python -m fault.links`, so that the threads of a fault run do not
-slow them down. It reads one JSON object a line, first the servers' ports by link and the ports in use,
-then commands, and answers each with one line.
+The proxies run in a separate process, `python -m fault.links`, so that the threads of a fault run do not slow
+them down. That process reads one JSON object per line and answers each with one line. The first object has
+the server port of each link and the ports in use; the others are commands.
 """
 
 import json
@@ -27,7 +27,7 @@ _ANSWER_S = 20.0
 
 
 class LinkCommand(msgspec.Struct, frozen=True):
-    """A change of one link; `seconds` is for a delay only."""
+    """A command for one link's proxy; only `delay` uses `seconds`."""
 
     link: str
     do: str
@@ -63,7 +63,7 @@ class Link:
 
 
 class Links:
-    """All links of one cell. Their process starts with the first call of `url_through`."""
+    """All links of one cell. The proxy process starts with the first call of `url_through`."""
 
     def __init__(self, cell: Cell) -> None:
         self._cell = cell
@@ -72,10 +72,10 @@ class Links:
 
     def of(self, process: str, server: str) -> Link:
         """Return the link between a process and its `broker` or its `postgres`."""
-        name = _name(process, server)
+        name = _link_name(process, server)
         if name not in self._ports:
             raise OperatorError(f"There is no link {name}.")
-        return Link(name, self._command)
+        return Link(name, self._send_command)
 
     def url_through(self, process: str, url: str) -> str:
         """Return a server's URL that leads through the process's link."""
@@ -84,7 +84,7 @@ class Links:
         parts = urlsplit(url)
         server = "broker" if parts.scheme.startswith("amqp") else "postgres"
         user = parts.netloc.rpartition("@")[0]
-        port = self._ports[_name(process, server)]
+        port = self._ports[_link_name(process, server)]
         return urlunsplit(parts._replace(netloc=f"{user}@{LOOPBACK}:{port}"))
 
     @property
@@ -117,14 +117,14 @@ class Links:
             env=base_environment(),
         )
         targets = {
-            _name(process, server): self._cell.ports[port]
+            _link_name(process, server): self._cell.ports[port]
             for process in PROCESSES
             for server, port in SERVERS.items()
         }
         # The cell's own processes may not listen on their ports yet.
         self._ports = self._request({"targets": targets, "taken": list(self._cell.ports.values())})
 
-    def _command(self, command: LinkCommand) -> None:
+    def _send_command(self, command: LinkCommand) -> None:
         answer = self._request(msgspec.to_builtins(command))
         if answer != {}:
             raise OperatorError(f"{command.link} did not {command.do}: {answer}")
@@ -143,7 +143,7 @@ class Links:
         return answer
 
 
-def _name(process: str, server: str) -> str:
+def _link_name(process: str, server: str) -> str:
     return f"{process}-{server}"
 
 
@@ -155,10 +155,10 @@ def serve(requests: IO[str], answers: IO[str]) -> None:
         name: Proxy(f"tcp://{LOOPBACK}:{port}", loop, taken=configuration["taken"])
         for name, port in configuration["targets"].items()
     }
-    _answer(answers, {name: proxy.port for name, proxy in proxies.items()})
+    _write_answer(answers, {name: proxy.port for name, proxy in proxies.items()})
     for line in requests:
         command = msgspec.json.decode(line, type=LinkCommand)
-        _answer(answers, _execute(proxies[command.link], command))
+        _write_answer(answers, _execute(proxies[command.link], command))
     for proxy in proxies.values():
         proxy.close()
     loop.close()
@@ -180,7 +180,7 @@ def _execute(proxy: Proxy, command: LinkCommand) -> dict[str, str]:
     return {}
 
 
-def _answer(answers: IO[str], answer: dict[str, Any]) -> None:
+def _write_answer(answers: IO[str], answer: dict[str, Any]) -> None:
     answers.write(json.dumps(answer) + "\n")
     answers.flush()
 

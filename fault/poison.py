@@ -68,23 +68,23 @@ def as_message(event_: CloudEvent) -> RawMessage:
     return RawMessage(envelope.encode(event_), {ORDERING_KEY_HEADER: event_.orderingkey})
 
 
-def _without_ordering_key(_service: str) -> RawMessage:
+def _message_without_ordering_key(_service: str) -> RawMessage:
     fields = msgspec.json.decode(envelope.encode(event(Reaction.GO_ON)))
     del fields["orderingkey"]
     return RawMessage(msgspec.json.encode(fields), {})
 
 
-def _with_ordering_key(body: bytes) -> RawMessage:
+def _message_with_ordering_key(body: bytes) -> RawMessage:
     return RawMessage(body, {ORDERING_KEY_HEADER: str(uuid4())})
 
 
 # Each function returns a new message for the named service.
 KINDS: dict[str, Callable[[str], RawMessage]] = {
-    "bad JSON": lambda _service: _with_ordering_key(b'{"id": ' + os.urandom(8).hex().encode()),
-    "a pickle": lambda _service: _with_ordering_key(pickle.dumps({"id": os.urandom(8)})),
-    "no ordering key": _without_ordering_key,
-    "5 MB": lambda _service: _with_ordering_key(os.urandom(8).hex().encode() + b"x" * _LARGE_BYTES),
-    "nested too deep": lambda _service: _with_ordering_key(
+    "bad JSON": lambda _service: _message_with_ordering_key(b'{"id": ' + os.urandom(8).hex().encode()),
+    "a pickle": lambda _service: _message_with_ordering_key(pickle.dumps({"id": os.urandom(8)})),
+    "no ordering key": _message_without_ordering_key,
+    "5 MB": lambda _service: _message_with_ordering_key(os.urandom(8).hex().encode() + b"x" * _LARGE_BYTES),
+    "nested too deep": lambda _service: _message_with_ordering_key(
         b'{"id": "' + os.urandom(8).hex().encode() + _DEEP
     ),
     "a future version": lambda service: as_message(event(Reaction.GO_ON, type_=_FUTURE[service])),

@@ -29,12 +29,13 @@ class _Pipe:
         self.is_blocked = False  # the buffer of its sink is full
 
     def put(self, data: bytes, due: float) -> None:
+        """Queue bytes to be written at the time `due`, unless the pipe is cut."""
         if not self.is_cut:
             self.chunks.append((due, data))
             self.held_bytes += len(data)
 
     def write(self) -> None:
-        """Write what is due. Raises: OSError."""
+        """Write the queued bytes that are due. Raises: OSError."""
         self.is_blocked = False
         while self.chunks and self.chunks[0][0] <= time.monotonic():
             due, data = self.chunks.popleft()
@@ -49,6 +50,7 @@ class _Pipe:
                 return
 
     def cut(self) -> None:
+        """Discard the queued bytes and all later ones."""
         self.is_cut = True
         self.chunks.clear()
         self.held_bytes = 0
@@ -71,12 +73,12 @@ class _Connection:
 
 
 class Proxy:
-    """Forwards bytes in its loop's thread.
+    """A TCP proxy that forwards bytes in the thread of an event loop, and injects network faults.
 
-    `black_hole` holds back all bytes while connections stay open, and accepts new ones that lead nowhere;
-    `stall_on` and `stall_after` do so to one connection, for good. `delay` delays every byte; `reset`
-    resets all connections; `half_close` closes them towards the client; `refuse` also accepts no new
-    ones. `restore` ends all of these.
+    `black_hole` holds back all bytes; connections stay open, and new connections are accepted but get no
+    data. `stall_on` and `stall_after` hold back the bytes of a single connection permanently. `delay` delays
+    every byte. `reset` resets all connections. `half_close` closes them towards the client. `refuse` resets
+    them and accepts no new connections. `restore` ends these faults.
     """
 
     def __init__(self, target_url: str, loop: EventLoop | None = None, *, taken: Iterable[int] = ()) -> None:
@@ -100,14 +102,14 @@ class Proxy:
 
     def black_hole(self) -> None:
         """Hold back all bytes."""
-        self._loop.run(lambda: self._hold(holding=True))
+        self._loop.run(lambda: self._set_holding(holding=True))
 
     def stall_on(self, pattern: bytes) -> None:
         """Stall the next connection whose client sends these bytes."""
         self._pattern = pattern
 
     def stall_after(self, count: int) -> None:
-        """Forward so many more bytes from the server, then stall the connection that sends the next one."""
+        """Forward `count` more bytes from the server, then stall the connection that exceeds this count."""
         self._budget = count
 
     def delay(self, seconds: float) -> None:
@@ -130,7 +132,7 @@ class Proxy:
     def restore(self) -> None:
         """End every fault; bytes that were held back are sent first."""
         self._delay_s, self._pattern, self._budget = 0.0, b"", None
-        self._loop.run(lambda: self._hold(holding=False))
+        self._loop.run(lambda: self._set_holding(holding=False))
         self._loop.run(self._listen)
 
     def close(self) -> None:
@@ -151,14 +153,14 @@ class Proxy:
             self._listener.close()
             self._listener = None
 
-    def _hold(self, *, holding: bool) -> None:
+    def _set_holding(self, *, holding: bool) -> None:
         self._is_holding = holding
         for each in tuple(self._open):
             self._flush(each)
 
     def _reset(self) -> None:
         for each in tuple(self._open):
-            self._drop(each, reset=True)
+            self._drop_connection(each, reset=True)
 
     def _half_close(self) -> None:
         for each in tuple(self._open):
@@ -166,7 +168,7 @@ class Proxy:
                 each.down.cut()
                 each.down.sink.shutdown(socket.SHUT_WR)
 
-    def _drop(self, each: _Connection, *, reset: bool = False) -> None:
+    def _drop_connection(self, each: _Connection, *, reset: bool = False) -> None:
         self._open.remove(each)
         for end in each.ends:
             self._loop.forget(end)
@@ -189,24 +191,24 @@ class Proxy:
         self._watch(self._open[-1])
 
     def _watch(self, each: _Connection) -> None:
-        """Watch a connection for what it can do next; for nothing while it is held back."""
+        """Register the socket events that a connection waits for; none while its bytes are held back."""
         for source_of, sink_of in (each.pipes, each.pipes[::-1]):
             if self._is_holding or each.is_stalled:
                 self._loop.forget(source_of.source)
                 continue
             mask = 0 if source_of.is_over or source_of.held_bytes > _MOST_HELD_BYTES else READABLE
             mask |= WRITABLE if sink_of.is_blocked else 0
-            self._loop.watch(source_of.source, mask, partial(self._moved, each, source_of))
+            self._loop.watch(source_of.source, mask, partial(self._handle_socket_event, each, source_of))
 
-    def _moved(self, each: _Connection, pipe: _Pipe, event: int) -> None:
-        """Handle an event of this pipe's source, which is the sink of the other pipe."""
+    def _handle_socket_event(self, each: _Connection, pipe: _Pipe, event: int) -> None:
+        """Handle an event on the socket that `pipe` reads from and the opposite pipe writes to."""
         try:
             if event & ~WRITABLE:
                 if pipe.is_over:
                     raise ConnectionResetError
                 self._read(each, pipe)
         except OSError:
-            self._drop(each)
+            self._drop_connection(each)
             return
         if event & WRITABLE or pipe.chunks or pipe.is_over or each.is_stalled:
             self._flush(each)
@@ -223,12 +225,13 @@ class Proxy:
             self._pattern, each.is_stalled = b"", True
             return
         if pipe is each.down and self._budget is not None:
-            data = self._within_budget(each, data)
+            data = self._apply_byte_budget(each, data)
         pipe.put(data, time.monotonic() + self._delay_s)
         if not (self._delay_s or pipe.is_blocked):
             pipe.write()
 
-    def _within_budget(self, each: _Connection, data: bytes) -> bytes:
+    def _apply_byte_budget(self, each: _Connection, data: bytes) -> bytes:
+        """Return the bytes that `stall_after` still allows; stall the connection if more arrived."""
         budget = self._budget or 0
         if len(data) > budget:
             self._budget, each.is_stalled = None, True
@@ -247,10 +250,10 @@ class Proxy:
                     if pipe.chunks and not pipe.is_blocked:
                         self._loop.call_at(pipe.chunks[0][0], pipe.sink, lambda: self._flush(each))
             except OSError:
-                self._drop(each)
+                self._drop_connection(each)
                 return
             if any(pipe.is_over and not pipe.chunks for pipe in each.pipes):
-                self._drop(each)
+                self._drop_connection(each)
                 return
         self._watch(each)
 

@@ -1,4 +1,4 @@
-"""Prunes the cell in the middle of a run, so that the faults that follow meet a pruned cell."""
+"""Prunes the cell in the middle of a run, so that later faults are tested on a pruned cell."""
 
 from datetime import timedelta
 
@@ -13,9 +13,10 @@ _APPLIED_S = 60.0
 
 
 def prune_checked(url: Url) -> int:
-    """Delete every event that was applied, however young; return their number.
+    """Delete all applied events regardless of their age, and return how many were deleted.
 
-    The rows that prove it are deleted too, so they are checked first. Raises: OperatorError.
+    Pruning also deletes the rows that prove that the events were applied, so these rows are checked first.
+    Raises: OperatorError.
     """
 
     def is_applied() -> bool:

@@ -32,12 +32,14 @@ class _CaseListItem(msgspec.Struct, frozen=True):
     case_id: str
 
 
-class _Cases(msgspec.Struct, frozen=True):
+class _CasePage(msgspec.Struct, frozen=True):
     items: tuple[_CaseListItem, ...]
     next_cursor: str | None
 
 
 class _Case(msgspec.Struct, frozen=True):
+    """The fields of the API's case view that the checks need."""
+
     case_id: str
     number: str
     state: str
@@ -50,19 +52,19 @@ class _Timeline(msgspec.Struct, frozen=True):
     entries: tuple[Line, ...]
 
 
-class _Orders(msgspec.Struct, frozen=True):
+class _OrderPage(msgspec.Struct, frozen=True):
     items: tuple[FinalOrder, ...]
     next_cursor: str | None
 
 
-class _Leaves(msgspec.Struct, frozen=True):
+class _LeafPage(msgspec.Struct, frozen=True):
     items: tuple[FinalLeaf, ...]
     next_index: int | None
 
 
 # Created before any thread needs one: msgspec crashes if several threads decode a type for the first time.
 _DECODERS: dict[type, msgspec.json.Decoder[Any]] = {
-    kind: msgspec.json.Decoder(kind) for kind in (_Case, _Cases, _Leaves, _Orders, _Timeline)
+    kind: msgspec.json.Decoder(kind) for kind in (_Case, _CasePage, _LeafPage, _OrderPage, _Timeline)
 }
 
 
@@ -90,7 +92,7 @@ class Api:
         until = time.monotonic() + self._retry_for_s
         while True:
             try:
-                status, content = self._once(whole)
+                status, content = self._get_once(whole)
             except (http.client.HTTPException, OSError) as error:
                 status, content = 0, type(error).__name__.encode()
             if status == http.HTTPStatus.OK:
@@ -107,7 +109,7 @@ class Api:
         for connection in self._all:
             connection.close()
 
-    def _once(self, path: str) -> tuple[int, bytes]:
+    def _get_once(self, path: str) -> tuple[int, bytes]:
         connection: http.client.HTTPConnection | None = getattr(self._own, "connection", None)
         if connection is None:
             connection = http.client.HTTPConnection(self._host, self._port, timeout=_TIMEOUT_S)
@@ -131,39 +133,41 @@ def read(
     retry_for_s: float = RETRY_FOR_S,
     on_progress: OnProgress = lambda _done, _total: None,
 ) -> FinalState:
-    """Read every case, order and seal, and also the cases `named` by an answer that no list shows.
+    """Read every case, order and seal from the API.
 
-    `on_progress(done, total)` is called after each case. Raises: UnreadableError.
+    `named` are case ids from responses; these cases are read even if no list shows them. `on_progress(done,
+    total)` is called after each case. Raises: UnreadableError.
     """
     with closing(Api(base, token, retry_for_s=retry_for_s)) as api:
         listed = dict.fromkeys(_list_case_ids(api))
         wanted = [*listed, *dict.fromkeys(each for each in named if each not in listed)]
         cases: list[FinalCase] = []
         with ThreadPoolExecutor(connections, thread_name_prefix="reading") as pool:
-            found = pool.map(lambda case_id: _case(api, case_id, listed=case_id in listed), wanted)
+            found = pool.map(lambda case_id: _read_case(api, case_id, listed=case_id in listed), wanted)
             for done, case in enumerate(found, start=1):
                 on_progress(done, len(wanted))
                 if case is not None:
                     cases.append(case)
-        return FinalState(tuple(cases), tuple(_orders(api)), tuple(_leaves(api)))
+        return FinalState(tuple(cases), tuple(_read_orders(api)), tuple(_read_log_leaves(api)))
 
 
 def _list_case_ids(api: Api) -> Iterator[str]:
     cursor: str | None = ""
     while cursor is not None:
         position = {"cursor": cursor} if cursor else {}
-        page = _required(api.get("/cases", _Cases, order="oldest", limit=_PAGE, **position))
+        page = _require_page(api.get("/cases", _CasePage, order="oldest", limit=_PAGE, **position))
         yield from (each.case_id for each in page.items)
         cursor = page.next_cursor
 
 
-def _case(api: Api, case_id: str, *, listed: bool, readings: int = _READINGS) -> FinalCase | None:
+def _read_case(api: Api, case_id: str, *, listed: bool, readings: int = _READINGS) -> FinalCase | None:
+    """Read a case and its timeline, up to `readings` times while their versions disagree."""
     case = api.get(f"/cases/{case_id}", _Case)
     timeline = api.get(f"/cases/{case_id}/timeline", _Timeline)
     if case is None or timeline is None:
         return None
     if case.version != len(timeline.entries) and readings > 1:
-        return _case(api, case_id, listed=listed, readings=readings - 1)
+        return _read_case(api, case_id, listed=listed, readings=readings - 1)
     return FinalCase(
         case_id=case.case_id,
         number=case.number,
@@ -176,24 +180,24 @@ def _case(api: Api, case_id: str, *, listed: bool, readings: int = _READINGS) ->
     )
 
 
-def _orders(api: Api) -> Iterator[FinalOrder]:
+def _read_orders(api: Api) -> Iterator[FinalOrder]:
     cursor: str | None = ""
     while cursor is not None:
         position = {"cursor": cursor} if cursor else {}
-        page = _required(api.get("/orders", _Orders, order="oldest", limit=_PAGE, **position))
+        page = _require_page(api.get("/orders", _OrderPage, order="oldest", limit=_PAGE, **position))
         yield from (each for each in page.items if not each.sandbox)
         cursor = page.next_cursor
 
 
-def _leaves(api: Api) -> Iterator[FinalLeaf]:
+def _read_log_leaves(api: Api) -> Iterator[FinalLeaf]:
     since: int | None = 0
     while since is not None:
-        page = _required(api.get("/archive/log/leaves", _Leaves, since=since, limit=_LEAVES))
+        page = _require_page(api.get("/archive/log/leaves", _LeafPage, since=since, limit=_LEAVES))
         yield from page.items
         since = page.next_index
 
 
-def _required(page: T | None) -> T:
+def _require_page(page: T | None) -> T:
     if page is None:
         raise UnreadableError("a list does not exist")
     return page

@@ -1,4 +1,4 @@
-"""Restarts processes by SIGTERM, and counts what is delivered or executed again because of it."""
+"""Restarts processes by SIGTERM, and counts the messages that are delivered or executed twice as a result."""
 
 import time
 from collections import Counter
@@ -28,7 +28,7 @@ class Restarts:
     def stop_and_start(self, name: str) -> None:
         """Stop a process by SIGTERM and start it again; the caller waits until it is healthy."""
         if name in self._duplicates_before:
-            self._earlier_duplicates += self._duplicates_of(name)
+            self._earlier_duplicates += self._count_new_duplicates(name)
             self._duplicates_before[name] = 0
         began = time.monotonic()
         self._ground.supervisor.stop([name])
@@ -43,9 +43,9 @@ class Restarts:
 
     def executed_twice(self) -> int:
         """Return how many events reached an inbox that had already applied them."""
-        return self._earlier_duplicates + sum(map(self._duplicates_of, SERVICES))
+        return self._earlier_duplicates + sum(map(self._count_new_duplicates, SERVICES))
 
-    def _duplicates_of(self, name: str) -> int:
+    def _count_new_duplicates(self, name: str) -> int:
         now, before = self._traffic.duplicates(name), self._duplicates_before[name]
         # A process that crashed meanwhile has begun at zero again.
         return now - before if now >= before else now

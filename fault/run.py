@@ -1,4 +1,4 @@
-"""The phases of a fault run: calm, storm, rolling restarts, a backlog, settling."""
+"""The phases of a fault run: load without faults, faults, rolling restarts, a backlog, and completion."""
 
 import time
 from collections.abc import Callable, Iterable, Mapping
@@ -79,7 +79,7 @@ class Run:
         self.results = Results()
 
     def calm(self) -> None:
-        """Run the load without faults, and measure how late messages are sent."""
+        """Run the load without faults, and measure how long messages wait in the outboxes."""
         self._line.phase("calm 平静")
         self._loops.set_pace(self._scale.calm)
         time.sleep(3.0)
@@ -101,7 +101,7 @@ class Run:
             try:
                 pruned = prune_checked(self.target.servers.databases.url)
             except OperatorError as error:
-                self._trouble(str(error))
+                self._report_problem(str(error))
                 return
         self.results.pruned += pruned
         self._line.done("pruned 清理", f"{pruned:,} events")
@@ -119,19 +119,19 @@ class Run:
             time.sleep(self._scale.pause_s)
 
     def _inject_and_heal(self, fault: Fault) -> InjectedFault:
-        injected_at, pids, was_injected = time.time(), self._pids(), False
+        injected_at, pids, was_injected = time.time(), self._pids_by_process(), False
         try:
             fault.inject(self.target)
             was_injected = True
             time.sleep(fault.lasts_s)
         except Exception as error:  # noqa: BLE001 - a failing fault is reported and must not end the run
-            self._trouble(f"{fault.name} could not be injected: {error!r}")
+            self._report_problem(f"{fault.name} could not be injected: {error!r}")
         healed_at = time.time()
         self._deliveries.count_from_now()
         facts, first_s = self._heal(fault)
         self._wait_until_healthy(fault.name)
-        for name in unexpected_exits(pids, self._pids(), fault, facts):
-            self._trouble(f"{fault.name}: {name} has exited unexpectedly")
+        for name in unexpected_exits(pids, self._pids_by_process(), fault, facts):
+            self._report_problem(f"{fault.name}: {name} has exited unexpectedly")
         return InjectedFault(
             name=fault.name,
             component=fault.component,
@@ -143,17 +143,17 @@ class Run:
         )
 
     def _heal(self, fault: Fault) -> tuple[Measurements, float]:
-        """End a fault; return its facts and the seconds until the first delivery."""
+        """End a fault; return its measurements and the seconds until the first delivery."""
         facts: Measurements = {}
         try:
             facts = fault.heal(self.target)
         except Exception as error:  # noqa: BLE001 - as above
-            self._trouble(f"{fault.name} could not be healed: {error!r}")
+            self._report_problem(f"{fault.name} could not be healed: {error!r}")
         for words in shortfalls(facts):
-            self._trouble(f"{fault.name}: {words}")
+            self._report_problem(f"{fault.name}: {words}")
         first_s = self._deliveries.first_s(within_s=_DELIVERED_S)
         if first_s is None:
-            self._trouble(f"{fault.name}: nothing was delivered within {_DELIVERED_S:.0f} s")
+            self._report_problem(f"{fault.name}: nothing was delivered within {_DELIVERED_S:.0f} s")
         return facts, NEVER if first_s is None else round(first_s, 3)
 
     def rolling(self) -> None:
@@ -215,7 +215,7 @@ class Run:
                     traffic.drain(within_s=_DRAIN_TRY_S)
             except OperatorError as error:
                 if time.monotonic() > until:
-                    self._trouble(str(error))
+                    self._report_problem(str(error))
                     return
             else:
                 return
@@ -231,12 +231,14 @@ class Run:
                 ended, since = len(tally.archived), time.monotonic()
             time.sleep(0.1)
         if tally.alive > 0:
-            self._trouble(f"{tally.alive} loops are unfinished, and none has finished for {_STUCK_S:.0f} s.")
+            self._report_problem(
+                f"{tally.alive} loops are unfinished, and none has finished for {_STUCK_S:.0f} s."
+            )
         self._line.done(f"{len(tally.accepted):,} accepted, {len(tally.archived):,} archived")
         for words, times in self._loops.refusals().items():
-            self._trouble(f"refused {times} times: {words}")
+            self._report_problem(f"refused {times} times: {words}")
         for words, times in self._loops.unexpected_answers.items():
-            self._trouble(f"answered {times} times: {words}")
+            self._report_problem(f"answered {times} times: {words}")
 
     def check_databases(self, departments: Iterable[str]) -> None:
         """Wait until every service has applied all events, and record what is left over."""
@@ -251,7 +253,7 @@ class Run:
         self.results.inconsistencies = found
         self._line.done("left over 遗留", ", ".join(f"{name} {n}" for name, n in found._asdict().items()))
 
-    def _pids(self) -> dict[str, int]:
+    def _pids_by_process(self) -> dict[str, int]:
         known = self.target.supervisor.processes()
         return {name: known[name].pid for name in PROCESSES}
 
@@ -267,9 +269,9 @@ class Run:
 
     def _wait(self, condition: Callable[[], bool], seconds: float, about: str) -> None:
         if not wait_until(condition, seconds=seconds):
-            self._trouble(f"Not within {seconds:.0f} s: {about}.")
+            self._report_problem(f"Not within {seconds:.0f} s: {about}.")
 
-    def _trouble(self, words: str) -> None:
+    def _report_problem(self, words: str) -> None:
         self.results.troubles.append(words[:300])
         self._line.trouble(words[:300])
 
@@ -277,7 +279,7 @@ class Run:
 def unexpected_exits(
     before: Mapping[str, int], after: Mapping[str, int], fault: Fault, facts: Measurements
 ) -> list[str]:
-    """Return the processes that have another pid although the fault was not meant to end them."""
+    """Return the processes that restarted although the fault was not meant to end them."""
     expected = {fault.component, fault.name.rpartition(" ")[2]}
     if facts.get("allowed_exits"):
         expected.add(str(facts["service"]))

@@ -65,7 +65,7 @@ def run_faults(options: Options, display: Display) -> Figures:
             )
     run.results.troubles.extend(unexpected_notes(verdict))
     longest = max((each.longest for each in (loops, watchdog)), key=lambda each: each.seconds)
-    return _figures(
+    return _build_figures(
         options,
         run.results,
         verdict,
@@ -95,7 +95,7 @@ def _run_phases(run: Run, options: Options, departments: Iterable[str]) -> None:
     run.check_databases(departments)
 
 
-def _figures(
+def _build_figures(
     options: Options,
     results: Results,
     verdict: Verdict,
@@ -120,25 +120,25 @@ def _figures(
         seed=options.seed,
         short=options.short,
         seconds=round(seconds, 1),
-        loops_per_s=_rate(tally),
+        loops_per_s=_loops_per_second(tally),
         accepted=verdict.accepted,
         archived=len(tally.archived),
         faults=sum(each.was_injected for each in results.faults),
         **verdict.counts,
         **inconsistencies._asdict(),
-        parked=round(_sum(results.faults, "parked") / poison, 4) if poison else -1.0,
-        exits=int(_maximum(results.faults, "exits", otherwise=-1)),
+        parked=round(_sum_measurement(results.faults, "parked") / poison, 4) if poison else -1.0,
+        exits=int(_max_measurement(results.faults, "exits", otherwise=-1)),
         exits_too_many=sum(map(excess_exits, results.faults)),
         outbox_lag_p99_s=round(results.outbox_lag_p99_s, 3),
         pruned=results.pruned,
         backlog=results.backlog,
         drain_10000_s=results.drained_s,
         first_delivery_s=max(map(first_delivery_of, results.faults), default=NEVER),
-        reconnected_s=_maximum(results.faults, "reconnected_s", otherwise=NEVER),
+        reconnected_s=_max_measurement(results.faults, "reconnected_s", otherwise=NEVER),
         longest_block_s=round(longest.seconds, 3),
         longest_block=longest.what,
         restarts=results.restarts,
-        longest_stop_s=max(results.longest_stop_s, _maximum(stopped, "stopped_s", otherwise=0.0)),
+        longest_stop_s=max(results.longest_stop_s, _max_measurement(stopped, "stopped_s", otherwise=0.0)),
         executed_twice=results.executed_twice,
         delivered_again=results.delivered_again,
         troubles=tuple(results.troubles),
@@ -148,17 +148,20 @@ def _figures(
     )
 
 
-def _sum(faults: list[InjectedFault], name: str) -> int:
+def _sum_measurement(faults: list[InjectedFault], name: str) -> int:
     return sum(int(each.facts.get(name, 0)) for each in faults)
 
 
-def _maximum(faults: list[InjectedFault], name: str, *, otherwise: float) -> float:
-    """Return the largest fact of this name among all faults."""
+def _max_measurement(faults: list[InjectedFault], name: str, *, otherwise: float) -> float:
+    """Return the largest measurement with this name among all faults."""
     return max((float(each.facts[name]) for each in faults if name in each.facts), default=otherwise)
 
 
 def first_delivery_of(fault: InjectedFault) -> float:
-    """Return the seconds until the first delivery; one that was not measured misses every goal."""
+    """Return the seconds until the first delivery after a fault.
+
+    If the time was not measured, the value returned misses every goal.
+    """
     return NEVER if fault.first_delivery_s is None else fault.first_delivery_s
 
 
@@ -168,13 +171,16 @@ def excess_exits(fault: InjectedFault) -> int:
 
 
 def unexpected_notes(verdict: Verdict) -> list[str]:
-    """Return the notes of the checker that must be zero, because no other client uses the run's cell."""
+    """Describe each of the checker's notes that should be zero but is not.
+
+    These notes should be zero because no other client uses the run's cell.
+    """
     notes = ("cases_of_others", "steps_nobody_asked_for", "steps_of_no_case", "seals_not_in_the_log_yet")
     return [f"{verdict.notes[name]} {name}" for name in notes if verdict.notes[name]]
 
 
-def _rate(tally: Tally) -> float:
-    """Return the finished loops a second, from the first accepted report to the last archived case."""
+def _loops_per_second(tally: Tally) -> float:
+    """Return the finished loops per second, from the first accepted report to the last archived case."""
     if not tally.archived:
         return 0.0
     return round(len(tally.archived) / (max(tally.archived.values()) - min(tally.accepted.values())), 1)

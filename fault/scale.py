@@ -7,7 +7,7 @@ from fault.load.loops import Pace
 
 @dataclass(frozen=True)
 class Scale:
-    """The size of a run; it continues until at least `accepted` reports are accepted."""
+    """The durations, paces and sizes of a run. `accepted` is the minimum number of accepted reports."""
 
     calm_s: float
     calm: Pace

@@ -22,9 +22,10 @@ _HEALTHY_S, _ENDED_S = 90.0, 40.0
 
 @dataclass(frozen=True)
 class Target:
-    """One running cell, and the random generator of the run.
+    """A running cell to inject faults into, with the run's random generator.
 
-    `frozen_until`: when (monotonic seconds) each process was resumed after a SIGSTOP; infinity until then.
+    `frozen_until` has, by process, the time (monotonic seconds) at which the process was resumed after a
+    SIGSTOP. The time is infinity while the process is suspended.
     """
 
     cell: Cell
@@ -50,7 +51,7 @@ class Target:
         return found[0]
 
     def end(self, pid: int, number: signal.Signals) -> float:
-        """Send a process a signal that ends it; return how many seconds it took. Raises: OperatorError."""
+        """End a process with signal `number`; return the seconds until it exited. Raises: OperatorError."""
         began = time.monotonic()
         with suppress(ProcessLookupError):
             os.kill(pid, number)

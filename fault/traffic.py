@@ -1,4 +1,4 @@
-"""Reads from databases and metrics how late messages were sent, and how many wait or were redelivered."""
+"""Reads message statistics from databases and metrics: outbox delays, unsent messages and redeliveries."""
 
 import time
 import urllib.request
@@ -35,30 +35,30 @@ class Traffic:
 
         Times in epoch seconds; infinity for a message that is still unsent.
         """
-        rows = [row for service in SERVICES for row in self._rows(service, _LAGS, since, until)]
+        rows = [row for service in SERVICES for row in self._query_rows(service, _LAGS, since, until)]
         return sorted(float("inf") if lag is None else float(lag) for (lag,) in rows)
 
     def unsent(self) -> int:
         """Return how many messages are unsent in all outboxes."""
-        return sum(self._number(service, _UNSENT) for service in SERVICES)
+        return sum(self._query_number(service, _UNSENT) for service in SERVICES)
 
     def last(self) -> dict[str, int]:
         """Return the last position of every outbox."""
-        return {service: self._number(service, _LAST) for service in SERVICES}
+        return {service: self._query_number(service, _LAST) for service in SERVICES}
 
     def unsent_up_to(self, last: Mapping[str, int]) -> int:
         """Return how many messages up to these positions are unsent."""
-        return sum(self._number(service, _UNSENT_UP_TO, position) for service, position in last.items())
+        return sum(self._query_number(service, _UNSENT_UP_TO, position) for service, position in last.items())
 
     def redelivered(self) -> int:
         """Return how many messages the broker has redelivered since it started."""
-        return self._counter("rabbitmq", _REDELIVERED)
+        return self._read_counter("rabbitmq", _REDELIVERED)
 
     def duplicates(self, service: str) -> int:
         """Return how many repeated events a service has received since its process started."""
-        return self._counter(service, _DUPLICATES)
+        return self._read_counter(service, _DUPLICATES)
 
-    def _counter(self, process: str, name: str) -> int:
+    def _read_counter(self, process: str, name: str) -> int:
         """Return a counter of a process. Raises: OSError after 30 seconds without an answer."""
         until = time.monotonic() + _TIMEOUT_S
         while True:
@@ -69,12 +69,12 @@ class Traffic:
                     raise
             time.sleep(0.2)
 
-    def _rows(self, service: str, query: str, *values: object) -> list[tuple[Any, ...]]:
+    def _query_rows(self, service: str, query: str, *values: object) -> list[tuple[Any, ...]]:
         with psycopg.connect(self._urls[service], connect_timeout=5) as connection:
             return connection.execute(query.encode(), values).fetchall()
 
-    def _number(self, service: str, query: str, *values: object) -> int:
-        return int(self._rows(service, query, *values)[0][0])
+    def _query_number(self, service: str, query: str, *values: object) -> int:
+        return int(self._query_rows(service, query, *values)[0][0])
 
 
 def read_metric(port: int, name: str) -> float:

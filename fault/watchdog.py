@@ -38,15 +38,16 @@ class Watchdog:
             thread.join(timeout=TIMEOUT_S + EVERY_S)
 
     def _watch(self, name: str) -> None:
+        """Probe one process, or the API, until the watchdog stops; record the response times."""
         while not self._stopped.wait(EVERY_S):
             began = time.monotonic()
-            self._request(name)
+            self._probe(name)
             # A process under SIGSTOP cannot answer; those that depend on it have to.
             if self._frozen_until.get(name, 0.0) >= began:
                 continue
             self.longest.record(time.monotonic() - began, f"watchdog, {name}")
 
-    def _request(self, name: str) -> None:
+    def _probe(self, name: str) -> None:
         port = self._cell.ports["gateway" if name == "api" else f"{name}-metrics"]
         path = "/api/v1/cases?limit=1" if name == "api" else "/health"
         connection = http.client.HTTPConnection(LOOPBACK, port, timeout=TIMEOUT_S)

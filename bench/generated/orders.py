@@ -88,11 +88,14 @@ def order_records_of(case: Case, limit: str, random: Random) -> OrderRecords | N
         version=3 if done else 1,
     )
     return OrderRecords(
-        order, _memory(order, case), _deadline(order, term), _result(order, case) if done else None
+        order,
+        _case_record(order, case),
+        _initial_deadline(order, term),
+        _make_result(order, case) if done else None,
     )
 
 
-def _memory(order: WorkOrder, case: Case) -> CaseRecord:
+def _case_record(order: WorkOrder, case: Case) -> CaseRecord:
     return CaseRecord(
         case_id=order.case_id,
         reporter_id=case.reporter_id,
@@ -112,7 +115,7 @@ def _memory(order: WorkOrder, case: Case) -> CaseRecord:
     )
 
 
-def _deadline(order: WorkOrder, term: Term) -> Deadline:
+def _initial_deadline(order: WorkOrder, term: Term) -> Deadline:
     return Deadline(
         case_id=order.case_id,
         cycle=1,
@@ -126,7 +129,7 @@ def _deadline(order: WorkOrder, term: Term) -> Deadline:
     )
 
 
-def _result(order: WorkOrder, case: Case) -> Result:
+def _make_result(order: WorkOrder, case: Case) -> Result:
     assert order.result_id is not None, "a completed order has a result"
     at: datetime = case.updated_at
     return Result(

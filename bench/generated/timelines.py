@@ -82,7 +82,7 @@ def case_records_of(case: Case, calendar: Calendar, random: Random, *, now: date
     elif case.state is State.CHECKED and random.random() < 1 / 10:
         changes |= {"state": State.AWAITING_CONFERENCE, "escalation": 2, "conferences": 1}
     case = msgspec.structs.replace(case, **changes)
-    entries = _entries(case)
+    entries = _timeline_entries(case)
     case = msgspec.structs.replace(case, version=len(entries))
     if case.archived_at is None:
         return CaseRecords(case, entries, _time_limit(case, calendar, now), None)
@@ -98,10 +98,10 @@ def case_records_of(case: Case, calendar: Calendar, random: Random, *, now: date
     return CaseRecords(msgspec.structs.replace(case, seal=seal.seal), entries, None, seal)
 
 
-def _entries(case: Case) -> tuple[Entry, ...]:
+def _timeline_entries(case: Case) -> tuple[Entry, ...]:
     steps = [*_STEPS[: _TAKEN[case.state]], *([_ASIDE[case.state]] if case.state in _ASIDE else [])]
     pause = (case.updated_at - case.reported_at) / max(1, len(steps) - 1)
-    details = _details(case)
+    details = _details_by_step(case)
     return tuple(
         Entry(
             case_id=case.case_id,
@@ -120,7 +120,7 @@ def _entries(case: Case) -> tuple[Entry, ...]:
     )
 
 
-def _details(case: Case) -> dict[Step, dict[str, str]]:
+def _details_by_step(case: Case) -> dict[Step, dict[str, str]]:
     lead, at = case.lead or "", case.updated_at.isoformat()
     return {
         Step.REPORT: {"channel": case.channel.value},

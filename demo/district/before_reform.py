@@ -48,7 +48,7 @@ def places(today: list[Place]) -> list[Place]:
         )
         for code, zh, en in (*units, (OFFICE, "桥头街道办事处", "Qiaotou street office"))
     ]
-    parents = _communities_of_grids(today)
+    parents = _old_community_by_grid(today)
     kept = (each for each in today if each.code not in NEW)
     return [
         *(replace(each, valid_from=SINCE, parent=parents.get(each.code, each.parent)) for each in kept),
@@ -58,7 +58,7 @@ def places(today: list[Place]) -> list[Place]:
 
 def accounts(usual: Iterable[DemoAccount], today: list[Place]) -> Iterator[DemoAccount]:
     """Yield the usual accounts at their old posts, with the chairs and the staff of the street office."""
-    parents = _communities_of_grids(today)
+    parents = _old_community_by_grid(today)
     posts = (code for code, (_, _, grids, _) in OLD.items() for _ in range(STAFF_OF_EACH - grids - 1))
     for login, account in usual:
         if account.grid is not None:
@@ -75,6 +75,6 @@ def accounts(usual: Iterable[DemoAccount], today: list[Place]) -> Iterator[DemoA
             yield demo_account(login, f"{title}{number}", Role.CLERK, community=OFFICE)
 
 
-def _communities_of_grids(today: list[Place]) -> dict[str, str]:
+def _old_community_by_grid(today: list[Place]) -> dict[str, str]:
     grids = sorted(each.code for each in today if each.tier is Tier.GRID and each.parent in NEW)
     return dict(zip(grids, (code for code, (_, _, many, _) in OLD.items() for _ in range(many)), strict=True))

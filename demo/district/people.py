@@ -60,9 +60,11 @@ def homes(households: Iterable[Place]) -> Iterator[Home]:
     before: UUID | None = None
     number = 0
     for order, place in enumerate(households):
-        residents = list(_residents(place, order, first=number))
+        residents = list(_household_residents(place, order, first=number))
         number += len(residents)
-        yield Home(residents, _unit(place, order), list(_ownerships(place, order, residents, before)))
+        yield Home(
+            residents, _make_dwelling(place, order), list(_ownerships(place, order, residents, before))
+        )
         before = residents[0].person.person_id
 
 
@@ -84,10 +86,10 @@ def visitor_of(households: Iterable[Place]) -> Resident:
     return Resident(person=person, residence=residence)
 
 
-def _residents(place: Place, order: int, *, first: int) -> Iterator[Resident]:
+def _household_residents(place: Place, order: int, *, first: int) -> Iterator[Resident]:
     relations = [Relation.HEAD, *(relation for relation, of, having in _OTHERS if order % of < having)]
     for number, relation in enumerate(relations, start=first):
-        person = _person(place, relation, number)
+        person = _make_person(place, relation, number)
         residence = Residence(
             person_id=person.person_id,
             household=place.code,
@@ -97,7 +99,7 @@ def _residents(place: Place, order: int, *, first: int) -> Iterator[Resident]:
         yield Resident(person=person, residence=residence)
 
 
-def _person(place: Place, relation: Relation, number: int) -> Person:
+def _make_person(place: Place, relation: Relation, number: int) -> Person:
     # Equal serial numbers differ in the thousands and therefore in the birthday, so identity numbers are
     # unique.
     birthday = date(_BORN[relation], 1, 1) + timedelta(days=number // 1000 + 10 * (number * 7 % 35))
@@ -117,7 +119,7 @@ def phone_of(number: int) -> str:
     return f"120{number:08d}"
 
 
-def _unit(place: Place, order: int) -> Unit:
+def _make_dwelling(place: Place, order: int) -> Unit:
     return Unit(
         unit_id=unit_id_of(place.code),
         code=place.code,
@@ -131,7 +133,10 @@ def _unit(place: Place, order: int) -> Unit:
 def _ownerships(
     place: Place, order: int, residents: Sequence[Resident], neighbour: UUID | None
 ) -> Iterator[Ownership]:
-    """Yield the owners of a flat: its head, alone or with the spouse; a neighbour; or an organisation."""
+    """Yield the ownership records of a household's flat.
+
+    The owner is the head of the household (alone or with the spouse), a neighbour, or an organisation.
+    """
     unit_id, since = unit_id_of(place.code), place.valid_from
     if order % 50 == 49:  # noqa: PLR2004 - one flat of fifty
         yield Ownership(unit_id=unit_id, organisation_id=organisation_id_of(LANDLORD), valid_from=since)

@@ -93,7 +93,7 @@ def _is_administered(account: Account, uow: UnitOfWork) -> bool:
 
 
 def _add_residents(data: ReferenceData, uow: UnitOfWork, *, few: bool) -> int:
-    """Add the residents of a demo cell, unless they exist: some may have moved since."""
+    """Add the residents of a demo cell. Existing residents are left alone, because they may have moved."""
     beginnings = people.FEW if few else ("",)
     places = [
         each for each in data.places if each.tier is Tier.HOUSEHOLD and each.code.startswith(beginnings)

@@ -20,7 +20,10 @@ _LATE_CHOICES = 6
 
 
 class ReportDetails(NamedTuple):
-    """The reporter, subject and location of a report. `categorised`: the reporter gives the category."""
+    """The reporter, subject and location of a report.
+
+    `categorised` is true if the reporter chooses the category.
+    """
 
     key: str
     matter: Matter
@@ -44,7 +47,7 @@ class ReportDetails(NamedTuple):
 
     @property
     def by_worker(self) -> bool:
-        """Whether the grid worker reports it."""
+        """Whether the reporter is the grid worker."""
         return self.reporter == self.worker
 
     @property
@@ -54,7 +57,7 @@ class ReportDetails(NamedTuple):
 
 
 class CaseBuilder:
-    """Collects the actions of one case; `slot` is the time of the next one."""
+    """Collects the actions of one case. `slot` is the number of the slot for the next action."""
 
     def __init__(self, details: ReportDetails, start: int, slots: Slots, rng: Random) -> None:
         self.details = details
@@ -79,12 +82,12 @@ class CaseBuilder:
 
     @property
     def now(self) -> str:
-        """The current slot's time in the API's format, never later than the action that contains it."""
+        """The current slot's time in ISO format; past the end of the plan, the last slot's time."""
         return self.slots[min(self.slot, len(self.slots) - 1)].at.isoformat()
 
     @property
     def fits(self) -> bool:
-        """Whether the whole case lies within the plan."""
+        """Whether all actions of the case take place before the plan ends."""
         return all(action.slot < len(self.slots) for action in self._acts)
 
     def build(self, scenario: str, end: FinalState) -> PlannedCase:

@@ -1,4 +1,4 @@
-"""Specifies every case of the half-year, community by community, before it gets a date. Pure."""
+"""Specifies every case of the half-year, community by community, without dates. Pure."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import date
@@ -28,9 +28,10 @@ RngOf = Callable[[str], Random]
 
 
 class CaseSpec(NamedTuple):
-    """A case to be planned, on one of `matters`, reported by one of `reporters` (with weights).
+    """The specification of a case that has no dates yet.
 
-    `period` are the days on which it may begin, where they differ from those of its scenario.
+    The subject is drawn from `matters`, and the reporter from the weighted `reporters`. `period`, if set,
+    overrides the scenario's range of start days.
     """
 
     key: str
@@ -61,7 +62,7 @@ def case_specs(
 def _headline_specs(
     volumes: Mapping[str, Volume], matters: Matters, *, scale: float, rng: Random
 ) -> Iterator[CaseSpec]:
-    """Specify the cases of the five communities together, so that the shares of the scenarios are exact."""
+    """Specify the five reformed communities' cases together, so that each scenario's share is exact."""
     closed = [each for each in REFORMED for _ in range(volumes[each].reported - volumes[each].open)]
     for place, scenario in enumerate(scenario_mix.headline_closed(len(closed), scale, rng)):
         yield CaseSpec(f"h{place:04d}", closed[place], CountedAs.HEADLINE, scenario, matters.usual())

@@ -92,7 +92,7 @@ def _suspension_ended_early(case: CaseBuilder) -> None:
     until = suspend(case, _SUSPENDED_DAYS, case.rng.choice(_REASONS))
     case.wait_until(until - case.rng.randint(1, 3) * DAY)
     steps.resume(case)
-    _complete_soon(case)
+    _complete_soon_and_close(case)
 
 
 def _suspension_until_review(case: CaseBuilder) -> None:
@@ -100,10 +100,10 @@ def _suspension_until_review(case: CaseBuilder) -> None:
     steps.sign(case)
     # The order resumes by itself on the day of the review.
     case.wait_until(suspend(case, _SUSPENDED_DAYS, case.rng.choice(_REASONS)))
-    _complete_soon(case)
+    _complete_soon_and_close(case)
 
 
-def _complete_soon(case: CaseBuilder) -> None:
+def _complete_soon_and_close(case: CaseBuilder) -> None:
     case.wait_for_working_slots(1, 2)
     steps.complete(case)
     check_and_close(case)
@@ -127,6 +127,8 @@ def _rework_after_failed_check(case: CaseBuilder) -> None:
 
 
 def _reporter_dissatisfied(times: int) -> Callable[[CaseBuilder], None]:
+    """Return a scenario in which the reporter is dissatisfied `times` times."""
+
     def build(case: CaseBuilder) -> None:
         report_and_classify(case)
         dissatisfied_rounds(case, times)
@@ -137,6 +139,7 @@ def _reporter_dissatisfied(times: int) -> Callable[[CaseBuilder], None]:
 
 
 def _conference_adopts(case: CaseBuilder) -> None:
+    """After three rounds of dissatisfaction, the joint conference sets a new due date."""
     report_and_classify(case)
     dissatisfied_rounds(case, 3)
     steps.adopt(case, case.today + 21 * DAY)
@@ -145,6 +148,7 @@ def _conference_adopts(case: CaseBuilder) -> None:
 
 
 def _conference_declines(case: CaseBuilder) -> None:
+    """The joint conference decides to take no further action."""
     report_and_classify(case)
     dissatisfied_rounds(case, 3)
     steps.decline(case)
@@ -188,6 +192,8 @@ def _co_handler_excused(case: CaseBuilder) -> None:
 
 
 def _case_reopened(by: str | None = None) -> Callable[[CaseBuilder], None]:
+    """Return a scenario in which the closed case is reopened."""
+
     def build(case: CaseBuilder) -> None:
         report_and_classify(case)
         sign_and_complete(case)

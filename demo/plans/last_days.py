@@ -86,8 +86,8 @@ def _archive(case: CaseBuilder) -> None:
     steps.archive(case)
 
 
-def _scenario_through(*course: Step) -> Step:
-    """Return a scenario that reports a case and then takes these steps."""
+def _scenario_with_steps(*course: Step) -> Step:
+    """Return a scenario that reports a case and then takes the given steps."""
 
     def build(case: CaseBuilder) -> None:
         report_and_classify(case)
@@ -102,7 +102,7 @@ def _is_street_matter(matter: Matter) -> bool:
 
 
 def _has_paper_evidence(matter: Matter) -> bool:
-    """Whether the result needs no photo; a drawn photo would look unrealistic."""
+    """Return whether a document, not a photo, proves the result; drawn photos would look unrealistic."""
     return not matter.visible
 
 
@@ -110,11 +110,13 @@ _COURSE = (steps.sign, _complete, steps.pass_check, steps.satisfied, _archive)
 _GROUPS = (
     Group(6, Scenario("reported", steps.report, categorised=False), _OTHERS),
     Group(2, Scenario("asked", _report_and_request_details, categorised=False), _RESIDENTS),
-    Group(8, Scenario("offered", _scenario_through(), fits=_is_street_matter), _OTHERS),
-    Group(10, Scenario("signed", _scenario_through(*_COURSE[:1]), fits=_is_street_matter), _OTHERS),
+    Group(8, Scenario("offered", _scenario_with_steps(), fits=_is_street_matter), _OTHERS),
+    Group(10, Scenario("signed", _scenario_with_steps(*_COURSE[:1]), fits=_is_street_matter), _OTHERS),
     *(
         Group(
-            number, Scenario(name, _scenario_through(*_COURSE[:length]), fits=_has_paper_evidence), _EVERYBODY
+            number,
+            Scenario(name, _scenario_with_steps(*_COURSE[:length]), fits=_has_paper_evidence),
+            _EVERYBODY,
         )
         for length, (name, number) in enumerate(
             (("answered", 7), ("checked", 6), ("closed", 7), ("archived", 6)), start=2

@@ -38,7 +38,7 @@ class Location(NamedTuple):
         return {"longitude_deg": self.longitude_deg, "latitude_deg": self.latitude_deg}
 
     def nearby(self, rng: Random) -> dict[str, float]:
-        """Return random coordinates nearby, for the person who checks the place."""
+        """Return random coordinates near this location: the position of the person who inspects it."""
         return {
             "longitude_deg": _jitter(self.longitude_deg, _NEAR_DEG, rng),
             "latitude_deg": _jitter(self.latitude_deg, _NEAR_DEG, rng),
@@ -88,4 +88,5 @@ def _invent_buildings(community: str, grid: str) -> list[str]:
 
 
 def _jitter(degrees: float, by: float, rng: Random) -> float:
+    """Return a coordinate shifted at random by at most `by` degrees."""
     return round(degrees + rng.uniform(-by, by), _PLACES)

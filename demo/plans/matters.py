@@ -19,7 +19,10 @@ BACKLOG = "0704"
 
 
 class Matter(msgspec.Struct, frozen=True, kw_only=True):
-    """A category with its texts and pictures; one with `weight` 0 is never drawn at random."""
+    """A kind of problem that can be reported: a category with sample texts and pictures.
+
+    `weight` is its relative frequency; a matter with weight 0 is never drawn at random.
+    """
 
     code: str
     name: str
@@ -41,16 +44,16 @@ class Matter(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def urgent(self) -> bool:
-        """Whether departments sign for it at once and work on it on holidays."""
+        """Whether the matter is urgent: departments sign its orders at once and work on holidays."""
         return self.urgency is Urgency.URGENT
 
     @property
     def visible(self) -> bool:
-        """Whether photos can show it."""
+        """Whether the problem can be shown in a photo."""
         return self.kind in {Kind.EVENT, Kind.COMPONENT}
 
     def happens_on(self, day: date) -> bool:
-        """Whether it occurs in this season."""
+        """Return whether the matter is in season on this day."""
         return day.month in self.months
 
 
@@ -60,7 +63,7 @@ class Matters:
     def __init__(self, categories: Iterable[Category]) -> None:
         known = {each.code: each for each in categories}
         with _FILE.open(encoding="utf-8", newline="") as file:
-            self.all = tuple(_matter(row, known[row["code"]]) for row in csv.DictReader(file))
+            self.all = tuple(_parse_matter(row, known[row["code"]]) for row in csv.DictReader(file))
         self._by_code = {each.code: each for each in self.all}
 
     def __getitem__(self, code: str) -> Matter:
@@ -81,7 +84,7 @@ def draw(matters: Sequence[Matter], day: date, rng: Random) -> Matter | None:
     return rng.choices(fitting, [each.weight or 1 for each in fitting])[0] if fitting else None
 
 
-def _matter(row: dict[str, str], category: Category) -> Matter:
+def _parse_matter(row: dict[str, str], category: Category) -> Matter:
     kind, urgency, limit, department = category.kind, category.urgency, category.limit, category.department
     if kind is None or urgency is None or limit is None or department is None:
         raise ValueError(f"{category.code} is no category of the second level")
@@ -94,13 +97,13 @@ def _matter(row: dict[str, str], category: Category) -> Matter:
         department=department,
         small=category.small,
         weight=int(row["weight"]),
-        months=_months(row["months"]),
+        months=_parse_month_range(row["months"]),
         picture=row["picture"],
         reports=tuple(row["reports"].split("|")),
         result=row["result"],
     )
 
 
-def _months(text: str) -> range:
+def _parse_month_range(text: str) -> range:
     first, _, last = text.partition("-")
     return range(int(first), int(last) + 1) if text else _ALL_YEAR

@@ -74,6 +74,8 @@ def half_year(seed: int, scale: float, data: ReferenceData) -> Plan:
 
 
 class _Planner:
+    """Builds the plan of the half-year for one seed and scale."""
+
     def __init__(self, seed: int, scale: float, data: ReferenceData) -> None:
         self._seed = seed
         self._scale = scale
@@ -82,18 +84,20 @@ class _Planner:
         self._volumes = volumes(others, scale, self._rng("volumes"))
 
     def plan(self) -> Plan:
+        """Plan all cases and their duplicate reports."""
         specs = case_specs(self._volumes, self._district.matters, scale=self._scale, rng_of=self._rng)
         made = [self._plan_case(each) for each in specs]
         merged = [
             each
             for community, volume in self._volumes.items()
-            for each in self._duplicates(community, volume, made)
+            for each in self._plan_duplicates(community, volume, made)
         ]
         cases = sorted((*made, *merged), key=lambda each: (each.report_slot, each.key))
         return Plan(self._seed, self._scale, self._district.slots, tuple(cases))
 
     def _rng(self, name: str) -> Random:
         # Each case has its own generator: a case more or less changes no other.
+        """Return a random generator that depends only on the seed, the scale and this name."""
         return Random(f"{self._seed} {self._scale} {name}")
 
     def _plan_case(self, spec: CaseSpec) -> PlannedCase:
@@ -111,16 +115,17 @@ class _Planner:
                 return case.build(spec.scenario.name, spec.scenario.final_state)
         raise AssertionError(f"{spec.key}: no day fits the scenario {spec.scenario.name}")
 
-    def _duplicates(
+    def _plan_duplicates(
         self, community: str, volume: Volume, made: Sequence[PlannedCase]
     ) -> Iterator[PlannedCase]:
         """并案: yield duplicate reports of cases that are already being handled."""
         rng = self._rng(f"duplicates of {community}")
         masters = [each for each in made if each.community == community and _may_have_duplicate(each)]
         for place, master in enumerate(rng.sample(masters, min(volume.merged, len(masters)))):
-            yield self._duplicate(f"m-{community}-{place:04d}", master)
+            yield self._plan_duplicate(f"m-{community}-{place:04d}", master)
 
-    def _duplicate(self, key: str, master: PlannedCase) -> PlannedCase:
+    def _plan_duplicate(self, key: str, master: PlannedCase) -> PlannedCase:
+        """Plan a second report of the problem in `master`."""
         rng, district = self._rng(key), self._district
         grid = next(each for each in district.grids[master.community] if each.grid == master.grid)
         details = ReportDetails(

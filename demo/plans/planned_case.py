@@ -76,11 +76,11 @@ class FinalState(StrEnum):
 
 
 class Action(msgspec.Struct, frozen=True, kw_only=True):
-    """One action in one slot.
+    """One planned action on a case, in one slot.
 
-    `by` is a login or a department's code; `cycle` and `lead` identify the order that it concerns. `body` is
-    the request body without its evidence, `evidence` and `evidence_before` name pictures. `case` is the key
-    of another case, for a merger.
+    `by` is the actor: a login or a department's code. `cycle` and `lead` identify the work order. `body` is
+    the request body without evidence. `evidence` and `evidence_before` are the names of pictures. For a
+    merger, `case` is the key of the other case.
     """
 
     slot: int
@@ -108,5 +108,5 @@ class PlannedCase(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def report_slot(self) -> int:
-        """The number of the slot in which it is reported."""
+        """The number of the slot in which the case is reported."""
         return self.actions[0].slot

@@ -15,7 +15,7 @@ _NAMED_BY_OTHERS = 0.4
 
 
 class District(NamedTuple):
-    """The slots, the matters, and the grids of each community."""
+    """The input for sampling cases: the slots, the matters, and the grids of each community."""
 
     slots: Slots
     matters: Matters
@@ -31,7 +31,7 @@ class District(NamedTuple):
 
 
 def sample_case(spec: CaseSpec, start: int, district: District, rng: Random) -> CaseBuilder | None:
-    """Return a case that begins in this slot, or None where none of its matters occurs in that season."""
+    """Return a random case that begins in slot `start`; None if no matter of the spec is in season."""
     fitting = [each for each in spec.matters if spec.scenario.fits(each)]
     matter = draw(fitting, district.slots[start].day, rng)
     if matter is None:

@@ -39,7 +39,7 @@ _REFUSED_OF_OTHERS = 0.04
 
 
 class OpenScenario(NamedTuple):
-    """A scenario in which a case stays open, of one category or of any."""
+    """A scenario in which a case stays open. `category`, if set, limits it to one category."""
 
     scenario: Scenario
     category: str | None = None
@@ -85,7 +85,7 @@ _ELSEWHERE_OPEN = {
 
 
 def headline_closed(number: int, scale: float, rng: Random) -> list[Scenario]:
-    """Return the scenarios of the closed cases of the five communities."""
+    """Return the scenarios of the closed cases of the five reformed communities."""
     dealt = [
         closed_scenarios.SCENARIOS[name]
         for name, whole in _CLOSED.items()
@@ -102,7 +102,7 @@ def elsewhere_closed(number: int, rng: Random) -> list[Scenario]:
 
 
 def others_closed(number: int, rng: Random) -> list[Scenario]:
-    """Return the scenarios of cases not reported by grid workers; a few are refused."""
+    """Return the scenarios of cases that no grid worker reported; a few of these reports are refused."""
     return [
         open_scenarios.SCENARIOS["refused"] if rng.random() < _REFUSED_OF_OTHERS else each
         for each in _choose_scenarios(closed_scenarios.SCENARIOS, _OF_OTHERS, number, rng)
@@ -115,7 +115,7 @@ def disputes_closed(number: int, rng: Random) -> list[Scenario]:
 
 
 def headline_open(number: int, rng: Random) -> list[OpenScenario]:
-    """Return the scenarios of the open cases of the five communities."""
+    """Return the scenarios of the open cases of the five reformed communities."""
     whole = [
         OpenScenario(open_scenarios.SCENARIOS[name], category)
         for times, name, category in _HEADLINE_OPEN

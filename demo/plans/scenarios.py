@@ -33,9 +33,10 @@ CENTRE = "DDC"
 
 
 class Scenario(NamedTuple):
-    """The course of a case through the closed loop.
+    """The sequence of steps that a case takes through the closed loop.
 
-    `categorised` False: the dispatcher has to classify it. It begins in `period`, whose end is exclusive.
+    `build` adds the steps to a case. `fits` tells whether the scenario suits a matter. If `categorised` is
+    false, the dispatcher has to classify the case. The case begins within `period`, whose end is exclusive.
     """
 
     name: str
@@ -58,7 +59,7 @@ def limit_at_most(most: int) -> Callable[[Matter], bool]:
 
 
 def other_department(department: str) -> str:
-    """Return the department that this one suggests when it returns an order."""
+    """Return the department that `department` suggests instead of itself when it returns an order."""
     return _OTHER_DEPARTMENT.get(department, CENTRE)
 
 
@@ -89,7 +90,7 @@ def check_and_close(case: CaseBuilder) -> None:
 
 
 def archive_sometimes(case: CaseBuilder) -> None:
-    """The archivist archives about two cases in three; a timer archives the others after fifteen days."""
+    """Have the archivist archive the case two times in three; otherwise a timer does after fifteen days."""
     if case.rng.random() < _ARCHIVED_BY_HAND:
         case.wait_for_working_slots(1, 8)
         if case.slot < len(case.slots):

@@ -1,4 +1,4 @@
-"""The points in time at which the plan acts: two on a working day, one on other days. Pure."""
+"""The slots of a plan: the times at which actions happen, two per working day and one on other days. Pure."""
 
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
@@ -19,7 +19,10 @@ _OPENING, _STEP, _STEPS = time(8, 30), timedelta(minutes=10), 57
 
 
 class Slot(NamedTuple):
-    """A point in time of the plan; `number` counts from 0, `at` is aware. `works`: offices are open."""
+    """A point in time at which actions of the plan happen.
+
+    `number` counts from 0. `at` is timezone-aware. `works` is true during office hours.
+    """
 
     number: int
     at: datetime
@@ -40,14 +43,14 @@ class Slots(Sequence[Slot]):
         self._days = [slot.day for slot in self._slots]
         self._moments = [slot.at.astimezone(UTC) for slot in self._slots]
         # For each slot number, the next slot in working hours.
-        self._next_working_slot = list(_next_working(self._slots))
+        self._next_working_slot = list(_next_working_numbers(self._slots))
 
     @classmethod
     def of(cls, calendar: Calendar, begin: date = BEGIN, end: date = END) -> Self:
         """Return the slots from `begin` up to, not including, `end`."""
         times = [
             (datetime.combine(day, clock, SHANGHAI), calendar.works(day))
-            for day in _days(begin, end)
+            for day in _days_between(begin, end)
             for clock in ((MORNING, AFTERNOON) if calendar.works(day) else (HOLIDAY,))
         ]
         return cls([Slot(number, at, works) for number, (at, works) in enumerate(times)], calendar)
@@ -76,11 +79,11 @@ class Slots(Sequence[Slot]):
         return len(self._slots)
 
     def after(self, number: int, steps: int = 1) -> int:
-        """Return the number of a later slot; one past the last where there is none."""
+        """Return the number of the slot `steps` later; the total number of slots if the plan ends earlier."""
         return min(number + steps, len(self))
 
     def working_after(self, number: int, steps: int = 1) -> int:
-        """Return the number of a later slot in working hours; one past the last where there is none."""
+        """Like `after`, but count only the slots in working hours."""
         for _ in range(steps):
             number = self._next_working_slot[min(number + 1, len(self))]
         return number
@@ -94,7 +97,8 @@ class Slots(Sequence[Slot]):
         return bisect_left(self._moments, moment)
 
 
-def _next_working(slots: Sequence[Slot]) -> Iterator[int]:
+def _next_working_numbers(slots: Sequence[Slot]) -> Iterator[int]:
+    """Return, for each slot, the number of the first working slot at or after it."""
     found = len(slots)
     back = [found]
     for slot in reversed(slots):
@@ -103,7 +107,7 @@ def _next_working(slots: Sequence[Slot]) -> Iterator[int]:
     return reversed(back)
 
 
-def _days(begin: date, end: date) -> Iterator[date]:
+def _days_between(begin: date, end: date) -> Iterator[date]:
     day = begin
     while day < end:
         yield day

@@ -22,7 +22,7 @@ _REFUSALS = (
 
 
 def report(case: CaseBuilder) -> None:
-    """上报: reported, with a photo where the grid worker can take one."""
+    """上报: the case is reported, with a photo if the grid worker can take one."""
     details, matter = case.details, case.matter
     categorised = {"category": matter.code} if details.categorised else {}
     body = _report_body(case) | categorised | {"channel": details.channel, "anonymous": details.anonymous}
@@ -84,7 +84,7 @@ def merge(case: CaseBuilder, master: str) -> None:
 
 
 def sign(case: CaseBuilder) -> None:
-    """签收: at once where it is urgent, otherwise in the next slot in working hours."""
+    """签收: the department signs an urgent order at once, and others in the next working slot."""
     if not case.matter.urgent:
         case.wait_for_working_slots()
     case.add(ActionKind.SIGN, case.lead)
@@ -104,7 +104,7 @@ def recall(case: CaseBuilder) -> None:
 
 
 def redirect(case: CaseBuilder, department: str) -> None:
-    """改派: another department gets an order of its own with the full limit."""
+    """改派: another department gets a new order with the full time limit."""
     case.wait_for_working_slots()
     case.add(ActionKind.REDIRECT, DISPATCHER, body={"department": department})
     case.lead = department
@@ -150,7 +150,7 @@ def deny_suspension(case: CaseBuilder) -> None:
 
 
 def resume(case: CaseBuilder) -> None:
-    """恢复 by the dispatcher."""
+    """恢复: the dispatcher resumes the suspended order."""
     case.add(ActionKind.RESUME, DISPATCHER)
 
 
@@ -158,7 +158,10 @@ def complete_part(case: CaseBuilder, department: str) -> None:
     """协办办结: a co-handler completes its part."""
     case.wait_for_working_slots()
     case.add(
-        ActionKind.COMPLETE_PART, department, body=_result(case, texts.PART_DONE), evidence=_evidence(case)
+        ActionKind.COMPLETE_PART,
+        department,
+        body=_result_body(case, texts.PART_DONE),
+        evidence=_result_evidence_names(case),
     )
 
 
@@ -174,8 +177,8 @@ def complete(case: CaseBuilder) -> None:
     case.add(
         ActionKind.COMPLETE,
         case.lead,
-        body=_result(case, f"{case.matter.result}，已向上报人说明。"),
-        evidence=_evidence(case),
+        body=_result_body(case, f"{case.matter.result}，已向上报人说明。"),
+        evidence=_result_evidence_names(case),
     )
 
 
@@ -186,13 +189,13 @@ def pass_check(case: CaseBuilder) -> None:
     """核查通过 by the grid worker, also on holidays."""
     case.wait(1, 2)
     evidence = (f"{case.matter.picture}-after{case.cycle}",) if case.matter.visible else ()
-    case.add(ActionKind.PASS_CHECK, case.details.worker, body=_position(case), evidence=evidence)
+    case.add(ActionKind.PASS_CHECK, case.details.worker, body=_nearby_point_field(case), evidence=evidence)
 
 
 def fail_check(case: CaseBuilder) -> None:
-    """核查不通过: the department has half of its limit to do it again."""
+    """核查不通过: the check fails, and the department gets half of the time limit for the rework."""
     case.wait(1, 2)
-    body = _position(case) | {"reason": case.choose(texts.CHECK_FAILED)}
+    body = _nearby_point_field(case) | {"reason": case.choose(texts.CHECK_FAILED)}
     evidence = (f"{case.matter.picture}-still{case.cycle}",)
     case.add(ActionKind.FAIL_CHECK, case.details.worker, body=body, evidence=evidence)
     case.start_next_cycle(case.matter.limit.half())
@@ -266,14 +269,14 @@ def _report_body(case: CaseBuilder) -> dict[str, Any]:
     return body | ({"point": details.spot.point} if case.matter.visible and details.by_worker else {})
 
 
-def _position(case: CaseBuilder) -> dict[str, Any]:
+def _nearby_point_field(case: CaseBuilder) -> dict[str, Any]:
     return {"point": case.details.spot.nearby(case.rng)} if case.matter.visible else {}
 
 
-def _result(case: CaseBuilder, text: str) -> dict[str, Any]:
+def _result_body(case: CaseBuilder, text: str) -> dict[str, Any]:
     contact = {"at": case.now, "channel": "phone", "note": texts.TALKED}
     return {"text": text, "contact": contact}
 
 
-def _evidence(case: CaseBuilder) -> tuple[str, ...]:
+def _result_evidence_names(case: CaseBuilder) -> tuple[str, ...]:
     return (f"{case.matter.picture}-done",) if case.matter.visible else ("signed-paper",)

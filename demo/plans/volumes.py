@@ -24,7 +24,12 @@ _BETTER_AT_CLOSING, _BETTER_AT_FINDING = 4, 3
 
 
 class Volume(NamedTuple):
-    """The case counts of one community; `open` and `disputes_open` are included in their totals."""
+    """The number of cases of each kind in one community.
+
+    `reported` counts the reports of grid workers, and `found` those of other reporters. `open`,
+    `disputes_open` and `backlog_open` count the cases among `reported`, `disputes` and `backlog` that stay
+    open.
+    """
 
     reported: int
     open: int
@@ -40,8 +45,10 @@ class Volume(NamedTuple):
 
 
 def volumes(others: Sequence[str], scale: float, rng: Random) -> dict[str, Volume]:
-    """Return the case counts of the five communities and of the `others`."""
-    return _reformed_volumes(scale, rng) | _other_volumes(list(others), scale, rng)
+    """Return the case counts by community: for the five reformed communities and for those in `others`."""
+    return _volumes_of_reformed_communities(scale, rng) | _volumes_of_other_communities(
+        list(others), scale, rng
+    )
 
 
 def scaled(number: int, scale: float) -> int:
@@ -59,7 +66,7 @@ def apportion(total: int, weights: Sequence[float]) -> list[int]:
     return given
 
 
-def _reformed_volumes(scale: float, rng: Random) -> dict[str, Volume]:
+def _volumes_of_reformed_communities(scale: float, rng: Random) -> dict[str, Volume]:
     def spread(number: int) -> list[int]:
         return apportion(scaled(number, scale), [rng.uniform(*_EVENLY) for _ in REFORMED])
 
@@ -81,7 +88,7 @@ def _reformed_volumes(scale: float, rng: Random) -> dict[str, Volume]:
     return {community: Volume(*row) for community, row in zip(REFORMED, rows, strict=True)}
 
 
-def _other_volumes(others: list[str], scale: float, rng: Random) -> dict[str, Volume]:
+def _volumes_of_other_communities(others: list[str], scale: float, rng: Random) -> dict[str, Volume]:
     weights = [rng.uniform(*_UNEVENLY) for _ in others]
     reported = apportion(scaled(ELSEWHERE, scale), weights)
     closers = set(rng.sample(others, _BETTER_AT_CLOSING))
@@ -93,17 +100,19 @@ def _other_volumes(others: list[str], scale: float, rng: Random) -> dict[str, Vo
         number = reported[place]
         found[community] = Volume(
             reported=number,
-            open=rng.randint(0, 1) if community in closers else _open_count(number, rng),
-            found=rng.randint(1, 2) if community in finders else _count_found_by_others(number, rng),
+            open=rng.randint(0, 1) if community in closers else _random_open_count(number, rng),
+            found=rng.randint(1, 2)
+            if community in finders
+            else _random_count_reported_by_others(number, rng),
             disputes=disputes[place],
             spot=spot[place],
         )
     return found
 
 
-def _open_count(number: int, rng: Random) -> int:
+def _random_open_count(number: int, rng: Random) -> int:
     return int(number * (1 - rng.uniform(*_CLOSED_ELSEWHERE)) + 0.5)
 
 
-def _count_found_by_others(number: int, rng: Random) -> int:
+def _random_count_reported_by_others(number: int, rng: Random) -> int:
     return int(number * (1 / rng.uniform(*_FOUND_ELSEWHERE) - 1) + 0.5)

@@ -44,7 +44,7 @@ class Baseline(NamedTuple):
 
 
 def corrections() -> dict[str, str]:
-    """Return the breaking changes accepted as bug fixes: each `where: what`, with its reason."""
+    """Return the breaking changes accepted as bug fixes, as a map from `where: what` to the reason."""
     found: dict[str, str] = json.loads((FOLDER / "corrections.json").read_bytes())
     return found
 

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 
 class Break(NamedTuple):
-    """A breaking change since a released version; `instead` says how to avoid it."""
+    """A breaking change since a released version. `instead` is advice on how to avoid the change."""
 
     where: str
     what: str

@@ -40,7 +40,7 @@ class _State(msgspec.Struct, frozen=True):
 
 
 def save_snapshot(cell: Cell, path: Path) -> None:
-    """Save a snapshot of a running demo cell; this deletes most of its persons."""
+    """Save a snapshot of a running demo cell. Most person records are deleted from the cell first."""
     registry = Servers(cell).databases.url("registry")
     with psycopg.connect(registry) as connection:
         for statement in _THIN:
@@ -76,13 +76,13 @@ def restore_snapshot(path: Path, cell: Cell) -> None:
         running = RunningProgram(postgres.prepare(), cell.logs / "postgres.log")
         try:
             postgres.wait(running.check)
-            _load(cell, folder, state)
+            _load_snapshot(cell, folder, state)
             resume_databases(cell, Servers(cell), Display(quiet=True), mode=state.mode)
         finally:
             running.stop()
 
 
-def _load(cell: Cell, folder: Path, state: _State) -> None:
+def _load_snapshot(cell: Cell, folder: Path, state: _State) -> None:
     databases = Servers(cell).databases
     databases.create()
     for service in DATABASES:

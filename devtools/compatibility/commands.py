@@ -30,11 +30,13 @@ def commands(programs: Mapping[str, click.Command] = PROGRAMS) -> dict[str, Sche
     found: dict[str, Schema] = {}
     for name, program in programs.items():
         context = click.Context(program, **program.context_settings)
-        found.update(_commands(name, program.to_info_dict(context), context.help_option_names))
+        found.update(_command_schemas(name, program.to_info_dict(context), context.help_option_names))
     return found
 
 
-def _commands(name: str, info: Mapping[str, Any], help_words: list[str]) -> Iterator[tuple[str, Schema]]:
+def _command_schemas(
+    name: str, info: Mapping[str, Any], help_words: list[str]
+) -> Iterator[tuple[str, Schema]]:
     arguments = [each for each in info["params"] if each["param_type_name"] == "argument"]
     places = {f"argument {at}": each for at, each in enumerate(arguments, start=1)}
     options = [each for each in info["params"] if each["param_type_name"] == "option"]
@@ -52,11 +54,11 @@ def _commands(name: str, info: Mapping[str, Any], help_words: list[str]) -> Iter
         },
     )
     for word, command in info.get("commands", {}).items():
-        yield from _commands(f"{name} {word}", command, help_words)
+        yield from _command_schemas(f"{name} {word}", command, help_words)
 
 
 def _parameter_schema(info: Mapping[str, Any]) -> Schema:
-    """Return a parameter's schema: a list, limited to one item unless it can be repeated."""
+    """Return a parameter's schema: an array, with at most one item unless the parameter is repeatable."""
     if info.get("is_flag"):
         return {"type": "boolean"}
     kind = info["type"]

@@ -24,14 +24,17 @@ _OF_SESSIONS = frozenset({"401 unauthenticated", "403 forbidden"})
 
 
 class _Comparison:
+    """Compares the operations of a released OpenAPI document with those of the current document."""
+
     def __init__(self, released: Reader, today: Reader) -> None:
         self._inputs = Inputs(released, today)
         self._outputs = Outputs(released, today)
 
     def breaks(self, where: str, released: Operation, today: Operation) -> Iterator[Break]:
-        yield from self._parameters(where, released.parameters, today.parameters)
-        yield from self._body(f"{where} body", released.body, today.body)
-        yield from self._answers(where, released.answers, today.answers)
+        """Yield the breaking changes of one operation."""
+        yield from self._compare_parameters(where, released.parameters, today.parameters)
+        yield from self._compare_request_bodies(f"{where} body", released.body, today.body)
+        yield from self._compare_responses(where, released.answers, today.answers)
         refusals = released.refusals if today.sessions else released.refusals - _OF_SESSIONS
         yield from removed_names("refusal", refusals, today.refusals, "Refuse as before", where=where)
         if today.sessions and not released.sessions:
@@ -41,7 +44,7 @@ class _Comparison:
                 "session", released.sessions, today.sessions, "Let people in as before", where=where
             )
 
-    def _parameters(
+    def _compare_parameters(
         self, where: str, released: dict[str, Schema], today: dict[str, Schema]
     ) -> Iterator[Break]:
         yield from removed_names("parameter", released, today, "Take it as before", where=where)
@@ -52,7 +55,7 @@ class _Comparison:
             if was:
                 yield from self._inputs.breaks(was["schema"], parameter["schema"], f"{where} {name}")
 
-    def _body(self, where: str, released: Schema, today: Schema) -> Iterator[Break]:
+    def _compare_request_bodies(self, where: str, released: Schema, today: Schema) -> Iterator[Break]:
         if today.get("required") and not released.get("required"):
             yield Break(where, "it has to be sent now", "Do without it")
         taken = today.get("content", {})
@@ -62,7 +65,9 @@ class _Comparison:
             else:
                 yield Break(where, f"{type_} is not taken any more", "Take it beside the new type")
 
-    def _answers(self, where: str, released: dict[str, Schema], today: dict[str, Schema]) -> Iterator[Break]:
+    def _compare_responses(
+        self, where: str, released: dict[str, Schema], today: dict[str, Schema]
+    ) -> Iterator[Break]:
         yield from removed_names("status", released, today, "Answer with the same status", where=where)
         for status in released.keys() & today.keys():
             was, is_ = released[status], today[status]

@@ -7,7 +7,7 @@ from devtools.compatibility.schemas import DEEPEST, Kind, Reader, Schema
 
 
 class Inputs:
-    """Compares the inputs of two documents."""
+    """Compares the request schemas of a released API document with those of the current document."""
 
     def __init__(self, released: Reader, today: Reader) -> None:
         self._released = released
@@ -19,16 +19,16 @@ class Inputs:
             return
         kinds, refused = self._today.kinds(today), []
         for kind in self._released.kinds(released):
-            narrowed = [list(self._narrowed(kind, each, where)) for each in kind.among(kinds)]
+            narrowed = [list(self._compare_constraints(kind, each, where)) for each in kind.among(kinds)]
             if narrowed:
                 yield from min(narrowed, key=len)
             else:
                 refused.append(kind.type)
         if refused:
             yield Break(where, f"{', '.join(refused)} is not taken any more", "Take it beside the new type")
-        yield from self._default(released, today, where)
+        yield from self._compare_defaults(released, today, where)
 
-    def _default(self, released: Schema, today: Schema, where: str) -> Iterator[Break]:
+    def _compare_defaults(self, released: Schema, today: Schema, where: str) -> Iterator[Break]:
         """Compare default values; None, False and empty values count as equal."""
         released, today = self._released.resolved(released), self._today.resolved(today)
         was, is_ = released.get("default"), today.get("default")
@@ -36,15 +36,15 @@ class Inputs:
             what = f"where nothing is sent, it was {was!r} and is {is_!r}"
             yield Break(where, what, f"Let {was!r} be the default")
 
-    def _narrowed(self, released: Kind, today: Kind, where: str) -> Iterator[Break]:
+    def _compare_constraints(self, released: Kind, today: Kind, where: str) -> Iterator[Break]:
         yield from _removed_values(released, today, where)
         yield from _stricter_format(released, today, where)
         yield from _narrower_limits(released, today, where)
         for place, schema in released.elements.items():
             yield from self.breaks(schema, today.elements.get(place, {}), f"{where}{place}")
-        yield from self._fields(released.schema, today.schema, where)
+        yield from self._compare_fields(released.schema, today.schema, where)
 
-    def _fields(self, released: Schema, today: Schema, where: str) -> Iterator[Break]:
+    def _compare_fields(self, released: Schema, today: Schema, where: str) -> Iterator[Break]:
         taken: Mapping[str, Schema] = today.get("properties", {})
         for name, schema in released.get("properties", {}).items():
             if name in taken:

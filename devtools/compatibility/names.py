@@ -20,15 +20,15 @@ def names(document: Document) -> Names:
     for where, operation in operations(document).items():
         found[f"{where} operationId"] = [operation.id]
         for part, content in {"body": operation.body, **operation.answers}.items():
-            found[f"{where} {part}"] = list(_references(content))
+            found[f"{where} {part}"] = list(_referenced_schema_names(content))
     for name, schema in schemas.items():
         for field, content in schema.get("properties", {}).items():
-            found[f"{name}.{field}"] = list(_references(content))
+            found[f"{name}.{field}"] = list(_referenced_schema_names(content))
     return {place: used for place, used in found.items() if used}
 
 
 def breaks(frozen: Names, today: Names) -> Iterator[Break]:
-    """Yield every name that is no longer in its place. New names are allowed."""
+    """Yield a breaking change for each frozen name that was changed or removed. New names are allowed."""
     lost = set(frozen[_ALL_SCHEMAS]) - set(today[_ALL_SCHEMAS])
     for place, used in frozen.items():
         # A renamed schema is reported itself, not each of its fields.
@@ -36,13 +36,13 @@ def breaks(frozen: Names, today: Names) -> Iterator[Break]:
             yield from removed_names("name", used, today.get(place, ()), "Restore it", where=place)
 
 
-def _references(node: Any) -> Iterator[str]:
+def _referenced_schema_names(node: Any) -> Iterator[str]:
     if isinstance(node, Mapping):
         for key, value in node.items():
             if key == "$ref" and value.startswith(_SCHEMA):
                 yield value.removeprefix(_SCHEMA)
             else:
-                yield from _references(value)
+                yield from _referenced_schema_names(value)
     elif isinstance(node, list):
         for each in node:
-            yield from _references(each)
+            yield from _referenced_schema_names(each)

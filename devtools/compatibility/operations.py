@@ -33,13 +33,13 @@ def operations(document: Document) -> dict[str, Operation]:
     """Return every operation by method and path, ignoring the names of path parameters."""
     reader = Reader(document)
     return {
-        f"{method.upper()} {_NAME.sub('{}', path)}": _operation(reader, path, item, item[method])
+        f"{method.upper()} {_NAME.sub('{}', path)}": _parse_operation(reader, path, item, item[method])
         for path, item in document["paths"].items()
         for method in item.keys() & _METHODS
     }
 
 
-def _operation(reader: Reader, path: str, item: Schema, operation: Schema) -> Operation:
+def _parse_operation(reader: Reader, path: str, item: Schema, operation: Schema) -> Operation:
     answers = {status: reader.resolved(each) for status, each in operation["responses"].items()}
     refusals = {status for status in answers if int(status) >= HTTPStatus.BAD_REQUEST}
     parameters = [reader.resolved(each) for each in (*item.get("parameters", ()), *operation["parameters"])]

@@ -7,7 +7,7 @@ from devtools.compatibility.schemas import DEEPEST, Kind, Reader, Schema
 
 
 class Outputs:
-    """Compares the outputs of two documents. New fields and new enum values are compatible."""
+    """Compares the response schemas of two API documents. New fields and new enum values are compatible."""
 
     def __init__(self, released: Reader, today: Reader) -> None:
         self._released = released
@@ -19,7 +19,7 @@ class Outputs:
             return
         kinds, strange = self._released.kinds(released), []
         for kind in self._today.kinds(today):
-            changed = [list(self._changed(each, kind, where)) for each in kind.among(kinds)]
+            changed = [list(self._compare_constraints(each, kind, where)) for each in kind.among(kinds)]
             if changed:
                 yield from min(changed, key=len)
             else:
@@ -28,7 +28,7 @@ class Outputs:
             what = f"it may be {' or '.join(strange)} now"
             yield Break(where, what, "Answer what is new in a field beside this one")
 
-    def _changed(self, released: Kind, today: Kind, where: str) -> Iterator[Break]:
+    def _compare_constraints(self, released: Kind, today: Kind, where: str) -> Iterator[Break]:
         was, is_ = released.schema.get("format"), today.schema.get("format")
         if was not in (None, is_):
             yield Break(where, f"the format was {was} and is {is_ or 'free'}", "Leave the format as it was")
@@ -36,9 +36,9 @@ class Outputs:
             yield Break(where, f"{', '.join(lost)} is not answered any more", "Leave every value its name")
         for place, schema in released.elements.items():
             yield from self.breaks(schema, today.elements.get(place, {}), f"{where}{place}")
-        yield from self._fields(released.schema, today.schema, where)
+        yield from self._compare_fields(released.schema, today.schema, where)
 
-    def _fields(self, released: Schema, today: Schema, where: str) -> Iterator[Break]:
+    def _compare_fields(self, released: Schema, today: Schema, where: str) -> Iterator[Break]:
         answered: Mapping[str, Schema] = today.get("properties", {})
         for name, schema in released.get("properties", {}).items():
             if name not in answered:

@@ -37,13 +37,17 @@ def packages() -> dict[str, Schema]:
 
 def python_names(name: str, thing: Any) -> Iterator[tuple[str, Schema]]:
     """Yield the name of a function, or of a class with its bases and members."""
-    yield f"{name}()", _signature(thing)
+    yield f"{name}()", _signature_schema(thing)
     if isinstance(thing, type):
         ours = [each for each in thing.__mro__ if each.__module__ != "builtins"]
         yield from ((f"{name} is a {each.__name__}", {}) for each in ours[1:])
-        for member in sorted({member for each in ours for member in _members(each)}):
+        for member in sorted({member for each in ours for member in _public_member_names(each)}):
             value = getattr(thing, member, None)
-            yield (f"{name}.{member}()", _signature(value)) if callable(value) else (f"{name}.{member}", {})
+            yield (
+                (f"{name}.{member}()", _signature_schema(value))
+                if callable(value)
+                else (f"{name}.{member}", {})
+            )
 
 
 def javascript_names(source: str) -> Iterator[tuple[str, Schema]]:
@@ -56,13 +60,13 @@ def javascript_names(source: str) -> Iterator[tuple[str, Schema]]:
         )
 
 
-def _members(class_: type) -> Iterator[str]:
+def _public_member_names(class_: type) -> Iterator[str]:
     """Yield the public names of a class, including instance attributes."""
     given = _GIVEN.findall(inspect.getsource(class_))
     yield from (name for name in (*vars(class_), *inspect.get_annotations(class_), *given) if name[0] != "_")
 
 
-def _signature(called: Any) -> Schema:
+def _signature_schema(called: Any) -> Schema:
     if isinstance(called, type) and issubclass(called, Exception):
         return {}  # it is caught, and raised by the package alone
     parameters = inspect.signature(called).parameters

@@ -36,14 +36,15 @@ class People(AbstractContextManager["People"]):
         return self._client.post(f"/api/v1{path}", body, token=self._token(login))
 
     def _token(self, login: str) -> str:
+        """Return a user's token, signing the user in on the first call."""
         if login not in self._tokens:
-            said = {"login": login, "password": PASSWORD}
-            self._tokens[login] = self._client.post("/api/v1/sessions", said)["token"]
+            credentials = {"login": login, "password": PASSWORD}
+            self._tokens[login] = self._client.post("/api/v1/sessions", credentials)["token"]
         return self._tokens[login]
 
 
 def announce_vote(people: People, now: datetime) -> None:
-    """Take a vote of a grid's households as far as its notice, for a later version to continue."""
+    """Create a household vote and publish its notice, so that a later version can continue the vote."""
     said = {
         "place": GRID,
         "roll_kind": "households",

@@ -24,7 +24,7 @@ class Kind(NamedTuple):
     schema: Schema
 
     def among(self, kinds: Iterable["Kind"]) -> list["Kind"]:
-        """Return the `kinds` that accept values of this type; every integer is a number."""
+        """Return those of `kinds` that accept values of this kind's type; `number` accepts integers too."""
         taking = (self.type, "number") if self.type == "integer" else (self.type,)
         return [each for each in kinds if each.type in taking]
 
@@ -64,7 +64,7 @@ class Reader:
     def resolved(self, node: Schema) -> Schema:
         """Return a node with its `$ref` and `allOf` merged in."""
         while "$ref" in node or "allOf" in node:
-            parts = [self._target(node["$ref"])] if "$ref" in node else []
+            parts = [self._follow_reference(node["$ref"])] if "$ref" in node else []
             rest: Schema = _without_keywords(node, "$ref", "allOf")
             for part in (*parts, *node.get("allOf", ())):
                 rest = _merge(self.resolved(part), rest)
@@ -78,16 +78,16 @@ class Reader:
             if word in schema:
                 rest = _without_keywords(schema, word)
                 return [kind for each in schema[word] for kind in self.kinds({"allOf": [rest, each]})]
-        return [Kind(type_, schema) for type_ in _types(schema)]
+        return [Kind(type_, schema) for type_ in _allowed_types(schema)]
 
-    def _target(self, reference: str) -> Schema:
+    def _follow_reference(self, reference: str) -> Schema:
         node: Any = self._document
         for part in reference.removeprefix("#/").split("/"):
             node = node[part.replace("~1", "/").replace("~0", "~")]
         return dict(node)
 
 
-def _types(schema: Schema) -> list[str]:
+def _allowed_types(schema: Schema) -> list[str]:
     declared = schema.get("type")
     if declared is None:
         listed = _enum_values(schema)

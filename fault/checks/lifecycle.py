@@ -101,10 +101,10 @@ def _check_positions(case: FinalCase) -> Iterator[Violation]:
     positions = [line.position for line in case.life]
     if positions != list(range(1, len(positions) + 1)) or case.version != len(positions):
         found = ", ".join(map(str, positions))
-        yield _order_violation(case, f"is at version {case.version}, and its timeline has {found}")
+        yield _ordering_violation(case, f"is at version {case.version}, and its timeline has {found}")
     for before, after in pairwise(case.life):
         if after.at < before.at:
-            yield _order_violation(case, f"goes back in time at position {after.position}")
+            yield _ordering_violation(case, f"goes back in time at position {after.position}")
 
 
 def _check_steps(case: FinalCase) -> Iterator[Violation]:
@@ -112,21 +112,21 @@ def _check_steps(case: FinalCase) -> Iterator[Violation]:
     for line in case.life:
         key = (line.step, line.detail.get("order_id") or line.cycle)
         step = f"from {state or 'nothing'} by {line.step} to {line.state} at position {line.position}"
-        allowed = line.state in _targets(state, line)
+        allowed = line.state in _allowed_states(state, line)
         if key in seen and (not allowed or line.step in _ONCE_PER_ORDER):
             yield Violation(Kind.DOUBLED, f"case {case.case_id} went a second time {step}")
         elif not allowed:
-            yield _order_violation(case, f"went {step}")
+            yield _ordering_violation(case, f"went {step}")
         elif line.cycle != cycle + _begins_cycle(line):
-            yield _order_violation(case, f"went {step}, and from cycle {cycle} to {line.cycle}")
+            yield _ordering_violation(case, f"went {step}, and from cycle {cycle} to {line.cycle}")
         state, cycle = line.state, line.cycle
         seen.add(key)
     if case.state != state:
-        yield _order_violation(case, f"is {case.state}, and its timeline ends with {state or 'nothing'}")
+        yield _ordering_violation(case, f"is {case.state}, and its timeline ends with {state or 'nothing'}")
 
 
-def _targets(state: str, line: Line) -> list[str]:
-    """Return the states that a line may have; a late fact or a reminder keeps the current one."""
+def _allowed_states(state: str, line: Line) -> list[str]:
+    """Return the states allowed after a timeline line; a late fact or a reminder keeps the current state."""
     if line.late or (line.step == _REMINDER and state):
         return [state]
     return TRANSITIONS.get(state, {}).get(line.step, "").split(" or ")
@@ -137,7 +137,7 @@ def _begins_cycle(line: Line) -> bool:
 
 
 def _check_outcomes(case: FinalCase) -> Iterator[Violation]:
-    """Yield cases with several outcomes; the same one twice is reported as a repeated step."""
+    """Yield a violation if a case has different outcomes; a repeated outcome counts as a repeated step."""
     ends = dict.fromkeys(
         line.step for line in case.life if line.state in TERMINAL and not line.late and line.step != _REMINDER
     )
@@ -145,5 +145,5 @@ def _check_outcomes(case: FinalCase) -> Iterator[Violation]:
         yield Violation(Kind.DOUBLED, f"case {case.case_id} has {len(ends)} outcomes: {' and '.join(ends)}")
 
 
-def _order_violation(case: FinalCase, what: str) -> Violation:
+def _ordering_violation(case: FinalCase, what: str) -> Violation:
     return Violation(Kind.DISORDERED, f"case {case.case_id} {what}")

@@ -32,7 +32,7 @@ def check(run: RecordedRun) -> Iterator[Violation]:
     owners: dict[str, ReceivedMessage] = {}
     for each in run.received:
         first = owners.setdefault(each.event_id, each)
-        if _content(first) != _content(each):
+        if _comparable_fields(first) != _comparable_fields(each):
             yield Violation(Kind.DOUBLED, f"event {each.event_id} was received with two contents")
         elif first.department != each.department and each.type.startswith(_TO_ONE):
             both = f"{first.department} and {each.department}"
@@ -54,7 +54,10 @@ def check(run: RecordedRun) -> Iterator[Violation]:
 
 
 def _unknown_orders(run: RecordedRun) -> Iterator[Violation]:
-    """Yield the orders that only a department knows; those in timelines are checked with the steps."""
+    """Yield a violation for each order that a department received but the final state lacks.
+
+    Orders that appear in a timeline are checked in `steps`.
+    """
     existing = {order.order_id for order in run.state.orders}
     existing |= {line.detail.get("order_id", "") for case in run.state.cases for line in case.life}
     received = {
@@ -68,7 +71,10 @@ def _unknown_orders(run: RecordedRun) -> Iterator[Violation]:
 
 
 def _check_epochs(run: RecordedRun) -> Iterator[Violation]:
-    """Yield messages of an earlier epoch after a later one: they look like those that were rolled back."""
+    """Yield a violation for each message of an earlier epoch that follows a message of a later epoch.
+
+    A department cannot tell such a message from one that a restore has rolled back.
+    """
     latest: dict[tuple[str, str], int] = {}
     for each in run.received:
         known = latest.setdefault((each.department, each.source), each.epoch)
@@ -78,7 +84,7 @@ def _check_epochs(run: RecordedRun) -> Iterator[Violation]:
         latest[each.department, each.source] = max(known, each.epoch)
 
 
-def _content(message: ReceivedMessage) -> tuple[object, ...]:
+def _comparable_fields(message: ReceivedMessage) -> tuple[object, ...]:
     return (
         message.source,
         message.subject,
@@ -93,7 +99,7 @@ def _check_order(stream: _Stream, events: list[ReceivedMessage]) -> Iterator[Vio
     highest = 0
     for event in events:
         if event.sequence < highest:
-            yield _order_violation(stream, f"received {event.sequence} after {highest}")
+            yield _ordering_violation(stream, f"received {event.sequence} after {highest}")
         highest = max(highest, event.sequence)
 
 
@@ -101,7 +107,7 @@ def _check_gaps(stream: _Stream, events: list[ReceivedMessage]) -> Iterator[Viol
     to_all = {event.sequence for event in events if not event.type.startswith(_TO_ONE)}
     missing = sorted(set(range(1, max(to_all, default=0))) - to_all)
     if missing:
-        yield _order_violation(stream, f"never received {', '.join(map(str, missing))}")
+        yield _ordering_violation(stream, f"never received {', '.join(map(str, missing))}")
 
 
 def _check_forks(stream: _Stream, events: list[ReceivedMessage], *, reconciled: bool) -> Iterator[Violation]:
@@ -111,7 +117,9 @@ def _check_forks(stream: _Stream, events: list[ReceivedMessage], *, reconciled: 
         if before is event or _is_repeat(before, event, reconciled=reconciled):
             continue
         types = " and ".join(dict.fromkeys((before.type, event.type)))
-        yield Violation(Kind.DOUBLED, f"{_name(stream)} received {event.sequence} under two ids: {types}")
+        yield Violation(
+            Kind.DOUBLED, f"{_describe_stream(stream)} received {event.sequence} under two ids: {types}"
+        )
 
 
 def _is_repeat(before: ReceivedMessage, event: ReceivedMessage, *, reconciled: bool) -> bool:
@@ -122,9 +130,9 @@ def _is_repeat(before: ReceivedMessage, event: ReceivedMessage, *, reconciled: b
     return reconciled and same and any(each.type.startswith(_OFFERED) for each in (before, event))
 
 
-def _order_violation(stream: _Stream, what: str) -> Violation:
-    return Violation(Kind.DISORDERED, f"{_name(stream)} {what}")
+def _ordering_violation(stream: _Stream, what: str) -> Violation:
+    return Violation(Kind.DISORDERED, f"{_describe_stream(stream)} {what}")
 
 
-def _name(stream: _Stream) -> str:
+def _describe_stream(stream: _Stream) -> str:
     return f"{stream.department}, about {stream.subject} from {stream.source},"

@@ -73,18 +73,18 @@ class RecordedRun:
         """Every operation, in the order of its first attempt."""
         attempts: defaultdict[tuple[str, str], list[Entry]] = defaultdict(list)
         for entry in self.entries:
-            attempts[entry.action, entry.op].append(self._adjusted(entry))
+            attempts[entry.action, entry.op].append(self._with_restore_applied(entry))
         return tuple(Op(action, name, tuple(found)) for (action, name), found in attempts.items())
 
-    def _adjusted(self, entry: Entry) -> Entry:
-        """Return an entry whose outcome is unknown if a restore may have undone it."""
+    def _with_restore_applied(self, entry: Entry) -> Entry:
+        """Return the entry, with its outcome set to unknown if a restore may have undone it."""
         if not self.may_be_lost(entry):
             return entry
         return msgspec.structs.replace(entry, outcome=Outcome.UNKNOWN)
 
     @cached_property
     def reports(self) -> dict[str, Op]:
-        """The reports by op."""
+        """The operations that report a case, by operation name."""
         return {op.name: op for op in self.ops if op.action == REPORT}
 
     @cached_property
@@ -94,12 +94,15 @@ class RecordedRun:
 
     @cached_property
     def op_of(self) -> dict[str, str]:
-        """The op at the end of each case's text, by case id; without cases that other clients reported."""
+        """The name of the operation that reported each case, by case id.
+
+        The name is read from the end of the case's text. Cases that other clients reported are left out.
+        """
         return _ops_by_case(self.state.cases, self.reports)
 
     @cached_property
     def cases_of(self) -> dict[str, list[FinalCase]]:
-        """The cases of each op."""
+        """The cases that each operation created, by operation name."""
         cases: defaultdict[str, list[FinalCase]] = defaultdict(list)
         for case_id, op in self.op_of.items():
             cases[op].append(self.cases[case_id])
@@ -115,6 +118,7 @@ class RecordedRun:
 
 
 def _ops_by_case(cases: Iterable[FinalCase], ops: Iterable[str]) -> dict[str, str]:
+    """Return, by case id, the operation name with which the case's text ends."""
     known = frozenset(op for op in ops if op)
     # If one op is the end of another, the longer one is meant.
     lengths = sorted({len(op) for op in known}, reverse=True)

@@ -23,7 +23,7 @@ def check(run: RecordedRun) -> Iterator[Violation]:
                     Kind.FALSE_REFUSAL, f"report {op.name} was refused, yet it is case {case.case_id}"
                 )
         yield from _check_single_case(op, run.cases_of.get(op.name, []))
-    yield from _repeated_numbers(run)
+    yield from _check_unique_numbers(run)
 
 
 def missing_numbers(run: RecordedRun) -> int:
@@ -47,7 +47,7 @@ def _check_accepted(op: Op, run: RecordedRun) -> Iterator[Violation]:
 
 
 def _check_responses(op: Op, run: RecordedRun) -> Iterator[Violation]:
-    """Yield a violation for each response that names no case or the wrong one."""
+    """Yield a violation for each response that names no case or the wrong case."""
     if not op.answers:
         yield Violation(Kind.FALSE_201, f"report {op.name} was accepted without naming a case")
     for case_id in op.answers:
@@ -71,7 +71,7 @@ def _check_single_case(op: Op, cases: list[FinalCase]) -> Iterator[Violation]:
         yield Violation(Kind.DOUBLED, f"report {op.name} has become {len(cases)} cases: {names}")
 
 
-def _repeated_numbers(run: RecordedRun) -> Iterator[Violation]:
+def _check_unique_numbers(run: RecordedRun) -> Iterator[Violation]:
     for number, times in Counter(case.number for case in run.state.cases).items():
         if times > 1:
             yield Violation(Kind.DOUBLED, f"{times} cases have the number {number}")

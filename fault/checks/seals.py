@@ -1,4 +1,4 @@
-"""Checks that each archived case has one seal, and that it is the same in all places."""
+"""Checks that each archived case has exactly one seal, and that all copies of the seal are equal."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -8,7 +8,7 @@ from fault.checks.violations import Kind, Violation
 
 
 def check(run: RecordedRun) -> Iterator[Violation]:
-    """Yield cases without a seal, with several, or with one that the archive's log has twice."""
+    """Yield a violation for each case with no seal, several seals, or a seal that is logged twice."""
     leaves: defaultdict[str, list[str]] = defaultdict(list)
     for leaf in run.state.leaves:
         leaves[leaf.case_id].append(leaf.seal)

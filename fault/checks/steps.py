@@ -26,14 +26,16 @@ def check(run: RecordedRun) -> Iterator[Violation]:
     for op in run.ops:
         if op.action not in ACTIONS or not op.case_id:
             continue
-        taken = _is_taken(op, run)
+        taken = _was_step_taken(op, run)
         if op.accepted and not taken:
-            yield Violation(Kind.LOST, f"{_name(op)} was acknowledged and is missing")
+            yield Violation(Kind.LOST, f"{_describe_operation(op)} was acknowledged and is missing")
         elif op.refused and taken and (op.action, op.case_id) not in possible:
-            yield Violation(Kind.FALSE_REFUSAL, f"{_name(op)} was refused and yet taken")
+            yield Violation(Kind.FALSE_REFUSAL, f"{_describe_operation(op)} was refused and yet taken")
         if len(op.answers) > 1:
-            yield Violation(Kind.DOUBLED, f"{_name(op)} was acknowledged for {' and '.join(op.answers)}")
-    yield from _orders_and_timelines(run)
+            yield Violation(
+                Kind.DOUBLED, f"{_describe_operation(op)} was acknowledged for {' and '.join(op.answers)}"
+            )
+    yield from _check_orders_against_timelines(run)
 
 
 def count_without_case(run: RecordedRun) -> int:
@@ -53,7 +55,7 @@ def count_unrequested(run: RecordedRun) -> int:
     )
 
 
-def _is_taken(op: Op, run: RecordedRun) -> bool:
+def _was_step_taken(op: Op, run: RecordedRun) -> bool:
     case = run.cases.get(op.case_id)
     if case is None:
         return False
@@ -64,22 +66,23 @@ def _is_taken(op: Op, run: RecordedRun) -> bool:
     return any(order.result_id for order in orders) or not any(order.completed_at for order in orders)
 
 
-def _orders_and_timelines(run: RecordedRun) -> Iterator[Violation]:
+def _check_orders_against_timelines(run: RecordedRun) -> Iterator[Violation]:
     """Yield differences between orders and the timelines of their cases."""
     for case in run.state.cases:
         orders = run.orders_of.get(case.case_id, [])
         yield from _check_single_order(case, orders)
         recorded = {(line.detail.get("order_id", ""), line.step) for line in case.life}
         for order in orders:
-            yield from _differences(case, order, recorded)
+            yield from _compare_order_with_timeline(case, order, recorded)
         existing = {order.order_id for order in orders}
-        for line in _offers(case):
+        for line in _offer_lines(case):
             if line.detail.get("order_id") not in existing:
                 yield Violation(Kind.LOST, f"case {case.case_id} was offered as an order that is not there")
-    yield from _orphaned_orders(run)
+    yield from _check_order_references(run)
 
 
-def _orphaned_orders(run: RecordedRun) -> Iterator[Violation]:
+def _check_order_references(run: RecordedRun) -> Iterator[Violation]:
+    """Yield a violation for each order without a case, and for each result shared by several orders."""
     for order in run.state.orders:
         if order.case_id not in run.cases:
             words = f"order {order.order_id} is of case {order.case_id}, which is not there"
@@ -90,7 +93,7 @@ def _orphaned_orders(run: RecordedRun) -> Iterator[Violation]:
             yield Violation(Kind.DOUBLED, f"result {result_id} belongs to {times} orders")
 
 
-def _offers(case: FinalCase) -> Iterator[Line]:
+def _offer_lines(case: FinalCase) -> Iterator[Line]:
     return (line for line in case.life if line.step == "work_order.offered")
 
 
@@ -102,7 +105,9 @@ def _check_single_order(case: FinalCase, orders: list[FinalOrder]) -> Iterator[V
             yield Violation(Kind.DOUBLED, words)
 
 
-def _differences(case: FinalCase, order: FinalOrder, recorded: set[tuple[str, str]]) -> Iterator[Violation]:
+def _compare_order_with_timeline(
+    case: FinalCase, order: FinalOrder, recorded: set[tuple[str, str]]
+) -> Iterator[Violation]:
     happened = {
         "work_order.offered": True,
         "work_order.signed": order.signed_at is not None,
@@ -114,5 +119,5 @@ def _differences(case: FinalCase, order: FinalOrder, recorded: set[tuple[str, st
             yield Violation(Kind.LOST, f"case {case.case_id}: only {side} has {step}")
 
 
-def _name(op: Op) -> str:
+def _describe_operation(op: Op) -> str:
     return f"{op.action} {op.name} of case {op.case_id}"

@@ -70,7 +70,7 @@ class DepartmentClient:
         self._link.consume(department_queue(self.code), self._received.append)
 
     def receive_answers(self, to: set[UUID], *, acking: bool) -> set[UUID]:
-        """Receive messages until all of these are answered or time is up; return the answered ones."""
+        """Wait for the answers to the message ids in `to`; return the ids that were answered in time."""
         answered: set[UUID] = set()
         until = time.monotonic() + _ANSWERED_S
         while to - answered and time.monotonic() < until:
@@ -119,7 +119,7 @@ class NeverAcks:
         self._held = self._client.receive_answers(message_ids, acking=False)
 
     def heal(self, target: Target) -> Measurements:
-        """Receive the same answers in another connection."""
+        """Reconnect, and receive the same answers again."""
         assert self._client is not None
         self._client.close()
         with closing(DepartmentClient(target, self._client.code)) as another:
@@ -174,13 +174,13 @@ class Floods:
             self._unanswered -= client.receive_answers(self._unanswered, acking=True)
 
     def heal(self, target: Target) -> Measurements:  # noqa: ARG002 - a fault's signature
-        """Return how many were answered."""
+        """Return how many of the messages were answered."""
         return {"flooded": _FLOOD, "answered": _FLOOD - len(self._unanswered)}
 
 
 @dataclass
 class SpeaksForAnother:
-    """A department that uses the name, key or queue of another one, which the broker refuses."""
+    """A department that uses another department's name, routing key or queue; the broker must refuse."""
 
     name: str = "department speaks for another"
     component: str = DEPARTMENT
@@ -207,7 +207,10 @@ Operation = Callable[[amqp.Channel], object]
 
 
 def _forbidden_operations(code: str) -> tuple[Operation, ...]:
-    """Return operations with another's key, another's name, the events exchange, and another's queue."""
+    """Return the broker operations that a department must not be allowed.
+
+    They use another department's routing key, user name or queue, or the events exchange.
+    """
     other = min(BUSY)
 
     def publish(exchange: str, key: str, user: str) -> Operation:

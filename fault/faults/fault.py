@@ -17,7 +17,7 @@ class Fault(Protocol):
 
     @property
     def component(self) -> str:
-        """What it affects: gateway, service, relay, broker, link, postgres, message or department."""
+        """The affected component: gateway, service, relay, broker, link, postgres, message or department."""
 
     @property
     def lasts_s(self) -> float:
@@ -27,4 +27,4 @@ class Fault(Protocol):
         """Start the fault."""
 
     def heal(self, target: Target) -> Measurements:
-        """End it; return measurements, e.g. `{"poison": 6, "parked": 6, "exits": 0}`."""
+        """End the fault; return measurements, e.g. `{"poison": 6, "parked": 6, "exits": 0}`."""

@@ -50,7 +50,7 @@ class BrokenLink:
 
     @property
     def lasts_s(self) -> float:
-        """The duration of its failure."""
+        """The seconds for which the link stays broken."""
         return self.failure.lasts_s
 
     def inject(self, target: Target) -> None:
@@ -58,13 +58,16 @@ class BrokenLink:
         self.failure.apply(target.links.of(self.process, self.server))
 
     def heal(self, target: Target) -> Measurements:
-        """Restore it; `reconnected_s` is how long the process took to reconnect."""
+        """Restore the link, and measure `reconnected_s`: how long the process took to reconnect."""
         target.links.of(self.process, self.server).restore()
         return {"reconnected_s": round(target.wait_until_healthy([self.process]), 3)}
 
 
 def link_kinds(random: Random) -> list[Fault]:
-    """Return every failure for each server, with random processes that together cover all of them."""
+    """Return a fault for each kind of link failure and each server.
+
+    The processes are assigned at random, so that each process is affected at least once.
+    """
     others = [process for process in PROCESSES if process != WITHOUT_DATABASE]
     random.shuffle(others)
     to_broker = [WITHOUT_DATABASE, *others[len(LINK_FAILURES) :]]

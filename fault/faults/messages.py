@@ -45,7 +45,7 @@ class Poisoned:
         return f"poison: {self.kind}"
 
     def inject(self, target: Target) -> None:
-        """Publish it to one inbox queue of a service, between events of other aggregates."""
+        """Publish the poison message to a service's inbox queue, between valid events of other aggregates."""
         self._service = target.random.choice(sorted(STREAMS))
         queue = inbox_queue(self._service, target.random.randrange(PARTITIONS))
         poison = KINDS[self.kind](self._service)
@@ -59,7 +59,7 @@ class Poisoned:
         _publish(target, queue, messages)
 
     def heal(self, target: Target) -> Measurements:
-        """Wait until it is parked and the others are applied, then skip it."""
+        """Wait until the poison message is parked and the valid events are applied; then skip the message."""
         with psycopg.connect(target.servers.databases.url(self._service), autocommit=True) as connection:
             parked_at = self._wait_until_parked(target, connection)
             applied = self._wait_until_applied(connection)
@@ -101,7 +101,10 @@ class Poisoned:
         return applied
 
     def _count_exits(self, target: Target) -> None:
-        """Record each new pid; none is missed, because a process runs for a second before it can exit."""
+        """Count the service's exits by recording each new pid.
+
+        No pid is missed, because a process runs for a second before it can exit.
+        """
         pid = target.pid(self._service)
         if pid and pid != self._pids[-1]:
             self._pids.append(pid)

@@ -14,11 +14,12 @@ _LONG_OUTAGE_S = 60.0
 
 
 def plan(random: Random, *, short: bool) -> list[Fault]:
-    """Return the faults of one run in random order: every kind, or if `short` one for each component.
+    """Return the faults of one run in random order.
 
-    The long plan also stops the broker for a minute, and repeats random kinds until there are 60 faults.
+    A `short` plan has one fault per component. The long plan has every kind of fault, also stops the broker
+    for a minute, and repeats random kinds until there are 60 faults.
     """
-    components = _kinds(random)
+    components = _faults_by_component(random)
     if short:
         drawn = [random.choice(kinds) for kinds in components]
     else:
@@ -26,12 +27,12 @@ def plan(random: Random, *, short: bool) -> list[Fault]:
         drawn.append(StoppedServer("broker stopped for a minute", BROKER, lasts_s=_LONG_OUTAGE_S))
         while len(drawn) < LEAST:
             # The component is chosen first: there are many kinds for links and few for the relay.
-            drawn.append(random.choice(random.choice(_kinds(random))))
+            drawn.append(random.choice(random.choice(_faults_by_component(random))))
     random.shuffle(drawn)
     return drawn
 
 
-def _kinds(random: Random) -> list[list[Fault]]:
+def _faults_by_component(random: Random) -> list[list[Fault]]:
     return [
         gateway_kinds(),
         service_kinds(),

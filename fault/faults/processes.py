@@ -42,7 +42,7 @@ class EndedProcess:
 
     @property
     def component(self) -> str:
-        """What it affects."""
+        """The component that the process belongs to."""
         return component_of(self.process)
 
     def inject(self, target: Target) -> None:
@@ -50,7 +50,7 @@ class EndedProcess:
         self._took_s = target.end(target.running_pid(self.process), self.by)
 
     def heal(self, target: Target) -> Measurements:
-        """Wait until its successor is healthy; `stopped_s` is how long it took to end."""
+        """Wait until the new process is healthy; `stopped_s` is how long the old process took to exit."""
         well_s = target.wait_until_healthy([self.process])
         return {"stopped_s": round(self._took_s, 3), "well_s": round(well_s, 3)}
 
@@ -66,21 +66,23 @@ class KilledWorker:
 
     def inject(self, target: Target) -> None:
         """Kill a random worker."""
-        workers = _workers(target)
+        workers = _gateway_worker_pids(target)
         self._before = len(workers)
         target.end(target.random.choice(workers), signal.SIGKILL)
 
     def heal(self, target: Target) -> Measurements:
-        """Wait until there are as many as before."""
+        """Wait until the gateway has as many workers as before."""
         target.wait(
-            lambda: len(_workers(target)) >= self._before, "the gateway has its workers", within_s=_WORKER_S
+            lambda: len(_gateway_worker_pids(target)) >= self._before,
+            "the gateway has its workers",
+            within_s=_WORKER_S,
         )
         return {"well_s": round(target.wait_until_healthy([GATEWAY]), 3)}
 
 
 @dataclass
 class SuspendedProcess:
-    """A process that is suspended while it keeps its locks and connections, like one that swaps."""
+    """A process that is suspended but keeps its locks and connections, as under heavy swapping."""
 
     process: str
     lasts_s: float
@@ -93,17 +95,17 @@ class SuspendedProcess:
 
     @property
     def component(self) -> str:
-        """What it affects."""
+        """The component that the process belongs to."""
         return component_of(self.process)
 
     def inject(self, target: Target) -> None:
-        """Suspend it, and tell the watchdog not to count its silence."""
+        """Suspend the process, and tell the watchdog to ignore that it does not respond."""
         self._pid = target.running_pid(self.process)
         target.frozen_until[self.process] = math.inf
         os.kill(self._pid, signal.SIGSTOP)
 
     def heal(self, target: Target) -> Measurements:
-        """Resume it."""
+        """Resume the process."""
         if is_alive(self._pid):
             os.kill(self._pid, signal.SIGCONT)
         well_s = target.wait_until_healthy([self.process])
@@ -113,7 +115,7 @@ class SuspendedProcess:
 
 @dataclass
 class TwoRelays:
-    """Two relays, of which the first is killed while it leads."""
+    """A failover between two relays: the first relay is killed while it is the leader."""
 
     name: str = "two relays, the first killed"
     component: str = RELAY
@@ -131,7 +133,7 @@ class TwoRelays:
         time.sleep(2.0)
         self._second.check()
         target.end(target.running_pid(RELAY), signal.SIGKILL)
-        target.wait(self._leads, "one of two relays leads", within_s=_LEADS_S)
+        target.wait(self._is_second_relay_leader, "one of two relays leads", within_s=_LEADS_S)
 
     def heal(self, target: Target) -> Measurements:
         """Stop the second relay, so that the first leads again."""
@@ -140,8 +142,8 @@ class TwoRelays:
             self._second.stop()
         return {"well_s": round(well_s, 3)}
 
-    def _leads(self) -> bool:
-        """Whether the second relay leads for any database."""
+    def _is_second_relay_leader(self) -> bool:
+        """Return whether the second relay is the leader for any database."""
         try:
             return read_metric(self._port, _LEADS) > 0
         except OSError:
@@ -165,6 +167,6 @@ def service_kinds() -> list[Fault]:
     return [*ended, *(SuspendedProcess(service, _FROZEN_S) for service in SERVICES)]
 
 
-def _workers(target: Target) -> list[int]:
+def _gateway_worker_pids(target: Target) -> list[int]:
     master = target.running_pid(GATEWAY)
     return sorted(pid for pid, parent in processes_of(target.cell.folder).items() if parent == master)

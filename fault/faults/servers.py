@@ -38,14 +38,14 @@ def wait_until_back(target: Target, server: str) -> float:
 
 
 def _keep_waiting() -> None:
-    """Supervisor restarts a server as often as necessary, so waiting has no reason to stop early."""
+    """Do nothing: supervisor keeps restarting a failed server, so a wait is never aborted early."""
 
 
 @dataclass
 class EndedServer:
-    """A server that is ended by a signal and started again by supervisor.
+    """A server that is ended by a signal and restarted by supervisor.
 
-    `whole_group`: the signal goes to all of its processes, not only to the first.
+    With `whole_group`, the signal goes to all of the server's processes, not only to the main process.
     """
 
     name: str
@@ -55,10 +55,10 @@ class EndedServer:
     lasts_s: float = 2.0
 
     def inject(self, target: Target) -> None:
-        """End it, and wait until it has ended."""
+        """Send the signal, and wait until the server has exited."""
         pid = target.running_pid(_PROGRAMS[self.component])
         # RabbitMQ's node is a child of its start script: killing only the script would leave it running.
-        members = _group(target, pid) if self.whole_group else [pid]
+        members = _process_group_pids(target, pid) if self.whole_group else [pid]
         for each in members:
             with suppress(ProcessLookupError):
                 os.kill(each, self.by)
@@ -82,7 +82,7 @@ class StoppedServer:
         target.supervisor.stop([_PROGRAMS[self.component]])
 
     def heal(self, target: Target) -> Measurements:
-        """Start it again."""
+        """Start the server again."""
         target.supervisor.launch([_PROGRAMS[self.component]])
         return {"back_s": round(wait_until_back(target, self.component), 3)}
 
@@ -97,12 +97,12 @@ class SuspendedBroker:
     _members: list[int] = field(default_factory=list, init=False)
 
     def inject(self, target: Target) -> None:
-        """Suspend all of its processes."""
-        self._members = _group(target, target.running_pid(_PROGRAMS[BROKER]))
+        """Suspend all processes of the broker."""
+        self._members = _process_group_pids(target, target.running_pid(_PROGRAMS[BROKER]))
         _signal_all(self._members, signal.SIGSTOP)
 
     def heal(self, target: Target) -> Measurements:
-        """Resume them."""
+        """Resume the broker's processes."""
         _signal_all(self._members, signal.SIGCONT)
         return {"back_s": round(wait_until_back(target, BROKER), 3)}
 
@@ -116,14 +116,14 @@ class MemoryAlarm:
     lasts_s: float = 12.0
 
     def inject(self, target: Target) -> None:
-        """Set the memory limit below what it uses."""
-        _node(target).ctl("set_vm_memory_high_watermark", "absolute", "1MiB")
+        """Set the broker's memory limit below its current usage."""
+        _rabbit_node(target).ctl("set_vm_memory_high_watermark", "absolute", "1MiB")
         port = target.cell.ports["rabbitmq-metrics"]
         target.wait(lambda: not alarms(port)[0], "the memory alarm is raised", within_s=_ALARM_S)
 
     def heal(self, target: Target) -> Measurements:
         """Restore the memory limit."""
-        _node(target).ctl("set_vm_memory_high_watermark", "absolute", str(MEMORY_BYTES))
+        _rabbit_node(target).ctl("set_vm_memory_high_watermark", "absolute", str(MEMORY_BYTES))
         return {"back_s": round(wait_until_back(target, BROKER), 3)}
 
 
@@ -143,7 +143,7 @@ class EndedBackend:
     def inject(self, target: Target) -> None:
         """End a random backend."""
         with _connect_as_superuser(target) as connection:
-            pid = target.random.choice(_backends(connection, target, SERVICES))
+            pid = target.random.choice(_backend_pids(connection, target, SERVICES))
             if self.is_killed:
                 os.kill(pid, signal.SIGKILL)
             else:
@@ -164,12 +164,12 @@ class ConnectionsExhausted:
     _taken: list[psycopg.Connection] = field(default_factory=list, init=False)
 
     def inject(self, target: Target) -> None:
-        """Take all free connections, then end and take those of one service."""
-        self._take_all(target)
+        """Occupy all free connections; then terminate one service's connections and occupy those too."""
+        self._occupy_free_connections(target)
         service = target.random.choice(SERVICES)
-        for pid in _backends(self._taken[0], target, [service]):
+        for pid in _backend_pids(self._taken[0], target, [service]):
             self._taken[0].execute("SELECT pg_terminate_backend(%s)", (pid,))
-        self._take_all(target)
+        self._occupy_free_connections(target)
 
     def heal(self, target: Target) -> Measurements:
         """Close the extra connections."""
@@ -179,7 +179,7 @@ class ConnectionsExhausted:
         self._taken.clear()
         return {"taken": taken, "back_s": round(wait_until_back(target, POSTGRES), 3)}
 
-    def _take_all(self, target: Target) -> None:
+    def _occupy_free_connections(self, target: Target) -> None:
         """Open connections until the server refuses more. Raises: OperatorError if it never does."""
         while len(self._taken) < _MAX_CONNECTIONS:
             try:
@@ -196,23 +196,23 @@ def _connect_as_superuser(target: Target) -> psycopg.Connection:
     return psycopg.connect(target.servers.postgres.url, autocommit=True, connect_timeout=5)
 
 
-def _backends(connection: psycopg.Connection, target: Target, services: Sequence[str]) -> list[int]:
+def _backend_pids(connection: psycopg.Connection, target: Target, services: Sequence[str]) -> list[int]:
     names = [target.servers.databases.name(service) for service in services]
     query = "SELECT pid FROM pg_stat_activity WHERE usename = ANY(%s) AND datname = ANY(%s)"
     return [row[0] for row in connection.execute(query, (names, names))]
 
 
-def _node(target: Target) -> RabbitNode:
+def _rabbit_node(target: Target) -> RabbitNode:
     assert target.servers.rabbitmq is not None
     return target.servers.rabbitmq
 
 
-def _group(target: Target, pid: int) -> list[int]:
+def _process_group_pids(target: Target, pid: int) -> list[int]:
     """Return every process in the process group of a program."""
-    return [each for each in processes_of(target.cell.folder) if _group_of(each) == pid]
+    return [each for each in processes_of(target.cell.folder) if _process_group_id(each) == pid]
 
 
-def _group_of(pid: int) -> int:
+def _process_group_id(pid: int) -> int:
     try:
         return os.getpgid(pid)
     except ProcessLookupError:

@@ -46,7 +46,11 @@ class _PendingMessage:
 
 
 class Department:
-    """Calls `on_offered` and `on_signed` once for each order; its user signs and completes them."""
+    """A simulated department.
+
+    It calls `on_offered` and `on_signed` once per order. The caller decides when to call `sign` and
+    `complete`.
+    """
 
     def __init__(
         self,
@@ -69,7 +73,9 @@ class Department:
         self._arrived: set[str] = set()
         self._unanswered: dict[str, _PendingMessage] = {}
         self._reconciled = time.monotonic()
-        self._subscriber = Subscriber(code, amqp_uri, self._handle, on_event=self._record)
+        self._subscriber = Subscriber(
+            code, amqp_uri, self._handle_message, on_event=self._log_received_message
+        )
         self.refused: list[str] = []
 
     def start(self) -> None:
@@ -91,7 +97,7 @@ class Department:
         self._send(SignOrder.type, order, {"order_id": order["order_id"]})
 
     def complete(self, order: Order, receipt: Order) -> None:
-        """办结, naming the result that was handed in."""
+        """办结: complete an order, with the receipt of the result that was handed in."""
         result = {"result_id": receipt["result_id"], "result_sha256": receipt["sha256"]}
         self._send(CompleteOrder.type, order, {"order_id": order["order_id"]} | result)
 
@@ -113,16 +119,17 @@ class Department:
             self._send(Reconcile.type, {"order_id": str(uuid4()), "case_id": ""}, {})
 
     def _send(self, kind: str, order: Order, data: Order) -> None:
+        """Publish a message, and track it until it is answered."""
         sent = _PendingMessage(kind, order["order_id"], order["case_id"], data, time.monotonic())
         with self._lock:
             self._unanswered[self._subscriber.message_id_of(kind, sent.order_id, data)] = sent
         self._publish(sent)
 
     def _publish(self, sent: _PendingMessage) -> None:
-        self._write(sent, Outcome.INVOKE)
+        self._log_attempt(sent, Outcome.INVOKE)
         self._subscriber.publish(sent.kind, sent.order_id, sent.data)
 
-    def _record(self, event: dict[str, Any]) -> None:
+    def _log_received_message(self, event: dict[str, Any]) -> None:
         data = event["data"]
         self._received.write(
             ReceivedMessage(
@@ -139,7 +146,7 @@ class Department:
             )
         )
 
-    def _handle(self, kind: str, data: Order) -> None:
+    def _handle_message(self, kind: str, data: Order) -> None:
         if kind == OrderOffered.type:
             self._handle_order(data)
         elif kind in {ReplyAccepted.type, ReplyRefused.type}:
@@ -161,13 +168,13 @@ class Department:
             return
         took_s = round(time.monotonic() - sent.at, 4)
         code = "" if accepted else str(data["code"])
-        self._write(sent, Outcome.OK if accepted else Outcome.FAIL, took_s=took_s, code=code)
+        self._log_attempt(sent, Outcome.OK if accepted else Outcome.FAIL, took_s=took_s, code=code)
         if not accepted:
             self.refused.append(f"{_ACTIONS[sent.kind]}: {code}")
         elif sent.kind == SignOrder.type:
             self._on_signed(self._orders[sent.order_id])
 
-    def _write(self, sent: _PendingMessage, outcome: Outcome, **more: Any) -> None:
+    def _log_attempt(self, sent: _PendingMessage, outcome: Outcome, **more: Any) -> None:
         action = _ACTIONS[sent.kind]
         entry = Entry(
             at=time.time(),

@@ -31,9 +31,10 @@ Case = dict[str, Any]
 
 @dataclass(frozen=True)
 class Pace:
-    """The maximum of new reports a second and of open loops.
+    """The limits of the load.
 
-    `reconciles`: whether departments ask for orders that are overdue.
+    `per_s` is the maximum of new reports per second, and `alive` the maximum of open loops. If `reconciles`
+    is true, departments ask for orders that have not arrived in time.
     """
 
     per_s: float
@@ -61,7 +62,7 @@ class Tally:
 
 
 class Loops:
-    """Runs loops at a given pace until it is closed.
+    """Runs closed loops at a given pace until `close` is called.
 
     Every request is repeated under its idempotency key until the answer is definite.
     """
@@ -80,8 +81,8 @@ class Loops:
                 access.amqp_uri,
                 clients=self._clients,
                 received=self._received,
-                on_offered=self._offered,
-                on_signed=self._signed,
+                on_offered=self._on_order_offered,
+                on_signed=self._on_order_signed,
             )
             for code, access in participants.departments.items()
         }
@@ -116,9 +117,9 @@ class Loops:
         self._key_suffix = f"-{number}"
         for case in cases:
             if case["state"] == "checked":
-                self._tasks.put(lambda client, case=case: self._visit(client, case))  # type: ignore[misc]
+                self._tasks.put(lambda client, case=case: self._record_return_visit(client, case))  # type: ignore[misc]
             if case["state"] == "closed":
-                self._tasks.put(lambda client, case=case: self._archive(client, case))  # type: ignore[misc]
+                self._tasks.put(lambda client, case=case: self._archive_case(client, case))  # type: ignore[misc]
 
     def close(self) -> None:
         """Stop all people and departments."""
@@ -155,14 +156,14 @@ class Loops:
 
     def _make_threads(self) -> list[threading.Thread]:
         targets: list[tuple[Callable[..., None], tuple[str, ...]]] = [
-            *[(self._work, ())] * THREADS,
-            *((self._list, (grid,)) for grid in self._participants.workers),
+            *[(self._run_worker, ())] * THREADS,
+            *((self._poll_checks, (grid,)) for grid in self._participants.workers),
             (self._repeat_messages, ()),
             (self._start_loops, ()),
         ]
         return [threading.Thread(target=target, args=args, daemon=True) for target, args in targets]
 
-    def _client(self) -> closing[RecordingClient]:
+    def _new_client(self) -> closing[RecordingClient]:
         return closing(
             RecordingClient(
                 self._port,
@@ -185,16 +186,16 @@ class Loops:
             due = max(due, now - 1.0) + 1.0 / pace.per_s
             number = self.tally.reported
             self.tally.reported += 1
-            self._tasks.put(lambda client, number=number: self._report(client, number))  # type: ignore[misc]
+            self._tasks.put(lambda client, number=number: self._report_case(client, number))  # type: ignore[misc]
 
-    def _work(self) -> None:
-        with self._client() as client:
+    def _run_worker(self) -> None:
+        with self._new_client() as client:
             while not self._stopped.is_set():
                 self._active.wait()
                 with suppress(Empty):
-                    self._do(self._tasks.get(timeout=0.2), client)
+                    self._run_task(self._tasks.get(timeout=0.2), client)
 
-    def _do(self, task: Task, client: RecordingClient) -> None:
+    def _run_task(self, task: Task, client: RecordingClient) -> None:
         try:
             task(client)
         except RefusedError as error:
@@ -204,9 +205,9 @@ class Loops:
         except GivenUpError:
             return
 
-    def _list(self, grid: str) -> None:
+    def _poll_checks(self, grid: str) -> None:
         """Poll the list of cases that wait for a grid worker's check."""
-        with self._client() as client:
+        with self._new_client() as client:
             while not self._stopped.wait(LIST_EVERY_S):
                 self._active.wait()
                 with suppress(*_FAILED):
@@ -220,7 +221,7 @@ class Loops:
         for case in cases:
             if case["case_id"] not in self._seen:
                 self._seen.add(case["case_id"])
-                self._tasks.put(lambda client, case=case: self._check(client, case))  # type: ignore[misc]
+                self._tasks.put(lambda client, case=case: self._check_result(client, case))  # type: ignore[misc]
 
     def _repeat_messages(self) -> None:
         while not self._stopped.wait(REPEAT_EVERY_S):
@@ -228,7 +229,7 @@ class Loops:
                 for department in self._departments.values():
                     department.repeat_unanswered(reconciles=self._pace.reconciles)
 
-    def _report(self, client: RecordingClient, number: int) -> None:
+    def _report_case(self, client: RecordingClient, number: int) -> None:
         grid = list(self._participants.workers)[number % len(self._participants.workers)]
         category = list(CATEGORIES)[number // len(self._participants.workers) % len(CATEGORIES)]
         op = f"r{number:07}"
@@ -250,16 +251,16 @@ class Loops:
         self.tally.accepted[receipt["case_id"]] = time.monotonic()
         self._departments[CATEGORIES[category]].expect(receipt["case_id"])
 
-    def _offered(self, order: Case) -> None:
+    def _on_order_offered(self, order: Case) -> None:
         if (accepted_at := self.tally.accepted.get(order["case_id"])) is not None:
             self._on_delivery(accepted_at)
         department = self._departments[CATEGORIES[order["category"]]]
         self._tasks.put(lambda _tries: department.sign(order))
 
-    def _signed(self, order: Case) -> None:
-        self._tasks.put(lambda client: self._hand_in(client, order))
+    def _on_order_signed(self, order: Case) -> None:
+        self._tasks.put(lambda client: self._hand_in_result(client, order))
 
-    def _hand_in(self, client: RecordingClient, order: Case) -> None:
+    def _hand_in_result(self, client: RecordingClient, order: Case) -> None:
         code = CATEGORIES[order["category"]]
         access, order_id = self._participants.departments[code], order["order_id"]
         body = {
@@ -274,26 +275,28 @@ class Loops:
         receipt = client.post(request._replace(case_id=order["case_id"]))
         self._departments[code].complete(order, receipt)
 
-    def _check(self, client: RecordingClient, case: Case) -> None:
+    def _check_result(self, client: RecordingClient, case: Case) -> None:
         grid = case["grid"]
         who = (f"worker-{grid}", self._participants.workers[grid])
         body = {"evidence": [self._participants.photos_after[grid]]}
-        client.post(_step(case, "check", "checks", who, body))
-        self._tasks.put(lambda again: self._visit(again, case))
+        client.post(_step_request(case, "check", "checks", who, body))
+        self._tasks.put(lambda again: self._record_return_visit(again, case))
 
-    def _visit(self, client: RecordingClient, case: Case) -> None:
+    def _record_return_visit(self, client: RecordingClient, case: Case) -> None:
         community = case["community"]
         who = (f"clerk-{community}", self._participants.clerks[community])
-        client.post(_step(case, "visit", "visits/satisfied", who, _SATISFIED))
-        self._tasks.put(lambda again: self._archive(again, case))
+        client.post(_step_request(case, "visit", "visits/satisfied", who, _SATISFIED))
+        self._tasks.put(lambda again: self._archive_case(again, case))
 
-    def _archive(self, client: RecordingClient, case: Case) -> None:
-        client.post(_step(case, "archive", "archive", ("archivist", self._participants.archivist), {}))
+    def _archive_case(self, client: RecordingClient, case: Case) -> None:
+        client.post(
+            _step_request(case, "archive", "archive", ("archivist", self._participants.archivist), {})
+        )
         self.tally.archived[case["case_id"]] = time.monotonic()
 
 
-def _step(case: Case, action: str, path: str, who: tuple[str, str], body: Case) -> Request:
-    """Return the request for one step of a case; `who` is a name and a token."""
+def _step_request(case: Case, action: str, path: str, who: tuple[str, str], body: Case) -> Request:
+    """Return the request for one step of a case; `who` is the user's name and token."""
     case_id = case["case_id"]
     whole = f"/api/v1/cases/{case_id}/{path}"
     return Request(f"{action}-{case_id}", action, *who, whole, body, case_id)

@@ -1,4 +1,4 @@
-"""The participants of a fault run: people, each signed in with a photo, and four departments."""
+"""The participants of a fault run: signed-in users with their uploaded photos, and four departments."""
 
 from contextlib import closing
 from dataclasses import dataclass
@@ -28,7 +28,10 @@ class DepartmentAccess:
 
 @dataclass(frozen=True)
 class Participants:
-    """Tokens by grid or community, photos by grid, departments by code."""
+    """The credentials and photos of the simulated users and departments.
+
+    Grid workers' tokens and photos are keyed by grid, clerks' tokens by community, and departments by code.
+    """
 
     workers: dict[str, str]
     photos: dict[str, str]
@@ -51,11 +54,11 @@ def sign_in_participants(cell: Cell) -> Participants:
             clerks={code: _sign_in(client, f"clerk-{code}") for code in sorted(communities)},
             archivist=_sign_in(client, "archivist"),
             dispatcher=_sign_in(client, DISPATCHER),
-            departments={code: _department(client, cell, code) for code in CATEGORIES.values()},
+            departments={code: _department_access(client, cell, code) for code in CATEGORIES.values()},
         )
 
 
-def _department(client: Client, cell: Cell, code: str) -> DepartmentAccess:
+def _department_access(client: Client, cell: Cell, code: str) -> DepartmentAccess:
     found = settings(cell, code)
     token = found["QIAOTOU_TOKEN"]
     return DepartmentAccess(code, found["QIAOTOU_AMQP_URI"], token, _upload_photo(client, token))

@@ -35,7 +35,7 @@ class GivenUpError(Exception):
 
 
 class LongestWait:
-    """The longest wait for one answer, in seconds, and what it was for."""
+    """The longest wait for an answer, in seconds, with a description of the request."""
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
@@ -86,7 +86,7 @@ class RecordingClient:
         attempt, pause_s = 1, _FIRST_PAUSE_S
         while True:
             try:
-                return self._once(request, attempt)
+                return self._post_once(request, attempt)
             except (RefusedError, OSError, ValueError) as error:
                 if isinstance(error, RefusedError) and error.status not in _RETRIED:
                     raise
@@ -99,26 +99,28 @@ class RecordingClient:
         """Close the connection."""
         self._client.close()
 
-    def _once(self, request: Request, attempt: int) -> Answer:
-        self._write(request, Outcome.INVOKE, attempt)
+    def _post_once(self, request: Request, attempt: int) -> Answer:
+        self._write_entry(request, Outcome.INVOKE, attempt)
         began = time.monotonic()
         try:
             answer = self._client.post(request.path, request.body, token=request.token, key=request.op)
         except RefusedError as error:
             outcome = Outcome.UNKNOWN if error.status in _UNKNOWN else Outcome.FAIL
-            self._ended(request, outcome, attempt, began, status=error.status, code=error.code)
+            self._record_outcome(request, outcome, attempt, began, status=error.status, code=error.code)
             self._report_unexpected(error, request.action)
             raise
         except OSError as error:
-            self._ended(request, Outcome.UNKNOWN, attempt, began, code=type(error).__name__)
+            self._record_outcome(request, Outcome.UNKNOWN, attempt, began, code=type(error).__name__)
             raise
         except ValueError as error:
             status = self._client.status
-            self._ended(request, Outcome.UNKNOWN, attempt, began, status=status, code=type(error).__name__)
+            self._record_outcome(
+                request, Outcome.UNKNOWN, attempt, began, status=status, code=type(error).__name__
+            )
             self._report_unexpected(error, request.action)
             raise
         case_id = str(answer.get("case_id", ""))
-        self._ended(request, Outcome.OK, attempt, began, status=self._client.status, case_id=case_id)
+        self._record_outcome(request, Outcome.OK, attempt, began, status=self._client.status, case_id=case_id)
         return answer
 
     def _report_unexpected(self, error: RefusedError | ValueError, action: str) -> None:
@@ -127,12 +129,14 @@ class RecordingClient:
         if status not in _EXPECTED and (isinstance(error, ValueError) or status >= _SERVER_ERROR):
             self._on_unexpected(f"{action}: {status} {type(error).__name__}")
 
-    def _ended(self, request: Request, outcome: Outcome, attempt: int, began: float, **details: Any) -> None:
+    def _record_outcome(
+        self, request: Request, outcome: Outcome, attempt: int, began: float, **details: Any
+    ) -> None:
         took_s = time.monotonic() - began
         self._longest.record(took_s, f"{request.action}, {details.get('code') or details.get('status')}")
-        self._write(request, outcome, attempt, took_s=round(took_s, 4), **details)
+        self._write_entry(request, outcome, attempt, took_s=round(took_s, 4), **details)
 
-    def _write(self, request: Request, outcome: Outcome, attempt: int, **details: Any) -> None:
+    def _write_entry(self, request: Request, outcome: Outcome, attempt: int, **details: Any) -> None:
         case_id = details.pop("case_id", "") or request.case_id
         entry = Entry(
             at=time.time(),

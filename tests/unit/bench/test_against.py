@@ -39,7 +39,7 @@ def test_turns_alternate_and_each_is_compared_with_the_one_beside_it() -> None:
         "this": Runner("this", turns, [figures(20, 60), figures(40, 30), figures(30, 40)]),
         "other": Runner("other", turns, [figures(40, 30), figures(100, 10), figures(30, 40)]),
     }
-    found = against._compare(runners, 4, against.Plan(in_flight=(4,), pairs=3, loops=10))
+    found = against._compare_at_concurrency(runners, 4, against.Plan(in_flight=(4,), pairs=3, loops=10))
     assert turns == ["this", "other", "other", "this", "this", "other"]
     assert (found.cpu_ratio, found.speed_ratio) == (0.5, 2.0)
 

@@ -398,7 +398,7 @@ def test_a_refused_reconcile_raises_its_code(cell: FakeCell, monkeypatch: pytest
     department = a_department(cell)
     monkeypatch.setattr(
         department,
-        "_await",
+        "_wait_for_answer",
         lambda message, **_: subscriber.Answer(in_reply_to=message.id, order_id=None, code="x"),
     )
     caught: list[str] = []

@@ -382,7 +382,7 @@ def test_a_step_outside_a_handler_says_that_nobody_listens(cell: FakeCell) -> No
 
 def test_pauses_grow_up_to_a_limit(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(subscriber, "SHORTEST_PAUSE_S", 0.5)
-    pauses = subscriber._pauses()
+    pauses = subscriber._reconnect_pauses()
     first = [next(pauses) for _ in range(12)]
     assert 0.25 <= first[0] <= 0.5
     assert all(15.0 <= pause <= 30.0 for pause in first[7:])

@@ -32,7 +32,7 @@ def longest_of(frozen_until: dict[str, float], during: Any) -> float:
         time.sleep(ANSWER_S)
         dog._stopped.set()
 
-    dog._request = request  # type: ignore[method-assign]
+    dog._probe = request  # type: ignore[method-assign]
     dog._watch("notify")
     assert requests
     return dog.longest.seconds

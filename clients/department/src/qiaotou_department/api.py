@@ -34,13 +34,13 @@ class Api:
 
     def order(self, order_id: UUID) -> dict[str, Any]:
         """Return one of the department's orders. Raises: ApiProblem, ApiUnavailable."""
-        return self._json("GET", f"/department/orders/{order_id}")
+        return self._request_json("GET", f"/department/orders/{order_id}")
 
     def orders(self, *, state: str | None = None) -> Iterator[dict[str, Any]]:
         """Yield the department's orders, newest first. Raises: ApiProblem, ApiUnavailable."""
         query: dict[str, str] = {} if state is None else {"state": state}
         while True:
-            page = self._json("GET", "/department/orders", params=query)
+            page = self._request_json("GET", "/department/orders", params=query)
             yield from page["items"]
             if page.get("next_cursor") is None:
                 return
@@ -48,11 +48,11 @@ class Api:
 
     def answer(self, message_id: UUID) -> dict[str, Any]:
         """Return the system's answer to a message. Raises: ApiProblem, ApiUnavailable."""
-        return self._json("GET", f"/department/answers/{message_id}")
+        return self._request_json("GET", f"/department/answers/{message_id}")
 
     def upload(self, *, name: str, content: bytes, kind: str, key: UUID) -> UUID:
         """Upload a photo or a paper and return its id. Raises: ApiProblem, ApiUnavailable."""
-        stored = self._json(
+        stored = self._request_json(
             "POST",
             "/media",
             files={"file": (name, content)},
@@ -67,14 +67,14 @@ class Api:
 
     def hand_in(self, order_id: UUID, result: Mapping[str, object], *, key: UUID) -> Receipt:
         """Hand in a result, which changes no state. Raises: ApiProblem, ApiUnavailable."""
-        stored = self._json(
+        stored = self._request_json(
             "POST", f"/department/orders/{order_id}/results", json=result, headers=_idempotency_header(key)
         )
         return Receipt(id=UUID(stored["result_id"]), sha256=stored["sha256"])
 
     def hand_in_statement(self, order_id: UUID, statement: Mapping[str, object], *, key: UUID) -> Receipt:
         """Hand in a statement, which changes no state. Raises: ApiProblem, ApiUnavailable."""
-        stored = self._json(
+        stored = self._request_json(
             "POST",
             f"/department/orders/{order_id}/statements",
             json=statement,
@@ -89,11 +89,11 @@ class Api:
         Raises: ApiProblem, ApiUnavailable.
         """
         asked = {"category": category}
-        return self._json(
+        return self._request_json(
             "POST", "/department/sandbox/orders", json=asked, headers=_idempotency_header(uuid4())
         )
 
-    def _json(self, method: str, path: str, **parts: Any) -> dict[str, Any]:
+    def _request_json(self, method: str, path: str, **parts: Any) -> dict[str, Any]:
         answer = self._request(method, path, **parts)
         try:
             return dict(answer.json())
@@ -101,6 +101,7 @@ class Api:
             raise ApiUnavailable(f"{method} {path}: the answer is no JSON object") from error
 
     def _request(self, method: str, path: str, **parts: Any) -> requests.Response:
+        """Send a request, and retry after temporary errors. Raises: ApiProblem, ApiUnavailable."""
         reason = ""
         for pause_s in (*PAUSES_S, None):
             try:

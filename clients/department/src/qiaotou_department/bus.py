@@ -13,7 +13,7 @@ class Bus(Protocol):
         """Start consuming, one message at a time."""
 
     def next(self, timeout_s: float) -> Delivery | None:
-        """Return the next message, without waiting for held ones to be acknowledged."""
+        """Return the next message, even if earlier messages are still unacknowledged."""
 
     def publish(self, message: Message) -> None:
         """Publish a message and wait for the confirm."""
@@ -22,10 +22,10 @@ class Bus(Protocol):
         """Acknowledge a message."""
 
     def give_back(self, delivery: Delivery, *, requeue: bool) -> None:
-        """Return a message to the queue, or to the dead letters."""
+        """Reject a message: back into the queue with `requeue`, otherwise into the dead-letter queue."""
 
     def resume(self) -> None:
-        """Continue after a handler."""
+        """Tell the connection that a handler has returned and reading continues."""
 
     def close(self) -> None:
         """Close the connection."""

@@ -172,7 +172,7 @@ def suspend(
 @step
 def complete_part(**given: Any) -> None:
     """协办办结: hand in a result and complete a co-handler's part."""
-    _complete(steps.complete_part, "part_completed", **given)
+    _run_completion_step(steps.complete_part, "part_completed", **given)
 
 
 @main.command()
@@ -180,10 +180,10 @@ def complete_part(**given: Any) -> None:
 @step
 def complete(**given: Any) -> None:
     """办结: hand in the result and complete an order."""
-    _complete(steps.complete, "completed", **given)
+    _run_completion_step(steps.complete, "completed", **given)
 
 
-def _complete(
+def _run_completion_step(
     take: Callable[..., steps.Outcome],
     event: str,
     *,

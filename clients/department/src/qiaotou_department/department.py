@@ -56,7 +56,7 @@ class Department:
 
     @classmethod
     def from_env(cls) -> "Department":
-        """Create one from the environment variables `QIAOTOU_*`. Raises: BadSettings."""
+        """Create a department from the environment variables `QIAOTOU_*`. Raises: BadSettings."""
         return cls(Settings.from_env())
 
     def on_order(self, handler: Handler) -> Handler:
@@ -73,12 +73,15 @@ class Department:
         return handler
 
     def on_answer(self, listener: Callable[[Answer], None]) -> Callable[[Answer], None]:
-        """Register a function for answers that no step waits for."""
+        """Register a listener for answers that arrive while no step is waiting for them."""
         self._listener = listener
         return listener
 
     def on_restored(self, handler: RestoredHandler) -> RestoredHandler:
-        """Register a handler for a restore of the system; all open orders are sent again after it."""
+        """Register a handler that is called when the system has been restored from a backup.
+
+        All open orders are sent again after a restore.
+        """
         self._restored_handler = handler
         return handler
 
@@ -89,7 +92,7 @@ class Department:
         """
         code = self.settings.department
         offer = offer_of(self.api.order(order_id), department=code, correlation_id=str(uuid4()))
-        return self._order(offer)
+        return self._make_order(offer)
 
     def stop(self) -> None:
         """End `run` after the current order."""
@@ -100,15 +103,15 @@ class Department:
 
         With `reconcile`, all open orders are sent again first, including signed ones.
         """
-        pauses = _pauses()
+        pauses = _reconnect_pauses()
         if reconcile:
             self._reconciling.request()
         with stopped_by_signals(self.stop):
             while not self._stopping.is_set():
                 try:
-                    with self._connected() as bus:
+                    with self._open_connection() as bus:
                         bus.consume()
-                        pauses = _pauses()
+                        pauses = _reconnect_pauses()
                         self._serve(bus)
                 except LinkLost as error:
                     pause_s = next(pauses)
@@ -116,15 +119,18 @@ class Department:
                     self._stopping.wait(pause_s)
 
     def tell(self, message: Message) -> None:
-        """Publish one message without consuming the queue, so that no answer to another program is lost."""
+        """Publish a message without waiting for its answer.
+
+        The queue is not consumed, so answers meant for another program of the department stay there.
+        """
         with closing(self._connect(self.settings)) as bus:
             bus.publish(message)
 
     def reconcile(self) -> int | None:
-        """对账: have all open orders sent again; each names its current `state`.
+        """对账: have all open orders sent again, each with its current `state`.
 
-        Returns their number; outside of a handler None, because the answer goes to the queue's consumer.
-        Raises: Refused, NoAnswer, LinkLost, NotAllowed.
+        Returns the number of open orders. Outside a handler it returns None, because the answer goes to the
+        queue's consumer. Raises: Refused, NoAnswer, LinkLost, NotAllowed.
         """
         message = sender.reconcile(self.settings.department)
         if self._serving != threading.get_ident():
@@ -132,7 +138,7 @@ class Department:
             return None
         self._publish(message)
         # Only the queue's answer has the number.
-        answer = self._await(message, reached=lambda: False)
+        answer = self._wait_for_answer(message, reached=lambda: False)
         if answer.code is not None:
             raise Refused(answer.code)
         return answer.open_orders
@@ -143,15 +149,15 @@ class Department:
         Raises: NoAnswer, LinkLost, NotAllowed.
         """
         self._publish(message)
-        return self._lookup.answer(message.id) or self._await(message, reached=reached)
+        return self._lookup.answer(message.id) or self._wait_for_answer(message, reached=reached)
 
     def _publish(self, message: Message) -> None:
         if self._bus is None or self._serving != threading.get_ident():
             raise LinkLost("steps are taken inside a handler, while the department runs")
         self._bus.publish(message)
 
-    def _await(self, message: Message, *, reached: Callable[[], bool]) -> Answer:
-        """Read the queue up to an answer; orders that arrive before it are handled later."""
+    def _wait_for_answer(self, message: Message, *, reached: Callable[[], bool]) -> Answer:
+        """Read the queue until the answer arrives; orders that arrive meanwhile are handled later."""
         deadline = time.monotonic() + self.settings.answer_timeout_s
         check_at = time.monotonic() + CHECK_AFTER_S
         while (now := time.monotonic()) < deadline:
@@ -159,7 +165,7 @@ class Department:
             if answer is not None and answer.in_reply_to == message.id:
                 return answer
             if answer is not None:
-                self._pass_on(answer)
+                self._notify_answer_listener(answer)
             if now >= check_at:
                 check_at = now + CHECK_AFTER_S
                 if is_reached(reached):
@@ -169,6 +175,7 @@ class Department:
     # Messages.
 
     def _serve(self, bus: Bus) -> None:
+        """Receive and handle messages on one connection until `stop` is called."""
         while not self._stopping.is_set():
             if self._reconciling.is_due:
                 message = sender.reconcile(self.settings.department)
@@ -181,7 +188,7 @@ class Department:
                 self._handle(bus, *waiting)
 
     def _receive(self, bus: Bus) -> tuple[Delivery, Task] | None:
-        """Return the next order to handle, None if there was none in time."""
+        """Return the next order to handle; None if no order arrived in time."""
         if self._held.is_full:
             self._stopping.wait(POLL_S)
             return self._held.next(idle=True)
@@ -190,12 +197,13 @@ class Department:
             return self._held.next(idle=True)
         message = self._read(bus, delivery)
         if isinstance(message, Answer):
-            self._pass_on(message)
+            self._notify_answer_listener(message)
         if not isinstance(message, Task) or self._held.suspect((delivery, message)):
             return None
         return delivery, message
 
     def _next_answer(self, timeout_s: float) -> Answer | None:
+        """Read one message, and return it if it is an answer; hold an order or a change for later."""
         if self._bus is None:
             raise LinkLost("the department does not run")
         delivery = self._bus.next(timeout_s)
@@ -205,7 +213,7 @@ class Department:
         return message if isinstance(message, Answer) else None
 
     def _read(self, bus: Bus, delivery: Delivery) -> Incoming | None:
-        """Parse a message; if it has no handler, acknowledge it at once."""
+        """Parse a message, and acknowledge it at once if it needs no handler."""
         try:
             message = read(delivery.body)
             restored = self._epochs.check(message, delivery.body)
@@ -235,11 +243,12 @@ class Department:
         if self._restored_handler is not None:
             self._restored_handler(restored)
 
-    def _pass_on(self, answer: Answer) -> None:
+    def _notify_answer_listener(self, answer: Answer) -> None:
         if self._listener is not None and not self._lookup.is_known(answer):
             self._listener(answer)
 
     def _handle(self, bus: Bus, delivery: Delivery, task: Task) -> None:
+        """Call the handler of an order or a change, and acknowledge or retry the delivery."""
         try:
             self._call_handler(task)
         except (LinkLost, NotAllowed):
@@ -264,15 +273,15 @@ class Department:
             if self._change_handler is not None:
                 self._change_handler(task)
         elif self._handler is not None:
-            self._handler(self._order(task))
+            self._handler(self._make_order(task))
 
-    def _order(self, offer: Offer) -> Order:
+    def _make_order(self, offer: Offer) -> Order:
         return Order(offer, department=self.settings.department, api=self.api, voice=self)
 
     # The connection.
 
     @contextmanager
-    def _connected(self) -> Iterator[Bus]:
+    def _open_connection(self) -> Iterator[Bus]:
         with closing(self._connect(self.settings)) as bus:
             self._bus, self._serving = bus, threading.get_ident()
             try:
@@ -282,7 +291,7 @@ class Department:
                 self._held.clear()
 
 
-def _pauses() -> Iterator[float]:
+def _reconnect_pauses() -> Iterator[float]:
     """Yield growing random pauses, so that not all clients reconnect at the same time."""
     longest = SHORTEST_PAUSE_S
     while True:

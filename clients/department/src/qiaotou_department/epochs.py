@@ -1,4 +1,4 @@
-"""Detects a restore from a backup, by the restore message or by the epoch of other messages."""
+"""Detects a restore from a backup, by the restore message or by a higher epoch in any other message."""
 
 import json
 import logging
@@ -15,13 +15,13 @@ RestoredHandler = Callable[[Restored], None]
 
 
 class Epochs:
-    """The highest epoch received since the program started."""
+    """Tracks the highest epoch received since the program started. Each restore begins a new epoch."""
 
     def __init__(self) -> None:
         self._highest: int | None = None
 
     def check(self, message: Incoming | None, body: bytes) -> Restored | None:
-        """Return the restore if this message is the first of a new epoch.
+        """Return a `Restored` notice if this message is the first of a new epoch, otherwise None.
 
         Raises: MalformedMessage.
         """
@@ -40,7 +40,7 @@ class Epochs:
 
 
 def epoch_of(body: bytes) -> int:
-    """Return a message's epoch, by default the first. Raises: MalformedMessage."""
+    """Return a message's epoch; a message without one is in the first epoch. Raises: MalformedMessage."""
     try:
         return int(json.loads(body).get("epoch", FIRST_EPOCH))
     except (ValueError, TypeError, AttributeError, RecursionError) as error:

@@ -27,7 +27,7 @@ class LinkLost(DepartmentError):
 
 
 class NotAllowed(DepartmentError):
-    """The broker refused a wrong password, or another department's queue, key or name."""
+    """The broker denied access: a wrong password, or another department's queue, routing key or name."""
 
 
 class MalformedMessage(DepartmentError):

@@ -17,9 +17,10 @@ SHORTEST_PAUSE_S, LONGEST_PAUSE_S = 1.0, 300.0
 
 
 class Forwarder:
-    """Delivers one message after the other, in the queue's order, and acknowledges what was received.
+    """Forwards messages to the webhook in queue order, and acknowledges each once it is delivered.
 
-    While the receiver fails, the message is back in the queue and nobody consumes it, which operators see.
+    While the webhook fails, the message is back in the queue and the queue has no consumer, so operators can
+    see the outage.
     """
 
     def __init__(
@@ -45,29 +46,34 @@ class Forwarder:
                 log.warning("link lost: %s", error)
                 self._stopping.wait(SHORTEST_PAUSE_S)
             else:
-                self._send_again(failed)
+                self._retry_until_delivered(failed)
 
     def _forward(self, link: Link) -> bytes:
-        """Forward messages; return the first one that is not received."""
+        """Forward messages until a delivery fails; return the body of the failed message."""
         link.consume()
         while not self._stopping.is_set():
             delivery = link.next(POLL_S)
             if delivery is None:
                 continue
             # The broker delivers a message again that was received, but not acknowledged.
-            if delivery.body != self._received and not self._send(delivery.body):
+            if delivery.body != self._received and not self._try_to_send(delivery.body):
                 return delivery.body
             link.resume()
             link.ack(delivery)
         return b""
 
-    def _send_again(self, body: bytes) -> None:
-        """Send a message until it is received; taking it from the queue again would use up deliveries."""
+    def _retry_until_delivered(self, body: bytes) -> None:
+        """Resend a message until the webhook accepts it.
+
+        The message is not taken from the queue again, because each redelivery counts towards the broker's
+        limit.
+        """
         pause_s = SHORTEST_PAUSE_S
-        while body and not self._stopping.wait(pause_s) and not self._send(body):
+        while body and not self._stopping.wait(pause_s) and not self._try_to_send(body):
             pause_s = min(pause_s * 2, LONGEST_PAUSE_S)
 
-    def _send(self, body: bytes) -> bool:
+    def _try_to_send(self, body: bytes) -> bool:
+        """Send a message to the webhook, and return whether it was delivered."""
         try:
             self._webhook.send(body)
         except NotDelivered as error:

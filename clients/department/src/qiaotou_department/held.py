@@ -1,7 +1,7 @@
-"""Unacknowledged orders that a program holds while it handles another one.
+"""Unacknowledged orders that a program holds while it handles another order.
 
-The broker counts a delivery of each if the program crashes, and closes a channel on which one waits too long.
-So only a few are held, and only briefly.
+If the program crashes, the broker counts a delivery attempt for each held order. The broker also closes a
+channel on which a message stays unacknowledged too long. So only a few orders are held, and only briefly.
 """
 
 import time
@@ -20,7 +20,11 @@ REMEMBERED = 100
 
 
 class Held:
-    """Orders that were read ahead of an answer, are suspected of crashing the program, or have failed."""
+    """The unacknowledged orders that wait for their turn.
+
+    An order is held if it arrived while a step waited for an answer, if it is suspected of crashing the
+    program, or if its handler has failed.
+    """
 
     def __init__(self, most: int) -> None:
         self._most = most
@@ -46,7 +50,7 @@ class Held:
         return True
 
     def fail(self, delivery: Delivery, *, pause_s: float) -> None:
-        """Keep an order whose handler has failed until it is given back."""
+        """Hold an order whose handler has failed; after `pause_s` it is due to be requeued."""
         self._failed.append((time.monotonic() + pause_s, delivery))
 
     def next(self, *, idle: bool) -> Waiting | None:
@@ -58,14 +62,14 @@ class Held:
         return None
 
     def due(self) -> list[Delivery]:
-        """Return the failed orders whose pause is over."""
+        """Remove and return the failed orders whose retry pause is over."""
         now = time.monotonic()
         due = [delivery for at, delivery in self._failed if at <= now]
         self._failed = [(at, delivery) for at, delivery in self._failed if at > now]
         return due
 
     def finish(self, delivery: Delivery) -> None:
-        """Remember an order that is done: the broker may not receive the acknowledgement."""
+        """Remember a finished order, in case the acknowledgement is lost and the order is redelivered."""
         self._done.append(delivery.body)
 
     def is_done(self, delivery: Delivery) -> bool:
@@ -73,7 +77,7 @@ class Held:
         return delivery.body in self._done
 
     def clear(self) -> None:
-        """Forget everything that the broker delivers again on the next connection."""
+        """Forget the held orders; the broker redelivers them on the next connection."""
         self._ahead.clear()
         self._suspected.clear()
         self._failed.clear()

@@ -1,7 +1,7 @@
 """One connection to the broker, which consumes the department's queue and publishes to the replies exchange.
 
-It declares nothing. One thread uses the connection; a second one sends heartbeats while a handler works, so
-a lock protects the socket.
+No queue or exchange is declared. One thread uses the connection, and a second thread sends heartbeats while a
+handler works, so a lock protects the socket.
 """
 
 import contextlib
@@ -43,7 +43,10 @@ class Delivery:
 
 
 class Link:
-    """An open connection. Every method raises LinkLost if it breaks, NotAllowed if the broker refuses."""
+    """An open connection to the broker.
+
+    Every method raises LinkLost if the connection breaks, and NotAllowed if the broker denies access.
+    """
 
     def __init__(self, settings: Settings) -> None:
         self._settings = settings
@@ -57,27 +60,27 @@ class Link:
             self._connection = _connect(settings)
             self._channel = amqp.Channel(self._connection, auto_decode=False)
             self._channel.open()
-            self._channel.events["basic_return"].add(self._note_return)
+            self._channel.events["basic_return"].add(self._on_returned_message)
         self._active_at, self._frames = time.monotonic(), -1
-        threading.Thread(target=self._beat, name="heartbeat", daemon=True).start()
+        threading.Thread(target=self._send_heartbeats, name="heartbeat", daemon=True).start()
 
     def consume(self) -> None:
-        """Start consuming the queue, one message at a time: whatever is delivered counts as tried."""
-        with self._using():
+        """Start consuming with a prefetch of one, because the broker counts every delivery as an attempt."""
+        with self._locked():
             self._channel.basic_qos(0, 1, False)  # noqa: FBT003 amqp's signature
             # If the broker deletes the queue, py-amqp raises at the next read.
-            self._consumer = self._channel.basic_consume(self._settings.queue, callback=self._note_delivery)
+            self._consumer = self._channel.basic_consume(self._settings.queue, callback=self._on_delivery)
         self._unsettled = None
 
     def next(self, timeout_s: float) -> Delivery | None:
-        """Return the next message besides those that are held, None if there was none in time."""
+        """Return the next message, even if earlier ones are unacknowledged; None after the timeout."""
         if not self._arrived:
             if self._unsettled is not None:
                 # The consumer gets no more before this message is settled, so another one takes its place.
-                with self._using():
+                with self._locked():
                     self._channel.basic_cancel(self._consumer)
                 self.consume()
-            self._drain(timeout_s)
+            self._drain_events(timeout_s)
         return self._arrived.popleft() if self._arrived else None
 
     def publish(self, message: Message) -> None:
@@ -92,7 +95,7 @@ class Link:
             user_id=self._settings.user,
             application_headers={"ordering-key": message.ordering_key},
         )
-        with self._using():
+        with self._locked():
             self._channel.basic_publish_confirm(
                 outgoing,
                 exchange=REPLIES,
@@ -106,15 +109,15 @@ class Link:
 
     def ack(self, delivery: Delivery) -> None:
         """Acknowledge a message."""
-        with self._using():
+        with self._locked():
             self._channel.basic_ack(delivery.tag)
-        self._settle(delivery)
+        self._mark_settled(delivery)
 
     def give_back(self, delivery: Delivery, *, requeue: bool) -> None:
-        """Return a message to the queue, or to the dead letters."""
-        with self._using():
+        """Reject a message: back into the queue with `requeue`, otherwise into the dead-letter queue."""
+        with self._locked():
             self._channel.basic_reject(delivery.tag, requeue)
-        self._settle(delivery)
+        self._mark_settled(delivery)
 
     def close(self) -> None:
         """Close the connection; unacknowledged messages will be delivered again."""
@@ -123,33 +126,33 @@ class Link:
             self._connection.close()
         self._connection.collect()
 
-    def _settle(self, delivery: Delivery) -> None:
+    def _mark_settled(self, delivery: Delivery) -> None:
         if self._unsettled == delivery.tag:
             self._unsettled = None
 
     # Callbacks of py-amqp.
 
-    def _note_delivery(self, message: Any) -> None:
+    def _on_delivery(self, message: Any) -> None:
         headers = message.properties.get("application_headers") or {}
         attempts = max(int(headers.get(name, 0)) for name in COUNTS)
         self._arrived.append(Delivery(message.delivery_tag, bytes(message.body), attempts))
         self._unsettled = message.delivery_tag
 
-    def _note_return(self, error: Exception, *_: object) -> None:
+    def _on_returned_message(self, error: Exception, *_: object) -> None:
         self._returned.append(str(error))
 
     # Timeouts and heartbeats.
 
-    def _drain(self, timeout_s: float) -> None:
+    def _drain_events(self, timeout_s: float) -> None:
         try:
-            with self._using():
+            with self._locked():
                 self._connection.drain_events(timeout=timeout_s)
         except _TimedOut:
-            self._check_silence()
+            self._check_heartbeat_timeout()
         else:
             self._active_at = time.monotonic()
 
-    def _check_silence(self) -> None:
+    def _check_heartbeat_timeout(self) -> None:
         frames, now = self._connection.bytes_recv, time.monotonic()
         if frames != self._frames:
             self._frames, self._active_at = frames, now
@@ -157,16 +160,17 @@ class Link:
             raise LinkLost("the broker has been silent")
 
     def resume(self) -> None:
-        """Restart the measurement of silence after a handler, during which nothing was read."""
+        """Reset the heartbeat timeout after a handler, because nothing was read while the handler ran."""
         self._active_at = time.monotonic()
 
-    def _beat(self) -> None:
+    def _send_heartbeats(self) -> None:
         while not self._closed.wait(self._settings.heartbeat_s / 3):
             with contextlib.suppress(*BROKEN), self._lock:
                 self._connection.send_heartbeat()
 
     @contextlib.contextmanager
-    def _using(self) -> Iterator[None]:
+    def _locked(self) -> Iterator[None]:
+        """Lock the connection, and translate py-amqp's exceptions."""
         with self._lock, _translated_errors():
             yield
 

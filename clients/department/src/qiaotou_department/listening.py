@@ -19,7 +19,7 @@ PAPER_KINDS = frozenset({"S", "D"})  # services and disputes need a signed paper
 
 @dataclass(frozen=True, kw_only=True)
 class AutoResult:
-    """The result that `--auto` hands in for every order; without files it creates some."""
+    """The result that `--auto` hands in for every order. If it has no files, sample files are generated."""
 
     text: str
     photos: tuple[str, ...] = ()
@@ -61,7 +61,7 @@ class Listener:
         self._report("restored", **asdict(restored))
 
     def answer(self, answer: Answer) -> None:
-        """Print an answer to another program of the department."""
+        """Print an answer to a message that another program of the department sent."""
         facts = {"in_reply_to": answer.in_reply_to, "order_id": answer.order_id}
         if not answer.accepted:
             self._report("refused", **facts, code=answer.code)
@@ -84,6 +84,7 @@ class Listener:
             )
 
     def _count_down(self) -> None:
+        """Count one message, and stop the department once `count` messages have been printed."""
         if self._left is not None:
             self._left -= 1
             if self._left <= 0:

@@ -1,4 +1,4 @@
-"""Reads the answer to a message over HTTP, so that no order is taken from the queue to find it."""
+"""Reads the answer to a message over HTTP, so that no orders have to be consumed while waiting for it."""
 
 import logging
 import time
@@ -19,7 +19,10 @@ NOT_FOUND = 404
 
 
 class Lookup:
-    """The answers read over HTTP. A system of version 0.1 has them in the queue only."""
+    """Looks up the system's answers to messages over HTTP, and remembers which answers it has found.
+
+    A system of version 0.1 has no such endpoint, and sends answers only to the queue.
+    """
 
     def __init__(self, api: Api) -> None:
         self._api = api
@@ -27,7 +30,7 @@ class Lookup:
         self._known: deque[UUID] = deque(maxlen=REMEMBERED)
 
     def answer(self, message_id: UUID) -> Answer | None:
-        """Wait for the answer to a message; None if it has to be read from the queue."""
+        """Poll for the answer to a message; None means that the answer must be read from the queue."""
         end, pause_s = time.monotonic() + WITHIN_S, FIRST_PAUSE_S
         while self._is_possible and time.monotonic() < end:
             time.sleep(pause_s)
@@ -51,7 +54,7 @@ class Lookup:
 
 
 def is_reached(reached: Callable[[], bool]) -> bool:
-    """Check over HTTP whether a step was taken; if that fails too, the answer may still arrive."""
+    """Return whether a step was taken, according to the HTTP check `reached`; False if the check fails."""
     try:
         return reached()
     except (ApiProblem, ApiUnavailable) as error:

@@ -24,11 +24,12 @@ LEAD, CO_HANDLER = "lead", "co_handler"
 
 @dataclass(frozen=True, kw_only=True)
 class Offer:
-    """An order, without free text. `part` is lead 主办 or co_handler 协办.
+    """An order as it is offered in the queue, without free text.
 
-    `due_at` is the due time of the department's part, aware; `provisional` if it falls in a year without a
-    published calendar. A `designated` order 指定主办 cannot be returned. `again` counts earlier offers;
-    `state` may differ from `offered` after a reconcile.
+    `part` is the department's role: lead 主办 or co_handler 协办. `due_at` is the timezone-aware due time of
+    the department's part. `provisional` is true if the due time falls in a year without a published calendar.
+    A `designated` order 指定主办 cannot be returned. `again` is the number of earlier offers. After a
+    reconcile, `state` may differ from `offered`.
     """
 
     order_id: UUID
@@ -68,9 +69,10 @@ class Change:
 
 @dataclass(frozen=True, kw_only=True)
 class Answer:
-    """The system's answer to a message; `code` is None if it was accepted.
+    """The system's answer to a department's message.
 
-    `open_orders`: how many orders follow after a reconcile.
+    `code` is the refusal code, or None if the message was accepted. In the answer to a reconcile,
+    `open_orders` is the number of orders that follow.
     """
 
     in_reply_to: UUID
@@ -89,7 +91,8 @@ class Answer:
 class Restored:
     """The system was restored from a backup, and a new `epoch` began.
 
-    It has lost all messages after `known_until`, which is None if unknown. All open orders are sent again.
+    The system has lost all messages after the time `known_until`, which is None if unknown. All open orders
+    are sent again.
     """
 
     epoch: int
@@ -120,13 +123,13 @@ def read(body: bytes) -> Incoming | None:
 
 
 def offer_of(order: Mapping[str, Any], *, department: str, correlation_id: str) -> Offer:
-    """Convert an order that was read over HTTP."""
+    """Build an `Offer` from an order that was read over HTTP."""
     part = LEAD if order["department"] == department else CO_HANDLER
     return _parse_offer({**order, "part": part}, {"correlationid": correlation_id})
 
 
 def answer_of(found: Mapping[str, Any]) -> Answer | None:
-    """Convert an answer that was read over HTTP; None if there is none yet."""
+    """Build an `Answer` from an HTTP response; return None if the message has not been answered yet."""
     if found["state"] is None and found["code"] is None:
         return None
     return Answer(

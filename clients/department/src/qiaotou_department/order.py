@@ -1,4 +1,4 @@
-"""An order, as a department's handler gets it."""
+"""The `Order` object that a department's handler receives."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -45,7 +45,10 @@ class Photo:
 
 
 class Order:
-    """An order for this department. A step that is repeated with the same content has the same id."""
+    """An order for this department, with a method for each step.
+
+    Repeating a step is safe: the same content yields the same message id.
+    """
 
     def __init__(self, offer: Offer, *, department: str, api: Api, voice: Voice) -> None:
         self.offer = offer
@@ -116,7 +119,7 @@ class Order:
         """签收: accept the order. Raises: Refused, NoAnswer."""
         if order_state.signed({"state": self._state}):
             return
-        self._step(self._sender.sign(), reached=order_state.signed)
+        self._take_step(self._sender.sign(), reached=order_state.signed)
 
     def return_(self, *, reason: str, legal_basis: str, suggested: str | None = None) -> None:
         """退回: return an order that belongs to another department, before it is signed and once for a case.
@@ -125,18 +128,19 @@ class Order:
         department, whose code is `suggested`. Raises: Refused, NoAnswer, ApiProblem.
         """
         statement = statements.state(self._api, self.id, kind="return", text=reason, legal_basis=legal_basis)
-        self._step(self._sender.return_(statement, suggested=suggested), reached=order_state.returned)
+        self._take_step(self._sender.return_(statement, suggested=suggested), reached=order_state.returned)
 
     def ask_extension(self, *, days: int, reason: str, attempt: int = 1) -> None:
-        """申请延期 by so many days of the limit's own kind; the dispatcher decides, see `on_change`.
+        """申请延期: request `days` more days; the dispatcher decides, see `on_change`.
 
-        Once in a cycle, before it is due, never for an urgent order. `reason` has 1 to 5,000 characters.
-        Raises: Refused, NoAnswer, ApiProblem.
+        The days are working or calendar days, like those of the time limit. An extension can be requested
+        once per cycle, before the order is due, and never for an urgent order. `reason` has 1 to 5,000
+        characters. Raises: Refused, NoAnswer, ApiProblem.
         """
         statement = statements.state(self._api, self.id, kind="extension", text=reason)
         message = self._sender.ask_extension(statement, days=days, state=self._state, attempt=attempt)
         reached = order_state.extension_asked(days, due_at=self._due_at)
-        self._step(message, reached=reached, even_if_refused=False)
+        self._take_step(message, reached=reached, even_if_refused=False)
 
     def ask_suspension(self, *, reason: str, until: date, text: str | None = None, attempt: int = 1) -> None:
         """申请挂起: suspend the order until a day at the latest; the dispatcher decides, see `on_change`.
@@ -151,7 +155,7 @@ class Order:
         message = self._sender.ask_suspension(
             statement, reason=reason, until=until, state=self._state, attempt=attempt
         )
-        self._step(message, reached=order_state.suspension_asked(reason, until), even_if_refused=False)
+        self._take_step(message, reached=order_state.suspension_asked(reason, until), even_if_refused=False)
 
     def complete_part(
         self, *, text: str, photos: Files = (), papers: Files = (), contact: Contact | None = None
@@ -162,7 +166,7 @@ class Order:
         if done(found):
             return
         result = self._hand_in(text=text, photos=photos, papers=papers, contact=contact)
-        self._step(self._sender.complete_part(result, version=found["version"]), reached=done)
+        self._take_step(self._sender.complete_part(result, version=found["version"]), reached=done)
 
     def complete(
         self, *, text: str, photos: Files = (), papers: Files = (), contact: Contact | None = None
@@ -172,14 +176,17 @@ class Order:
         if order_state.completed(found):
             return
         result = self._hand_in(text=text, photos=photos, papers=papers, contact=contact)
-        self._step(self._sender.complete(result, version=found["version"]), reached=order_state.completed)
+        self._take_step(
+            self._sender.complete(result, version=found["version"]), reached=order_state.completed
+        )
 
     def _hand_in(self, *, text: str, photos: Files, papers: Files, contact: Contact | None) -> Receipt:
         return hand_in(
             self._api, self.id, text=text, photos=photos, papers=papers, contact=contact or Contact()
         )
 
-    def _step(self, message: Message, *, reached: Reached, even_if_refused: bool = True) -> None:
+    def _take_step(self, message: Message, *, reached: Reached, even_if_refused: bool = True) -> None:
+        """Send a step's message, and update the state from the answer. Raises: Refused, NoAnswer."""
         answer = self._voice.ask(message, reached=lambda: reached(self.details()))
         # After a repeated delivery, the step may be taken already, whatever the answer.
         if answer.code is not None and not (even_if_refused and reached(self.details())):

@@ -11,7 +11,7 @@ RECONCILED = "reconciled"  # the state in the answer to a reconcile
 
 
 def signed(order: View) -> bool:
-    """Return whether the order was signed, whatever came after."""
+    """Return whether the order has been signed, regardless of later steps."""
     return order["state"] in {"signed", "suspended", "completed"}
 
 
@@ -36,19 +36,19 @@ def part_done(department: str) -> Reached:
 
 
 def extension_asked(days: int, *, due_at: datetime | None) -> Reached:
-    """Return a function that tells whether this request is open, or `due_at` has been extended."""
+    """Return a predicate on an order: this extension request is pending, or `due_at` has been extended."""
 
     def reached(order: View) -> bool:
         is_extended = due_at is not None and due_of(order) not in (None, due_at)
-        return is_extended or _open_request(order) == ("extension", days, None, None)
+        return is_extended or _pending_request(order) == ("extension", days, None, None)
 
     return reached
 
 
 def suspension_asked(reason: str, until: date) -> Reached:
-    """Return a function that tells whether this request is open or has been granted."""
+    """Return a predicate on an order: this suspension request is pending or has been granted."""
     wanted = ("suspension", None, reason, until.isoformat())
-    return lambda order: order["state"] == "suspended" or _open_request(order) == wanted
+    return lambda order: order["state"] == "suspended" or _pending_request(order) == wanted
 
 
 def due_of(order: View) -> datetime | None:
@@ -57,6 +57,6 @@ def due_of(order: View) -> datetime | None:
     return None if due_at is None else datetime.fromisoformat(due_at)
 
 
-def _open_request(order: View) -> tuple[Any, ...]:
+def _pending_request(order: View) -> tuple[Any, ...]:
     request = order.get("asked") or {}
     return tuple(request.get(field) for field in ("kind", "days", "reason", "review_on"))

@@ -1,4 +1,4 @@
-"""对账 when a program starts: the system sends every open order again, so older offers need no handling."""
+"""对账 when a program starts: the system resends every open order, so older offers can be dropped."""
 
 import logging
 import time
@@ -14,8 +14,9 @@ AGAIN_AFTER_S = 60.0
 class Reconciling:
     """Tracks a reconcile request, and decides which offers are duplicates.
 
-    Before the answer, all offers are dropped except orders that were being handled when a program crashed:
-    only the old message has their delivery count. After the answer, the copies of those orders are dropped.
+    Until the request is answered, offers are dropped, because the system will resend them. The exception is
+    an order that was being handled when a program crashed: only the old message has its delivery count. For
+    such an order the old message is kept, and the resent copy is dropped.
     """
 
     def __init__(self) -> None:
@@ -25,7 +26,7 @@ class Reconciling:
         self._copies = 0
 
     def request(self) -> None:
-        """Have all open orders sent again, now."""
+        """Make a reconcile request due immediately."""
         self._due_at = time.monotonic()
 
     @property
@@ -34,12 +35,12 @@ class Reconciling:
         return self._due_at is not None and self._due_at <= time.monotonic()
 
     def ask(self, message_id: UUID) -> None:
-        """Record the id of the reconcile request."""
+        """Record the message id of the reconcile request that has just been sent."""
         self._due_at, self._asked = None, message_id
         self._kept.clear()
 
     def hear(self, answer: Answer) -> None:
-        """Record an answer; a refused request is retried later."""
+        """Record the answer to the reconcile request, ignoring other answers; retry later after a refusal."""
         if answer.in_reply_to != self._asked:
             return
         self._asked, self._copies = None, answer.open_orders or 0

@@ -15,7 +15,7 @@ Files = Iterable[str | PathLike[str]]
 
 @dataclass(frozen=True, kw_only=True)
 class Contact:
-    """When and how the reporter was informed of the result; `at` None is now."""
+    """When and how the reporter was informed of the result. If `at` is None, the current time is used."""
 
     channel: str = "phone"
     note: str = ""

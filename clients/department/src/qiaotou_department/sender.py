@@ -1,7 +1,7 @@
 """Builds the department's messages. A repeated message has the same id, and the system handles it once.
 
-A refusal is repeated as well. So the id depends on everything that makes a step a new one: its content, and
-the order's state or version.
+A repeat of a refused message is refused again. So the id depends on everything that distinguishes a new
+attempt: the step's content, and the order's state or version.
 """
 
 import json
@@ -38,32 +38,32 @@ class Sender:
 
     def return_(self, statement: Receipt, *, suggested: str | None) -> Message:
         """退回: return the order; `suggested` is the department that should have it."""
-        fields: Fields = {**_statement(statement), "suggested": suggested}
+        fields: Fields = {**_statement_fields(statement), "suggested": suggested}
         return self._message(RETURN, step=f"return:{statement.id}:{suggested or ''}", fields=fields)
 
     def ask_extension(self, statement: Receipt, *, days: int, state: str, attempt: int = 1) -> Message:
-        """申请延期 for an order in `state`."""
+        """申请延期: request an extension. `state` is the order's current state."""
         step = f"extension:{statement.id}:{days}:{state}:{attempt}"
-        return self._message(ASK_EXTENSION, step=step, fields={**_statement(statement), "days": days})
+        return self._message(ASK_EXTENSION, step=step, fields={**_statement_fields(statement), "days": days})
 
     def ask_suspension(
         self, statement: Receipt | None, *, reason: str, until: date, state: str, attempt: int = 1
     ) -> Message:
-        """申请挂起 until a day at the latest, for an order in `state`."""
-        stated = {} if statement is None else _statement(statement)
+        """申请挂起: request a suspension until the day `until`. `state` is the order's current state."""
+        stated = {} if statement is None else _statement_fields(statement)
         fields: Fields = {"reason": reason, "review_on": until.isoformat(), **stated}
         words = "" if statement is None else statement.id
         step = f"suspension:{words}:{reason}:{until.isoformat()}:{state}:{attempt}"
         return self._message(ASK_SUSPENSION, step=step, fields=fields)
 
     def complete_part(self, result: Receipt, *, version: int) -> Message:
-        """协办办结 of the order in `version`."""
+        """协办办结: complete a co-handler's part. `version` is the order's current version."""
         step = f"complete_part:{result.id}:{version}"
-        return self._message(COMPLETE_PART, step=step, fields=_result(result))
+        return self._message(COMPLETE_PART, step=step, fields=_result_fields(result))
 
     def complete(self, result: Receipt, *, version: int) -> Message:
-        """办结 of the order in `version`, which changes when a part is done."""
-        return self._message(COMPLETE, step=f"complete:{result.id}:{version}", fields=_result(result))
+        """办结: complete the order. `version` is its current version, which changes when a part is done."""
+        return self._message(COMPLETE, step=f"complete:{result.id}:{version}", fields=_result_fields(result))
 
     def _message(self, kind: str, *, step: str, fields: Fields) -> Message:
         return _message(
@@ -91,11 +91,11 @@ def reconcile(department: str) -> Message:
     )
 
 
-def _statement(statement: Receipt) -> Fields:
+def _statement_fields(statement: Receipt) -> Fields:
     return {"statement_id": str(statement.id), "statement_sha256": statement.sha256}
 
 
-def _result(result: Receipt) -> Fields:
+def _result_fields(result: Receipt) -> Fields:
     return {"result_id": str(result.id), "result_sha256": result.sha256}
 
 

@@ -10,10 +10,10 @@ from qiaotou_department.errors import BadSettings
 
 @dataclass(frozen=True, kw_only=True)
 class Settings:
-    """The department's code, its broker user's URI, the API's address and the token for it.
+    """A department's connection settings: its code, the broker URI, the API address and the API token.
 
-    `prefetch` is how many orders the program holds at most besides the one in hand, such as failed ones that
-    are tried again; `answer_timeout_s` is how long a step waits for its answer.
+    `prefetch` is the maximum number of unacknowledged orders held besides the order being handled, such as
+    failed orders that wait for a retry. `answer_timeout_s` is how long a step waits for its answer.
     """
 
     department: str

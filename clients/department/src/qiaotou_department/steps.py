@@ -23,7 +23,11 @@ POLL_S = 0.25
 
 @dataclass(frozen=True)
 class Outcome:
-    """The order after a step: whether the step is `taken`, and whether it was `already` taken before."""
+    """The outcome of a step, with the order's JSON afterwards.
+
+    `taken` is true if the order shows the step. `already` is true if the step had been taken before this
+    call.
+    """
 
     order: dict[str, Any]
     taken: bool
@@ -35,7 +39,7 @@ MakeMessage = Callable[[Sender, View], Message]
 
 def sign(department: Department, order_id: UUID, *, timeout_s: float) -> Outcome:
     """签收 one order. Raises: ApiProblem, ApiUnavailable, LinkLost, NotAllowed."""
-    return _take(
+    return _take_step(
         department,
         order_id,
         lambda sender, _: sender.sign(),
@@ -61,7 +65,7 @@ def return_(
         )
         return sender.return_(statement, suggested=suggested)
 
-    return _take(
+    return _take_step(
         department, order_id, make, reached_after=lambda _: order_state.returned, timeout_s=timeout_s
     )
 
@@ -78,7 +82,7 @@ def ask_extension(
     def reached_after(order: View) -> Reached:
         return order_state.extension_asked(days, due_at=order_state.due_of(order))
 
-    return _take(department, order_id, make, reached_after=reached_after, timeout_s=timeout_s)
+    return _take_step(department, order_id, make, reached_after=reached_after, timeout_s=timeout_s)
 
 
 def ask_suspension(
@@ -102,7 +106,7 @@ def ask_suspension(
         )
 
     reached = order_state.suspension_asked(reason, until)
-    return _take(department, order_id, make, reached_after=lambda _: reached, timeout_s=timeout_s)
+    return _take_step(department, order_id, make, reached_after=lambda _: reached, timeout_s=timeout_s)
 
 
 def complete_part(
@@ -122,7 +126,7 @@ def complete_part(
         return sender.complete_part(result, version=order["version"])
 
     reached = order_state.part_done(department.settings.department)
-    return _take(department, order_id, make, reached_after=lambda _: reached, timeout_s=timeout_s)
+    return _take_step(department, order_id, make, reached_after=lambda _: reached, timeout_s=timeout_s)
 
 
 def complete(
@@ -141,12 +145,12 @@ def complete(
         result = hand_in(department.api, order_id, text=text, photos=photos, papers=papers, contact=contact)
         return sender.complete(result, version=order["version"])
 
-    return _take(
+    return _take_step(
         department, order_id, make, reached_after=lambda _: order_state.completed, timeout_s=timeout_s
     )
 
 
-def _take(
+def _take_step(
     department: Department,
     order_id: UUID,
     make: MakeMessage,
@@ -159,7 +163,7 @@ def _take(
     reached = reached_after(order)
     if reached(order):
         return Outcome(order, taken=True, already=True)
-    department.tell(make(_sender(department, order), order))
+    department.tell(make(_make_sender(department, order), order))
     deadline = time.monotonic() + timeout_s
     while True:
         order = department.api.order(order_id)
@@ -169,7 +173,7 @@ def _take(
         time.sleep(POLL_S)
 
 
-def _sender(department: Department, order: dict[str, Any]) -> Sender:
+def _make_sender(department: Department, order: dict[str, Any]) -> Sender:
     return Sender(
         department=department.settings.department,
         order_id=UUID(order["order_id"]),

@@ -30,7 +30,7 @@ class Terminal:
         if self._as_json:
             click.echo(json.dumps({"event": event, **facts}, default=_to_text, ensure_ascii=False))
             return
-        click.echo(say(self.lang, event, **{**facts, **self._in_words(facts)}))
+        click.echo(say(self.lang, event, **{**facts, **self._localise_values(facts)}))
 
     def outcome(self, event: str, outcome: steps.Outcome) -> None:
         """Print the outcome of a step; exit with 1 if it was not taken."""
@@ -43,7 +43,7 @@ class Terminal:
         if not outcome.taken:
             sys.exit(NOT_TAKEN)
 
-    def _in_words(self, facts: dict[str, Any]) -> dict[str, str]:
+    def _localise_values(self, facts: dict[str, Any]) -> dict[str, str]:
         times = {
             name: _format_time(facts.get(name)) or missing[self.lang] for name, missing in NO_TIME.items()
         }

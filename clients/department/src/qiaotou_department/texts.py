@@ -130,7 +130,7 @@ def say(lang: str, key: str, **facts: object) -> str:
 
 
 def word(lang: str, fact: str, value: str) -> str:
-    """Return the name of a value; a refusal keeps its code beside the name."""
+    """Translate a value of the field `fact`; for a refusal code, the code follows in brackets."""
     known = WORDS[fact].get(value)
     if known is None:
         return value

@@ -28,10 +28,10 @@ class NotDelivered(DepartmentError):  # noqa: N818 - as in errors.py
 
 @dataclass(frozen=True, kw_only=True)
 class Webhook:
-    """Where the messages go. Raises: BadSettings.
+    """The HTTP endpoint that messages are forwarded to. Raises: BadSettings.
 
-    Outside of this machine the address has to be `https://`. Addresses in private networks are refused unless
-    `private` is set. The `secret` is `whsec_` and 24 to 64 random bytes in base64.
+    Unless the endpoint is on this machine, its address has to be `https://`. Addresses in private networks
+    are refused unless `private` is set. The `secret` is `whsec_` and 24 to 64 random bytes in base64.
     """
 
     url: str
@@ -48,7 +48,7 @@ class Webhook:
             raise BadSettings(f"QIAOTOU_WEBHOOK_SECRET needs {SHORTEST_SECRET_BYTES} bytes or more")
 
     def send(self, body: bytes) -> None:
-        """Deliver a message; a repeated one has the same `webhook-id`. Raises: NotDelivered."""
+        """Deliver a message; a repeated message has the same `webhook-id`. Raises: NotDelivered."""
         parts = urlsplit(self.url)
         host = parts.hostname or ""
         identifier, now = str(json.loads(body)["id"]), int(time.time())

@@ -1,4 +1,4 @@
-"""Parses a vote's bundle strictly, so that it has only one meaning."""
+"""Parses a vote's bundle strictly, rejecting JSON that parsers could read differently."""
 
 import json
 from collections.abc import Iterable
@@ -32,7 +32,7 @@ def hashes_of(leaves: Iterable[object]) -> list[bytes]:
 
 
 class Bundle:
-    """A bundle and its signed head, which is everything except the two lists of leaves."""
+    """A vote's published bundle. Its signed head is everything except the leaves of roll and ballots."""
 
     def __init__(self, content: Object) -> None:
         self.content = content

@@ -20,7 +20,7 @@ DISPUTES, PETITIONS = "06", "07"
 
 @dataclass(kw_only=True)
 class Case:
-    """The facts of one case at the cut-off that figures depend on."""
+    """The state of one case at the cut-off, reduced to the facts that the figures need."""
 
     case_id: str
     number: str
@@ -48,17 +48,17 @@ class Case:
 
     @property
     def valid(self) -> bool:
-        """Whether it belongs to a cohort."""
+        """Whether the case counts in the figures, i.e. its state is not in `INVALID`."""
         return self.state not in INVALID
 
     @property
     def closed(self) -> bool:
-        """Whether it has been closed."""
+        """Whether the case has been closed."""
         return self.state in CLOSED
 
     @property
     def count(self) -> str:
-        """The kind of count that it belongs to."""
+        """The group that the case is counted in: headline, others, spot, dispute or petition."""
         group = (self.category or "")[:2]
         if self.begun_by == "settle_on_spot":
             return "spot"
@@ -67,7 +67,11 @@ class Case:
         return "headline" if self.role == "grid_worker" else "others"
 
     def fell_due(self, cut_off: datetime) -> bool:
-        """Whether its answer was accepted, or its due time has passed and it is not suspended."""
+        """Return whether the case counts as due at the cut-off.
+
+        A closed case is due if it was answered. An open case is due if its due time has passed and it is not
+        suspended.
+        """
         if self.closed:
             return self.answered
         return self.due_at is not None and self.due_at < cut_off and self.state != "suspended"
@@ -78,7 +82,7 @@ class Case:
         return self.closed and self.answered and self.answered_in_time
 
     def take(self, entry: Object) -> None:
-        """Apply the next entry of its timeline."""
+        """Apply the next entry of the case's timeline."""
         self.state = entry["state"]
         if entry["late"]:
             return
@@ -94,19 +98,19 @@ class Case:
         self.reworked |= step in REWORKS
         self.unreachable |= step == "record_unreachable"
         if step == "work_order.completed":
-            self._answered(moment(facts["answered_at"]), moment_or_none(facts["contacted_at"]))
+            self._record_answer(moment(facts["answered_at"]), moment_or_none(facts["contacted_at"]))
         if step in VISITS:
-            self._visited(step, facts)
+            self._record_return_visit(step, facts)
 
-    def _answered(self, at: datetime, contacted_at: datetime | None) -> None:
+    def _record_answer(self, at: datetime, contacted_at: datetime | None) -> None:
         self.answered = True
-        self.answered_in_time = self._in_time(at)
-        self.contacted_in_time = self._in_time(contacted_at)
+        self.answered_in_time = self._is_in_time(at)
+        self.contacted_in_time = self._is_in_time(contacted_at)
 
-    def _in_time(self, at: datetime | None) -> bool:
+    def _is_in_time(self, at: datetime | None) -> bool:
         return at is not None and (self.due_at is None or at <= self.due_at)
 
-    def _visited(self, step: str, facts: Object) -> None:
+    def _record_return_visit(self, step: str, facts: Object) -> None:
         self.visits += 1
         if step == "record_satisfied":
             self.resolved += facts["resolved"] is True
@@ -114,7 +118,7 @@ class Case:
 
 
 def moment(text: str) -> datetime:
-    """Return a published time. Raises: ValueError."""
+    """Parse a published timestamp. Raises: ValueError."""
     at = datetime.fromisoformat(text)
     if at.tzinfo is None:
         raise ValueError(f"a time without a zone: {text}")
@@ -122,20 +126,20 @@ def moment(text: str) -> datetime:
 
 
 def moment_or_none(text: str | None) -> datetime | None:
-    """Return a published time, or None if it is missing."""
+    """Parse a published timestamp; return None if it is missing."""
     return None if text is None else moment(text)
 
 
 def read_cases(entries: Iterable[Object]) -> Iterator[Case]:
-    """Yield every case of the entries, which are ordered by number and position.
+    """Yield the cases rebuilt from entries that are sorted by case number and position.
 
-    What is out of order, missing or contradicts itself is noted in `faults`.
+    Misordered, missing or contradictory entries are recorded in each case's `faults`.
     """
     seen: set[str] = set()
     before = ""
     for (number, case_id), group in groupby(entries, key=itemgetter("number", "case_id")):
         life = list(group)
-        case = _case(life)
+        case = _rebuild_case(life)
         if case_id in seen or number <= before:
             case.faults.append("its entries do not stand where they belong")
         seen.add(case_id)
@@ -143,7 +147,7 @@ def read_cases(entries: Iterable[Object]) -> Iterator[Case]:
         yield case
 
 
-def _case(life: list[Object]) -> Case:
+def _rebuild_case(life: list[Object]) -> Case:
     first = life[0]
     facts = first["facts"]
     case = Case(

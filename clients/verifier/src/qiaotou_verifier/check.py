@@ -42,7 +42,7 @@ class Report(NamedTuple):
 
     @property
     def holds(self) -> bool:
-        """Whether everything agrees."""
+        """Whether all checks have passed."""
         return not self.findings
 
 
@@ -53,7 +53,7 @@ def verify(folder: Path, *, key: str | None = None) -> Report:
     """
     publication = Publication(folder)
     cases = list(read_cases(publication.lines("events.jsonl")))
-    terms = _terms(publication)
+    terms = _read_terms(publication)
     found = figures(cases, terms)
     findings = [
         *_check_signatures(publication, key),
@@ -72,12 +72,12 @@ def verify(folder: Path, *, key: str | None = None) -> Report:
         log_size=len(publication.lines("log.jsonl")),
         epoch=int(publication.manifest.get("epoch", FIRST_EPOCH)),
         totals={name: ratio for (scope, _, name), ratio in found.items() if scope == "district"},
-        communities=_by_community(found),
+        communities=_figures_by_community(found),
         ranks=list(rankings(found, terms)),
     )
 
 
-def _by_community(found: dict[Key, Ratio]) -> dict[str, dict[str, Ratio]]:
+def _figures_by_community(found: dict[Key, Ratio]) -> dict[str, dict[str, Ratio]]:
     communities: dict[str, dict[str, Ratio]] = {}
     for (scope, group, name), ratio in found.items():
         if scope == "community":
@@ -85,7 +85,7 @@ def _by_community(found: dict[Key, Ratio]) -> dict[str, dict[str, Ratio]]:
     return communities
 
 
-def _terms(publication: Publication) -> Terms:
+def _read_terms(publication: Publication) -> Terms:
     manifest = publication.manifest
     return Terms(
         cut_off=moment(manifest["cut_off"]),
@@ -184,7 +184,7 @@ def _start_of_day(text: str) -> datetime:
 
 
 def shown(findings: list[Finding]) -> Iterator[str]:
-    """Yield the findings as lines, with a limit for each check."""
+    """Yield the findings as lines of text, with a limited number of lines per check."""
     for check, number in Counter(each.check for each in findings).items():
         named = [each.text for each in findings if each.check == check][:_MOST_NAMED]
         yield from (f"{check}: {text}" for text in named)

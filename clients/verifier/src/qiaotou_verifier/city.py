@@ -27,9 +27,9 @@ class City(NamedTuple):
 
 
 def add_up(folders: Sequence[Path], *, keys: Collection[str] = ()) -> City:
-    """Verify each publication and add up its figures; `keys` (hex) are those that the districts made known.
+    """Verify each publication, and add up the figures. `keys` are the districts' published keys, in hex.
 
-    Raises: Unreadable, also if two folders are of the same cell or of different periods.
+    Raises: Unreadable, also if two folders come from the same cell or cover different periods.
     """
     manifests = {str(folder): read_object(folder, "manifest.json") for folder in folders}
     period = _common_period(manifests)
@@ -41,7 +41,7 @@ def add_up(folders: Sequence[Path], *, keys: Collection[str] = ()) -> City:
     return City(
         period=period,
         districts=districts,
-        totals=_sums(list(districts.values())),
+        totals=_sum_figures(list(districts.values())),
         findings={name: report.findings for name, report in reports.items()},
     )
 
@@ -59,7 +59,7 @@ def _common_period(manifests: Mapping[str, Object]) -> Mapping[str, str]:
     return {field: manifests[first][field] for field in _SAME}
 
 
-def _sums(districts: Sequence[Mapping[str, Ratio]]) -> dict[str, Ratio]:
+def _sum_figures(districts: Sequence[Mapping[str, Ratio]]) -> dict[str, Ratio]:
     return {
         name: Ratio(
             sum(figures[name].numerator for figures in districts),

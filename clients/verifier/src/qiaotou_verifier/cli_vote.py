@@ -64,7 +64,7 @@ def vote(
 
 
 def _digest_of(given: str) -> str:
-    """Return the digest of an earlier bundle's file, or the digest itself. Raises: Unreadable."""
+    """Return the digest of an earlier bundle, given as a file or as a digest. Raises: Unreadable."""
     path = Path(given)
     return read(path).digest if path.is_file() else given.strip()
 

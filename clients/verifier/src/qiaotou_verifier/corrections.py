@@ -40,7 +40,7 @@ def faults(bundle: Bundle) -> Iterator[Fault]:
 
 
 def facts(bundle: Bundle) -> Fault:
-    """Return what was corrected, when and by whose decision."""
+    """Return the report text that says what was corrected, when, and by whose decision."""
     found = corrections_of(bundle)
     if not found:
         return fault("never_corrected")

@@ -8,7 +8,7 @@ REPRESENTING = ("interested", "public")
 
 
 class Redrawn(NamedTuple):
-    """The published result of a draw, and the repeated one."""
+    """The published result of a draw, and the result of repeating the draw."""
 
     seed: str
     panel: list[str]

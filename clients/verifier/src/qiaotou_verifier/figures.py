@@ -28,7 +28,7 @@ class Ratio(NamedTuple):
 
 
 class Terms(NamedTuple):
-    """Parameters of the figures; `grids`: their number by community, and in the whole district."""
+    """The parameters for computing the figures. `community_of` maps each grid to its community."""
 
     cut_off: datetime
     working_days: int
@@ -37,7 +37,7 @@ class Terms(NamedTuple):
 
 
 class Rank(NamedTuple):
-    """A community's rank by one rate; None and `few` if it has too few cases."""
+    """A community's rank by one rate. With too few cases, `rank` is None and `few` is true."""
 
     figure: str
     community: str
@@ -63,11 +63,14 @@ def figures(cases: Iterable[Case], terms: Terms) -> dict[Key, Ratio]:
     return {
         (scope, group, name): ratio
         for (scope, group), members in groups.items()
-        for name, ratio in _figures_of(members, terms, grids=_grids(scope, group, terms)).items()
+        for name, ratio in _compute_group_figures(
+            members, terms, grids=_count_grids(scope, group, terms)
+        ).items()
     }
 
 
 def _groups_of(case: Case) -> Iterator[tuple[str, str]]:
+    """Yield each (scope, group) in whose figures a case is counted."""
     yield "district", "*"
     yield "community", case.community
     yield "grid", case.grid
@@ -77,7 +80,7 @@ def _groups_of(case: Case) -> Iterator[tuple[str, str]]:
         yield "category", case.category
 
 
-def _grids(scope: str, group: str, terms: Terms) -> int:
+def _count_grids(scope: str, group: str, terms: Terms) -> int:
     if scope == "grid":
         return 1
     if scope == "community":
@@ -85,7 +88,7 @@ def _grids(scope: str, group: str, terms: Terms) -> int:
     return len(terms.community_of)
 
 
-def _figures_of(members: list[Case], terms: Terms, *, grids: int) -> dict[str, Ratio]:
+def _compute_group_figures(members: list[Case], terms: Terms, *, grids: int) -> dict[str, Ratio]:
     of = {name: [case for case in members if case.count == name] for name in COUNTS}
     headline, spot = of["headline"], of["spot"]
     common = [*headline, *of["others"]]

@@ -39,7 +39,7 @@ class Publication:
         if self.manifest.get("format") != FORMAT:
             raise Unreadable(f"manifest.json: this is no {FORMAT}")
         self.head = read_object(folder, HEAD)
-        self._lines = {name: list(self._read(name)) for name in LISTS}
+        self._lines = {name: list(self._read_json_lines(name)) for name in LISTS}
 
     def lines(self, name: str) -> list[Object]:
         """Return a file's objects in the order of its lines."""
@@ -66,7 +66,7 @@ class Publication:
         said = {name: self.head.get(name) for name in ("district", "root", "size", "time")}
         return _has_valid_signature(said, self.head.get("signature"), self.manifest.get("key"), _HEAD_MARK)
 
-    def _read(self, name: str) -> Iterator[Object]:
+    def _read_json_lines(self, name: str) -> Iterator[Object]:
         try:
             with (self.folder / name).open(encoding="utf-8") as file:
                 for number, line in enumerate(file, 1):

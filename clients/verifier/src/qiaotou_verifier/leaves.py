@@ -16,14 +16,17 @@ OPEN = SECRET | {"area_hundredths_m2", "entitlement_id"}
 
 
 class Fault(NamedTuple):
-    """A fault as the name of a text and its values."""
+    """A message of the report: the key of a text in `texts`, and the values of its placeholders.
+
+    Confirmed facts use this class too.
+    """
 
     name: str
     values: dict[str, Any]
 
 
 class Choosing(NamedTuple):
-    """The constraints on a ballot: its options, their maximum number, and the fields of its leaf."""
+    """The constraints on a ballot: the valid options, how many may be chosen, and the fields of a leaf."""
 
     options: frozenset[str]
     most: int
@@ -31,7 +34,7 @@ class Choosing(NamedTuple):
 
 
 def fault(name: str, /, **values: Any) -> Fault:
-    """Return a fault."""
+    """Return a `Fault` with this text key and these placeholder values."""
     return Fault(name, values)
 
 
@@ -106,7 +109,7 @@ def _is_valid_ballot_leaf(leaf: Object) -> bool:
 
 
 def _is_valid_choice(choice: list[str], choosing: Choosing) -> bool:
-    """Return whether a choice is allowed; an empty one stands for an invalid paper ballot."""
+    """Return whether a choice is allowed; an empty choice stands for an invalid paper ballot."""
     return len(set(choice)) == len(choice) <= choosing.most and choosing.options.issuperset(choice)
 
 

@@ -10,7 +10,7 @@ _FIELDS = ("rule", "counts")
 
 
 class Answer(NamedTuple):
-    """The answer to a line, numbered from 1, or the reason why there is none."""
+    """The result for one input line (numbered from 1), or the error that prevented a result."""
 
     line: int
     answer: Object | None
@@ -21,7 +21,7 @@ def answers(lines: Iterable[bytes]) -> Iterator[Answer]:
     """Answer every line of JSON `{"rule": ..., "counts": {...}}` in order; empty lines are skipped."""
     for number, line in enumerate(lines, 1):
         if line.strip():
-            yield _answer(number, line)
+            yield _answer_line(number, line)
 
 
 def table() -> Iterator[Object]:
@@ -29,13 +29,13 @@ def table() -> Iterator[Object]:
     for code, rule in TABLE.items():
         yield {
             "rule": code,
-            "demand": _texts(rule.may_ask),
-            "valid_if": _texts(rule.take_part),
-            "passes_if": _texts(rule.agree),
+            "demand": _inequality_texts(rule.may_ask),
+            "valid_if": _inequality_texts(rule.take_part),
+            "passes_if": _inequality_texts(rule.agree),
         }
 
 
-def _answer(number: int, line: bytes) -> Answer:
+def _answer_line(number: int, line: bytes) -> Answer:
     try:
         query = json.loads(line.decode("utf-8-sig"), object_pairs_hook=_reject_duplicate_keys)
         return Answer(number, _evaluate(query))
@@ -58,5 +58,5 @@ def _reject_duplicate_keys(pairs: list[tuple[str, object]]) -> Object:
     return found
 
 
-def _texts(shares: Iterable[Share]) -> list[str]:
+def _inequality_texts(shares: Iterable[Share]) -> list[str]:
     return [share.text for share in shares]

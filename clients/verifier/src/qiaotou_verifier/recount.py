@@ -13,21 +13,21 @@ YES_NO = ["yes", "no", "abstain"]
 
 
 def totals_of(ballots: Iterable[Object], options: Sequence[str]) -> Object:
-    """Return the number and the area of all ballots, of those for each option, and of invalid ones."""
+    """Return the head count and floor area of all ballots, of each option, and of invalid ballots."""
     whole, invalid = _zero_total(), _zero_total()
     by_option = {option: _zero_total() for option in options}
     for ballot in ballots:
         area = ballot.get("area_hundredths_m2", 0)
-        _add(whole, area)
+        _add_ballot(whole, area)
         for option in ballot["choice"]:
-            _add(by_option[option], area)
+            _add_ballot(by_option[option], area)
         if not ballot["choice"]:
-            _add(invalid, area)
+            _add_ballot(invalid, area)
     return {"all": whole, "options": by_option, "invalid": invalid}
 
 
 def counts_of(roll: Object, totals: Object) -> dict[str, int]:
-    """Return the counts that the rule uses; `y` only for a question."""
+    """Return the counts that rules compare; the yes counts are present only for a yes/no question."""
     everyone, yes = totals["all"], totals["options"].get(YES)
     found = {
         "n": roll["count"],
@@ -78,6 +78,6 @@ def _zero_total() -> Object:
     return {"heads": 0, "area_hundredths_m2": 0}
 
 
-def _add(total: Object, area: int) -> None:
+def _add_ballot(total: Object, area: int) -> None:
     total["heads"] += 1
     total["area_hundredths_m2"] += area

@@ -45,19 +45,21 @@ class Share(NamedTuple):
             "inequality": self.text,
             "left": part * self.fraction.denominator,
             "right": whole * self.fraction.numerator,
-            "holds": whole != 0 and self._reached_by(Fraction(part, whole)),
+            "holds": whole != 0 and self._is_satisfied_by(Fraction(part, whole)),
         }
 
-    def _reached_by(self, share: Fraction) -> bool:
+    def _is_satisfied_by(self, share: Fraction) -> bool:
         if share == self.fraction:
             return self.sign != ">"
         return (share < self.fraction) == (self.sign == "<=")
 
 
 class Rule(NamedTuple):
-    """One rule: who may demand a decision (one share is enough), and how many must take part and agree.
+    """A rule of decision: the thresholds for demanding a decision, for turnout and for approval.
 
-    `days`: notice, roll, objection, ruling, publication; `mandates` one elector may hold.
+    Any one share in `may_ask` is enough to demand a decision. `take_part` is the required turnout, and
+    `agree` the required approval. `days` has the periods for notice, roll, objection, ruling and publication.
+    `mandates` is the number of mandates that one elector may hold.
     """
 
     may_ask: tuple[Share, ...]
@@ -161,7 +163,7 @@ NAMES = {name for pair in _PARTS for name in pair}
 
 
 def known(code: object) -> Rule:
-    """Return the rule of a code. Raises: Unjudgeable."""
+    """Return the rule with this code. Raises: Unjudgeable for an unknown code."""
     rule = TABLE.get(code) if isinstance(code, str) else None
     if rule is None:
         raise Unjudgeable(f"there is no rule {code!r}")
@@ -171,20 +173,21 @@ def known(code: object) -> Rule:
 def what_if(code: object, counts: object) -> Object:
     """Apply a rule to counts: to the demand, the outcome or both, depending on the given counts.
 
-    Without any count of yes it says only whether enough take part. Raises: Unjudgeable.
+    Without a count of yes votes, the outcome says only whether the turnout is sufficient. Raises:
+    Unjudgeable.
     """
     rule, given = known(code), _validate_counts(counts)
-    asking, deciding = _names(rule.may_ask), _names((*rule.take_part, *rule.agree))
+    asking, deciding = _count_names(rule.may_ask), _count_names((*rule.take_part, *rule.agree))
     superfluous = sorted(given.keys() - asking - deciding)
     if superfluous:
         raise Unjudgeable(f"counts: {code} does not compare {', '.join(superfluous)}")
     wanted, judged = given.keys() & (asking - deciding), given.keys() & (deciding - asking)
     if not wanted and not judged:
         raise Unjudgeable(f"counts: {code} compares {', '.join(sorted(asking | deciding))}")
-    counted = given.keys() & (_names(rule.agree) - _names(rule.take_part))
+    counted = given.keys() & (_count_names(rule.agree) - _count_names(rule.take_part))
     return {
         "rule": code,
-        "demand": _demand(rule, given) if wanted else None,
+        "demand": _evaluate_demand(rule, given) if wanted else None,
         "outcome": decide(code, given, counted=bool(counted)) if judged else None,
     }
 
@@ -192,12 +195,12 @@ def what_if(code: object, counts: object) -> Object:
 def decide(code: object, counts: Mapping[str, int], *, counted: bool = True) -> Object:
     """Return whether a decision is valid, whether it has passed, and by which inequality.
 
-    `counted` false: who agrees is not known yet, and `passed` is None. Raises: Unjudgeable.
+    If `counted` is false, the yes votes are not known yet, and `passed` is None. Raises: Unjudgeable.
     """
     rule, given = known(code), _validate_counts(counts)
     present = _evaluate_shares(rule.take_part, given)
     agreed = _evaluate_shares(rule.agree, given) if counted else []
-    short, against = _failing(present), _failing(agreed)
+    short, against = _failed_inequalities(present), _failed_inequalities(agreed)
     if short:
         return {
             "valid": False,
@@ -251,24 +254,25 @@ def _as_data(shares: Iterable[Share]) -> list[Object]:
     ]
 
 
-def _demand(rule: Rule, given: Mapping[str, int]) -> Object:
+def _evaluate_demand(rule: Rule, given: Mapping[str, int]) -> Object:
     ways = _evaluate_shares([share for share in rule.may_ask if share.part in given] or rule.may_ask, given)
     met = [way for way in ways if way["holds"]]
     return {"met": bool(met), "decided_by": _format_inequalities(met or ways), "inequalities": ways}
 
 
 def _evaluate_shares(shares: Iterable[Share], counts: Mapping[str, int]) -> list[Object]:
-    missing = sorted(_names(shares) - counts.keys())
+    missing = sorted(_count_names(shares) - counts.keys())
     if missing:
         raise Unjudgeable(f"counts: {', '.join(missing)} missing")
     return [share.weighed(counts) for share in shares]
 
 
-def _failing(weighed: list[Object]) -> list[Object]:
+def _failed_inequalities(weighed: list[Object]) -> list[Object]:
     return [each for each in weighed if not each["holds"]]
 
 
-def _names(shares: Iterable[Share]) -> set[str]:
+def _count_names(shares: Iterable[Share]) -> set[str]:
+    """Return the names of the counts that these shares compare."""
     return {name for share in shares for name in (share.part, share.whole)}
 
 

@@ -173,14 +173,14 @@ def line(lang: str, check: str, said: str) -> str:
 
 
 def say(lang: str, name: str, /, **values: object) -> str:
-    """Return one text."""
+    """Return the text with this key in the given language, with its placeholders filled in."""
     zh, en = TEXTS[name]
     if lang != "zh":
         return en.format(**values)
-    return zh.format(**{key: _in_chinese(key, value) for key, value in values.items()})
+    return zh.format(**{key: _translate_value(key, value) for key, value in values.items()})
 
 
-def _in_chinese(placeholder: str, value: object) -> object:
+def _translate_value(placeholder: str, value: object) -> object:
     words = WORDS.get(placeholder)
     if words is None:
         return value

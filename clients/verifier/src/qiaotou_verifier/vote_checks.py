@@ -14,7 +14,7 @@ _FIELDS = {"open": leaves.OPEN, "secret": leaves.SECRET}
 
 
 class Check(NamedTuple):
-    """A check with its name, a function for its faults, and one for the confirmed facts."""
+    """A named check: one function finds faults, and another describes what the check has confirmed."""
 
     name: str
     faults: Callable[[Bundle], Iterable[Fault]]
@@ -34,7 +34,7 @@ def _check_vote(bundle: Bundle) -> Iterator[Fault]:
     vote, rule, roll = (bundle.content[name] for name in ("vote", "rule", "roll"))
     if vote["mode"] not in _FIELDS:
         yield fault("mode", mode=vote["mode"])
-    if not _options_fit(vote, electing=_is_election(bundle)):
+    if not _are_options_valid(vote, electing=_is_election(bundle)):
         yield fault("options")
     if moment(vote["opened_at"]) > moment(vote["closed_at"]):
         yield fault("times")
@@ -42,7 +42,7 @@ def _check_vote(bundle: Bundle) -> Iterator[Fault]:
         yield fault("electorate", kind=roll["kind"])
 
 
-def _options_fit(vote: Object, *, electing: bool) -> bool:
+def _are_options_valid(vote: Object, *, electing: bool) -> bool:
     options, seats = vote["options"], vote["seats"]
     standing = [each["code"] for each in vote["candidates"]]
     if electing:
@@ -57,7 +57,7 @@ def _options_fit(vote: Object, *, electing: bool) -> bool:
 
 
 def _is_election(bundle: Bundle) -> bool:
-    """Whether the rule is one for elections."""
+    """Return whether the bundle's rule is a rule for elections."""
     return rules.known(bundle.content["rule"]["code"]).subject in _ELECTING
 
 
@@ -97,7 +97,7 @@ def _check_roll(bundle: Bundle) -> Iterator[Fault]:
     if all(each.name != "leaf_form" for each in wrong):
         area = sum(leaf["area_hundredths_m2"] for leaf in entries)
         yield from _check_equal("area", roll["area_hundredths_m2"], area)
-    yield from _check_equal("root", roll["root"], _root(hashes_of(entries)))
+    yield from _check_equal("root", roll["root"], _merkle_root_hex(hashes_of(entries)))
 
 
 def _roll_facts(bundle: Bundle) -> Fault:
@@ -119,11 +119,11 @@ def _check_ballots(bundle: Bundle) -> Iterator[Fault]:
     if vote["mode"] == "open" and all(each.name != "leaf_form" for each in wrong):
         yield from leaves.entitlement_faults(bundle.ballots, content["roll"]["leaves"])
     yield from _check_equal("count", content["ballots_count"], len(bundle.ballots))
-    yield from _check_equal("root", content["ballots_root"], _root(bundle.receipts))
+    yield from _check_equal("root", content["ballots_root"], _merkle_root_hex(bundle.receipts))
 
 
 def _check_participant_count(content: Object) -> Iterator[Fault]:
-    """Check that ballots and quarantined entitlements are all participants, and no more than the roll has."""
+    """Check that ballots plus quarantined entitlements equal the participants, and fit within the roll."""
     given, apart = content["ballots_count"], content["quarantined"]
     participated, count = content["participated"], content["roll"]["count"]
     if min(given, apart) < 0 or not given + apart == participated <= count:
@@ -152,7 +152,7 @@ def _check_tally(bundle: Bundle) -> Iterator[Fault]:
 
 
 def _check_sums(content: Object, said: Object) -> Iterator[Fault]:
-    """Without ballots, check that the totals of the options add up to the total of all."""
+    """For a bundle without ballots, check that the options' totals add up to the overall total."""
     yield from _check_equal("count", content["ballots_count"], said["all"]["heads"])
     if content["vote"]["seats"] > 1:
         return
@@ -200,7 +200,7 @@ def _check_equal(text: str, said: object, found: object, /, **values: object) ->
         yield fault(text, said=_format_value(said), found=_format_value(found), **values)
 
 
-def _root(hashes: list[bytes]) -> str:
+def _merkle_root_hex(hashes: list[bytes]) -> str:
     return merkle.root_of(hashes).hex()
 
 

@@ -25,7 +25,7 @@ class State(StrEnum):
 
 
 class Line(NamedTuple):
-    """One check with its faults or its confirmed facts."""
+    """One line of the report: a check, its result, and its faults or confirmed facts."""
 
     check: str
     state: State
@@ -33,17 +33,19 @@ class Line(NamedTuple):
 
 
 class Kept(NamedTuple):
-    """A voter's receipt (hex), and the ballot's leaf if the client has kept it."""
+    """A receipt (hex) that a voter has saved, with the ballot's leaf if the client saved that too."""
 
     receipt: str
     leaf: Object | None = None
 
 
 class Asked(NamedTuple):
-    """Values to compare with: the district's key (hex), those on the notice board, receipts.
+    """The values from outside the bundle that the user wants it checked against.
 
-    `printed` is by name: `root` of the ballots, `digest` of the whole, `roll_root`, `rule_hash`.
-    `earlier` has the digests of bundles that were published before this one.
+    `key` is the district's public key in hex. `printed` has the values on the notice board as (name, value)
+    pairs; the names are `root` (of the ballots), `digest` (of the bundle), `roll_root` and `rule_hash`.
+    `receipts` are voters' receipts. `earlier` has the digests of bundles that were published before this
+    bundle.
     """
 
     key: str | None = None
