@@ -34,7 +34,10 @@ class Standing(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Appointment(msgspec.Struct, frozen=True, kw_only=True):
-    """Roles at one place for a period. Both days are inclusive; a missing one leaves that end open."""
+    """Roles at one place for a period.
+
+    The first and the last day are both included. If either is missing, the period is open at that end.
+    """
 
     roles: Annotated[tuple[Role, ...], limited(minItems=1, maxItems=len(Role))]
     community: Code | None = None
@@ -44,15 +47,18 @@ class Appointment(msgspec.Struct, frozen=True, kw_only=True):
     last_day: Annotated[date | None, described("The last day on which it counts.")] = None
 
     def counts_on(self, day: date) -> bool:
-        """Return whether it is in force on a day."""
+        """Return whether the appointment is in force on a day."""
         return (self.first_day is None or self.first_day <= day) and not self.is_over(day)
 
     def is_over(self, day: date) -> bool:
-        """Return whether its last day was before `day`."""
+        """Return whether the appointment ended before `day`."""
         return self.last_day is not None and self.last_day < day
 
     def fits(self, other: Standing) -> bool:
-        """Return whether it is compatible with a standing: any place that both name is the same."""
+        """Return whether the appointment can be held together with the roles and place in `other`.
+
+        Community, grid and department must each be equal wherever both sides name one.
+        """
         return all(
             mine is None or theirs is None or mine == theirs
             for mine, theirs in (
@@ -64,10 +70,12 @@ class Appointment(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def standing_on(appointments: Iterable[Appointment], day: date) -> Standing:
-    """Return the effective roles and place on a day: the first appointment in force plus compatible ones.
+    """Return an account's effective roles and place on a day.
 
-    An account works at one place at a time; one that is appointed at several switches by putting that
-    appointment first. Only grid workers cover every grid to which they are appointed.
+    They come from the first appointment in force, plus the appointments that are compatible with it.
+
+    An account works at one place at a time. An account with appointments at several places switches between
+    them by changing their order. Only grid workers cover every grid to which they are appointed.
     """
     standing = Standing()
     for each in appointments:

@@ -29,20 +29,20 @@ Messages = Sequence[type[Payload]]
 
 def build() -> Document:
     """Return the whole document."""
-    messages = _by_type((*ALL, *department.TO_DEPARTMENT, *department.FROM_DEPARTMENT))
+    messages = _sort_by_type((*ALL, *department.TO_DEPARTMENT, *department.FROM_DEPARTMENT))
     return {
         "asyncapi": "3.0.0",
-        "info": _info(),
+        "info": _info_object(),
         "defaultContentType": CONTENT_TYPE,
-        "servers": {"cell": _server()},
+        "servers": {"cell": _server_object()},
         "channels": dict(
             [*_stream_channels(), *_inbox_channels(), *_live_channels(), *_department_channels()]
         ),
         "operations": dict([*_stream_operations(), *_inbox_operations(), *_department_operations()]),
         "components": {
-            "messages": {message.type: _message(message) for message in messages},
-            "messageTraits": {"cloudevent": _trait()},
-            "schemas": _schemas(messages),
+            "messages": {message.type: _message_object(message) for message in messages},
+            "messageTraits": {"cloudevent": _cloudevent_trait()},
+            "schemas": _component_schemas(messages),
         },
     }
 
@@ -52,11 +52,11 @@ def render() -> str:
     return msgspec.json.format(msgspec.json.encode(build(), order="deterministic"), indent=2).decode() + "\n"
 
 
-def _by_type(messages: Iterable[type[Payload]]) -> Messages:
+def _sort_by_type(messages: Iterable[type[Payload]]) -> Messages:
     return sorted(messages, key=lambda message: message.type)
 
 
-def _info() -> Document:
+def _info_object() -> Document:
     return {
         "title": "Qiaotou, the bus of a cell",
         "version": "1.0.0",
@@ -71,7 +71,7 @@ def _info() -> Document:
     }
 
 
-def _server() -> Document:
+def _server_object() -> Document:
     return {
         "host": "{host}",
         "protocol": "amqp",
@@ -84,7 +84,7 @@ def _server() -> Document:
 # Messages.
 
 
-def _message(message: type[Payload]) -> Document:
+def _message_object(message: type[Payload]) -> Document:
     return {
         "name": message.type,
         "title": message.__name__,
@@ -92,15 +92,15 @@ def _message(message: type[Payload]) -> Document:
         "traits": [{"$ref": "#/components/messageTraits/cloudevent"}],
         "payload": {
             "allOf": [
-                _schema("CloudEvent"),
-                {"properties": {"type": {"const": message.type}, "data": _schema(message.__name__)}},
+                _schema_ref("CloudEvent"),
+                {"properties": {"type": {"const": message.type}, "data": _schema_ref(message.__name__)}},
             ]
         },
         "bindings": {"amqp": {"messageType": message.type, "bindingVersion": BINDING_VERSION}},
     }
 
 
-def _trait() -> Document:
+def _cloudevent_trait() -> Document:
     return {
         "contentType": CONTENT_TYPE,
         "correlationId": {"location": "$message.payload#/correlationid"},
@@ -117,22 +117,22 @@ def _trait() -> Document:
     }
 
 
-def _schema(name: str) -> Document:
+def _schema_ref(name: str) -> Document:
     return {"$ref": f"#/components/schemas/{name}"}
 
 
-def _schemas(messages: Messages) -> Document:
+def _component_schemas(messages: Messages) -> Document:
     structs: list[type[Any]] = [CloudEvent, *messages]
     _, schemas = msgspec.json.schema_components(structs, ref_template="#/components/schemas/{name}")
     for struct in structs:
-        _mark_times(struct, schemas[struct.__name__])
+        _add_date_time_formats(struct, schemas[struct.__name__])
     for schema in schemas.values():
         schema["description"] = cleandoc(schema.get("description", ""))
     return schemas
 
 
-def _mark_times(struct: type[Any], schema: Document) -> None:
-    """Add the format of points in time, which msgspec leaves out."""
+def _add_date_time_formats(struct: type[Any], schema: Document) -> None:
+    """Add the `format` of each timestamp field to a schema, because msgspec leaves it out."""
     for field, annotation in get_type_hints(struct).items():
         if annotation is datetime:
             schema["properties"][field]["format"] = "date-time"
@@ -148,12 +148,12 @@ def streams() -> dict[str, Messages]:
     # A subscription to a part of a stream is no stream of its own.
     prefixes -= {each for each in prefixes for other in prefixes if each.startswith(f"{other}.")}
     return {
-        prefix: _by_type(message for message in ALL if message.type.startswith(f"{prefix}."))
+        prefix: _sort_by_type(message for message in ALL if message.type.startswith(f"{prefix}."))
         for prefix in sorted(prefixes)
     }
 
 
-def _channel(address: str, messages: Messages, *, binding: Document, **more: object) -> Document:
+def _channel_object(address: str, messages: Messages, *, binding: Document, **more: object) -> Document:
     return {
         "address": address,
         "messages": {message.type: {"$ref": f"#/components/messages/{message.type}"} for message in messages},
@@ -162,12 +162,12 @@ def _channel(address: str, messages: Messages, *, binding: Document, **more: obj
     }
 
 
-def _exchange(name: str) -> Document:
+def _exchange_binding(name: str) -> Document:
     exchange = {"name": name, "type": "topic", "durable": True, "autoDelete": False}
     return {"is": "routingKey", "exchange": exchange}
 
 
-def _queue(name: str) -> Document:
+def _queue_binding(name: str) -> Document:
     return {"is": "queue", "queue": {"name": name, "durable": True, "exclusive": False, "autoDelete": False}}
 
 
@@ -176,19 +176,19 @@ def _stream_channels() -> Iterable[tuple[str, Document]]:
         names = [message.type.removeprefix(f"{prefix}.") for message in messages]
         yield (
             f"events.{prefix}",
-            _channel(
+            _channel_object(
                 f"{prefix}.{{event}}",
                 messages,
-                binding=_exchange(naming.EVENTS_EXCHANGE),
+                binding=_exchange_binding(naming.EVENTS_EXCHANGE),
                 title=f"Events {prefix}",
                 parameters={"event": {"description": "Name and version of the event.", "enum": names}},
             ),
         )
 
 
-def _subscribed(patterns: Iterable[str]) -> Messages:
+def _messages_matching(patterns: Iterable[str]) -> Messages:
     prefixes = [pattern.removesuffix(".#") for pattern in patterns]
-    return _by_type(
+    return _sort_by_type(
         message for prefix in prefixes for message in ALL if message.type.startswith(f"{prefix}.")
     )
 
@@ -199,10 +199,10 @@ def _inbox_channels() -> Iterable[tuple[str, Document]]:
         queue = f"{service}.inbox.{{partition}}"
         yield (
             f"{service}.inbox",
-            _channel(
+            _channel_object(
                 queue,
-                _subscribed(patterns),
-                binding=_queue(queue),
+                _messages_matching(patterns),
+                binding=_queue_binding(queue),
                 title=f"Inbox of {service}",
                 description="Quorum queues. The ordering key selects the partition: a case stays in order.",
                 parameters={"partition": {"description": "Number of the partition.", "enum": partitions}},
@@ -211,8 +211,11 @@ def _inbox_channels() -> Iterable[tuple[str, Document]]:
 
 
 def _live_channels() -> Iterable[tuple[str, Document]]:
-    queue, messages = naming.LIVE_QUEUE, _subscribed(topology.LIVE_STREAMS)
-    yield "live", _channel(queue, messages, binding=_queue(queue), title="What open pages are told of")
+    queue, messages = naming.LIVE_QUEUE, _messages_matching(topology.LIVE_STREAMS)
+    yield (
+        "live",
+        _channel_object(queue, messages, binding=_queue_binding(queue), title="What open pages are told of"),
+    )
 
 
 def _department_channels() -> Iterable[tuple[str, Document]]:
@@ -221,29 +224,34 @@ def _department_channels() -> Iterable[tuple[str, Document]]:
     to, back = department.TO_DEPARTMENT, department.FROM_DEPARTMENT
     yield (
         "departments",
-        _channel("{department}", to, binding=_exchange(naming.DEPARTMENTS_EXCHANGE), parameters=code),
+        _channel_object(
+            "{department}", to, binding=_exchange_binding(naming.DEPARTMENTS_EXCHANGE), parameters=code
+        ),
     )
     yield (
         "department.queue",
-        _channel(
+        _channel_object(
             queue,
             to,
-            binding=_queue(queue),
+            binding=_queue_binding(queue),
             parameters=code,
             description="Do not declare it: that is not allowed. Acknowledge a message after handling it.",
         ),
     )
-    yield "replies", _channel("{department}", back, binding=_exchange(topology.REPLIES), parameters=code)
+    yield (
+        "replies",
+        _channel_object("{department}", back, binding=_exchange_binding(topology.REPLIES), parameters=code),
+    )
     yield (
         "dispatch.replies",
-        _channel(replies, back, binding=_queue(replies), parameters=code),
+        _channel_object(replies, back, binding=_queue_binding(replies), parameters=code),
     )
 
 
 # Operations.
 
 
-def _operation(action: str, channel: str, messages: Messages, summary: str) -> Document:
+def _operation_object(action: str, channel: str, messages: Messages, summary: str) -> Document:
     sending: Document = {"deliveryMode": 2, "mandatory": True}
     receiving: Document = {"ack": True}
     return {
@@ -261,7 +269,7 @@ def _stream_operations() -> Iterable[tuple[str, Document]]:
     for prefix, messages in streams().items():
         source = prefix.partition(".")[0]
         summary = f"{source} publishes events through its outbox."
-        yield f"{source}.tells.{prefix}", _operation("send", f"events.{prefix}", messages, summary)
+        yield f"{source}.tells.{prefix}", _operation_object("send", f"events.{prefix}", messages, summary)
 
 
 def _inbox_operations() -> Iterable[tuple[str, Document]]:
@@ -271,15 +279,18 @@ def _inbox_operations() -> Iterable[tuple[str, Document]]:
         )
         yield (
             f"{service}.follows",
-            _operation("receive", f"{service}.inbox", _subscribed(patterns), summary),
+            _operation_object("receive", f"{service}.inbox", _messages_matching(patterns), summary),
         )
     summary = "live tells open pages what has changed, and ends the streams of accounts that have changed."
-    yield "live.follows", _operation("receive", "live", _subscribed(topology.LIVE_STREAMS), summary)
+    yield (
+        "live.follows",
+        _operation_object("receive", "live", _messages_matching(topology.LIVE_STREAMS), summary),
+    )
 
 
 def _department_operations() -> Iterable[tuple[str, Document]]:
     to, back = department.TO_DEPARTMENT, department.FROM_DEPARTMENT
-    signed = _operation(
+    signed = _operation_object(
         "send",
         "replies",
         back,
@@ -288,7 +299,7 @@ def _department_operations() -> Iterable[tuple[str, Document]]:
     signed["bindings"]["amqp"]["userId"] = topology.department_user(DEPARTMENT_EXAMPLE)
     yield (
         "dispatch.offers",
-        _operation(
+        _operation_object(
             "send",
             "departments",
             to,
@@ -297,12 +308,16 @@ def _department_operations() -> Iterable[tuple[str, Document]]:
     )
     yield (
         "department.takes",
-        _operation("receive", "department.queue", to, "A department consumes orders, decisions and answers."),
+        _operation_object(
+            "receive", "department.queue", to, "A department consumes orders, decisions and answers."
+        ),
     )
     yield "department.replies", signed
     yield (
         "dispatch.takes",
-        _operation("receive", "dispatch.replies", back, "dispatch consumes the messages of departments."),
+        _operation_object(
+            "receive", "dispatch.replies", back, "dispatch consumes the messages of departments."
+        ),
     )
 
 

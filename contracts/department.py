@@ -22,7 +22,7 @@ class Part(StrEnum):
 
 
 class Change(StrEnum):
-    """A change of an order that the department did not make."""
+    """A change to an order that was not made by the department itself."""
 
     RECALLED = "recalled"  # 已收回
     EXTENDED = "extended"  # 准予延期
@@ -34,11 +34,11 @@ class Change(StrEnum):
 
 
 class OrderOffered(msgspec.Struct, frozen=True, kw_only=True):
-    """An order for this department. Details are read over HTTP at `/department/orders/{order_id}`.
+    """An order for this department. Fetch its details over HTTP from `/department/orders/{order_id}`.
 
-    `due_at` is the due time of this department. `again` is the number of earlier deliveries. `state` can be
-    other than `offered` if the department asked for its open orders again. A `designated` order cannot be
-    returned.
+    `due_at` is this department's due time. `again` is the number of earlier deliveries. `state` can be other
+    than `offered` if the department asked for its open orders again. If `designated` is true, the order
+    cannot be returned.
     """
 
     type: ClassVar[str] = "department.order.offered.v1"
@@ -117,9 +117,10 @@ class SignOrder(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
 
 
 class ReturnOrder(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """退回: not this department's task. The reason is a statement, handed in over HTTP.
+    """退回: return an order that is not this department's task.
 
-    It is named by its id and SHA-256 (hex).
+    The reason is a statement that was submitted over HTTP. The message refers to the statement by its id and
+    SHA-256 (hex).
     """
 
     type: ClassVar[str] = "department.order.return.v1"
@@ -130,7 +131,10 @@ class ReturnOrder(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fiel
 
 
 class AskExtension(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """申请延期 by `days`, working days if the limit is in working days; the reason is a statement."""
+    """申请延期: request an extension by `days`, giving the reason in a statement.
+
+    The days are working days if the order's limit is in working days.
+    """
 
     type: ClassVar[str] = "department.order.ask_extension.v1"
     order_id: UUID
@@ -140,9 +144,9 @@ class AskExtension(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
 
 
 class AskSuspension(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """申请挂起, for a reason of the closed list, until `review_on` at the latest.
+    """申请挂起: request that the clock stop, until `review_on` at the latest.
 
-    A statement can explain the reason.
+    The reason must be one of the listed reasons. A statement can explain it.
     """
 
     type: ClassVar[str] = "department.order.ask_suspension.v1"

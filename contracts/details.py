@@ -278,15 +278,17 @@ def detail_of(code: str, sentence: str, fields: Mapping[str, Field], *, chinese:
         return rows
     own = SENTENCES.get(sentence, "") if chinese else sentence
     return own or (
-        _faults(fields, chinese) if code == "invalid" else _sentence_from_fields(code, fields, chinese)
+        _describe_invalid_fields(fields, chinese)
+        if code == "invalid"
+        else _sentence_from_fields(code, fields, chinese)
     )
 
 
 def _sentence_from_fields(code: str, fields: Mapping[str, Field], language: int) -> str:
     known = {name: VALUES[said][language] if said in VALUES else said for name, said in fields.items()}
-    known |= _rounded(fields)
-    known |= _moments(fields, language)
-    known |= _steps(fields, language)
+    known |= _round_to_display_units(fields)
+    known |= _format_times(fields, language)
+    known |= _format_steps(fields, language)
     if language and isinstance(item := known.get("item"), str):
         known["item"] = _ROW.sub(r"第\1行", item)
     for of, text in FROM_FIELDS:
@@ -295,14 +297,14 @@ def _sentence_from_fields(code: str, fields: Mapping[str, Field], language: int)
     return ""
 
 
-def _moments(fields: Mapping[str, Field], language: int) -> Iterator[tuple[str, str]]:
+def _format_times(fields: Mapping[str, Field], language: int) -> Iterator[tuple[str, str]]:
     for name in _MOMENTS:
         with suppress(ValueError):
             at = datetime.fromisoformat(str(fields.get(name))).astimezone(_SHANGHAI)
             yield name, f"{at.year}年{at.month}月{at.day}日{at:%H:%M}" if language else f"{at:%Y-%m-%d %H:%M}"
 
 
-def _steps(fields: Mapping[str, Field], language: int) -> Iterator[tuple[str, str]]:
+def _format_steps(fields: Mapping[str, Field], language: int) -> Iterator[tuple[str, str]]:
     """Yield the possible steps under their display names."""
     cycle, possible = TERMS.life_cycles.get(str(fields.get("life_cycle"))), fields.get("possible")
     if cycle is not None and isinstance(possible, str):
@@ -313,14 +315,14 @@ def _steps(fields: Mapping[str, Field], language: int) -> Iterator[tuple[str, st
         )
 
 
-def _rounded(fields: Mapping[str, Field]) -> Iterator[tuple[str, int]]:
+def _round_to_display_units(fields: Mapping[str, Field]) -> Iterator[tuple[str, int]]:
     for field, name, unit in _UNITS:
         figure = fields.get(field)
         if isinstance(figure, int | float):
             yield name, max(1, round(figure / unit))
 
 
-def _faults(fields: Mapping[str, Field], language: int) -> str:
+def _describe_invalid_fields(fields: Mapping[str, Field], language: int) -> str:
     """List the invalid fields, which arrive as `phone: required` or, for a single one, `field: phone`."""
     reasons = {fields["field"]: fields.get("reason")} if "field" in fields else fields
     colon, semicolon = ("：", "；") if language else (": ", "; ")

@@ -17,10 +17,11 @@ M = TypeVar("M", bound=Request[Any])
 
 
 class ParkedMessage(msgspec.Struct, frozen=True, kw_only=True):
-    """A parked message 搁置的消息; `waiting` counts the later messages of its case that it blocks.
+    """A parked message 搁置的消息: a message that a service could not handle.
 
-    `reason` is the technical cause. `obstacle` is why it cannot be replayed: `sender`, `fork` or `unknown`,
-    or `asked` while a replay is pending; null if it can be.
+    `waiting` counts the later messages of the same case that it blocks. `reason` is the technical cause.
+    `obstacle` says why the message cannot be replayed: `sender`, `fork` or `unknown`, or `asked` while a
+    replay is pending. `obstacle` is null if the message can be replayed.
     """
 
     key: str

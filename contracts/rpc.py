@@ -37,7 +37,7 @@ class RequestType(Protocol[R_co, A_co]):
         """Return a request."""
 
     def answer_type(self) -> type[A_co]:
-        """Return the type of its answer."""
+        """Return the type of the request's answer."""
 
 
 class Command(Request[A]):

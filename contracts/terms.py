@@ -379,14 +379,14 @@ _LIFE_CYCLES: Mapping[str, tuple[_Words, _Words]] = {
 }
 
 
-def _named(words: _Words) -> Mapping[str, Name]:
+def _to_names(words: _Words) -> Mapping[str, Name]:
     return {code: Name(zh=zh, en=en) for code, (zh, en) in words.items()}
 
 
 TERMS = Terms(
-    roles=_named(_ROLES),
+    roles=_to_names(_ROLES),
     life_cycles={
-        name: LifeCycleTerms(states=_named(states), steps=_named(steps))
+        name: LifeCycleTerms(states=_to_names(states), steps=_to_names(steps))
         for name, (states, steps) in _LIFE_CYCLES.items()
     },
 )

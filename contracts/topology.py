@@ -119,18 +119,21 @@ def exchanges() -> list[Exchange]:
     ]
 
 
-def _quorum(**arguments: str | int) -> dict[str, str | int]:
+def _quorum_queue_arguments(**arguments: str | int) -> dict[str, str | int]:
     return {"x-queue-type": "quorum", **{k.replace("_", "-"): v for k, v in arguments.items()}}
 
 
 def department_queues(code: str) -> list[Queue]:
     """Return a department's queue and its dead-letter queue."""
-    limits = _quorum(
+    limits = _quorum_queue_arguments(
         x_delivery_limit=DEPARTMENT_DELIVERY_LIMIT,
         x_dead_letter_exchange=DEAD_DEPARTMENTS,
         x_dead_letter_routing_key=code,
     )
-    return [Queue(department_queue(code), limits), Queue(f"{department_queue(code)}.dead", _quorum())]
+    return [
+        Queue(department_queue(code), limits),
+        Queue(f"{department_queue(code)}.dead", _quorum_queue_arguments()),
+    ]
 
 
 def department_bindings(code: str) -> list[Binding]:
@@ -143,7 +146,7 @@ def department_bindings(code: str) -> list[Binding]:
 
 def reply_queues(departments: tuple[str, ...]) -> list[Queue]:
     """Return one reply queue per department, so that a busy department cannot delay the others."""
-    bounds = _quorum(
+    bounds = _quorum_queue_arguments(
         x_max_length=REPLIES_HELD, x_max_length_bytes=REPLIES_HELD_BYTES, x_overflow="reject-publish"
     )
     return [Queue(reply_queue(code), bounds) for code in departments]
@@ -152,7 +155,7 @@ def reply_queues(departments: tuple[str, ...]) -> list[Queue]:
 def queues(departments: tuple[str, ...]) -> list[Queue]:
     """Return every queue of a cell."""
     inboxes = [
-        Queue(inbox_queue(service, i), _quorum(x_single_active_consumer=True))
+        Queue(inbox_queue(service, i), _quorum_queue_arguments(x_single_active_consumer=True))
         for service in STREAMS
         for i in range(PARTITIONS)
     ]

@@ -46,7 +46,10 @@ class ContactRecord(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fi
 
 
 class HandInResult(DispatchCommand[ResultReceipt]):
-    """Hand in a result. The order keeps its state: a completion names the result by its id and hash."""
+    """Submit the result of an order, without changing the order's state.
+
+    The command that completes the order then refers to the result by its id and hash.
+    """
 
     method: ClassVar[str] = "hand_in_result"
     command_id: UUID
@@ -58,9 +61,10 @@ class HandInResult(DispatchCommand[ResultReceipt]):
 
 
 class HandInStatement(DispatchCommand[StatementReceipt]):
-    """Hand in a reason. The order keeps its state: a return or a request names the reason by its id and hash.
+    """Submit a statement of reasons, without changing the order's state.
 
-    A return needs its legal basis 职责依据.
+    A later return or request refers to the statement by its id and hash. A statement for a return needs its
+    legal basis 职责依据.
     """
 
     method: ClassVar[str] = "hand_in_statement"
@@ -141,9 +145,10 @@ class CompleteOrder(OrderCommand):
 
 
 class RedirectOrder(OrderCommand):
-    """改派: make a new order for another department; after the second return the order is designated.
+    """改派: create a new order for another department.
 
-    The returned or recalled order stays as it is.
+    After the second return, the new order is designated, which means that it cannot be returned. The returned
+    or recalled order is left unchanged.
     """
 
     method: ClassVar[str] = "redirect_order"

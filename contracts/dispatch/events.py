@@ -44,7 +44,7 @@ class WorkOrderOffered(WorkOrderEvent, frozen=True, kw_only=True):
 
 
 class WorkOrderOfferedAgain(WorkOrderEvent, frozen=True, kw_only=True):
-    """催签: not signed in time, so delivered again; `again` counts from 1."""
+    """催签: the order was not signed in time and was delivered again. `again` counts the repeats from 1."""
 
     type: ClassVar[str] = "dispatch.work_order.offered_again.v1"
     again: int
@@ -61,14 +61,14 @@ class WorkOrderSigned(WorkOrderEvent, frozen=True, kw_only=True):
 
 
 class WorkOrderReturned(WorkOrderEvent, frozen=True, kw_only=True):
-    """退回: not this department's task. `suggested` is the department that it names instead."""
+    """退回: the department has returned the order. `suggested` is the department that it proposes instead."""
 
     type: ClassVar[str] = "dispatch.work_order.returned.v1"
     suggested: str | None = None
 
 
 class WorkOrderRecalled(WorkOrderEvent, frozen=True, kw_only=True):
-    """收回: taken back by the dispatcher."""
+    """收回: the dispatcher has taken the order back."""
 
     type: ClassVar[str] = "dispatch.work_order.recalled.v1"
 
@@ -149,12 +149,12 @@ class WorkOrderCardShown(WorkOrderEvent, frozen=True, kw_only=True):
 
 
 class WorkOrderCompleted(WorkOrderEvent, frozen=True, kw_only=True):
-    """办结反馈, with references to the result and its evidence.
+    """办结反馈: the order was completed. The event refers to the result and its evidence.
 
-    `handler_id` is the account that handled the case, if it is known; it may not check the result.
-    `contacted_at` is when the department spoke to the reporter, None if that was before it had the order.
-    `done_at` is when the work was reported done, if that was without a connection; `at` is then the time of
-    arrival.
+    `handler_id` is the account that handled the case, if known; that account may not check the result.
+    `contacted_at` is when the department spoke to the reporter; it is None if that was before the department
+    had the order. If the work was reported offline, `done_at` is the time of that report, and `at` is the
+    time when the report arrived.
     """
 
     type: ClassVar[str] = "dispatch.work_order.completed.v1"

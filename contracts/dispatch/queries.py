@@ -85,7 +85,7 @@ class GetLedger(DispatchQuery[Ledger]):
 
 
 class GetResponsibilities(DispatchQuery[Responsibilities]):
-    """The responsibility matrix as it was on a day, today by default; of one category or of all."""
+    """The responsibility matrix on a day, today by default, for one category or for all categories."""
 
     method: ClassVar[str] = "responsibility"
     category: Code | None = None

@@ -35,10 +35,10 @@ class OrderReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PartView(msgspec.Struct, frozen=True, kw_only=True):
-    """One department's part in an order, including the lead's. `state` is `open`, `done` or `excused`.
+    """One department's part in an order; the lead department has a part too.
 
-    `due_at` is None while the clock is stopped; `card` is the last warning 黄牌/红牌. `result_text` and
-    `evidence` are there if the part has a result of its own.
+    `state` is `open`, `done` or `excused`. `due_at` is None while the clock is stopped. `card` is the last
+    warning 黄牌/红牌. `result_text` and `evidence` are present if the part has its own result.
     """
 
     department: str
@@ -65,9 +65,10 @@ class AnswerView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RequestView(msgspec.Struct, frozen=True, kw_only=True):
-    """An open request of the lead to the dispatcher. `kind` is `extension` or `suspension`.
+    """The lead department's pending request to the dispatcher. `kind` is `extension` or `suspension`.
 
-    An extension has `days`, a suspension `reason` and `review_on`. `text` is the text of its statement.
+    An extension has `days`. A suspension has `reason` and `review_on`. `text` is the text of the department's
+    statement.
     """
 
     kind: str
@@ -88,9 +89,10 @@ class EndingView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DeadlineView(msgspec.Struct, frozen=True, kw_only=True):
-    """An immutable entry of the deadline ledger. `party` is the lead or a co-handler.
+    """An immutable entry of the deadline ledger. `party` is the lead department or a co-handler.
 
-    It is `provisional` if a year had no published calendar; `calendar_version` is that of the calendar used.
+    `provisional` is true if the deadline depends on a year without a published calendar. `calendar_version`
+    is the version of the calendar used.
     """
 
     order_id: UUID
@@ -142,13 +144,14 @@ class OrderAction(msgspec.Struct, frozen=True, kw_only=True):
 class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     """A work order, as its department or the dispatcher sees it.
 
-    `due_at` is the due time of the caller's own department, otherwise that of the lead; it is None while the
-    clock is stopped. `asked` is an open request to the dispatcher, `denied_text` why the last one was denied,
-    `ending` why the order was returned or recalled. A `sandbox` order has no case. `actions` are the steps
-    that the caller may take now. With `danger`, somebody's life may be in danger.
+    `due_at` is the due time of the caller's own department, or else of the lead department; it is None while
+    the clock is stopped. `asked` is a pending request to the dispatcher. `denied_text` says why the last
+    request was denied. `ending` says why the order was returned or recalled. If `sandbox` is true, the order
+    has no case. `actions` are the steps that the caller may take now. If `danger` is true, a life may be in
+    danger.
 
-    `excerpt`, `address`, `picture` and `preview` are those of the case, as in a list of cases. The gateway
-    adds them; they are None if the caller may not see the case now.
+    The gateway adds the case's `excerpt`, `address`, `picture` and `preview`, as in a list of cases. These
+    fields are None if the caller may not see the case now.
     """
 
     order_id: UUID

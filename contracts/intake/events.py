@@ -74,7 +74,8 @@ class OpenCaseEvent(CaseEvent, frozen=True, kw_only=True):
 class CaseReported(OpenCaseEvent, frozen=True, kw_only=True):
     """上报: a case was reported, with or without a category.
 
-    If `suspected`, a danger was detected in its text only, and a dispatcher has yet to confirm it.
+    `suspected` is true if a danger was detected only in the report's text, and a dispatcher has yet to
+    confirm the danger.
     """
 
     type: ClassVar[str] = "intake.case.reported.v1"
@@ -112,7 +113,10 @@ class CaseDangerConfirmed(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseDangerDismissed(OpenCaseEvent, frozen=True, kw_only=True):
-    """排除危险: no life is in danger. If `alerted`, the grid worker and the `lead` had been warned."""
+    """排除危险: a dispatcher has found that no life is in danger.
+
+    `alerted` is true if the grid worker and the lead department had already been warned.
+    """
 
     type: ClassVar[str] = "intake.case.danger_dismissed.v1"
     lead: str | None
@@ -134,7 +138,7 @@ class CaseMerged(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseSplit(OpenCaseEvent, frozen=True, kw_only=True):
-    """分件: the report names two matters, and `other_id` is the case of the second one."""
+    """分件: a report that covers two matters was split. `other_id` is the case for the second matter."""
 
     type: ClassVar[str] = "intake.case.split.v1"
     other_id: UUID
@@ -170,7 +174,10 @@ class AcceptedCaseEvent(CaseEvent, frozen=True, kw_only=True):
 
 
 class CasePlaceCorrected(OpenCaseEvent, frozen=True, kw_only=True):
-    """更正地点. `from_grid` is the grid before, None if the case is still in the same one."""
+    """更正地点: the place of a case was corrected.
+
+    `from_grid` is the previous grid, or None if the grid has not changed.
+    """
 
     type: ClassVar[str] = "intake.case.place_corrected.v1"
     from_grid: str | None = None
@@ -216,7 +223,10 @@ class CaseHandedOver(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseSettled(AcceptedCaseEvent, frozen=True, kw_only=True):
-    """当场解决: reported and settled on the spot by a grid worker; counted separately."""
+    """当场解决: a grid worker reported a case and settled it on the spot.
+
+    Such cases are counted separately.
+    """
 
     type: ClassVar[str] = "intake.case.settled.v1"
     closure: Closure
@@ -227,7 +237,7 @@ class CaseSettled(AcceptedCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseClassified(AcceptedCaseEvent, frozen=True, kw_only=True):
-    """分类: accepted, with category, urgency and one lead department 主办."""
+    """分类: the case was accepted and given a category, an urgency and one lead department 主办."""
 
     type: ClassVar[str] = "intake.case.classified.v1"
     lead: str
@@ -273,7 +283,10 @@ class CaseAnswered(AcceptedCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseChecked(AcceptedCaseEvent, frozen=True, kw_only=True):
-    """核查通过: the check passed; the return visit 回访 is next, by a dispatcher if `confidential`."""
+    """核查通过: the check passed, and the return visit 回访 is next.
+
+    If `confidential` is true, a dispatcher makes the return visit.
+    """
 
     type: ClassVar[str] = "intake.case.checked.v1"
     checked_by: UUID
@@ -299,9 +312,9 @@ class CaseReopened(AcceptedCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseEscalated(AcceptedCaseEvent, frozen=True, kw_only=True):
-    """The reporter was dissatisfied for the third time; the joint conference 联席会议 decides.
+    """The reporter was dissatisfied for the third time, so the joint conference 联席会议 decides.
 
-    `conference` counts the conferences on this case from 1; there can be two in one cycle.
+    `conference` numbers the conferences on this case from 1. One cycle can have two conferences.
     """
 
     type: ClassVar[str] = "intake.case.escalated.v1"
@@ -359,7 +372,11 @@ ALL = (
 
 
 class WeekSummed(msgspec.Struct, frozen=True, kw_only=True):
-    """A weekly summary: cases reported and closed in the week from `monday`, and open and late at `at`."""
+    """A summary of the week that begins on `monday`.
+
+    `reported` and `closed` count the cases reported and closed in that week. `open` and `late` count the
+    cases that were open and overdue at the time `at`.
+    """
 
     type: ClassVar[str] = "intake.week.summed.v1"
     monday: date

@@ -172,7 +172,7 @@ class GetSeal(IntakeQuery[SealView]):
 
 
 class CountSupporters(IntakeQuery[Supporters]):
-    """The number of other people who have reported the same."""
+    """The number of other people who have reported the same matter."""
 
     method: ClassVar[str] = "supporters"
     case_id: UUID
@@ -192,7 +192,7 @@ class ListReplies(IntakeQuery[ReadyReplies]):
 
 
 class ListEarlierCases(IntakeQuery[EarlierCases]):
-    """Earlier cases at the same place and, if you may know the reporter, by the same person."""
+    """Earlier cases at the same place, and by the same reporter if you may know who the reporter is."""
 
     method: ClassVar[str] = "earlier_cases"
     case_id: UUID
@@ -215,7 +215,7 @@ class GetCaseForDepartment(IntakeQuery[CaseView]):
 class FindHandledCases(IntakeQuery[HandledCases]):
     """Search the cases that the caller's department handles; returns the newest thousand matches.
 
-    If `unfinished`, they are neither closed nor set aside.
+    If `unfinished` is true, cases that are closed or set aside are left out.
     """
 
     method: ClassVar[str] = "handled_cases"

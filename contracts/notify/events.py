@@ -14,9 +14,9 @@ from contracts.vocabulary import DeliveryChannel
 class Notice(msgspec.Struct, frozen=True, kw_only=True):
     """A message to a person, to be sent on the first of `channels` that can deliver it.
 
-    `template` names the text, for channels that only send approved ones. `path` is its page in the client. If
-    it is `mandatory`, the next channel is tried after a failure. An `urgent` one is also sent at night. For
-    an announcement, registry supplies the text.
+    `template` names the text, for channels that send only approved texts. `path` is the message's page in the
+    client. If `mandatory` is true, the next channel is tried after a failure. If `urgent` is true, the
+    message is also sent at night. For an announcement, registry supplies the text.
     """
 
     notice_id: UUID

@@ -17,9 +17,10 @@ class ReadReceipt(msgspec.Struct, frozen=True, kw_only=True):
 class NotificationSettings(msgspec.Struct, frozen=True, kw_only=True):
     """A person's settings for notifications on external channels.
 
-    `channels` are tried in this order. `reached_by` are those that can reach the person now; the others lack
-    an address or are not set up here. Without `optional`, only messages that need an answer or have legal
-    effect are sent. With `daily`, the rest come as one message in the evening.
+    `channels` lists the channels in the order in which they are tried. `reached_by` lists the channels that
+    can reach the person now; the others lack an address or are not set up here. If `optional` is false, only
+    messages that need an answer or have legal effect are sent. If `daily` is true, the other messages are
+    combined into one message in the evening.
     """
 
     channels: tuple[DeliveryChannel, ...]

@@ -53,8 +53,8 @@ class DepartmentDefined(msgspec.Struct, frozen=True, kw_only=True):
 class CategoryDefined(msgspec.Struct, frozen=True, kw_only=True):
     """A second-level category with its default department and limit (`2h`, `3wd`, `30d`).
 
-    A `small` one may be settled on the spot; `photos` requires photos from before and after. No new cases can
-    use it from `valid_to` on.
+    If `small` is true, its cases may be settled on the spot. If `photos` is true, photos from before and
+    after are required. No new cases can use the category from `valid_to` on.
     """
 
     type: ClassVar[str] = "registry.category.defined.v1"
@@ -167,7 +167,10 @@ class ReachChanged(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class AnnouncementTold(msgspec.Struct, frozen=True, kw_only=True):
-    """People to notify of an announcement, or of its end if `over`. Its text stays in registry."""
+    """The people to notify of an announcement or, if `over` is true, of its end.
+
+    The announcement's text stays in registry.
+    """
 
     type: ClassVar[str] = "registry.announcement.told.v1"
     announcement_id: UUID
@@ -250,7 +253,11 @@ class Succession(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class FundShare(msgspec.Struct, frozen=True, kw_only=True):
-    """`taker` gets `parts` shares of the work budget of `giver`. A giver that remains is also a taker."""
+    """A share of one unit's work budget that goes to another unit.
+
+    The unit `taker` receives `parts` shares of the budget of the unit `giver`. A giver that continues to
+    exist is also listed as a taker.
+    """
 
     giver: str
     taker: str
@@ -258,10 +265,10 @@ class FundShare(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ReorganisationInForce(msgspec.Struct, frozen=True, kw_only=True):
-    """Communities and grids have changed from the day `on`; each has a `PlaceDefined` too.
+    """Communities and grids have changed from the day `on`; a `PlaceDefined` is sent for each as well.
 
-    `founded` are the new communities and street offices. Those `without_representatives` hold no assembly of
-    representatives until these are elected.
+    `founded` lists the new communities and street offices. `without_representatives` lists the communities
+    that cannot hold an assembly of representatives until they have elected their representatives.
     """
 
     type: ClassVar[str] = "registry.reorganisation.in_force.v1"

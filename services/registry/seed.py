@@ -137,6 +137,7 @@ def _define_all(
     kind: str,
     own: Container[tuple[str, str]],
 ) -> int:
+    """Store the definitions of one kind, except those that the district has edited; count the changes."""
     store = uow.store(stores)
     values = [each for each in given if (kind, each.code) not in own]
     store.prefetch(each.code for each in values)

@@ -310,7 +310,7 @@ class RegistryService:
 
     @every(seconds=5.0, eager=True)
     def keep_deleted(self) -> None:
-        """Delete persons again whom a restored backup has brought back."""
+        """Repeat the deletions of persons that a restored backup has undone."""
         deletion.reapply_deletions(self.database)
 
     @every(seconds=60.0)

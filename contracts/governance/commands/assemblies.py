@@ -94,7 +94,10 @@ class MoveAssembly(AssemblyCommand):
 
 
 class CountHands(AssemblyCommand):
-    """举手表决: record the show of hands on one point, once. If it passes, it needs an owner and a date."""
+    """举手表决: record the show of hands on an agenda point, once.
+
+    A point that passes needs an owner and a date.
+    """
 
     method: ClassVar[str] = "count_hands"
     point_id: UUID
@@ -107,11 +110,11 @@ class CountHands(AssemblyCommand):
 
 
 class CorrectHands(AssemblyCommand):
-    """更正票数: correct a point's wrongly recorded numbers; the earlier ones are kept.
+    """更正票数: correct the wrongly recorded numbers of an agenda point; the earlier numbers are kept.
 
-    Until the result is published the committee can do so itself. Afterwards it names the objection that was
-    upheld, and the result is published anew. `present` corrects the attendance, and with it every other
-    point.
+    Until the result is published, the committee can correct the numbers on its own initiative. Afterwards the
+    command must name the objection that was upheld, and the result is published again. `present` corrects the
+    attendance, which affects every other point too.
     """
 
     method: ClassVar[str] = "correct_hands"
@@ -150,7 +153,7 @@ class AnswerAssemblyObjection(AssemblyCommand):
 class DispatchPoint(AssemblyCommand):
     """交办: have departments carry out a certified resolution; each action becomes a case.
 
-    `further` adds work to what has been assigned already.
+    Set `further` to add actions after work has already been assigned.
     """
 
     method: ClassVar[str] = "dispatch_point"

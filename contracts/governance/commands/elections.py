@@ -48,7 +48,7 @@ class NameCandidates(VoteCommand):
 class GiveMandate(VoteCommand):
     """登记委托: before the vote opens, record that an absent elector has appointed a proxy 委托投票.
 
-    Nobody holds more than three mandates, and no candidate holds any. The names are published.
+    A proxy may hold at most three mandates, and a candidate may hold none. The names are published.
     """
 
     method: ClassVar[str] = "give_mandate"

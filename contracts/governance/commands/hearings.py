@@ -164,9 +164,9 @@ class RecordOpinion(HearingCommand):
 
 
 class WriteMinutes(HearingCommand):
-    """制作笔录: write the minutes. They can be replaced until somebody has signed.
+    """制作笔录: write the minutes of a hearing. They can be replaced until the first participant signs.
 
-    Once somebody has refused to sign, they can be corrected, and everybody signs again.
+    If a participant refuses to sign, the minutes can be corrected, and all participants sign again.
     """
 
     method: ClassVar[str] = "write_minutes"
@@ -174,9 +174,10 @@ class WriteMinutes(HearingCommand):
 
 
 class SignMinutes(HearingCommand):
-    """签署笔录: sign the minutes, or refuse to with a reason; the refusal is recorded.
+    """签署笔录: sign the minutes, or refuse to sign and give a reason; the refusal is recorded.
 
-    A clerk signs for those who registered at the window, and can record for everybody that they do not sign.
+    A clerk signs on behalf of participants who registered at the service window, and can record any
+    participant's refusal.
     """
 
     method: ClassVar[str] = "sign_minutes"

@@ -36,10 +36,11 @@ class HandInPaper(GovernanceCommand[HandInReceipt]):
 
 
 class CorrectHandIn(GovernanceCommand[HandInReceipt]):
-    """更正交票: undo an envelope that was registered for the wrong household, before the count.
+    """更正交票: before the count, undo the registration of an envelope for the wrong household.
 
-    With `instead`, the envelope is registered for the right one at once. The answer names the household whose
-    envelope it is now, or the one that has no envelope any more. An open vote's slip is entered anew.
+    If `instead` is given, the envelope is registered for that entitlement at once, and the answer names its
+    household. Otherwise the answer names the household that no longer has an envelope. In an open vote, the
+    slip must be entered again.
     """
 
     method: ClassVar[str] = "correct_hand_in"

@@ -47,9 +47,9 @@ class WithdrawTopic(TopicCommand):
 
 
 class AdmitTopic(TopicCommand):
-    """受理: admit a topic. `subject` corrects the subject under which it was raised.
+    """受理: admit a topic. `subject` corrects the subject under which the topic was raised.
 
-    A subject that needs a hearing cannot be replaced by one that needs none.
+    A subject that requires a hearing cannot be replaced by a subject that does not.
     """
 
     method: ClassVar[str] = "admit_topic"

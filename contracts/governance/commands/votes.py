@@ -113,9 +113,9 @@ class RecordStudy(VoteCommand):
 
 
 class BindRule(VoteCommand):
-    """确定规则: bind the rule by which the vote will be decided, a code such as `CN-2026.residents`.
+    """确定规则: choose the rule by which the vote will be decided, by a code such as `CN-2026.residents`.
 
-    Its hash is stored.
+    The rule's hash is stored with the vote.
     """
 
     method: ClassVar[str] = "bind_rule"
@@ -125,10 +125,11 @@ class BindRule(VoteCommand):
 class RequestRoll(VoteCommand):
     """编制名册: request the roll as of the day of the vote, up to 90 days ahead.
 
-    It lists the current residents who will be eighteen by then, and is published as soon as it is complete.
+    The roll lists the current residents who will be eighteen by then, and is published as soon as it is
+    complete.
 
-    It can be requested again after an objection or a fault. A day more than a month in the past has to be
-    `confirmed`.
+    The roll can be requested again after an objection or a fault. For a day more than a month in the past,
+    `confirmed` must be true.
     """
 
     method: ClassVar[str] = "request_roll"
@@ -145,7 +146,7 @@ class FreezeRoll(VoteCommand):
 class GiveNotice(VoteCommand):
     """公告: announce when the vote opens and closes, and until when it is extended if too few take part.
 
-    Less than an hour of voting, or an end more than half a year ahead, has to be `confirmed`.
+    If voting lasts less than an hour, or ends more than half a year ahead, `confirmed` must be true.
     """
 
     method: ClassVar[str] = "give_notice"

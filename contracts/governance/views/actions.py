@@ -6,7 +6,10 @@ import msgspec
 
 
 class DecisionLack(msgspec.Struct, frozen=True, kw_only=True):
-    """An unmet condition of a step, by refusal code. For a count, `there` of `needed` are present."""
+    """An unmet condition of a step, identified by its refusal code.
+
+    If the condition is a minimum number, `needed` is that minimum and `there` is the current number.
+    """
 
     code: str
     there: int | None = None
@@ -14,10 +17,11 @@ class DecisionLack(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DecisionAction(msgspec.Struct, frozen=True, kw_only=True):
-    """A step, named as in `/reference/terms`, that the caller may take once `lacks` is empty.
+    """A step, named as in `/reference/terms`, that the caller may take once its conditions are met.
 
-    `not_before` is when it becomes possible or, for a notice, the earliest time at which the vote can open.
-    If the step binds a rule, `rules` lists the codes that fit the vote.
+    `lacks` lists the unmet conditions. `not_before` is when the step becomes possible or, for a notice, the
+    earliest time at which the vote can open. If the step binds a rule, `rules` lists the codes of the rules
+    that fit the vote.
     """
 
     step: str

@@ -30,7 +30,7 @@ class AssemblyReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class EarlierHands(msgspec.Struct, frozen=True, kw_only=True):
-    """A show of hands before its correction, with the time, the reason and the objection behind it."""
+    """A show of hands before it was corrected, with the correction's time, reason and objection."""
 
     present: int
     yes: int
@@ -46,9 +46,10 @@ class EarlierHands(msgspec.Struct, frozen=True, kw_only=True):
 class PointView(msgspec.Struct, frozen=True, kw_only=True):
     """A point of the agenda and its result.
 
-    `decided_by` names the inequality with both sides: `2y > p: 74 > 61`.
-    `passed` is null until the point was voted on. `earlier` has the numbers that were corrected.
-    `doubted_subjects` need a hearing, and the question may be about them although it has had none.
+    `decided_by` gives the deciding inequality with the values of both sides: `2y > p: 74 > 61`. `passed` is
+    null until the point has been voted on. `earlier` lists the numbers before each correction.
+    `doubted_subjects` lists subjects that require a hearing and that the question may concern, although no
+    hearing was held.
     """
 
     point_id: UUID

@@ -44,9 +44,11 @@ class Mandates(msgspec.Struct, frozen=True, kw_only=True):
 class Elected(msgspec.Struct, frozen=True, kw_only=True):
     """The outcome of an election; `decided_by` says whether enough electors took part.
 
-    Candidates are named by their codes, those with most ballots first. `tied` have the same number of
-    ballots for the last seats and go to a run-off 再次投票; `vacant` counts the seats that are not filled,
-    theirs included.
+    Candidates are identified by their codes, those with the most ballots first.
+
+    `tied` lists the candidates who are tied for the last seats and go to a run-off 再次投票.
+
+    `vacant` counts the unfilled seats, including the seats in that run-off.
     """
 
     valid: bool

@@ -117,7 +117,10 @@ class FundsChange(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class UnderWay(msgspec.Struct, frozen=True, kw_only=True):
-    """A pending `topic`, `hearing`, `assembly` or `vote` that the committee of `heir` has to finish."""
+    """A pending `topic`, `hearing`, `assembly` or `vote` that another community's committee must finish.
+
+    `heir` is the community that takes over.
+    """
 
     kind: str
     about: UUID

@@ -222,10 +222,10 @@ class Draw(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RegistrationView(msgspec.Struct, frozen=True, kw_only=True):
-    """A registration, as the registered person or those who run the hearing see it.
+    """A registration for a hearing, as the registered person or the organisers see it.
 
-    `code` is shown to the registered person alone, `name` to those who run the hearing, and to both why the
-    person refuses to sign the minutes.
+    Only the registered person sees `code`. Only the organisers see `name`. Both see `refusal`, the person's
+    reason for refusing to sign the minutes.
     """
 
     registration_id: UUID

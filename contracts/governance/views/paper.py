@@ -54,10 +54,10 @@ class Entered(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class SlipView(SlipReceipt, frozen=True, kw_only=True):
-    """A slip in the list. `mine` says whether the caller has entered it.
+    """A paper ballot slip in a list. `mine` says whether the caller has entered the slip.
 
-    `entries` are shown only if they differ. After a recount, `misread` says that the slip says something else
-    than was counted before; it is shown once the slip is settled again.
+    `entries` holds the two clerks' entries, and is shown only if they differ. After a recount, `misread` is
+    true if the slip was read differently in the earlier count; this is shown once the slip is settled again.
     """
 
     mine: bool

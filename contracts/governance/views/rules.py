@@ -60,11 +60,12 @@ class Inequality(msgspec.Struct, frozen=True, kw_only=True):
 class DecisionRule(msgspec.Struct, frozen=True, kw_only=True):
     """A decision rule 议事规则.
 
-    One inequality of `demand` is enough to demand a decision; a decision is valid if all of `valid_if`
-    hold, and passes if all of `passes_if` hold. Days are calendar days, 0 if the law does not ask for any:
-    the roll is published `roll_days` before voting; residents can object to it for `objection_days` and
-    are answered within `ruling_days`; a result is published for `publication_days`. `proxies` is how many
-    mandates one elector may hold.
+    A decision can be demanded if any inequality in `demand` holds. The decision is valid if all inequalities
+    in `valid_if` hold, and passes if all in `passes_if` hold.
+
+    Periods are in calendar days, and 0 if the law requires none. The roll is published `roll_days` before
+    voting. Residents can object to the roll for `objection_days`, and are answered within `ruling_days`. A
+    result is published for `publication_days`. `proxies` is the number of mandates that one elector may hold.
     """
 
     code: str
@@ -131,7 +132,7 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Demand(msgspec.Struct, frozen=True, kw_only=True):
-    """Whether enough people demand a decision; one of the inequalities is enough."""
+    """Whether enough people demand a decision, which is so if any one of the inequalities holds."""
 
     met: bool
     decided_by: str
@@ -146,9 +147,10 @@ class RuleView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Verdict(msgspec.Struct, frozen=True, kw_only=True):
-    """The outcome of a rule for hypothetical counts; a part is None if its counts were not given.
+    """The result of applying a rule to hypothetical counts.
 
-    Without a count of yes, `outcome.passed` is None, and the outcome says whether enough people take part.
+    `demand` and `outcome` are each None if the counts that they need were not given. Without the number of
+    yes votes, `outcome.passed` is None, and the outcome says only whether enough people take part.
     """
 
     rule: str

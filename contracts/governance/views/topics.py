@@ -30,9 +30,10 @@ class TopicReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TopicView(msgspec.Struct, frozen=True, kw_only=True):
-    """A topic without any name. `raised_by` is a role; `may_be_decided` says whether it can go to a vote.
+    """A topic, without the names of any persons.
 
-    `hearing_id` is the hearing whose report was published.
+    `raised_by` is the role of the person who raised the topic. `may_be_decided` says whether the topic can go
+    to a vote. `hearing_id` is the hearing whose report was published.
     """
 
     topic_id: UUID
@@ -52,7 +53,7 @@ class TopicView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TopicActions(msgspec.Struct, frozen=True, kw_only=True):
-    """What the caller may do with a topic; `hear` is to draft its hearing."""
+    """The actions that the caller may take on a topic. The action `hear` drafts a hearing on the topic."""
 
     topic_id: UUID
     actions: tuple[DecisionAction, ...]
@@ -66,7 +67,10 @@ class TopicPage(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class SubjectView(msgspec.Struct, frozen=True, kw_only=True):
-    """A subject of topics. `hearing` says whether a decision needs a hearing first."""
+    """A subject that a topic can have.
+
+    `hearing` is true if a decision on this subject requires a hearing first.
+    """
 
     code: str
     name_zh: str

@@ -28,7 +28,7 @@ class Standing(StrEnum):
 
 
 class CoOwner(StrEnum):
-    """A co-owner's earlier use of a shared entitlement in an open vote, to which the caller can respond."""
+    """How a co-owner has already used a shared entitlement in an open vote; the caller can respond."""
 
     VOTED = "voted"  # 已投票: whoever chooses otherwise contradicts them
     DISAGREES = "disagrees"  # 意见不同: whoever chooses the same as the other agrees
@@ -97,8 +97,8 @@ class VoteStep(msgspec.Struct, frozen=True, kw_only=True):
 class Totals(msgspec.Struct, frozen=True, kw_only=True):
     """The totals of a vote: ballots and areas (0.01 m2), by option.
 
-    `quarantined` entitlements count as absent. `invalid` ballots count as taking part, without a valid
-    choice.
+    `quarantined` is the number of quarantined entitlements, which count as absent. `invalid` is the number of
+    ballots without a valid choice, which count as taking part.
     """
 
     roll: int
@@ -112,7 +112,7 @@ class Totals(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class EarlierCount(msgspec.Struct, frozen=True, kw_only=True):
-    """A count that was replaced. `digest` is that of its bundle, null if none had been signed."""
+    """A count that was replaced. `digest` is the digest of its bundle, or null if no bundle was signed."""
 
     counted_at: datetime
     digest: str | None = None
@@ -210,11 +210,12 @@ class VoteSummary(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class VoteView(VoteSummary, frozen=True, kw_only=True):
-    """A vote as published. An election also has `elected`, and the `run_off` that follows from it.
+    """A vote as published.
 
-    `roll_objections_until` is when the time for objections to the published roll ends. `doubted_subjects` are
-    the listed subjects that the question's words suggest although the committee has named another one, or
-    none.
+    For an election, `elected` is the outcome and `run_off` is the run-off that follows from it.
+    `roll_objections_until` is the deadline for objections to the published roll. `doubted_subjects` lists the
+    subjects that the wording of the question suggests, although the committee has named a different subject
+    or none.
     """
 
     text: str

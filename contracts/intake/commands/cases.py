@@ -218,7 +218,7 @@ class RedactCase(CaseCommand):
 
 
 class MergeCase(CaseCommand):
-    """并案: merge a case into an open one; its reporters become supporters of that one."""
+    """并案: merge a case into another open case; its reporters become supporters of that case."""
 
     method: ClassVar[str] = "merge_case"
     master_id: UUID
@@ -274,7 +274,7 @@ class PassCheck(CaseCommand):
 
 
 class FailCheck(CaseCommand):
-    """核查不通过: report that the work is not done; the department has half of its limit to do it again."""
+    """核查不通过: report that the work is not done; the department gets half its time limit to redo it."""
 
     method: ClassVar[str] = "fail_check"
     reason: _Words

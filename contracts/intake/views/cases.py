@@ -50,12 +50,15 @@ class CaseReceipt(msgspec.Struct, frozen=True, kw_only=True):
 class CaseBase(msgspec.Struct, frozen=True, kw_only=True):
     """The fields shared by a case's list entry and its full view.
 
-    `due_at` is when the next step is due: the lead's answer while departments handle the case, otherwise the
-    step of `waits_for`. It is `provisional` if it depends on a year without a published calendar. With
-    `danger`, the report says or sounds as if somebody's life was in danger. `card` is the last
-    warning 黄牌/红牌
-    for it. `attempts` counts the visits of this cycle that reached nobody. Only its reporter, dispatchers and
-    inspectors read a `confidential` report.
+    `due_at` is when the next step is due. While departments handle the case, that step is the lead
+    department's answer; otherwise it is the step of the role in `waits_for`. `provisional` is true if the due
+    time depends on a year without a published calendar.
+
+    `card` is the last warning 黄牌/红牌 about the due time.
+
+    `danger` is true if the report states or suggests that a life is in danger. `attempts` counts the visits
+    in this cycle that reached nobody. If `confidential` is true, only the reporter, dispatchers and
+    inspectors can read the report.
     """
 
     case_id: UUID
@@ -194,7 +197,8 @@ class Attempt(msgspec.Struct, frozen=True, kw_only=True):
 class Redaction(msgspec.Struct, frozen=True, kw_only=True):
     """转办稿: the version of a confidential report that departments and local staff read.
 
-    With `place` they also get its address and point. `files` are the report's files that they may see.
+    If `place` is true, these readers also get the report's address and point. `files` lists the report's
+    files that they may see.
     """
 
     text: str
@@ -217,16 +221,20 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     """A case, limited to the fields that the caller may see.
 
     `address` and `point` are None if the caller may not know the exact place. `mine` says whether the caller
-    reported the case. `question` is the last question to the reporter, with its `answer`; both are None for
-    those who may not read them. `master_id` is the case into which this one was merged, `split_with` are the
-    other cases out of the same report, `supporters` the number of reporters whose cases were merged into this
-    one. `refusal` is the reason of a refusal, `lawful_channel` the responsible office, `cancelled_for` the
-    reason of a cancellation. `tried` lists the attempts of a return visit. A closed case can be reopened
-    until `reopen_until`. `actions` are the steps that the caller may take now.
+    reported the case. `question` is the last question to the reporter and `answer` is the reply; both are
+    None if the caller may not read them.
 
-    Departments get phone and identity numbers masked. If the report is `withheld`, `text` is empty for a
-    supporter, and the dispatcher's redaction for departments and staff. Those who read a confidential report
-    itself get the `redaction` beside it.
+    `master_id` is the case into which this case was merged. `split_with` lists the other cases that were
+    split from the same report. `supporters` is the number of reporters whose cases were merged into this
+    case.
+
+    For a refused case, `refusal` is the reason and `lawful_channel` is the responsible office. For a
+    cancelled case, `cancelled_for` is the reason. `tried` lists the attempts at a return visit. A closed case
+    can be reopened until `reopen_until`. `actions` are the steps that the caller may take now.
+
+    For departments, phone and identity numbers are masked. If `withheld` is true, `text` is empty for a
+    supporter, and holds the dispatcher's redacted version for departments and staff. Callers who may read a
+    confidential report also get the redacted version, in `redaction`.
     """
 
     kind: str | None
@@ -319,7 +327,7 @@ class Timeline(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Supporters(msgspec.Struct, frozen=True, kw_only=True):
-    """How many other people have reported the same, and since when, but not who they are."""
+    """How many other people have reported the same matter, and since when, but not who they are."""
 
     case_id: UUID
     number: int
@@ -327,7 +335,7 @@ class Supporters(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class SealView(msgspec.Struct, frozen=True, kw_only=True):
-    """The seal of an archived case: its commitments (hex) in order, and the hash over them."""
+    """The seal of an archived case: its hash commitments (hex) in order, and the hash over all of them."""
 
     case_id: UUID
     number: str
@@ -384,9 +392,9 @@ class OwnReport(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class JoinedReport(msgspec.Struct, frozen=True, kw_only=True):
-    """Another person's report that this person has joined 附议, or into which their own was merged.
+    """Another person's report that this person has joined 附议, or into which their report was merged.
 
-    It is `confidential` if their own report is.
+    `confidential` is true if this person's own report is confidential.
     """
 
     case_id: UUID

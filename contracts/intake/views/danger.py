@@ -27,10 +27,11 @@ class DangerStatus(StrEnum):
 class OpenDanger(msgspec.Struct, frozen=True, kw_only=True):
     """A danger that no dispatcher has confirmed or dismissed.
 
-    `words` are the words that triggered it, None if only the reporter declared it. `rule` is the rule that
-    they match, None if they only resemble the examples. At `confirms_at` it is confirmed automatically.
-    `lead` is the department that has the case or, until it is classified, the one that would get it. If
-    `withheld`, the report is confidential, and the department cannot read it until it is redacted.
+    `words` are the words in the report that triggered the alert; None if only the reporter declared the
+    danger. `rule` is the rule that the words match; None if they only resemble the examples. `confirms_at` is
+    when the danger is confirmed automatically. `lead` is the department that has the case or, until the case
+    is classified, the department that would get it. If `withheld` is true, the report is confidential, and
+    the department cannot read it until it is redacted.
     """
 
     case_id: UUID
@@ -51,7 +52,7 @@ class OpenDanger(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OpenDangers(msgspec.Struct, frozen=True, kw_only=True):
-    """At most 100 dangers: those that are about to count as confirmed, then the latest."""
+    """At most 100 dangers: first those about to be confirmed automatically, then the latest."""
 
     items: tuple[OpenDanger, ...]
     names: dict[str, Name] = {}
@@ -125,7 +126,7 @@ class DangerRulesReceipt(msgspec.Struct, frozen=True, kw_only=True):
 class DangerTrial(msgspec.Struct, frozen=True, kw_only=True):
     """Whether a text counts as a danger, and the words that matched.
 
-    Without a `rule`, they only resemble the examples.
+    `rule` is None if the words match no rule and only resemble the examples.
     """
 
     danger: bool

@@ -82,11 +82,11 @@ class FigureCases(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class GroupWork(msgspec.Struct, frozen=True, kw_only=True):
-    """The workload of a community or a department: two counts for a period, and two current ones.
+    """The workload of a community or a department.
 
-    `reported` and `closed` count the cases reported or closed in the period, `open` those open now, and
-    `late` how many of these are overdue. A department's counts cover the cases that it leads; `open` only
-    those currently with it.
+    `reported` and `closed` count the cases reported and closed in the period. `open` counts the cases that
+    are open now, and `late` counts the overdue cases among them. A department's counts cover the cases that
+    it leads; its `open` count covers only the cases that are currently with it.
     """
 
     group: str
@@ -133,9 +133,10 @@ class LogLeaves(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class StepCount(msgspec.Struct, frozen=True, kw_only=True):
-    """The cases at one of the six steps: `late` are past their due time, `today` are due later today.
+    """The number of cases at one of the six steps.
 
-    Step 5 has those that are closed and not archived yet, step 6 all that are archived.
+    `late` counts the overdue cases, and `today` counts the cases due later today. Step 5 holds the cases that
+    are closed but not yet archived; step 6 holds all archived cases.
     """
 
     step: int
@@ -164,10 +165,10 @@ class RankedGroup(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PeriodCount(msgspec.Struct, frozen=True, kw_only=True):
-    """The cases reported from the day `since` up to, not including, `until`.
+    """The number of cases reported from the day `since` up to, not including, `until`.
 
-    `headline` are those that grid workers reported, without disputes, petitions and matters settled on the
-    spot; with `headline_closed` they are the completion rate 办结率 of that period.
+    `headline` counts the cases that grid workers reported, excluding disputes, petitions and matters settled
+    on the spot. `headline_closed` divided by `headline` is the completion rate 办结率 of the period.
     """
 
     since: date
@@ -212,10 +213,11 @@ class CurrentCases(msgspec.Struct, frozen=True, kw_only=True):
 class Overview(msgspec.Struct, frozen=True, kw_only=True):
     """The current cases by step and group, and the results of the last six months.
 
-    `communities` and `departments` have the groups with open cases, `grids` too. The completion rates of
-    communities and the on-time rates of departments count the cases reported from `since` up to, not
-    including, `until`; they are those of `GET /figures`. `days` are the last thirty, `months` the last
-    twelve, the present ones included. `moved` begins with the latest.
+    `communities`, `departments` and `grids` list the groups that have open cases. The completion rates of
+    communities and the on-time rates of departments cover the cases reported from `since` up to, not
+    including, `until`; they are the same rates as in `GET /figures`. `days` covers the last thirty days,
+    including today. `months` covers the last twelve months, including the current month. `moved` lists the
+    latest movements of cases, newest first.
     """
 
     at: datetime

@@ -17,7 +17,7 @@ _Document = Annotated[str, words(2, 200, more=": the title or number of the docu
 
 
 class DraftReorganisation(RegistryCommand[ReorganisationReceipt]):
-    """Draft a reorganisation: with a `plan`, or one that `undoes` an earlier one."""
+    """Draft a reorganisation. Give either a `plan` or, in `undoes`, an earlier reorganisation to reverse."""
 
     method: ClassVar[str] = "draft_reorganisation"
     command_id: UUID
@@ -29,7 +29,7 @@ class DraftReorganisation(RegistryCommand[ReorganisationReceipt]):
 
 
 class EditReorganisation(RegistryCommand[ReorganisationReceipt]):
-    """Change a draft. One that was published for comments becomes a draft again."""
+    """Change a draft. A reorganisation that was published for comments becomes a draft again."""
 
     method: ClassVar[str] = "edit_reorganisation"
     command_id: UUID

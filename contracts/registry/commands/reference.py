@@ -48,7 +48,10 @@ class DefinePlace(RegistryCommand[ReferenceChange]):
 
 
 class DefineCategory(RegistryCommand[ReferenceChange]):
-    """Add, change or close a category. A new second-level one needs every field but `small` and `photos`."""
+    """Add, change or close a category.
+
+    A new second-level category needs every field except `small` and `photos`.
+    """
 
     method: ClassVar[str] = "define_category"
     command_id: UUID
@@ -75,7 +78,10 @@ class DefineCategory(RegistryCommand[ReferenceChange]):
 
 
 class DefineDepartment(RegistryCommand[ReferenceChange]):
-    """Rename a department. `./qiaotou department` adds and removes them, with their queue and access."""
+    """Rename a department.
+
+    To add or remove a department, with its queue and access, use `./qiaotou department`.
+    """
 
     method: ClassVar[str] = "define_department"
     command_id: UUID

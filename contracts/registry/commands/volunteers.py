@@ -53,7 +53,7 @@ class NameLeader(RegistryCommand[TeamReceipt]):
 
 
 class AskForHelp(RegistryCommand[CommitmentReceipt]):
-    """求助: ask for volunteers. Only those who look after the household read it."""
+    """求助: ask for volunteers. Only the staff who look after the household can read the request."""
 
     method: ClassVar[str] = "ask_for_help"
     command_id: UUID

@@ -141,7 +141,8 @@ class SignInByProvider(RegistryWritingQuery[AccountView]):
     """Sign in a user whom the district's identity provider has verified, and return the account.
 
     `issuer` and `subject` identify the person permanently. `login` is used only at the first sign-in, to find
-    the account. With `second_factor`, the provider has checked one; otherwise `code` is the code of ours.
+    the account. `second_factor` is true if the provider has checked a second factor. Otherwise `code` is the
+    code for the account's own second factor.
     """
 
     method: ClassVar[str] = "sign_in_by_provider"

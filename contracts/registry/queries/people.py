@@ -74,8 +74,8 @@ class FindPersons(RegistryQuery[PersonPage]):
 class RevealPerson(RegistryWritingQuery[PersonRevealed]):
     """Unmasked data of a person. The request and its reason are recorded.
 
-    With `confidential` a dispatcher asks for the reporter of such a case; the community's staff do not see
-    that record.
+    A dispatcher sets `confidential` to ask for the reporter of a confidential case. The community's staff do
+    not see the record of such a request.
     """
 
     method: ClassVar[str] = "reveal_person"
@@ -130,7 +130,7 @@ class ListUnits(RegistryQuery[UnitPage]):
 
 
 class CheckRows(RegistryQuery[ImportReport]):
-    """The report of an import, without importing anything."""
+    """Check a file and return the report that its import would give, without importing anything."""
 
     method: ClassVar[str] = "check_rows"
     kind: ImportKind

@@ -52,7 +52,11 @@ class AgreementView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Agreements(msgspec.Struct, frozen=True, kw_only=True):
-    """A community's agreements, ordered by unit name. In total, `kept` of `due` pledges were kept."""
+    """A community's agreements, ordered by unit name.
+
+    `kept` counts the pledges that were kept, across all signed agreements. `due` counts those pledges plus
+    the pledges that were missed.
+    """
 
     community: str
     kept: int

@@ -48,7 +48,7 @@ class HandoverKind(StrEnum):
 
 
 class Founding(msgspec.Struct, frozen=True, kw_only=True):
-    """Creates a community, street office or grid; the code of an ended one restores it."""
+    """Creates a community, street office or grid. Using the code of an ended place restores that place."""
 
     code: Code
     name_zh: _Name
@@ -97,7 +97,10 @@ class PremisesMove(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ReorganisationPlan(msgspec.Struct, frozen=True, kw_only=True):
-    """A reorganisation's changes. Grid workers follow their grid 人随格走, as does money unless `pooled`."""
+    """The changes that a reorganisation makes.
+
+    Grid workers follow their grid 人随格走. Money follows the grids too, unless `pooled` is true.
+    """
 
     founded: Annotated[tuple[Founding, ...], _MANY] = ()
     moved: Annotated[tuple[Moving, ...], _MANY] = ()
@@ -299,7 +302,10 @@ class Period(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PlaceHistory(msgspec.Struct, frozen=True, kw_only=True):
-    """A place's consecutive periods from its first day; after it ends, those of its heir."""
+    """The periods of responsibility for a place, in order from its first day.
+
+    After the place has ended, the list continues with the periods of the place that took over from it.
+    """
 
     code: str
     items: tuple[Period, ...]
@@ -316,8 +322,9 @@ class BranchView(msgspec.Struct, frozen=True, kw_only=True):
 class ChartUnit(msgspec.Struct, frozen=True, kw_only=True):
     """A community with its three bodies 一委一居一中心, or a street office.
 
-    `closing` are the units that have ended and are still handing over to it. If a reorganisation is to end
-    it, its bodies go on until the new committees are elected and at least until `ends_on`.
+    `closing` lists the units that have ended and are still handing over to this unit. If a reorganisation is
+    going to end this unit, its bodies continue until the new committees are elected, and at least until
+    `ends_on`.
     """
 
     code: str

@@ -51,7 +51,7 @@ class OfferView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Offers(msgspec.Struct, frozen=True, kw_only=True):
-    """Your own offers, and the departments that have a secretary to track them."""
+    """Your own offers, and the departments that have a Party secretary to track members' offers."""
 
     homes: tuple[str, ...]
     items: tuple[OfferView, ...]

@@ -17,8 +17,8 @@ class EarlierName(msgspec.Struct, frozen=True, kw_only=True):
 class PlaceView(msgspec.Struct, frozen=True, kw_only=True):
     """A place in the tree. Buildings and the centres of grids have a position (WGS-84).
 
-    A `street_office` has the tier of a community, and no grids. `successors` have taken the grids or the
-    buildings of a place that has ended, its heir first.
+    `street_office` marks a street office, which has the tier of a community but no grids. For a place that
+    has ended, `successors` lists the places that took over its grids or buildings, the main heir first.
     """
 
     code: str
@@ -43,10 +43,10 @@ class GridFound(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CategoryView(msgspec.Struct, frozen=True, kw_only=True):
-    """A category. First-level ones have no parent, kind, department, urgency or limit.
+    """A category. First-level categories have no parent, kind, department, urgency or limit.
 
-    A `small` one may be settled on the spot; `photos` requires photos from before and after. No new cases can
-    use it from `valid_to` on.
+    If `small` is true, its cases may be settled on the spot. If `photos` is true, photos from before and
+    after are required. No new cases can use the category from `valid_to` on.
     """
 
     code: str

@@ -23,9 +23,10 @@ class MemberView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TeamView(msgspec.Struct, frozen=True, kw_only=True):
-    """A team, and whether the caller has `joined` it, is `accepted`, and `leads` it.
+    """A volunteer team.
 
-    Members and clerks see its `leader`. The leader and clerks see the `roster`, with unaccepted members
+    `joined`, `accepted` and `leads` say whether the caller has joined the team, has been accepted, and leads
+    it. Members and clerks see `leader`. The leader and clerks see `roster`, which lists unaccepted members
     first.
     """
 
@@ -40,9 +41,10 @@ class TeamView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class HelpView(msgspec.Struct, frozen=True, kw_only=True):
-    """A request or a task. Accepted members of its team see its `address` while they are signed up.
+    """A request for help, or a task offered to a team.
 
-    Staff see the `volunteers`, and which of them are `unaccepted`. `own` ones were asked for by the caller.
+    Accepted team members see `address` while they are signed up for the task. Staff see `volunteers`, and in
+    `unaccepted` the volunteers whom the team has not accepted. `own` is true if the caller made the request.
     """
 
     commitment_id: UUID

@@ -29,9 +29,11 @@ class WatchEnding(StrEnum):
 
 
 class WatchView(msgspec.Struct, frozen=True, kw_only=True):
-    """A watch, whose next or missed sign is due at `expected_at`. `neighbours` counts those remaining.
+    """A neighbour watch.
 
-    `role` is the caller's. An absence beyond `short_absence_until` needs proof of the caller's identity.
+    `expected_at` is when the next sign of life, or the missed one, is due. `neighbours` counts the neighbours
+    who still take part. `role` is the caller's role in the watch. Reporting an absence beyond
+    `short_absence_until` needs proof of the caller's identity.
     """
 
     commitment_id: UUID
@@ -58,7 +60,10 @@ class EndedWatch(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Watches(msgspec.Struct, frozen=True, kw_only=True):
-    """Active watches, longest waiting first, and those `ended` within the last week and not renewed."""
+    """The active watches, longest waiting first.
+
+    `ended` lists the watches that ended within the last week and were not renewed.
+    """
 
     items: tuple[WatchView, ...]
     ended: tuple[EndedWatch, ...] = ()

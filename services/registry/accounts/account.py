@@ -60,7 +60,7 @@ class _RolesAtPlace(Protocol):
 class Account(msgspec.Struct, frozen=True, kw_only=True):
     """A user with roles at one place.
 
-    If it has appointments, they determine the roles and the place for each day; see `on`.
+    If the account has appointments, they determine its roles and place for each day; see the method `on`.
     """
 
     account_id: UUID
@@ -106,7 +106,10 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Posting(msgspec.Struct, frozen=True, kw_only=True):
-    """The community, grid and department that an account refers to, as of `day`; None for unknown ones."""
+    """The community, grid and department that an account refers to, loaded as of `day`.
+
+    Each of the three is None if the account names none, or if its code is unknown.
+    """
 
     day: date
     community: Place | None = None
@@ -196,6 +199,7 @@ def _check_place_exists(held: _RolesAtPlace, posting: Posting) -> None:
 
 
 def _exists_in_tier(place: Place | None, tier: Tier, day: date) -> bool:
+    """Return whether a place has this tier and exists on `day`."""
     return place is not None and place.tier is tier and place.exists_on(day)
 
 

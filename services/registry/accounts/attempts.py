@@ -26,12 +26,13 @@ def refuse_when_exhausted(connection: Connection, login: str) -> None:
 
 
 def record(connection: Connection, login: str, *, right: bool | None) -> None:
-    """Record a sign-in attempt; success clears earlier failures.
+    """Record a sign-in attempt; a success clears earlier failures.
 
-    `right=None` changes nothing: the password was correct, but the required second factor was not given.
+    `right` is True for a success and False for a failure. It is None if the password was correct but the
+    required second factor was not given; then nothing is recorded.
 
     Even a correct password is refused if parallel attempts have used up the limit. Otherwise parallel guesses
-    could exceed it.
+    could exceed the limit.
 
     Raises: TooManyRequests.
     """

@@ -4,7 +4,7 @@ from chassis.refusal import Conflict, Invalid, Refusal
 
 
 class WrongCredentials(Refusal):
-    """The login or the password is wrong; the caller does not learn which."""
+    """The login or the password is wrong; the caller is not told which of the two."""
 
     code = "wrong_credentials"
 
@@ -56,7 +56,7 @@ class WrongSecondFactor(Refusal):
 
 
 class SecondFactorNeeded(Refusal):
-    """The account has no second factor yet, and its role needs one."""
+    """The account's role requires a second factor, but none has been set up yet."""
 
     code = "second_factor_needed"
 
@@ -68,7 +68,7 @@ class NoAccount(Refusal):
 
 
 class OwnAccountClosed(Refusal):
-    """The account of the person who signs in was closed."""
+    """The user is trying to sign in to an account that has been closed."""
 
     code = "own_account_closed"
 

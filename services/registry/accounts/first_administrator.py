@@ -47,7 +47,10 @@ def administrator(*, login: str, display_name: str, password: str) -> OpenAccoun
 
 
 def open_first_administrator(database: Database, command: OpenAccount) -> AccountView:
-    """Open the account. Raises: AdministratorExists, LoginTaken, and as `administrator`."""
+    """Open the first administrator's account.
+
+    Raises: AdministratorExists, LoginTaken, and the errors of `administrator`.
+    """
     with database.writing(Context(principal=_COMMAND_LINE, correlation_id=str(uuid7()))) as uow:
         lock_definitions(uow.connection)
         if uow.connection.scalar(_OPERATORS):

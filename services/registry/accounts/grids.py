@@ -52,7 +52,7 @@ def in_charge(accounts: Iterable[Account], today: date) -> dict[str, tuple[InCha
     for account in accounts:
         for grid, each in _grid_assignments(account, today):
             found[grid].append(each)
-    return {grid: tuple(sorted(charges, key=_sort_key)) for grid, charges in found.items()}
+    return {grid: tuple(sorted(charges, key=_grid_worker_sort_key)) for grid, charges in found.items()}
 
 
 def _grid_assignments(account: Account, today: date) -> Iterator[tuple[str, InCharge]]:
@@ -72,11 +72,14 @@ def _grid_assignments(account: Account, today: date) -> Iterator[tuple[str, InCh
 
 
 def _stands_in(account: Account, term: Appointment, today: date) -> bool:
-    """Return whether the account's main grid is a different one, today or when the appointment starts."""
+    """Return whether an appointment is for a grid other than the account's main grid.
+
+    The main grid is determined for today, or for the first day of a future appointment.
+    """
     return account.on(max(today, term.first_day or today)).grid != term.grid
 
 
-def _sort_key(charge: InCharge) -> tuple[bool, date, str]:
+def _grid_worker_sort_key(charge: InCharge) -> tuple[bool, date, str]:
     return charge.stands_in, charge.first_day or date.min, charge.name
 
 

@@ -33,7 +33,7 @@ def open_one(command: OpenAccount, uow: UnitOfWork) -> AccountView:
 
 
 def define_account(account: Account, uow: UnitOfWork) -> bool:
-    """Save an account and publish its event if it is new or changed; return whether it was."""
+    """Save an account and publish its event if it is new or changed; return whether it was saved."""
     account_id = account.account_id
     return uow.store(AccountStore).define(account_id, account, account.event(), subject=str(account_id))
 
@@ -41,7 +41,10 @@ def define_account(account: Account, uow: UnitOfWork) -> bool:
 def posting_of(
     source: OpenAccount | Account | Appointment, uow: UnitOfWork, *, first_day: date | None = None
 ) -> Posting:
-    """Load the places and department that `source` refers to, as of today or a later `first_day`."""
+    """Load the community, grid and department that an account or an appointment refers to.
+
+    They are loaded as of today, or as of `first_day` if that is later.
+    """
     today, code = local_day(uow.now), source.department
     department = uow.store(DepartmentStore).get(code) if code is not None and is_code(code) else None
     return Posting(

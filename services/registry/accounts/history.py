@@ -57,7 +57,7 @@ def record(
     appointments: Sequence[Appointment] | None = None,
     other: UUID | None = None,
 ) -> None:
-    """Add a history entry; `by` defaults to the caller."""
+    """Add an entry to an account's history. Its author is `by`, or else the caller."""
     uow.store(Entries).append(
         Entry(
             account_id=account_id,

@@ -35,21 +35,21 @@ _REMOVE = sa.text("DELETE FROM identity WHERE account_id = :account_id RETURNING
 
 def account_of(connection: Connection, *, issuer: str, subject: str) -> UUID | None:
     """Return the account that a subject is linked to."""
-    given = {"subject_hash": _hash(issuer, subject)}
+    given = {"subject_hash": _hash_subject(issuer, subject)}
     found: UUID | None = connection.execute(_FIND, given).scalar_one_or_none()
     return found
 
 
 def link(connection: Connection, account_id: UUID, *, issuer: str, subject: str) -> bool:
     """Link an account to a subject; return False if it is linked to another subject of this provider."""
-    given = {"account_id": account_id, "issuer": issuer, "subject_hash": _hash(issuer, subject)}
+    given = {"account_id": account_id, "issuer": issuer, "subject_hash": _hash_subject(issuer, subject)}
     return connection.execute(_LINK, given).one_or_none() is not None
 
 
 def remove(connection: Connection, account_id: UUID) -> bool:
-    """Remove the link of an account; return whether there was one."""
+    """Remove an account's link to the identity provider; return whether a link existed."""
     return connection.execute(_REMOVE, {"account_id": account_id}).one_or_none() is not None
 
 
-def _hash(issuer: str, subject: str) -> bytes:
+def _hash_subject(issuer: str, subject: str) -> bytes:
     return person_settings().vault.index(f"{issuer}\0{subject}", column="identity")

@@ -57,7 +57,7 @@ def issue(database: Database, context: Context, query: IssueInvitation) -> Invit
         expires_at = invitation_repository.issue(
             uow.connection,
             query.account_id,
-            token_hash=_hash(token),
+            token_hash=_hash_token(token),
             lifetime=LIFETIME,
             delivery_id=delivery_id,
         )
@@ -80,7 +80,7 @@ def issue(database: Database, context: Context, query: IssueInvitation) -> Invit
 
 def accept(database: Database, context: Context, query: AcceptInvitation) -> InvitationAccepted:
     """Set the password of the invited person. Raises: WrongInvitation, Invalid."""
-    token_hash = _hash(query.token)
+    token_hash = _hash_token(query.token)
     with database.reading() as connection:
         if not invitation_repository.is_valid(connection, token_hash):
             raise WrongInvitation
@@ -128,7 +128,7 @@ def _check_password(password: str, *, field: str) -> None:
         raise Invalid(f"{SHORTEST_PASSWORD} to {LONGEST_PASSWORD} characters", field=field)
 
 
-def _hash(token: str) -> bytes:
+def _hash_token(token: str) -> bytes:
     # A fast hash is enough for a token with 256 random bits.
     return sha256(token.encode(errors="surrogatepass")).digest()
 

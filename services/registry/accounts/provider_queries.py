@@ -50,7 +50,7 @@ def _sign_in(database: Database, context: Context, query: SignInByProvider) -> A
         if refusal is None and not query.second_factor:
             check_second_factor_set(uow.connection, account)
         if refusal is None and linked is None:
-            _link(uow, account.account_id, query)
+            _link_identity(uow, account.account_id, query)
         if refusal is None:
             repository.record_sign_in(uow.connection, holder.login)
     # Raised after the commit, which stores a failed attempt.
@@ -60,7 +60,7 @@ def _sign_in(database: Database, context: Context, query: SignInByProvider) -> A
 
 
 def _find_account(connection: Connection, linked: UUID | None, login: str | None) -> LoginAccount:
-    """Return the open account that a subject is linked to, else the one with this login.
+    """Return the open account that is linked to the subject, or else the account with this login.
 
     Raises: NoAccount, OwnAccountClosed.
     """
@@ -75,7 +75,7 @@ def _find_account(connection: Connection, linked: UUID | None, login: str | None
     return found
 
 
-def _link(uow: UnitOfWork, account_id: UUID, query: SignInByProvider) -> None:
+def _link_identity(uow: UnitOfWork, account_id: UUID, query: SignInByProvider) -> None:
     if not identity_repository.link(uow.connection, account_id, issuer=query.issuer, subject=query.subject):
         raise OtherIdentity
     record(uow, account_id, AccountAction.IDENTITY_LINKED, by=str(account_id))

@@ -32,10 +32,12 @@ def demo_logins(database: Database, _query: ListDemoLogins) -> DemoLogins:
     """Return the public demo accounts that exist and have a role."""
     with database.reading() as connection:
         found = [repository.find_by_id(connection, account_id_of(login)) for login in OFFERED]
-    return DemoLogins(items=tuple(_demo_login(holder) for holder in found if holder and holder.account.roles))
+    return DemoLogins(
+        items=tuple(_demo_login_view(holder) for holder in found if holder and holder.account.roles)
+    )
 
 
-def _demo_login(holder: repository.LoginAccount) -> DemoLogin:
+def _demo_login_view(holder: repository.LoginAccount) -> DemoLogin:
     account = holder.account
     return DemoLogin(
         login=holder.login, password=PASSWORD, display_name=account.display_name, role=account.roles[0]

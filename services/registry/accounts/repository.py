@@ -103,15 +103,17 @@ class LoginAccount(NamedTuple):
 
 def find_by_login(connection: Connection, login: str) -> LoginAccount | None:
     """Return the account with this login, or None."""
-    return _find(connection, _BY_LOGIN, login=login)
+    return _find_login_account(connection, _BY_LOGIN, login=login)
 
 
 def find_by_id(connection: Connection, account_id: UUID) -> LoginAccount | None:
     """Return the account with this id, or None."""
-    return _find(connection, _BY_ID, account_id=account_id)
+    return _find_login_account(connection, _BY_ID, account_id=account_id)
 
 
-def _find(connection: Connection, statement: sa.TextClause, **given: object) -> LoginAccount | None:
+def _find_login_account(
+    connection: Connection, statement: sa.TextClause, **given: object
+) -> LoginAccount | None:
     row = connection.execute(statement, given).mappings().one_or_none()
     return (
         None
@@ -126,7 +128,7 @@ def record_sign_in(connection: Connection, login: str) -> None:
 
 
 class Failures(NamedTuple):
-    """The number of failed attempts for a login, and the seconds until the oldest leaves the window."""
+    """The number of a login's recent failed attempts, and the seconds until the oldest stops counting."""
 
     number: int
     oldest_counts_for_s: float
@@ -138,13 +140,13 @@ def lock_failures(connection: Connection, login_hash: bytes) -> None:
 
 
 def failures(connection: Connection, login_hash: bytes, *, window: timedelta) -> Failures:
-    """Return the failures of the last `window`."""
+    """Count a login's failed sign-ins within the last `window`."""
     row = connection.execute(_FAILURES, {"login_hash": login_hash, "window": window}).one()
     return Failures(int(row[0]), float(row[1]))
 
 
 def add_failure(connection: Connection, login_hash: bytes) -> None:
-    """Record a failure."""
+    """Record a failed sign-in."""
     connection.execute(_ADD_FAILURE, {"login_hash": login_hash})
 
 

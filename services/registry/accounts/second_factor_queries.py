@@ -1,6 +1,6 @@
 """Handlers that set up a second factor.
 
-They need no session, since administrators cannot sign in without one.
+These handlers need no session, since administrators cannot sign in until they have a second factor.
 """
 
 from collections.abc import Sequence
@@ -21,9 +21,9 @@ from services.registry.accounts.sign_in import authenticate, verify_password
 
 
 def offer(database: Database, context: Context, query: OfferSecondFactor) -> SecondFactorOffered:
-    """Return a new secret; the current one stays valid until the new one is confirmed with a code.
+    """Return a new secret. The current secret stays valid until the new one is confirmed with a code.
 
-    Raises: as `authenticate`.
+    Raises: the errors of `authenticate`.
     """
     holder = authenticate(database, context, login=query.login, password=query.password, code=query.code)
     secret = second_factor.new_secret()

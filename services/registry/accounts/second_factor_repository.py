@@ -83,7 +83,9 @@ def accept(connection: Connection, account_id: UUID, secret: str, *, step: int, 
     sealed = vault.seal(secret, _column_ref(account_id, "sealed"))
     connection.execute(_ACCEPT, {"account_id": account_id, "sealed": sealed, "step": step})
     connection.execute(_REMOVE_CODES, {"account_id": account_id})
-    hashes = [{"account_id": account_id, "code_hash": _hash(account_id, code)} for code in codes]
+    hashes = [
+        {"account_id": account_id, "code_hash": _hash_recovery_code(account_id, code)} for code in codes
+    ]
     connection.execute(_ADD_CODE, hashes)
 
 
@@ -94,7 +96,7 @@ def use(connection: Connection, account_id: UUID, *, step: int) -> None:
 
 def use_recovery_code(connection: Connection, account_id: UUID, code: str) -> bool:
     """Consume a recovery code; return whether it was valid."""
-    given = {"account_id": account_id, "code_hash": _hash(account_id, code)}
+    given = {"account_id": account_id, "code_hash": _hash_recovery_code(account_id, code)}
     return connection.execute(_USE_CODE, given).one_or_none() is not None
 
 
@@ -114,5 +116,5 @@ def _column_ref(account_id: UUID, column: str) -> ColumnRef:
     return ColumnRef("second_factor", account_id, column)
 
 
-def _hash(account_id: UUID, code: str) -> bytes:
+def _hash_recovery_code(account_id: UUID, code: str) -> bytes:
     return person_settings().vault.index(second_factor.normalise(code), column=f"recovery_code {account_id}")

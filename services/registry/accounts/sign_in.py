@@ -63,8 +63,11 @@ def verify_password(database: Database, login: str, password: str) -> LoginAccou
 
 
 def check_second_factor_set(connection: Connection, account: Account) -> None:
-    """Check that an administrator has a second factor, where one is required. Raises: SecondFactorNeeded."""
-    if Role.OPERATOR not in account.roles or not _is_required():
+    """Check that an administrator has set up a second factor, if this cell requires it.
+
+    Raises: SecondFactorNeeded.
+    """
+    if Role.OPERATOR not in account.roles or not _is_second_factor_required():
         return
     if second_factor_repository.find(connection, account.account_id).secret is None:
         raise SecondFactorNeeded
@@ -91,7 +94,10 @@ def use_code(connection: Connection, holder: LoginAccount, code: str | None) -> 
     )
 
 
-def _is_required() -> bool:
-    """Return whether administrators need a second factor: in production, unless it is `optional`."""
+def _is_second_factor_required() -> bool:
+    """Return whether administrators need a second factor.
+
+    `QIAOTOU_SECOND_FACTOR` can be `required` or `optional`; by default only production cells require it.
+    """
     setting = os.environ.get("QIAOTOU_SECOND_FACTOR")
     return setting == "required" or (setting != "optional" and Settings.from_env().mode == "production")

@@ -91,7 +91,7 @@ def close(account: Account, *, now: datetime, today: date) -> Account:
 def take_over(successor: Account, leaver: Account, *, today: date) -> Account:
     """Return the successor's account with the leaver's appointments added, starting today.
 
-    Raises: AccountClosed; SuccessorElsewhere; Conflict if they are the same.
+    Raises: AccountClosed; SuccessorElsewhere; Conflict if successor and leaver are the same account.
     """
     require_open(successor)
     if successor.account_id == leaver.account_id:
@@ -120,7 +120,10 @@ def _check_can_take_over(left: Appointment, leaver: Account, terms: Iterable[App
 
 
 def appointments_of(account: Account) -> tuple[Appointment, ...]:
-    """Return an account's appointments; if it has none, its roles count as one permanent appointment."""
+    """Return an account's appointments.
+
+    For an account without appointments, its roles are returned as a single permanent appointment.
+    """
     if account.appointments or not account.roles:
         return account.appointments
     return (
@@ -157,14 +160,14 @@ def require_cover(leaver: Account, others: Iterable[Account], *, today: date) ->
 
     Raises: PlaceUnattended.
     """
-    held = {post for each in others for post in _posts(each, today)}
-    for post in _posts(leaver, today):
+    held = {post for each in others for post in _roles_with_places(each, today)}
+    for post in _roles_with_places(leaver, today):
         if post not in held:
             role, *places = post
             raise PlaceUnattended(role=role, place=next(filter(None, reversed(places)), None))
 
 
-def _posts(account: Account, today: date) -> Iterator[tuple[Role | str | None, ...]]:
+def _roles_with_places(account: Account, today: date) -> Iterator[tuple[Role | str | None, ...]]:
     """Yield each current role with the places that it requires, the smallest place last."""
     for each in appointments_of(account):
         if account.closed_at is None and each.counts_on(today):
@@ -183,7 +186,7 @@ def _transferable_appointments(leaver: Account, today: date) -> Iterator[Appoint
 
 
 def _covers(mine: Appointment, theirs: Appointment) -> bool:
-    """Return whether one appointment includes another's roles, place and whole period."""
+    """Return whether the first appointment includes the roles, place and whole period of the second."""
     return (
         set(theirs.roles) <= set(mine.roles)
         and (mine.community, mine.grid, mine.department) == (theirs.community, theirs.grid, theirs.department)

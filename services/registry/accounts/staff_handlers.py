@@ -56,7 +56,7 @@ def change(command: ChangeAccount, uow: UnitOfWork) -> StaffAccount:
         staff.require_other_operator(_lock_other_active_accounts(uow, command.account_id))
     define_account(account, uow)
     record(uow, command.account_id, AccountAction.CHANGED, appointments=command.appointments)
-    return view_of(_with_account(found, account))
+    return view_of(_replace_account(found, account))
 
 
 def close(command: CloseAccount, uow: UnitOfWork) -> StaffAccount:
@@ -67,7 +67,7 @@ def close(command: CloseAccount, uow: UnitOfWork) -> StaffAccount:
     if staff.is_permanent_operator(found.account):
         staff.require_other_operator(others)
     if command.successor is not None:
-        _hand_over(found.account, command.successor, uow)
+        _transfer_appointments(found.account, command.successor, uow)
     elif not command.unattended:
         staff.require_cover(found.account, others, today=today)
     account = staff.close(found.account, now=uow.now, today=today)
@@ -76,7 +76,7 @@ def close(command: CloseAccount, uow: UnitOfWork) -> StaffAccount:
     identity_repository.remove(uow.connection, command.account_id)
     invitation_repository.set_password(uow.connection, command.account_id, passwords().unknown())
     record(uow, command.account_id, AccountAction.CLOSED, other=command.successor)
-    return view_of(_with_account(found, account))
+    return view_of(_replace_account(found, account))
 
 
 def publish_appointment_changes(database: Database) -> None:
@@ -92,7 +92,7 @@ def publish_appointment_changes(database: Database) -> None:
                 define_account(known.value.on(today), uow)
 
 
-def _hand_over(leaver: Account, successor_id: UUID, uow: UnitOfWork) -> None:
+def _transfer_appointments(leaver: Account, successor_id: UUID, uow: UnitOfWork) -> None:
     before = _load_member(successor_id, uow).account
     after = staff.take_over(before, leaver, today=local_day(uow.now))
     if after != before:
@@ -111,10 +111,10 @@ def _load_member(account_id: UUID, uow: UnitOfWork) -> Member:
     known, found = uow.store(AccountStore).get(account_id), staff_reads.member(uow.connection, account_id)
     if known is None or found is None:
         raise NotFound
-    return _with_account(found, known.value)
+    return _replace_account(found, known.value)
 
 
-def _with_account(found: Member, account: Account) -> Member:
+def _replace_account(found: Member, account: Account) -> Member:
     return msgspec.structs.replace(found, account=account)
 
 
@@ -127,6 +127,7 @@ def _lock_other_active_accounts(uow: UnitOfWork, account_id: UUID) -> list[Accou
 
 
 def _posting_loader(uow: UnitOfWork) -> Callable[[Appointment], Posting]:
+    """Return a function that loads the places and the department of an appointment."""
     return lambda appointment: posting_of(appointment, uow, first_day=appointment.first_day)
 
 

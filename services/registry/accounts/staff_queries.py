@@ -27,6 +27,8 @@ _MAIL = {
 
 
 class _Cursor(NamedTuple):
+    """The login of the last account on a page."""
+
     login: str
 
 

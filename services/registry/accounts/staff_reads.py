@@ -46,7 +46,10 @@ _OF_IDS = sa.text(f"{_ACCOUNTS} WHERE a.account_id = ANY(:ids)")
 
 
 class Member(msgspec.Struct, frozen=True, kw_only=True):
-    """A staff account with its login; `invited` until it can sign in, `mail` the state of its invitation."""
+    """A staff account with its login.
+
+    `invited` is true until the account can sign in. `mail` is the delivery state of the invitation's e-mail.
+    """
 
     login: str
     invited: bool

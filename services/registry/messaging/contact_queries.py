@@ -64,7 +64,7 @@ def begin_link(database: Database, context: Context, query: BeginLink) -> LinkBe
     """
     account_id, client = _account_and_client(context.required(), query.channel)
     with database.writing(context) as uow:
-        state = _state(account_id, uow.now + LIFETIME)
+        state = _sign_oauth_state(account_id, uow.now + LIFETIME)
     given = {
         "appid": client.app_id,
         "redirect_uri": f"{query.site.rstrip('/')}/notifications/{query.channel.value}",
@@ -128,7 +128,7 @@ def _account_and_client(principal: Principal, channel: Channel) -> tuple[UUID, W
     return account_id, next(each for each in found if each.channel is channel)
 
 
-def _state(account_id: UUID, until: datetime) -> str:
+def _sign_oauth_state(account_id: UUID, until: datetime) -> str:
     """Return the signed OAuth `state`, which ensures that only this account can complete the link."""
     end = f"{int(until.timestamp()):x}"
     return f"{end}x{person_settings().vault.index(f'{account_id} {end}', column='contact link').hex()}"
@@ -139,7 +139,7 @@ def _is_valid_state(state: str, account_id: UUID, *, now: datetime) -> bool:
         until = datetime.fromtimestamp(int(state.partition("x")[0], 16), now.tzinfo)
     except (ValueError, OverflowError, OSError):
         return False
-    return now < until and hmac.compare_digest(_state(account_id, until).encode(), state.encode())
+    return now < until and hmac.compare_digest(_sign_oauth_state(account_id, until).encode(), state.encode())
 
 
 def _mask_address(channel: Channel, address: str) -> str | None:

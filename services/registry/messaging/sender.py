@@ -79,13 +79,13 @@ def follow_up(database: Database) -> int:
 
 
 def fall_back(database: Database) -> None:
-    """Queue urgent messages on their next channel if the first has not accepted them in time.
+    """Queue urgent messages on their next channel if the first channel has not accepted them in time.
 
-    This calls no vendor, so a slow one cannot delay it. The first channel keeps trying, since the next may
-    fail too.
+    This function calls no vendor, so a slow vendor cannot delay it. The first channel keeps trying, since the
+    next channel may fail too.
     """
     while True:
-        with database.writing(_context()) as uow:
+        with database.writing(_system_context()) as uow:
             due = repository.claim_overdue(uow.connection, limit=_FALLBACKS_AT_ONCE)
             send_by_fallback([each for each in due if each is not None], uow)
         if len(due) < _FALLBACKS_AT_ONCE:
@@ -105,13 +105,16 @@ def measure_failures(database: Database) -> None:
 
 def forget_old(database: Database) -> None:
     """Delete the records of deliveries that were finished a month ago, and addresses of closed accounts."""
-    with database.writing(_context()) as uow:
+    with database.writing(_system_context()) as uow:
         contact_repository.delete_for_closed_accounts(uow.connection)
         repository.delete_old(uow.connection, window=KEPT)
 
 
 def _process_due(database: Database, channel: Channel, *, unsent: bool, every_s: float) -> int:
-    """Process due deliveries. One is tried first, so that a failing vendor is not sent the rest."""
+    """Process the due deliveries of a channel.
+
+    A single delivery is tried first, so that the rest are not sent to a vendor that is failing.
+    """
     most = math.ceil(delivery_settings().rates[channel] * every_s)
     number, until = 0, time.monotonic() + _LONGEST_TURN_S
     with database.reading() as connection:
@@ -124,7 +127,7 @@ def _process_due(database: Database, channel: Channel, *, unsent: bool, every_s:
             if not due:
                 break
             outcomes = _send_all(due, threads) if unsent else list(threads.map(_fetch_receipt, due))
-            _record(database, channel, zip(due, outcomes, strict=True))
+            _record_outcomes(database, channel, zip(due, outcomes, strict=True))
             number += len(due)
             if unsent and all(map(_is_vendor_failure, outcomes)):
                 break
@@ -166,17 +169,17 @@ def _fetch_receipt(delivery: ClaimedDelivery) -> Outcome:
     return known if found is None else found
 
 
-def _record(
+def _record_outcomes(
     database: Database, channel: Channel, outcomes: Iterable[tuple[ClaimedDelivery, Outcome]]
 ) -> None:
-    results = [_result(channel, taken, outcome) for taken, outcome in outcomes]
+    results = [_result_with_retry_delay(channel, taken, outcome) for taken, outcome in outcomes]
     failed = [
         taken.notice
         for taken, outcome, _ in results
         if taken.notice and outcome.state in (State.FAILED, State.EXPIRED)
     ]
     if failed:
-        with database.writing(_context()) as uow:
+        with database.writing(_system_context()) as uow:
             repository.record(uow.connection, results)
             send_by_fallback(failed, uow)
     else:
@@ -185,10 +188,10 @@ def _record(
             repository.record(connection, results)
     _supersede(database, channel, results)
     for taken, outcome, _ in results:
-        _report(channel, taken, outcome)
+        _log_and_count_outcome(channel, taken, outcome)
 
 
-def _result(channel: Channel, delivery: ClaimedDelivery, outcome: Outcome) -> Result:
+def _result_with_retry_delay(channel: Channel, delivery: ClaimedDelivery, outcome: Outcome) -> Result:
     if delivery.is_urgent:
         outcome = urgent_outcome(outcome, channel, attempts=delivery.attempts)
     pause = retry_delay(
@@ -215,7 +218,7 @@ def _supersede(database: Database, channel: Channel, results: Iterable[Result]) 
             repository.supersede(connection, others)
 
 
-def _report(channel: Channel, delivery: ClaimedDelivery, outcome: Outcome) -> None:
+def _log_and_count_outcome(channel: Channel, delivery: ClaimedDelivery, outcome: Outcome) -> None:
     if outcome.state is not delivery.state:
         metrics.DELIVERIES.labels(channel.value, outcome.state.value).inc()
     if outcome.reason != delivery.reason:
@@ -260,5 +263,5 @@ def clients_of(settings: DeliverySettings) -> dict[type[Content], Client]:
     return found
 
 
-def _context() -> Context:
+def _system_context() -> Context:
     return Context(principal=the_system(), correlation_id=str(uuid7()))

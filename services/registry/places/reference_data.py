@@ -48,9 +48,9 @@ class ReferenceData(NamedTuple):
 def read() -> ReferenceData:
     """Read the files and the calendar. Raises: ReferenceDataError."""
     data = ReferenceData(
-        places=[*_read("places.csv", place_of), *_estates()],
-        departments=_read("departments.csv", department_of),
-        categories=_read("categories.csv", category_of),
+        places=[*_read_data_file("places.csv", place_of), *_estate_places()],
+        departments=_read_data_file("departments.csv", department_of),
+        categories=_read_data_file("categories.csv", category_of),
         years=known_years(),
     )
     check_departments(data.departments)
@@ -59,8 +59,8 @@ def read() -> ReferenceData:
     return data
 
 
-def _read(name: str, value_of: Callable[[Row], T]) -> list[T]:
-    """Read a file, also as a spreadsheet saves it. Raises: ReferenceDataError."""
+def _read_data_file(name: str, value_of: Callable[[Row], T]) -> list[T]:
+    """Read a data file, even if a spreadsheet program has saved it. Raises: ReferenceDataError."""
     content = resources.files("services.registry").joinpath("data", name).read_bytes()
     try:
         return [value_of(row) for row in records(content, _COLUMNS[name].split())]
@@ -72,7 +72,7 @@ def _read(name: str, value_of: Callable[[Row], T]) -> list[T]:
         raise ReferenceDataError(name, f"has a row that cannot be read: {error}") from error
 
 
-def _day(text: str) -> date:
+def _parse_date(text: str) -> date:
     """Return the day in a cell. Raises: ReferenceDataError."""
     try:
         found = day_of(text)
@@ -83,8 +83,8 @@ def _day(text: str) -> date:
     return found
 
 
-def _number(text: str) -> int:
-    """Return the whole number in a cell, also as `12.0`. Raises: ReferenceDataError."""
+def _parse_integer(text: str) -> int:
+    """Parse a whole number, which may be written as `12.0`. Raises: ReferenceDataError."""
     try:
         return int(number_of(text).removesuffix(".0"))
     except ValueError as error:
@@ -100,26 +100,26 @@ def place_of(row: Row) -> Place:
         name_zh=row["zh"],
         name_en=row["en"],
         fictional=row["fictional"] == "yes",
-        valid_from=_day(row["valid_from"]),
-        valid_to=_day(row["valid_to"]) if row["valid_to"] else None,
+        valid_from=_parse_date(row["valid_from"]),
+        valid_to=_parse_date(row["valid_to"]) if row["valid_to"] else None,
         successor=row["successor"] or None,
-        longitude_deg=_degrees(row["longitude_deg"]),
-        latitude_deg=_degrees(row["latitude_deg"]),
+        longitude_deg=_parse_degrees(row["longitude_deg"]),
+        latitude_deg=_parse_degrees(row["latitude_deg"]),
     )
 
 
-def _degrees(text: str) -> float | None:
+def _parse_degrees(text: str) -> float | None:
     return float(number_of(text)) if text else None
 
 
-def _estates() -> Iterator[Place]:
+def _estate_places() -> Iterator[Place]:
     """Yield the buildings of each estate 小区 with their doorways and households."""
-    for row in _read("estates.csv", lambda each: each):
-        for number in range(_number(row["first"]), _number(row["last"]) + 1):
-            yield from _building(row, number)
+    for row in _read_data_file("estates.csv", lambda each: each):
+        for number in range(_parse_integer(row["first"]), _parse_integer(row["last"]) + 1):
+            yield from _building_places(row, number)
 
 
-def _building(row: Row, number: int) -> Iterator[Place]:
+def _building_places(row: Row, number: int) -> Iterator[Place]:
     def unit(tier: Tier, parent: str, code: str, zh: str, en: str) -> Place:
         return Place(
             code=code,
@@ -128,20 +128,20 @@ def _building(row: Row, number: int) -> Iterator[Place]:
             name_zh=zh,
             name_en=en,
             fictional=row["fictional"] == "yes",
-            valid_from=_day(row["valid_from"]),
+            valid_from=_parse_date(row["valid_from"]),
         )
 
     building = f"{row['grid']}-{row['mark']}{number:02d}"
     zh, en = f"{row['zh']}{number}号楼", f"{row['en']}, building {number}"
     # The buildings stand in a row from west to east around the position of the estate, 18 m apart.
-    beside = number - (_number(row["first"]) + _number(row["last"])) / 2
+    beside = number - (_parse_integer(row["first"]) + _parse_integer(row["last"])) / 2
     longitude_deg = float(row["longitude_deg"]) + beside * _BESIDE_DEG
     position = {"longitude_deg": round(longitude_deg, 4), "latitude_deg": float(row["latitude_deg"])}
     yield msgspec.structs.replace(unit(Tier.BUILDING, row["grid"], building, zh, en), **position)
-    for way in range(1, _number(row["doorways"]) + 1):
+    for way in range(1, _parse_integer(row["doorways"]) + 1):
         doorway = f"{building}-d{way}"
         yield unit(Tier.DOORWAY, building, doorway, f"{zh}{way}单元", f"{en}, doorway {way}")
-        for home in range(_number(row["households"])):
+        for home in range(_parse_integer(row["households"])):
             # Two flats per floor: 101, 102, 201, …
             door = f"{home // 2 + 1}{home % 2 + 1:02d}"
             yield unit(
@@ -171,6 +171,6 @@ def category_of(row: Row) -> Category:
         limit=row["limit"] or None,
         small=row["small"] == "yes",
         photos=row["photos"] == "yes",
-        valid_from=_day(row["valid_from"]),
-        valid_to=_day(row["valid_to"]) if row.get("valid_to") else None,
+        valid_from=_parse_date(row["valid_from"]),
+        valid_to=_parse_date(row["valid_to"]) if row.get("valid_to") else None,
     )

@@ -62,10 +62,10 @@ def _create_request(
         asked_at=uow.now,
     )
     uow.store(DataRequests).put(request.request_id, request)
-    return _receipt(request)
+    return _build_receipt(request)
 
 
-def _receipt(request: DataRequest) -> DataRequestReceipt:
+def _build_receipt(request: DataRequest) -> DataRequestReceipt:
     return DataRequestReceipt(request_id=request.request_id, kind=request.kind, state=request.state)
 
 
@@ -91,7 +91,7 @@ def answer_data_request(command: AnswerDataRequest, uow: UnitOfWork) -> DataRequ
             request = msgspec.structs.replace(request, text=None, answer=None)
             delete_person(uow, request.person_id, at=uow.now)
     uow.store(DataRequests).put(request.request_id, request)
-    return _receipt(request)
+    return _build_receipt(request)
 
 
 COMMANDS: tuple[CommandRoute, ...] = (

@@ -69,10 +69,11 @@ def _reseal_batch(uow: UnitOfWork, *, limit: int) -> int:
     found = store.lock_where(_OLDER_PERSONS, {"header": vault.header, "limit": limit})
     for person in found:
         store.put(person.person_id, person)
-    return len(found) + sum(_reseal(uow.connection, each, vault, limit=limit) for each in _TABLES)
+    return len(found) + sum(_reseal_table(uow.connection, each, vault, limit=limit) for each in _TABLES)
 
 
-def _reseal(connection: Connection, sealed: _EncryptedTable, vault: Vault, *, limit: int) -> int:
+def _reseal_table(connection: Connection, sealed: _EncryptedTable, vault: Vault, *, limit: int) -> int:
+    """Re-encrypt up to `limit` rows of a table that use an older key; return how many."""
     columns = ", ".join(sealed.columns)
     older = " OR ".join(f"substring({each} FROM 1 FOR length(:header)) <> :header" for each in sealed.columns)
     values = ", ".join(f"{each} = :{each}" for each in sealed.columns)

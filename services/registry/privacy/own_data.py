@@ -58,7 +58,7 @@ def own_record(database: Database, principal: Principal, _query: GetOwnRecord) -
         offers = party_queries.views(connection, party.offers_of(connection, principal.account))
         notes = rounds.notes_of(connection, principal.account, grids=None)
         seen_by = reads.reveals(connection, principal.account, limit=_ALL, confidential=True)
-        record = _record(connection, principal.account)
+        record = _load_person_record(connection, principal.account)
     return msgspec.structs.replace(record, offers=offers, notes=notes, seen_by=seen_by)
 
 
@@ -81,7 +81,7 @@ def hand_out_record(database: Database, context: Context, query: HandOutRecord) 
             fields=[EVERYTHING],
             reason=why,
         )
-        found = _record(uow.connection, person_id)
+        found = _load_person_record(uow.connection, person_id)
         if found.person is not None and found.person.died_on is None:
             grids = list(grids_in_care(uow.connection, principal))
             found = msgspec.structs.replace(
@@ -91,7 +91,7 @@ def hand_out_record(database: Database, context: Context, query: HandOutRecord) 
     return found
 
 
-def _record(connection: Connection, person_id: UUID) -> PersonRecord:
+def _load_person_record(connection: Connection, person_id: UUID) -> PersonRecord:
     row = reads.person(connection, person_id)
     if row is None:
         return PersonRecord(person=None)
@@ -99,10 +99,11 @@ def _record(connection: Connection, person_id: UUID) -> PersonRecord:
     return PersonRecord(
         person=msgspec.convert(person_of(row, person_settings().vault), PersonDetails, from_attributes=True),
         homes=tuple(
-            _with_address(each, HomeOfPerson) for each in connection.execute(_HOMES, given).mappings()
+            _view_with_address(each, HomeOfPerson) for each in connection.execute(_HOMES, given).mappings()
         ),
         property=tuple(
-            _with_address(each, PropertyOfPerson) for each in connection.execute(_PROPERTY, given).mappings()
+            _view_with_address(each, PropertyOfPerson)
+            for each in connection.execute(_PROPERTY, given).mappings()
         ),
         corrections=tuple(
             CorrectionView(
@@ -119,7 +120,7 @@ def _record(connection: Connection, person_id: UUID) -> PersonRecord:
     )
 
 
-def _with_address(row: sa.RowMapping, kind: Any) -> Any:
+def _view_with_address(row: sa.RowMapping, kind: Any) -> Any:
     return msgspec.convert({**row, "address": Name(zh=row["name_zh"], en=row["name_en"])}, kind)
 
 

@@ -24,10 +24,10 @@ def list_data_requests(database: Database, principal: Principal, _query: ListDat
     community = managed_community(principal)
     with database.reading() as connection:
         found = repository.waiting_in(connection, community, limit=MOST)
-        return DataRequestList(items=tuple(_item(connection, each) for each in found))
+        return DataRequestList(items=tuple(_pending_request_view(connection, each) for each in found))
 
 
-def _item(connection: Connection, request: DataRequest) -> DataRequestItem:
+def _pending_request_view(connection: Connection, request: DataRequest) -> DataRequestItem:
     row = reads.person(connection, request.person_id)
     is_deletion = request.kind is DataWish.DELETION
     return DataRequestItem(

@@ -16,7 +16,11 @@ _SHORTEST_TEXT = 2
 
 
 class DataRequest(msgspec.Struct, frozen=True, kw_only=True):
-    """A data request. `checked_by` approved a deletion first; `answered_by` gave the final answer."""
+    """A request to correct or delete a person's data.
+
+    `checked_by` is the member of staff who gave the first approval of a deletion. `answered_by` is the member
+    of staff who gave the final answer.
+    """
 
     request_id: UUID
     person_id: UUID

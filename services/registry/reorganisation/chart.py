@@ -77,13 +77,13 @@ class _District:
                 each.area_hundredths_m2 for each in rooms if each.use is PremisesUse.CENTRE
             ),
             has_representatives=self._has_representatives(code),
-            closing=self._closing(code),
-            ends_on=self._ends_on(code),
+            closing=self._units_handing_over_to(code),
+            ends_on=self._planned_end_date(code),
             branches=tuple(self._branches[code]),
-            coverage=self._coverage(code),
+            coverage=self._party_coverage(code),
         )
 
-    def _coverage(self, code: str) -> tuple[CommunityFigure, ...]:
+    def _party_coverage(self, code: str) -> tuple[CommunityFigure, ...]:
         branched, grouped = (
             sum(len(each.places) for each in units[code]) for units in (self._branches, self._groups)
         )
@@ -99,12 +99,12 @@ class _District:
         latest = next(founding, None)
         return latest is None or code not in latest.without(ElectedBody.REPRESENTATIVES)
 
-    def _closing(self, code: str) -> tuple[Name, ...]:
+    def _units_handing_over_to(self, code: str) -> tuple[Name, ...]:
         handing = (each for each in self._reorganisations if each.state is ReorganisationState.IN_FORCE)
         ended = {item.place for each in handing for item in each.handover if item.heir == code}
         return tuple(self._all.places[each].name for each in sorted(ended))
 
-    def _ends_on(self, code: str) -> date | None:
+    def _planned_end_date(self, code: str) -> date | None:
         waiting = (each for each in self._reorganisations if each.state in WAITING)
         ending = (each for each in waiting if any(ended.place == code for ended in each.plan.ended))
         return next((each.day(self.today) for each in ending), None)

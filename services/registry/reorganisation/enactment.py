@@ -57,7 +57,10 @@ def enact_due(database: Database) -> None:
 
 
 def _next_due(reorganisations: list[Reorganisation], today: date) -> Reorganisation | None:
-    """Return the due reorganisation, if any; at most one per day, as places have one version per day."""
+    """Return the reorganisation that is due, if any.
+
+    At most one reorganisation comes into force per day, because a place has one version per day.
+    """
     earliest = max(
         (each.in_force_on + timedelta(days=1) for each in reorganisations if each.in_force_on), default=today
     )
@@ -89,10 +92,10 @@ def _enact(found: Reorganisation, outcome: Outcome, uow: UnitOfWork) -> None:
     uow.keep()
     uow.flush()
     transfers.transfer_open_records(uow.connection, outcome.tree)
-    _move_residents(outcome, uow)
+    _update_resident_accounts(outcome, uow)
 
 
-def _move_residents(outcome: Outcome, uow: UnitOfWork) -> None:
+def _update_resident_accounts(outcome: Outcome, uow: UnitOfWork) -> None:
     moved, accounts = transfers.residents_moved(uow.connection, outcome.tree), uow.store(AccountStore)
     accounts.prefetch(moved)
     for key, community in moved.items():

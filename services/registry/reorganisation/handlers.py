@@ -39,11 +39,12 @@ def draft(command: asks.DraftReorganisation, uow: UnitOfWork) -> ReorganisationR
     facts = authorize(None, Step.DRAFT, uow.principal, today=local_day(uow.now))
     lock_definitions(uow.connection)
     drafted = decisions.draft(command, _plan_of(command, uow), facts)
-    _outcome(drafted, uow).check_names()
+    _compute_outcome(drafted, uow).check_names()
     return save(drafted, uow)
 
 
 def _plan_of(command: asks.DraftReorganisation, uow: UnitOfWork) -> ReorganisationPlan:
+    """Return the plan in a command, or else the plan that reverses the reorganisation to undo."""
     if command.undoes is None and command.plan is not None:
         return command.plan
     earlier = (
@@ -69,7 +70,7 @@ def edit(command: asks.EditReorganisation, uow: UnitOfWork) -> ReorganisationRec
     """
     found, facts = _load_for_command(command, Step.EDIT, uow)
     edited = decisions.edit(found, command, facts)
-    _outcome(edited, uow).check_names()
+    _compute_outcome(edited, uow).check_names()
     return save(edited, uow)
 
 
@@ -80,7 +81,7 @@ def consult(command: asks.ConsultOnReorganisation, uow: UnitOfWork) -> Reorganis
     """
     found, facts = _load_for_command(command, Step.CONSULT, uow)
     published = decisions.consult(found, command.until, facts)
-    _outcome(published, uow)
+    _compute_outcome(published, uow)
     return save(published, uow)
 
 
@@ -95,7 +96,9 @@ def approve(command: asks.ApproveReorganisation, uow: UnitOfWork) -> Reorganisat
     )
     # Refuse a wrong state before the plan, which fits no more once it is in force.
     decisions.approve(found, command, facts, new=())
-    return save(decisions.approve(found, command, facts, new=_outcome(found, uow).new_communities()), uow)
+    return save(
+        decisions.approve(found, command, facts, new=_compute_outcome(found, uow).new_communities()), uow
+    )
 
 
 def record_election(command: asks.RecordElection, uow: UnitOfWork) -> ReorganisationReceipt:
@@ -108,7 +111,7 @@ def record_election(command: asks.RecordElection, uow: UnitOfWork) -> Reorganisa
     if recorded.done is not None:
         event = RepresentativesElected(reorganisation_id=found.reorganisation_id, community=command.community)
         return save(recorded, uow, event)
-    outcome = _outcome(recorded, uow)
+    outcome = _compute_outcome(recorded, uow)
     on, units = outcome.tree.on, outcome.tree.units()
     for each in command.members:
         before, after = outcome.district.staff.get(each), outcome.staff.get(each)
@@ -145,7 +148,7 @@ def withdraw(command: asks.WithdrawReorganisation, uow: UnitOfWork) -> Reorganis
     return save(decisions.withdraw(found, command.reason, facts), uow)
 
 
-def _outcome(found: Reorganisation, uow: UnitOfWork) -> Outcome:
+def _compute_outcome(found: Reorganisation, uow: UnitOfWork) -> Outcome:
     return repository.outcome_of(uow.connection, found, today=local_day(uow.now))
 
 

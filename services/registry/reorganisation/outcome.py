@@ -30,8 +30,8 @@ from services.registry.reorganisation.tree import TreeChange, community_in, grid
 class District(NamedTuple):
     """The state that a plan is applied to: places down to buildings, staff and directory entries.
 
-    `households` counts those of each building. `planned` are changes to places that are scheduled for later
-    days.
+    `households` is the number of households in each building. `planned` lists the changes to places that are
+    scheduled for later days.
     """
 
     places: Mapping[str, Place]
@@ -61,7 +61,7 @@ class Outcome:
             key: reassign(each, tree, move=moves.get(key), elected_in=elected.get(key))
             for key, each in district.staff.items()
         }
-        self.listings = {key: self._listing(each) for key, each in district.listings.items()}
+        self.listings = {key: self._reassign_listing(each) for key, each in district.listings.items()}
         takers = [each.community for each in plan.staff] + [each.community for each in plan.premises]
         for code in (*takers, *elected.values()):
             if code is not None and not (code in tree.after and tree.is_unit(code)):
@@ -113,14 +113,14 @@ class Outcome:
 
     def effects(self) -> Effects:
         """Return the public summary of the plan's effects."""
-        staff, premises = self.staff_changes(), tuple(self._premises())
+        staff, premises = self.staff_changes(), tuple(self._premises_changes())
         named = {code for each in staff for code in (each.before, each.after)}
         named |= {code for each in premises for code in (each.before, each.after)}
         units = sorted({*self.tree.units(), *filter(self.tree.is_unit, named)})
         departments = self.district.departments
         return Effects(
-            units=tuple(self._unit(code) for code in units),
-            places=tuple(self._places()),
+            units=tuple(self._unit_change(code) for code in units),
+            places=tuple(self._place_moves()),
             premises=premises,
             staff_to_district=sum(
                 (each.after in departments) - (each.before in departments) for each in staff
@@ -141,20 +141,20 @@ class Outcome:
                 for code, heir in tree.heirs.items()
                 if tree.is_unit(code)
             ),
-            grids=tuple(self._grids()),
-            shares=tuple(self._shares()),
+            grids=tuple(self._grid_changes()),
+            shares=tuple(self._fund_shares()),
             without_representatives=tuple(unrepresented),
             undoes=undoes,
         )
 
-    def _listing(self, listed: StoredListing) -> StoredListing:
+    def _reassign_listing(self, listed: StoredListing) -> StoredListing:
         move = next((each for each in self.plan.premises if each.listing_id == listed.listing_id), None)
         if move is None or listed.premises is None:
             return replace(listed, community=self.tree.heir_of(listed.community))
         rooms = replace(listed.premises, use=move.use or listed.premises.use)
         return replace(listed, community=move.community, premises=rooms)
 
-    def _premises(self) -> Iterator[PremisesChange]:
+    def _premises_changes(self) -> Iterator[PremisesChange]:
         for key, after in self.listings.items():
             before = self.district.listings[key]
             if before != after and before.premises is not None and after.premises is not None:
@@ -168,25 +168,25 @@ class Outcome:
                     use_after=after.premises.use,
                 )
 
-    def _places(self) -> Iterator[PlaceMove]:
+    def _place_moves(self) -> Iterator[PlaceMove]:
         for code, each in sorted(self.tree.changed.items()):
             before, after = (tree[code].parent if code in tree else None for tree in self.tree.both)
             if each.tier is not Tier.COMMUNITY:
                 yield PlaceMove(code=code, name=each.name, before=before, after=after)
 
-    def _unit(self, code: str) -> UnitChange:
+    def _unit_change(self, code: str) -> UnitChange:
         tree, district = self.tree, self.district
         place = tree.changed.get(code) or tree.after[code]
         return UnitChange(
             code=code,
             name=place.name,
             street_office=place.street_office,
-            before=self._size(code, tree.before, district.staff, district.listings),
-            after=self._size(code, tree.after, self.staff, self.listings),
+            before=self._unit_size(code, tree.before, district.staff, district.listings),
+            after=self._unit_size(code, tree.after, self.staff, self.listings),
             successors=place.successors,
         )
 
-    def _size(
+    def _unit_size(
         self,
         code: str,
         tree: Mapping[str, Place],
@@ -210,7 +210,7 @@ class Outcome:
             ),
         )
 
-    def _grids(self) -> Iterator[GridChange]:
+    def _grid_changes(self) -> Iterator[GridChange]:
         tree = self.tree
         for code, each in sorted(tree.changed.items()):
             if each.tier is Tier.GRID:
@@ -222,8 +222,11 @@ class Outcome:
                         grid=code, successor=successor, community_before=before, community_after=after
                     )
 
-    def _shares(self) -> Iterator[FundShare]:
-        """Yield how each affected unit's budget is split: by its grids, or across the pool of all units."""
+    def _fund_shares(self) -> Iterator[FundShare]:
+        """Yield the shares into which each affected unit's budget is split.
+
+        The money follows the unit's grids or, in a pooled plan, is divided among all affected units.
+        """
         tree, had, has = self.tree, grids_in(self.tree.before), grids_in(self.tree.after)
         concerned = [code for code in tree.units() if had[code] != has[code] or code in tree.heirs]
         pool = Counter({code: len(has[code]) for code in concerned if has[code]})

@@ -33,21 +33,21 @@ _COMMUNITIES = (Role.CLERK, Role.COMMITTEE)
 
 def list_published(database: Database, _query: asks.ListReorganisations) -> views.Reorganisations:
     """Return the reorganisations that have been published for comments."""
-    return _list(database, with_drafts=False)
+    return _list_summaries(database, with_drafts=False)
 
 
 def list_for_staff(
     database: Database, principal: Principal, _query: asks.ListReorganisationFiles
 ) -> views.Reorganisations:
     """Return the reorganisations that the calling member of staff may see. Raises: Forbidden."""
-    return _list(database, with_drafts=_is_of_district(principal))
+    return _list_summaries(database, with_drafts=_works_for_district(principal))
 
 
 def reorganisation(database: Database, query: asks.GetReorganisation) -> views.ReorganisationView:
     """Return the public view of a published reorganisation. Raises: NotFound."""
     with database.reading() as connection:
-        found, today = _load(connection, query.reorganisation_id, with_drafts=False)
-        return _view(found, _outcome(connection, found, today), today)
+        found, today = _load_reorganisation(connection, query.reorganisation_id, with_drafts=False)
+        return _public_view(found, _pending_outcome(connection, found, today), today)
 
 
 def staff_view(
@@ -57,19 +57,19 @@ def staff_view(
 
     Raises: Forbidden, NotFound.
     """
-    sees_all = _is_of_district(principal)
+    sees_all = _works_for_district(principal)
     with database.reading() as connection:
-        found, today = _load(connection, query.reorganisation_id, with_drafts=sees_all)
-        outcome = _outcome(connection, found, today)
+        found, today = _load_reorganisation(connection, query.reorganisation_id, with_drafts=sees_all)
+        outcome = _pending_outcome(connection, found, today)
     staff = (
         found.done.staff if found.done else outcome.staff_changes() if isinstance(outcome, Outcome) else ()
     )
     own = set(principal.communities)
     return views.ReorganisationFile(
         version=found.version,
-        public=_view(found, outcome, today),
+        public=_public_view(found, outcome, today),
         plan=found.plan if sees_all else None,
-        obstacle=_obstacle(outcome) if isinstance(outcome, UnfitPlan) else None,
+        obstacle=_obstacle_view(outcome) if isinstance(outcome, UnfitPlan) else None,
         staff=tuple(each for each in staff if sees_all or own & {each.before, each.after}),
         handover=tuple(each for each in found.handover if sees_all or each.heir in own),
         handover_due_on=found.in_force_on and found.in_force_on + HANDOVER,
@@ -86,10 +86,10 @@ def planned_event(
 
     Raises: Forbidden, NotFound, UnfitPlan.
     """
-    if not _is_of_district(principal):
+    if not _works_for_district(principal):
         raise Forbidden
     with database.reading() as connection:
-        found, today = _load(connection, query.reorganisation_id, with_drafts=True)
+        found, today = _load_reorganisation(connection, query.reorganisation_id, with_drafts=True)
         if found.done is not None:
             return views.PlannedEvent(event=found.done.event)
         outcome = repository.outcome_of(connection, found, today=today)
@@ -114,7 +114,7 @@ def reorganised(database: Database, _query: asks.GetReorganised) -> views.Reorga
     return views.Reorganised(count=count, inherited=dict(inherited))
 
 
-def _is_of_district(principal: Principal) -> bool:
+def _works_for_district(principal: Principal) -> bool:
     """Return whether the caller works for the district rather than a community. Raises: Forbidden."""
     if not principal.has(*_DISTRICT, *_COMMUNITIES):
         raise Forbidden
@@ -130,22 +130,29 @@ def _may_take_step(found: Reorganisation, step: Step, principal: Principal) -> b
     return bool(is_left.get(step, True)) and role_in(found, step, principal) is not None
 
 
-def _list(database: Database, *, with_drafts: bool) -> views.Reorganisations:
+def _list_summaries(database: Database, *, with_drafts: bool) -> views.Reorganisations:
     with database.reading() as connection:
         found, today = repository.load_all(connection), local_day(cell_now(connection))
     shown = (each for each in found if with_drafts or each.consulted_until)
-    return views.Reorganisations(items=tuple(_summary(each, today) for each in shown))
+    return views.Reorganisations(items=tuple(_summary_view(each, today) for each in shown))
 
 
-def _load(connection: Connection, key: UUID, *, with_drafts: bool) -> tuple[Reorganisation, date]:
+def _load_reorganisation(
+    connection: Connection, key: UUID, *, with_drafts: bool
+) -> tuple[Reorganisation, date]:
     found = Reorganisations.find(connection, [key]).get(key)
     if found is None or not (with_drafts or found.consulted_until):
         raise NotFound
     return found, local_day(cell_now(connection))
 
 
-def _outcome(connection: Connection, found: Reorganisation, today: date) -> Outcome | UnfitPlan | None:
-    """Return a pending plan's outcome, or the refusal if it no longer fits; None if it is not pending."""
+def _pending_outcome(
+    connection: Connection, found: Reorganisation, today: date
+) -> Outcome | UnfitPlan | None:
+    """Return the outcome of a pending reorganisation's plan, or the refusal if the plan no longer fits.
+
+    Return None if the reorganisation is not pending.
+    """
     if found.done is not None or found.state is State.WITHDRAWN:
         return None
     try:
@@ -154,12 +161,12 @@ def _outcome(connection: Connection, found: Reorganisation, today: date) -> Outc
         return refusal
 
 
-def _obstacle(refusal: UnfitPlan) -> views.Obstacle:
+def _obstacle_view(refusal: UnfitPlan) -> views.Obstacle:
     why = PLAN_FAULTS[refusal.why]
     return views.Obstacle(item=refusal.item, why=Name(zh=why.zh, en=why.en))
 
 
-def _summary(found: Reorganisation, today: date) -> views.ReorganisationSummary:
+def _summary_view(found: Reorganisation, today: date) -> views.ReorganisationSummary:
     return views.ReorganisationSummary(
         reorganisation_id=found.reorganisation_id,
         title=found.title,
@@ -171,12 +178,12 @@ def _summary(found: Reorganisation, today: date) -> views.ReorganisationSummary:
     )
 
 
-def _view(
+def _public_view(
     found: Reorganisation, outcome: Outcome | UnfitPlan | None, today: date
 ) -> views.ReorganisationView:
     recorded = found.done.effects if found.done else None
     return views.ReorganisationView(
-        **msgspec.structs.asdict(_summary(found, today)),
+        **msgspec.structs.asdict(_summary_view(found, today)),
         undoes=found.undoes,
         consulted_until=found.consulted_until,
         document=found.document,

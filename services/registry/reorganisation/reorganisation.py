@@ -40,7 +40,11 @@ class Enactment(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Reorganisation(msgspec.Struct, frozen=True, kw_only=True):
-    """A reorganisation. `members` maps elected members to communities; `emitted` counts its events."""
+    """A reorganisation 区划调整.
+
+    `members` maps each elected committee member to their community. `emitted` counts the events published
+    about the reorganisation.
+    """
 
     reorganisation_id: UUID
     state: State
@@ -65,7 +69,7 @@ class Reorganisation(msgspec.Struct, frozen=True, kw_only=True):
         return [each.community for each in self.elections if each.body is body and each.elected_on is None]
 
     def day(self, today: date) -> date:
-        """Return the date on which it came into force, or the earliest on which it can."""
+        """Return the date on which the reorganisation came into force, or else the earliest possible date."""
         return self.in_force_on or max(self.effective_on, today)
 
     @property
@@ -74,12 +78,15 @@ class Reorganisation(msgspec.Struct, frozen=True, kw_only=True):
         return sum(each.day is None for each in self.handover)
 
     def is_overdue(self, today: date) -> bool:
-        """Return whether more than 30 days have passed since it came into force."""
+        """Return whether more than 30 days have passed since the reorganisation came into force."""
         return self.in_force_on is not None and today > self.in_force_on + OVERDUE
 
 
 def role_in(reorganisation: Reorganisation | None, step: Step, principal: Principal) -> Actor | None:
-    """Return the role in which the caller may take a step; community staff act only for an heir."""
+    """Return the role in which the caller may take a step, or None.
+
+    Community staff may act only for a community that takes over from a unit that has ended.
+    """
     heirs = {each.heir for each in reorganisation.handover} if reorganisation else set()
     is_heir = not heirs.isdisjoint(principal.communities)
     roles = sorted(roles_of(step, reorganisation.state if reorganisation else None), key=list(Actor).index)
@@ -113,13 +120,18 @@ def draft(command: asks.DraftReorganisation, plan: ReorganisationPlan, facts: Gu
 def edit(
     reorganisation: Reorganisation, command: asks.EditReorganisation, facts: GuardInput
 ) -> Reorganisation:
-    """修改方案: replace the plan; if its places change, it no longer undoes an earlier one.
+    """修改方案: replace the plan of a reorganisation.
+
+    If the new plan affects other places, the reorganisation no longer counts as undoing an earlier
+    reorganisation.
 
     Raises: IllegalTransition, Invalid, TextTooShort, TextTooLong.
     """
     return replace(
         reorganisation,
-        undoes=reorganisation.undoes if _places_of(command.plan) == _places_of(reorganisation.plan) else None,
+        undoes=reorganisation.undoes
+        if _place_changes(command.plan) == _place_changes(reorganisation.plan)
+        else None,
         state=transition(reorganisation.state, Step.EDIT, facts).target,
         title=fit_text(command.title, "title", _SHORTEST, _LONGEST),
         effective_on=_require_not_past(command.effective_on, "effective_on", facts),
@@ -128,7 +140,8 @@ def edit(
     )
 
 
-def _places_of(plan: ReorganisationPlan) -> set[object]:
+def _place_changes(plan: ReorganisationPlan) -> set[object]:
+    """Return a plan's changes to places as a set, for comparing two plans."""
     return {*(each.code for each in plan.founded), *plan.moved, *plan.ended}
 
 
@@ -188,11 +201,14 @@ def record_election(
     held = replace(before, elected_on=command.elected_on, document=document)
     elections = tuple(held if each is before else each for each in reorganisation.elections)
     return replace(
-        reorganisation, state=row.target, elections=elections, members=_members(reorganisation, command)
+        reorganisation,
+        state=row.target,
+        elections=elections,
+        members=_members_after_election(reorganisation, command),
     )
 
 
-def _members(reorganisation: Reorganisation, command: asks.RecordElection) -> dict[UUID, str]:
+def _members_after_election(reorganisation: Reorganisation, command: asks.RecordElection) -> dict[UUID, str]:
     if bool(command.members) != (command.body is ElectedBody.COMMITTEE):
         raise Invalid(field="members")
     if not command.members:
@@ -204,7 +220,7 @@ def _members(reorganisation: Reorganisation, command: asks.RecordElection) -> di
 
 
 def put_in_force(reorganisation: Reorganisation, done: Enactment) -> Reorganisation:
-    """生效: mark it as in force, with a handover list for each unit that has ended."""
+    """生效: mark a reorganisation as in force, with a handover list for each unit that has ended."""
     handover = tuple(
         HandoverItem(place=each.community, heir=each.heir, kind=kind)
         for each in done.event.ended
@@ -251,7 +267,7 @@ def sign_handover(
 
 
 def settle(reorganisation: Reorganisation, facts: GuardInput) -> Reorganisation:
-    """办结: close it after the handover. Raises: IllegalTransition, HandoverOpen."""
+    """办结: close a reorganisation after its handover. Raises: IllegalTransition, HandoverOpen."""
     row = transition(
         reorganisation.state, Step.SETTLE, replace(facts, handover_open=reorganisation.handover_open)
     )
@@ -259,7 +275,10 @@ def settle(reorganisation: Reorganisation, facts: GuardInput) -> Reorganisation:
 
 
 def withdraw(reorganisation: Reorganisation, reason: str, facts: GuardInput) -> Reorganisation:
-    """撤回: withdraw it, giving a reason. Raises: IllegalTransition, TextTooShort, TextTooLong."""
+    """撤回: withdraw a reorganisation, giving a reason.
+
+    Raises: IllegalTransition, TextTooShort, TextTooLong.
+    """
     state = transition(reorganisation.state, Step.WITHDRAW, facts).target
     return replace(reorganisation, state=state, reason=fit_text(reason, "reason", _SHORTEST, _LONGEST))
 

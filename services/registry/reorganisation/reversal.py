@@ -20,7 +20,7 @@ def reverse_plan(outcome: Outcome) -> ReorganisationPlan:
     tree, departments = outcome.tree, outcome.district.departments
     kept = [(tree.before[code], each) for code, each in tree.after.items() if code in tree.before]
     return ReorganisationPlan(
-        founded=tuple(_refounding(tree.before[code]) for code in tree.heirs),
+        founded=tuple(_founding_that_restores(tree.before[code]) for code in tree.heirs),
         moved=tuple(
             Moving(place=old.code, to=old.parent or "") for old, new in kept if old.parent != new.parent
         ),
@@ -29,7 +29,7 @@ def reverse_plan(outcome: Outcome) -> ReorganisationPlan:
             for old, new in kept
             if old.name != new.name
         ),
-        ended=tuple(Ending(place=each.code, heir=_heir(each, tree)) for each in tree.founded()),
+        ended=tuple(Ending(place=each.code, heir=_choose_heir(each, tree)) for each in tree.founded()),
         staff=tuple(
             StaffMove(
                 account_id=each.account_id,
@@ -46,7 +46,8 @@ def reverse_plan(outcome: Outcome) -> ReorganisationPlan:
     )
 
 
-def _refounding(place: Place) -> Founding:
+def _founding_that_restores(place: Place) -> Founding:
+    """Return the plan item that creates an ended place again."""
     return Founding(
         code=place.code,
         name_zh=place.name_zh,
@@ -56,8 +57,11 @@ def _refounding(place: Place) -> Founding:
     )
 
 
-def _heir(founded: Place, tree: TreeChange) -> str:
-    """Return the heir of a new place: its predecessor, or else the closest place of the same tier."""
+def _choose_heir(founded: Place, tree: TreeChange) -> str:
+    """Choose the place that takes over from a new place when its founding is undone.
+
+    That is the new place's predecessor, or else the closest place of the same tier.
+    """
     alike = [each for each in tree.before.values() if each.tier is founded.tier and not each.street_office]
     units, predecessor = tree.units(), tree.predecessor(founded.code)
     if predecessor is not None and (founded.street_office or not tree.before[predecessor].street_office):

@@ -56,7 +56,7 @@ def reassign(
 ) -> Account:
     """Return an account with its appointments updated from the effective date; earlier days are kept.
 
-    A seat in a residents' committee ends with the community, and only an election gives a new one.
+    A seat in a residents' committee ends with the community. Only an election gives a new seat.
     """
     if all(set(each.roles) == {Role.RESIDENT} for each in appointments_of(account)):
         # Residents follow their homes.

@@ -12,10 +12,12 @@ from services.registry.reorganisation.tree import TreeChange
 
 
 def _heir(column: str) -> str:
+    """Return the SQL for the heir of the place in a column, or for the place itself if it does not end."""
     return f"coalesce(%(heirs)s::jsonb ->> {column}, {column})"
 
 
 def _home(person: str) -> str:
+    """Return the SQL for the community in which a person lives now."""
     return (
         "(SELECT place_above(household, 'community') FROM residence "  # noqa: S608 - our own words
         f"WHERE residence.person_id = {person} AND valid_to IS NULL)"
@@ -69,7 +71,7 @@ def lock_staff_and_listings(connection: Connection) -> None:
 
 def transfer_open_records(connection: Connection, tree: TreeChange) -> None:
     """Move open records to the communities and grids that are now responsible."""
-    given = _parameters(tree)
+    given = _sql_parameters(tree)
     for statement in _STATEMENTS:
         direct.execute(connection, statement, given)
     for body in bodies_of(each for code, each in tree.changed.items() if code in tree.after):
@@ -80,10 +82,10 @@ def transfer_open_records(connection: Connection, tree: TreeChange) -> None:
 
 def residents_moved(connection: Connection, tree: TreeChange) -> dict[UUID, str]:
     """Return the new community by account id, for the residents whose community has changed."""
-    return dict(direct.rows(connection, _RESIDENTS, _parameters(tree)))
+    return dict(direct.rows(connection, _RESIDENTS, _sql_parameters(tree)))
 
 
-def _parameters(tree: TreeChange) -> dict[str, object]:
+def _sql_parameters(tree: TreeChange) -> dict[str, object]:
     buildings = (tree.before[code] for code, each in tree.changed.items() if each.tier is Tier.BUILDING)
     new_grids = (each.code for each in tree.founded() if each.tier is Tier.GRID)
     return {

@@ -19,9 +19,10 @@ _UNITS = (Tier.COMMUNITY, Tier.GRID)
 
 
 class TreeChange:
-    """The tree of places before and after a plan that takes effect `on` a day.
+    """The tree of places before and after a plan that takes effect on the day `on`.
 
-    `before` and `after` hold the places that exist; `changed` also includes those that end.
+    `before` and `after` hold the places that exist at those times. `changed` holds the changed places,
+    including those that end.
 
     Raises: UnfitPlan.
     """
@@ -32,10 +33,10 @@ class TreeChange:
         self.after = dict(self.before)
         self.heirs = {each.place: each.heir for each in plan.ended}
         self._ended: dict[str, Place] = {}
-        self._apply(plan)
+        self._apply_plan(plan)
         different = {code: each for code, each in self.after.items() if each != self.before.get(code)}
         self.changed = different | self._ended
-        self._check()
+        self._check_result()
 
     @property
     def both(self) -> tuple[Mapping[str, Place], Mapping[str, Place]]:
@@ -61,30 +62,30 @@ class TreeChange:
         return [each for code, each in sorted(self.changed.items()) if code not in self.before]
 
     def predecessor(self, code: str) -> str | None:
-        """Return the place from which a new one takes most of its parts, or None."""
+        """Return the place from which a new place takes most of its grids or buildings, or None."""
         parts = (each for each in self.after.values() if each.parent == code and each.code in self.before)
         givers = Counter(self.before[each.code].parent or "" for each in parts)
         ended = [place for place, heir in self.heirs.items() if heir == code]
         return min(givers, key=lambda each: (-givers[each], each), default=next(iter(ended), None))
 
-    def _apply(self, plan: ReorganisationPlan) -> None:
+    def _apply_plan(self, plan: ReorganisationPlan) -> None:
         placed = [each.place for each in plan.moved] + [each.place for each in plan.ended]
         _check_unique([*(each.code for each in plan.founded), *placed])
         _check_unique(each.place for each in plan.renamed)
         # Communities first, since new grids belong to them.
         for founding in sorted(plan.founded, key=lambda each: each.community is not None):
-            self._create(founding)
+            self._create_place(founding)
         for code in self.heirs:
             self._require_place(code, *_UNITS)
             del self.after[code]
         for moving in plan.moved:
-            self._move(moving)
+            self._move_place(moving)
         for renaming in plan.renamed:
-            self._rename(renaming)
+            self._rename_place(renaming)
         for ending in plan.ended:
-            self._end(ending)
+            self._end_place(ending)
 
-    def _create(self, founding: Founding) -> None:
+    def _create_place(self, founding: Founding) -> None:
         tier, earlier = Tier.GRID if founding.community else Tier.COMMUNITY, self._known.get(founding.code)
         if not is_code(founding.code) or (founding.street_office and tier is Tier.GRID):
             raise UnfitPlan(founding.code, "malformed")
@@ -107,17 +108,17 @@ class TreeChange:
             successors=(),
         )
 
-    def _move(self, move: Moving) -> None:
+    def _move_place(self, move: Moving) -> None:
         place = self._require_place(move.place, Tier.GRID, Tier.BUILDING)
         if place.parent == move.to:
             raise UnfitPlan(move.place, "changes_nothing")
         self.after[place.code] = self._reparent(place, self._require_parent(move.to, place.tier))
 
-    def _rename(self, renaming: Renaming) -> None:
+    def _rename_place(self, renaming: Renaming) -> None:
         place = self._require_place(renaming.place, *_UNITS)
         self.after[place.code] = replace(place, **_validate_names(renaming.place, renaming))
 
-    def _end(self, ending: Ending) -> None:
+    def _end_place(self, ending: Ending) -> None:
         place = self.before[ending.place]
         heir = self._require_place(ending.heir, place.tier)
         for left in [each for each in self.after.values() if each.parent == place.code]:
@@ -128,7 +129,7 @@ class TreeChange:
             place, valid_to=self.on, successor=heir.code, successors=(heir.code, *takers)
         )
 
-    def _check(self) -> None:
+    def _check_result(self) -> None:
         if not self.changed:
             raise UnfitPlan("-", "changes_nothing")
         had, has = grids_in(self.before), grids_in(self.after)

@@ -13,10 +13,10 @@ _REMARKS = re.compile(r"\([^)]*\)|\[[^]]*\]|【[^】]*】|[*:]+")
 
 
 class Layout:
-    """The columns of a kind of table, each with its accepted headings, the preferred one first.
+    """The columns of a kind of table, each with its accepted headings, the preferred heading first.
 
-    `needed` columns are mandatory. A name in `alternatives` may match several columns; the first non-empty
-    one is used.
+    `needed` lists the mandatory columns. A name in `alternatives` may match several columns of a file; the
+    first non-empty cell is used.
     """
 
     def __init__(
@@ -73,35 +73,35 @@ _LONGEST = 60
 
 def find(rows: Sequence[Row], layout: Layout) -> Heading | None:
     """Return the heading with the most known columns among the first rows, or None if no row has any."""
-    found = [each for each in _candidates(rows, layout) if _names(each)]
+    found = [each for each in _candidate_headings(rows, layout) if _column_names(each)]
     # Of equal ones the first: what looks the same further below is the heading of another page.
-    return max(found, key=lambda each: len(_names(each)), default=None)
+    return max(found, key=lambda each: len(_column_names(each)), default=None)
 
 
 def check(heading: Heading | None, layout: Layout) -> Heading:
     """Check that all needed columns are there. Raises: UnfitFile."""
-    names = set() if heading is None else _names(heading)
+    names = set() if heading is None else _column_names(heading)
     missing = [layout.called(name) for name in layout.needed if name not in names]
     if heading is None or missing:
         raise UnfitFile("column_missing", columns="、".join(missing))
     return heading
 
 
-def _names(heading: Heading) -> set[str]:
+def _column_names(heading: Heading) -> set[str]:
     return {column.name for column in heading.columns if column.name is not None}
 
 
-def _candidates(rows: Sequence[Row], layout: Layout) -> Iterator[Heading]:
+def _candidate_headings(rows: Sequence[Row], layout: Layout) -> Iterator[Heading]:
     for index, row in enumerate(rows[:_FIRST_ROWS]):
         single = [cell.text for cell in row.cells]
-        yield _heading(single, layout, below=index + 1)
+        yield _build_heading(single, layout, below=index + 1)
         if index + 1 < len(rows):
             double = _merge_two_rows(single, [cell.text for cell in rows[index + 1].cells], layout)
             if double is not None:
-                yield _heading(double, layout, below=index + 2)
+                yield _build_heading(double, layout, below=index + 2)
 
 
-def _heading(texts: Sequence[str], layout: Layout, *, below: int) -> Heading:
+def _build_heading(texts: Sequence[str], layout: Layout, *, below: int) -> Heading:
     columns = (
         Column(position, text, layout.name_of(text) if len(text) <= _LONGEST else None)
         for position, text in enumerate(texts)

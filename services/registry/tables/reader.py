@@ -60,7 +60,7 @@ def read(content: bytes, layout: Layout, *, most_rows: int, largest_bytes: int) 
     )
     lines, passed_over = [], []
     for row in iter_yielding(rows[heading.below :]):
-        line = _line(row, named, layout)
+        line = _build_line(row, named, layout)
         if _should_skip(row, line, heading, layout):
             passed_over.append(row.number)
         elif line.cells:
@@ -73,7 +73,10 @@ def read(content: bytes, layout: Layout, *, most_rows: int, largest_bytes: int) 
 
 
 def _find_sheet(content: bytes, layout: Layout, most: int) -> tuple[Sequence[Row], Heading]:
-    """Return the rows of the sheet with the heading. Raises: UnfitFile, also if several sheets have one."""
+    """Return the rows and the heading of the sheet that holds the table.
+
+    Raises: UnfitFile, also if several sheets have a matching heading.
+    """
     if not workbook.is_workbook(content):
         rows = list(islice(iter_yielding(text_file.rows_of(content, layout.knows)), most))
         if not rows:
@@ -118,7 +121,7 @@ def _is_empty(cell: Cell) -> bool:
     return not end or _EMPTY.fullmatch(compact(cell.text)) is not None
 
 
-def _line(row: Row, named: Sequence[Column], layout: Layout) -> Line:
+def _build_line(row: Row, named: Sequence[Column], layout: Layout) -> Line:
     cells: dict[str, Cell] = {}
     differing = set[str]()
     for column in named:

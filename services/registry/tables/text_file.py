@@ -22,7 +22,7 @@ def rows_of(content: bytes, knows: Callable[[str], bool]) -> Iterator[Row]:
     if "\0" in text:
         raise UnfitFile("not_a_table")
     try:
-        for number, cells in enumerate(_records(text, _delimiter(text, knows)), start=1):
+        for number, cells in enumerate(_csv_reader(text, _detect_delimiter(text, knows)), start=1):
             if any(each and not each.isspace() for each in cells):
                 yield Row(number, [Cell(each.strip()) for each in cells])
     except csv.Error as error:
@@ -33,17 +33,18 @@ def decode(content: bytes) -> str:
     """Decode a file by its byte order mark, else as UTF-8 or GB 18030. Raises: UnfitFile."""
     for mark, encoding in _MARKS:
         if content.startswith(mark):
-            return _decode_as(content, (encoding,))
+            return _decode_with_first_match(content, (encoding,))
     if b"\0" in content and len(content) % 2 == 0:
         # UTF-16 without its mark: one of two bytes is null in digits, commas and the ends of lines.
         little = content[1::2].count(0) >= content[::2].count(0)
         text = content.decode("utf-16-le" if little else "utf-16-be", errors="replace")
         if _TABLE.search(text) and "\ufffd" not in text:
             return text
-    return _decode_as(content, ("utf-8", "gb18030"))
+    return _decode_with_first_match(content, ("utf-8", "gb18030"))
 
 
-def _decode_as(content: bytes, encodings: Iterable[str]) -> str:
+def _decode_with_first_match(content: bytes, encodings: Iterable[str]) -> str:
+    """Decode with the first of these encodings that fits. Raises: UnfitFile."""
     for encoding in encodings:
         try:
             return content.decode(encoding)
@@ -52,7 +53,7 @@ def _decode_as(content: bytes, encodings: Iterable[str]) -> str:
     raise UnfitFile("encoding")
 
 
-def _delimiter(text: str, knows: Callable[[str], bool]) -> str:
+def _detect_delimiter(text: str, knows: Callable[[str], bool]) -> str:
     """Return the delimiter that yields the most known headings."""
     return max(_DELIMITERS, key=lambda sign: _count_headings(text, sign, knows))
 
@@ -60,12 +61,12 @@ def _delimiter(text: str, knows: Callable[[str], bool]) -> str:
 def _count_headings(text: str, delimiter: str, knows: Callable[[str], bool]) -> int:
     most = 0
     try:
-        for cells in islice(_records(text, delimiter), _FIRST_ROWS):
+        for cells in islice(_csv_reader(text, delimiter), _FIRST_ROWS):
             most = max(most, sum(map(knows, cells)))
     except csv.Error:
         return most
     return most
 
 
-def _records(text: str, delimiter: str) -> Iterator[list[str]]:
+def _csv_reader(text: str, delimiter: str) -> Iterator[list[str]]:
     return csv.reader(io.StringIO(text, newline=""), delimiter=delimiter, strict=True)

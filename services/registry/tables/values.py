@@ -37,14 +37,14 @@ def day_of(text: str) -> date | None:
     """
     plain = compact(_TIME.sub("", half_width(text).strip())).replace("。", ".").lstrip("'")
     if found := _DAY.fullmatch(plain):
-        return _day(*(int(part) for part in found.groups() if part is not None))
+        return _date_or_none(*(int(part) for part in found.groups() if part is not None))
     if found := _SERIAL.fullmatch(plain):
         return _FIRST_SERIAL + timedelta(days=int(found[1]))
     if found := _DAY_AND_MONTH.fullmatch(plain):
         first, second, year = map(int, found.groups())
         if first != second and first <= _MONTHS and second <= _MONTHS:
             raise Unreadable("day_or_month")
-        return _day(year, *((second, first) if first > _MONTHS else (first, second)))
+        return _date_or_none(year, *((second, first) if first > _MONTHS else (first, second)))
     if _SHORT_YEAR.fullmatch(plain):
         raise Unreadable("short_year")
     if _MONTH.fullmatch(plain):
@@ -52,7 +52,7 @@ def day_of(text: str) -> date | None:
     return None
 
 
-def _day(year: int, month: int, day: int) -> date | None:
+def _date_or_none(year: int, month: int, day: int) -> date | None:
     try:
         return date(year, month, day)
     except ValueError:

@@ -27,7 +27,7 @@ def is_workbook(content: bytes) -> bool:
 
 def sheets_of(content: bytes, *, most_rows: int) -> list[list[Row]]:
     """Return up to `most_rows` non-empty rows from each visible sheet. Raises: UnfitFile."""
-    found = _read(content, most_rows)
+    found = _parse_in_subprocess(content, most_rows)
     if isinstance(found, str):
         raise UnfitFile(found)
     return found
@@ -41,13 +41,13 @@ def _open_memory_file(name: str) -> int:
     return os.open("/dev/shm", os.O_TMPFILE | os.O_RDWR, 0o600)  # noqa: S108 - nobody can open it by a name
 
 
-def _read(content: bytes, most_rows: int) -> str | list[list[Row]]:
+def _parse_in_subprocess(content: bytes, most_rows: int) -> str | list[list[Row]]:
     source, answer = _open_memory_file("workbook"), _open_memory_file("rows")
     try:
         with os.fdopen(os.dup(source), "wb") as stream:
             stream.write(content)
         os.lseek(source, 0, os.SEEK_SET)
-        _run(source, answer, most_rows)
+        _run_parser(source, answer, most_rows)
         with os.fdopen(os.dup(answer), "rb") as stream:
             stream.seek(0)
             found: str | list[list[Row]] = _decoder.decode(stream.read())
@@ -60,7 +60,7 @@ def _read(content: bytes, most_rows: int) -> str | list[list[Row]]:
         os.close(answer)
 
 
-def _run(source: int, answer: int, most_rows: int) -> None:
+def _run_parser(source: int, answer: int, most_rows: int) -> None:
     process = subprocess.Popen(  # noqa: S603 - no argument comes from a client
         [sys.executable, "-I", str(_PROGRAM), str(source), str(answer), str(most_rows)],
         pass_fds=(source, answer),

@@ -56,7 +56,7 @@ def sheets_of(content: bytes, most_rows: int) -> str | list[list[tuple[int, Cell
                     return "too_large"
         with CalamineWorkbook.from_filelike(io.BytesIO(content)) as book:
             visible = [each.name for each in book.sheets_metadata if each.visible == SheetVisibleEnum.Visible]
-            found = {name: _rows(book.get_sheet_by_name(name), most_rows) for name in visible}
+            found = {name: _read_rows(book.get_sheet_by_name(name), most_rows) for name in visible}
         if content.startswith(_ZIP) and _needs_full_parse(content):
             _restore_formats(content, found)
     except PasswordError:
@@ -66,8 +66,8 @@ def sheets_of(content: bytes, most_rows: int) -> str | list[list[tuple[int, Cell
     return list(found.values())
 
 
-def _rows(sheet: CalamineSheet, most_rows: int) -> list[tuple[int, Cells]]:
-    rows = (_cells(row[:MOST_COLUMNS]) for row in sheet.to_python(skip_empty_area=False))
+def _read_rows(sheet: CalamineSheet, most_rows: int) -> list[tuple[int, Cells]]:
+    rows = (_convert_row(row[:MOST_COLUMNS]) for row in sheet.to_python(skip_empty_area=False))
     merged = [(top + 1, bottom + 1, left) for (top, left), (bottom, _) in sheet.merged_cell_ranges or ()]
     return _non_empty_rows(rows, merged, most_rows)
 
@@ -122,15 +122,16 @@ def _non_empty_rows(
     return kept
 
 
-def _cells(row: Sequence[Any]) -> Cells:
+def _convert_row(row: Sequence[Any]) -> Cells:
     """Return the cells of a row, cheaply enough for a million empty rows."""
     filled = len(row)
     while filled and row[filled - 1] == "":
         filled -= 1
-    return [_cell(value) for value in row[:filled]]
+    return [_convert_cell(value) for value in row[:filled]]
 
 
-def _cell(value: Any) -> tuple[str, bool]:
+def _convert_cell(value: Any) -> tuple[str, bool]:
+    """Return a cell's text, and whether the cell is numeric."""
     if isinstance(value, datetime):
         value = value.date()
     if isinstance(value, bool) or not isinstance(value, int | float):

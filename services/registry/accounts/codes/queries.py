@@ -69,10 +69,10 @@ def request_code(database: Database, context: Context, query: RequestCode) -> Co
             phone_index=phone_index,
             # Read by the release before this one alone, which cannot ask who of several signs in.
             person_id=next(iter(holders)) if len(holders) == 1 else None,
-            code_hash=_hash(request_id, code),
+            code_hash=_hash_code(request_id, code),
         )
         if by_sms and holders:
-            uow.store(Deliveries).append(_text_message(request_id, phone=query.phone, code=code))
+            uow.store(Deliveries).append(_code_delivery(request_id, phone=query.phone, code=code))
     if not by_sms and outlet is not None and holders:
         outlet.send(request_id, code)
     return CodeRequested(request_id=request_id, expires_at=made + LIFETIME)
@@ -135,9 +135,12 @@ def phone_holders(database: Database, context: Context, query: ListPhoneHolders)
 
 
 def _verify_code(request_id: UUID, code: str, uow: UnitOfWork) -> dict[UUID, str | None]:
-    """Verify a code and return the households of the phone's owners by person; empty if it is wrong."""
+    """Verify a code and return the household of each person who has that phone, by person id.
+
+    The result is empty if the code is wrong.
+    """
     tried = repository.try_code(uow.connection, request_id, tries=TRIES, lifetime=LIFETIME)
-    if tried is None or not hmac.compare_digest(tried.code_hash, _hash(request_id, code)):
+    if tried is None or not hmac.compare_digest(tried.code_hash, _hash_code(request_id, code)):
         return {}
     return reads_people.phone_holders(uow.connection, tried.phone_index, on=local_day(uow.now))
 
@@ -148,7 +151,8 @@ def forget_old_codes(database: Database) -> None:
         repository.delete_old(uow.connection, window=period_of("registry", "login_code"))
 
 
-def _text_message(request_id: UUID, *, phone: str, code: str) -> Delivery:
+def _code_delivery(request_id: UUID, *, phone: str, code: str) -> Delivery:
+    """Build the delivery that sends a code by text message."""
     content = TextMessage(phone=phone, template=Template.CODE, values={"code": code})
     return Delivery(delivery_id=request_id, content=content, lifetime=LIFETIME)
 
@@ -166,7 +170,7 @@ def _refresh_account(person: Person, uow: UnitOfWork) -> AccountView:
     return msgspec.structs.replace(account.view(""), revision=revision, last_sign_out=last_sign_out)
 
 
-def _hash(request_id: UUID, code: str) -> bytes:
+def _hash_code(request_id: UUID, code: str) -> bytes:
     return person_settings().vault.index(code, column=f"login_code {request_id}")
 
 

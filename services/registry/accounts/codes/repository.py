@@ -44,7 +44,7 @@ _FORGET = sa.text("DELETE FROM login_code WHERE requested_at <= clock_timestamp(
 
 
 class RecentRequests(NamedTuple):
-    """How many codes a phone has requested, and the seconds until the oldest leaves the window."""
+    """The number of a phone's recent code requests, and the seconds until the oldest stops counting."""
 
     number: int
     oldest_counts_for_s: float
@@ -97,7 +97,7 @@ def try_code(
 
 
 def phone_of(connection: Connection, request_id: UUID) -> bytes:
-    """Return the hashes of the phone that a code was sent to."""
+    """Return the keyed hashes of the phone number that a code was sent to."""
     return bytes(connection.execute(_PHONE, {"request_id": request_id}).scalar_one())
 
 

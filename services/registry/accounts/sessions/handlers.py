@@ -59,23 +59,27 @@ def review_accounts(database: Database) -> None:
             reviews = repository.take_reviews(uow.connection, limit=REVIEWS_AT_ONCE)
             if not reviews:
                 return
-            _review(reviews, uow)
+            _review_batch(reviews, uow)
 
 
 def review_absent(database: Database) -> None:
-    """Queue a review of non-residents' accounts: being on a roll lets them sign in for a limited time."""
+    """Queue a review of the accounts of persons who do not live in the district.
+
+    Being on a roll lets such a person sign in, but only for a limited time.
+    """
     with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
         repository.review_absent(uow.connection)
 
 
-def _review(reviews: dict[UUID, Review], uow: UnitOfWork) -> None:
+def _review_batch(reviews: dict[UUID, Review], uow: UnitOfWork) -> None:
+    """Update the accounts of a batch of persons from the register."""
     accounts = uow.store(AccountStore)
     # The register is read after the accounts are locked, so that no older state overwrites a newer one.
     accounts.prefetch(reviews)
     known = [key for key in reviews if accounts.get(key) is not None]
     persons = PersonStore.find(uow.connection, known)
     for standing in repository.eligibilities(uow.connection, list(persons), on=local_day(uow.now)):
-        _update(account_for(persons[standing.person_id], standing), uow)
+        _save_account(account_for(persons[standing.person_id], standing), uow)
         if reviews[standing.person_id].is_first:
             _sign_out_if_corrected(standing.person_id, uow)
         if reviews[standing.person_id].signed_out:
@@ -91,7 +95,11 @@ def _sign_out_if_corrected(person_id: UUID, uow: UnitOfWork) -> None:
         uow.store(RegisterChanges).append(RegisterChange(person_id, SignOutCause.PHONE_CHANGED, corrected_by))
 
 
-def _update(account: Account, uow: UnitOfWork) -> None:
+def _save_account(account: Account, uow: UnitOfWork) -> None:
+    """Save an account; if it has changed, have its sessions checked again.
+
+    An account that has lost its role also loses its WeChat link.
+    """
     if define_account(account, uow):
         uow.store(ChangedAccounts).append(account.account_id)
     if not account.roles:

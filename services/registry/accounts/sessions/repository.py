@@ -50,7 +50,10 @@ FROM person p LEFT JOIN LATERAL (
 
 
 class Review(msgspec.Struct, frozen=True):
-    """A person whose account may be out of date; `is_first` if it has never been reviewed before."""
+    """A queued review of a person's account, which may be out of date.
+
+    `is_first` is true if the account has never been reviewed before.
+    """
 
     person_id: UUID
     signed_out: bool
@@ -82,7 +85,7 @@ def revision(connection: Connection) -> int:
 
 
 def last_sign_out(connection: Connection, person_id: UUID) -> int:
-    """Return the position of a person's last sign-out, 0 if there was none."""
+    """Return the sequence number of a person's last sign-out, or 0 if they were never signed out."""
     return int(direct.rows(connection, _LAST, {"person_id": person_id})[0][0])
 
 

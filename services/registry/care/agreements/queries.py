@@ -25,7 +25,7 @@ def signed_agreements(database: Database, query: ListAgreements) -> Agreements:
     """Return a community's signed agreements. Raises: NotFound."""
     if not is_code(query.code):
         raise NotFound
-    return _agreements(database, query.code, for_staff=False)
+    return _load_agreement_views(database, query.code, for_staff=False)
 
 
 def own_agreements(database: Database, principal: Principal, _query: ListOwnAgreements) -> Agreements:
@@ -33,10 +33,10 @@ def own_agreements(database: Database, principal: Principal, _query: ListOwnAgre
     community = principal.scope.get("community")
     if community is None or not principal.has(Role.CLERK, Role.COMMITTEE):
         raise Forbidden
-    return _agreements(database, community, for_staff=True)
+    return _load_agreement_views(database, community, for_staff=True)
 
 
-def _agreements(database: Database, community: str, *, for_staff: bool) -> Agreements:
+def _load_agreement_views(database: Database, community: str, *, for_staff: bool) -> Agreements:
     with database.reading() as connection:
         today = local_day(cell_now(connection))
         found = repository.of_community(connection, community, drafts=for_staff)
@@ -47,7 +47,9 @@ def _agreements(database: Database, community: str, *, for_staff: bool) -> Agree
         community=community,
         kept=kept,
         due=kept + sum(_was_missed(each, today) for each in owed),
-        items=tuple(_view(each, pledges[each.agreement_id], today, for_staff=for_staff) for each in found),
+        items=tuple(
+            _agreement_view(each, pledges[each.agreement_id], today, for_staff=for_staff) for each in found
+        ),
     )
 
 
@@ -57,7 +59,9 @@ def _was_missed(pledge: Commitment, today: date) -> bool:
     return pledge.state is not CommitmentState.KEPT and pledge.due_on < owed_until
 
 
-def _view(found: Agreement, pledges: Iterable[Commitment], today: date, *, for_staff: bool) -> AgreementView:
+def _agreement_view(
+    found: Agreement, pledges: Iterable[Commitment], today: date, *, for_staff: bool
+) -> AgreementView:
     days_left = (found.ends_on - today).days
     return AgreementView(
         agreement_id=found.agreement_id,

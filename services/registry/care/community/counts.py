@@ -14,7 +14,7 @@ ON CONFLICT (community, day, name) DO UPDATE SET amount = c.amount + EXCLUDED.am
 
 
 class Count(NamedTuple):
-    """One more occurrence, which adds `amount` to the numerator of a figure."""
+    """One event to count; it adds `amount` to the numerator of a community's figure."""
 
     community: str
     day: date

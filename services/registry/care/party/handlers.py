@@ -47,7 +47,7 @@ def name_secretary(command: asks.NameSecretary, uow: UnitOfWork) -> PartyReceipt
     if unit is None:
         raise NotFound
     uow.store(Secretaries).put(unit, Secretary(organisation=unit, account_id=command.account_id))
-    return _receipt(uow)
+    return _build_receipt(uow)
 
 
 def save_unit(command: asks.SavePartyUnit, uow: UnitOfWork) -> PartyReceipt:
@@ -73,7 +73,7 @@ def save_unit(command: asks.SavePartyUnit, uow: UnitOfWork) -> PartyReceipt:
     uow.store(PartyUnits).append(
         PartyUnit(command.replaces or command.unit_id, name, community, places, local_day(uow.now))
     )
-    return _receipt(uow)
+    return _build_receipt(uow)
 
 
 def make_offer(command: asks.MakeOffer, uow: UnitOfWork) -> PartyReceipt:
@@ -117,7 +117,10 @@ def accept_offer(command: asks.AcceptOffer, uow: UnitOfWork) -> PartyReceipt:
 
 
 def end_offer(command: asks.EndOffer, uow: UnitOfWork) -> PartyReceipt:
-    """结束: end one's own offer or, as secretary, decline a new one. Raises: NotFound, ProofNeeded."""
+    """结束: end the caller's own offer or, if the caller is the secretary, decline a new offer.
+
+    Raises: NotFound, ProofNeeded.
+    """
     offer = uow.store(Offers).get(command.offer_id)
     if offer is not None and offer.person_id == uow.principal.account:
         require_member(uow.principal)
@@ -127,7 +130,7 @@ def end_offer(command: asks.EndOffer, uow: UnitOfWork) -> PartyReceipt:
         offer = _load_offer(command.offer_id, OfferState.OFFERED, "decline", uow)
     if offer.state is OfferState.OFFERED:
         uow.store(Offers).put(offer.offer_id, None)
-        return _receipt(uow)
+        return _build_receipt(uow)
     return _save(replace(offer, state=OfferState.ENDED, ended_at=offer.ended_at or uow.now), uow)
 
 
@@ -177,10 +180,10 @@ def _load_offer(offer_id: UUID, state: OfferState, step: str, uow: UnitOfWork) -
 
 def _save(offer: Offer, uow: UnitOfWork) -> PartyReceipt:
     uow.store(Offers).put(offer.offer_id, offer)
-    return _receipt(uow)
+    return _build_receipt(uow)
 
 
-def _receipt(uow: UnitOfWork) -> PartyReceipt:
+def _build_receipt(uow: UnitOfWork) -> PartyReceipt:
     return PartyReceipt(day=local_day(uow.now))
 
 

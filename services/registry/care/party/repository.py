@@ -78,7 +78,7 @@ AND (community = %(community)s OR home = %(department)s AND state = 'active') OR
 
 
 class Secretary(msgspec.Struct, frozen=True, kw_only=True):
-    """The Party secretary of a community or a department, as long as they work there."""
+    """The Party secretary of a community or a department; the office lasts while they work there."""
 
     organisation: str
     account_id: UUID
@@ -94,7 +94,10 @@ class Terms(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Offer(msgspec.Struct, frozen=True, kw_only=True):
-    """A member's offer to their community; `home` is the department of their own organisation."""
+    """A Party member's offer to serve their community.
+
+    `home` is the department whose Party organisation the member belongs to.
+    """
 
     offer_id: UUID
     person_id: UUID
@@ -107,7 +110,7 @@ class Offer(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PartyUnit(NamedTuple):
-    """A branch or a group with the places that it has in a community from today on."""
+    """A Party branch or group, and the places in a community that are assigned to it from today."""
 
     unit_id: UUID
     name: str
@@ -121,7 +124,7 @@ class Secretaries(TableStore[str, Secretary], table=party_secretaries, upsert=Tr
 
 
 class Offers(SealedStore[UUID, Offer | None], table=party_offers, lock="UPDATE", upsert=True):
-    """Offers by id, locked when read; storing None deletes one."""
+    """Members' offers by id, locked when read. Storing None deletes an offer."""
 
     sealed = as_json = ("terms", "services")
 
@@ -135,7 +138,10 @@ class Offers(SealedStore[UUID, Offer | None], table=party_offers, lock="UPDATE",
 
 
 class PartyUnits(Journal[PartyUnit]):
-    """Assignments of branches and groups to places. A place has one at a time; past ones are kept."""
+    """Assignments of Party branches and groups to places.
+
+    A place has only one assignment at a time. Past assignments stay on record.
+    """
 
     def write_many(self, rows: list[PartyUnit]) -> None:
         """End the outdated assignments and insert the new ones."""

@@ -35,19 +35,19 @@ def cards(database: Database, principal: Principal, _query: ListServiceCards) ->
     with database.engine.begin() as connection:
         grids = list(grids_in_care(connection, principal))
         connection.execute(_MAKE, {"grids": grids})
-        return ServiceCards(items=_read(connection, grids=grids, code=""))
+        return ServiceCards(items=_load_cards(connection, grids=grids, code=""))
 
 
 def card(database: Database, query: GetServiceCard) -> ServiceCard:
     """Return the card with this code; no sign-in is needed. Raises: NotFound."""
     with database.reading() as connection:
-        found = _read(connection, grids=[], code=query.code)
+        found = _load_cards(connection, grids=[], code=query.code)
     if not found:
         raise NotFound
     return found[0]
 
 
-def _read(connection: Connection, *, grids: list[str], code: str) -> tuple[ServiceCard, ...]:
+def _load_cards(connection: Connection, *, grids: list[str], code: str) -> tuple[ServiceCard, ...]:
     rows = connection.execute(_CARDS, {"grids": grids, "code": code}).all()
     today = local_day(cell_now(connection))
     charges = in_charge(staff_reads.open_accounts(connection), today) if rows else {}

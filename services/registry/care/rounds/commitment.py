@@ -49,10 +49,11 @@ class Watch(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Commitment(msgspec.Struct, frozen=True, kw_only=True):
-    """Something owed by a date; `every_days` is the interval of visits, `reason` why it ended.
+    """A commitment 约定: something that has to be done by a date.
 
-    `person_id` is the beneficiary, where there is one. `helpers` are neighbours and relatives, or volunteers.
-    At `alarm_at` a watch escalates automatically.
+    `every_days` is the interval between regular visits. `reason` says why the commitment ended. `person_id`
+    is the beneficiary, if there is one. `helpers` are the neighbours and relatives in a watch, or the
+    volunteers for a task. `alarm_at` is the time at which a watch escalates automatically.
     """
 
     commitment_id: UUID

@@ -224,7 +224,7 @@ def _update_commitments(entry: Entry, promised: Commitment | None, by: Carer, uo
 
 
 def _own_grid(uow: UnitOfWork) -> str:
-    """Return the grid of an entry that names no household. Raises: UnknownHousehold."""
+    """Return the caller's grid, for a diary entry that names no household. Raises: UnknownHousehold."""
     grids = uow.principal.grids
     if not grids:
         raise UnknownHousehold("name the household", field="household")

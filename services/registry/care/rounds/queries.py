@@ -69,7 +69,7 @@ def get_round(database: Database, principal: Principal, _query: GetRound) -> Rou
     with database.reading() as connection:
         today = local_day(cell_now(connection))
         found = repository.due(
-            connection, _reader(connection, principal), until=today + _AHEAD, limit=MOST_DUE
+            connection, _read_scope(connection, principal), until=today + _AHEAD, limit=MOST_DUE
         )
         addresses = repository.addresses(connection, {each.household for each in found})
         done = repository.activity_counts(connection, principal.account, since=first_moment(today))
@@ -136,7 +136,7 @@ def list_entries(database: Database, principal: Principal, query: ListEntries) -
     with database.reading() as connection:
         found = repository.page(
             connection,
-            _reader(connection, principal),
+            _read_scope(connection, principal),
             household=query.household,
             case_id=query.case_id,
             since=None if query.since is None else first_moment(query.since),
@@ -195,7 +195,7 @@ def _entry_views(
     )
 
 
-def _reader(connection: Connection, principal: Principal) -> Reader:
+def _read_scope(connection: Connection, principal: Principal) -> Reader:
     return Reader(
         principal.account, list(grids_in_care(connection, principal)), list(worked_grids(principal))
     )

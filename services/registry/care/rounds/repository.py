@@ -170,7 +170,11 @@ class Versions(SealedStore[UUID, Version], table=versions, upsert=True):
 
 
 class Reader(NamedTuple):
-    """A caller's read scope: all `grids` that they look after, and those `worked` as grid worker."""
+    """The grids whose diary and commitments a caller may read.
+
+    `grids` lists all grids that the caller looks after. `worked` lists the grids that the caller covers as
+    grid worker.
+    """
 
     account: UUID | None
     grids: list[str]
@@ -237,6 +241,7 @@ def notes_of(connection: Connection, person_id: UUID, *, grids: list[str] | None
 
 
 def _note_text(commitment: Commitment) -> str:
+    """Join the free-text fields of a commitment into one line."""
     errand = commitment.errand
     more = (
         ()

@@ -75,17 +75,17 @@ def dwellers(connection: Connection, person_ids: Iterable[UUID], *, today: date)
 def speakers(
     connection: Connection, person_ids: Iterable[UUID | None], *, today: date
 ) -> dict[UUID | None, Dweller]:
-    """Return persons by id with masked names, including those who have died."""
+    """Return the residents named in diary entries by id, with masked names, even if they have died."""
     found = PersonStore.find(connection, {each for each in person_ids if each is not None})
     return {person_id: _masked_view(each, today) for person_id, each in found.items()}
 
 
 def _masked_view(person: Person, today: date) -> Dweller:
-    age = _age(person.birthday, person.died_on or today)
+    age = _age_in_years(person.birthday, person.died_on or today)
     return Dweller(person_id=person.person_id, name=masking.name(person.name), age=age)
 
 
-def _age(born: date, today: date) -> int:
+def _age_in_years(born: date, today: date) -> int:
     return today.year - born.year - ((today.month, today.day) < (born.month, born.day))
 
 

@@ -81,7 +81,10 @@ def see_well(commitment: Commitment, *, by: Role, at: datetime) -> Commitment:
 
 
 def _day_of_sign(commitment: Commitment, at: datetime) -> date:
-    """Return the day that a sign counts for; one that ends an earlier day's alarm is not today's sign."""
+    """Return the day for which a sign of life counts.
+
+    A sign that ends the alarm of an earlier day does not count as today's sign.
+    """
     day = local_day(at)
     is_earlier_alarm = commitment.state is not State.OPEN and commitment.due_on < day
     if is_earlier_alarm and at < first_moment(day) + terms(commitment).hour * _HOUR:

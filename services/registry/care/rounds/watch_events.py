@@ -40,7 +40,7 @@ def report_alarm(commitment: Commitment, uow: UnitOfWork) -> None:
 def report_change(
     commitment: Commitment, change: WatchChange, uow: UnitOfWork, *, helpers: tuple[UUID, ...] = ()
 ) -> None:
-    """Publish a change for the grid worker; the author is named only if they are staff."""
+    """Publish a change to a watch, to notify the grid worker. Its author is named only if they are staff."""
     author = uow.context.principal
     by = author.account if author and author.has(Role.GRID_WORKER, Role.CLERK) else None
     _publish(WatchChanged, commitment, uow, change=change, by=by, helpers=helpers)
@@ -48,17 +48,17 @@ def report_change(
 
 def report_end(ended: Commitment, uow: UnitOfWork) -> None:
     """Publish the end of a watch. Neighbours and relatives get no message about a death."""
-    helpers = () if terms(ended).ending is WatchEnding.DIED else _helpers(ended, uow)
+    helpers = () if terms(ended).ending is WatchEnding.DIED else _current_helpers(ended, uow)
     report_change(ended, WatchChange.ENDED, uow, helpers=helpers)
 
 
 def report_deletion(person_id: UUID, uow: UnitOfWork) -> None:
     """Publish the end of the watch over a person whose data is about to be deleted."""
     for commitment in Commitments.read(uow.connection, _OF_PERSON, {"person_id": person_id}):
-        report_change(commitment, WatchChange.DELETED, uow, helpers=_helpers(commitment, uow))
+        report_change(commitment, WatchChange.DELETED, uow, helpers=_current_helpers(commitment, uow))
 
 
-def _helpers(commitment: Commitment, uow: UnitOfWork) -> tuple[UUID, ...]:
+def _current_helpers(commitment: Commitment, uow: UnitOfWork) -> tuple[UUID, ...]:
     # A relative's phone may be the person's own too, which makes them a helper.
     others = (each for each in commitment.helpers if each != commitment.person_id)
     return tuple(each for each in others if takes_part(uow.connection, commitment, each))

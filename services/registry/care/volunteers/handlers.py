@@ -88,7 +88,7 @@ def accept_member(command: AcceptMember, uow: UnitOfWork) -> TeamReceipt:
     principal, team = uow.principal, uow.store(Teams).get(command.team_id)
     if team is None:
         raise NotFound
-    members = _members(team.team_id, team.community, uow)
+    members = _load_team_members(team.team_id, team.community, uow)
     if not (principal.has(Role.CLERK) and principal.scope.get("community") == team.community):
         if not any(each.leads and each.person_id == principal.account for each in members.values()):
             raise Forbidden
@@ -108,7 +108,7 @@ def name_leader(command: NameLeader, uow: UnitOfWork) -> TeamReceipt:
 
     Raises: Forbidden, UnknownPerson.
     """
-    if command.person_id not in _members(command.team_id, own_community(uow.principal), uow):
+    if command.person_id not in _load_team_members(command.team_id, own_community(uow.principal), uow):
         raise UnknownPerson
     uow.store(Acceptances).append(
         Acceptance(command.team_id, command.person_id, uow.principal.account, uow.now, as_leader=True)
@@ -203,7 +203,7 @@ def _own_home(uow: UnitOfWork) -> tuple[Home, Carer]:
     return home, Carer(account, Role.RESIDENT)
 
 
-def _members(team_id: UUID, community: str, uow: UnitOfWork) -> dict[UUID, Member]:
+def _load_team_members(team_id: UUID, community: str, uow: UnitOfWork) -> dict[UUID, Member]:
     return {each.person_id: each for each in members_of(uow.connection, community) if each.team_id == team_id}
 
 

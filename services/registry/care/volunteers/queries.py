@@ -102,7 +102,11 @@ def _task_view(
     people: Iterable[Dweller] | None,
     accepted: set[UUID],
 ) -> HelpView:
-    """Build a task's view; `people` is given only for carers, `accepted` are the team's accepted members."""
+    """Build the view of a task.
+
+    `people` is given only if the caller looks after the household. `accepted` holds the team's accepted
+    members.
+    """
     own, joined = task.person_id == principal.account, principal.account in task.helpers
     reads_all, goes_there = own or people is not None, joined and principal.account in accepted
     volunteers = tuple(each for each in people or () if each.person_id in task.helpers)

@@ -55,7 +55,7 @@ _OF_PERSON = "WHERE person_id = %(person_id)s AND alarm_at IS NOT NULL FOR UPDAT
 
 
 def agree(command: AgreeWatch, uow: UnitOfWork) -> CommitmentReceipt:
-    """结对: start a watch, replacing any earlier one for the person.
+    """结对: start a watch over a person, replacing their earlier watch, if any.
 
     Raises: Forbidden, UnknownPerson, Invalid, EvidenceMissing.
     """
@@ -143,7 +143,7 @@ def _load_watch(commitment_id: UUID, uow: UnitOfWork) -> tuple[Commitment, Carer
 
 def raise_alarms(database: Database) -> None:
     """Escalate every watch whose alarm time has passed."""
-    with database.writing(_context()) as uow:
+    with database.writing(_system_context()) as uow:
         for commitment in uow.store(Commitments).lock_where(_DUE, {"now": uow.now}):
             moved = watch.alarm(commitment, now=uow.now, case_id=uuid4())
             save(moved, uow)
@@ -151,8 +151,8 @@ def raise_alarms(database: Database) -> None:
 
 
 def apply_deaths_and_moves(database: Database) -> None:
-    """End the watches over people who have died or moved, and remove such neighbours from watches."""
-    with database.writing(_context()) as uow:
+    """End the watches over people who have died or moved, and remove neighbours who have done so."""
+    with database.writing(_system_context()) as uow:
         store = uow.store(Commitments)
         for commitment in store.lock_where(_PERSON_GONE, {}):
             has_died = uow.connection.scalar(_HAS_DIED, {"person_id": commitment.person_id})
@@ -165,7 +165,7 @@ def apply_deaths_and_moves(database: Database) -> None:
                 report_change(commitment, WatchChange.NEIGHBOUR_LEFT, uow)
 
 
-def _context() -> Context:
+def _system_context() -> Context:
     return Context(principal=the_system(), correlation_id=str(uuid7()))
 
 

@@ -43,7 +43,10 @@ AND NOT EXISTS (
 
 
 def watches(database: Database, principal: Principal, query: ListWatches) -> Watches:
-    """Return the caller's watches; staff handling a watch's case see it until the person is found."""
+    """Return the watches that the caller may see.
+
+    Staff who handle the case of an escalated watch see that watch until the person is found.
+    """
     handles = principal.has(Role.DISPATCHER) or (
         principal.has(Role.DEPARTMENT) and principal.scope.get("department") == _COMMUNITY
     )
@@ -69,13 +72,14 @@ def watches(database: Database, principal: Principal, query: ListWatches) -> Wat
         ended = [each for each in recent if _may_see_ended(connection, each, account, grids)]
         addresses = repository.addresses(connection, {each.household for each in (*found, *ended)})
         items = tuple(
-            _view(connection, each, addresses[each.household], account=account, now=now) for each in found
+            _watch_view(connection, each, addresses[each.household], account=account, now=now)
+            for each in found
         )
     residents.log_access(database, principal, addresses)
     return Watches(
         items=items,
         ended=tuple(
-            _ended_view(each, addresses[each.household], is_carer=each.grid in grids) for each in ended
+            _ended_watch_view(each, addresses[each.household], is_carer=each.grid in grids) for each in ended
         ),
     )
 
@@ -99,14 +103,17 @@ def _matches_query(
 def _may_see_ended(
     connection: Connection, ended: Commitment, account: UUID | None, grids: Collection[str]
 ) -> bool:
-    """Return whether the caller may see an ended watch; a replaced one has no `ending` and is hidden."""
+    """Return whether the caller may see an ended watch.
+
+    A watch that was replaced by a new watch has no `ending` and is hidden.
+    """
     ending = terms(ended).ending
     return ending is not None and (
         ended.grid in grids or (ending is not WatchEnding.DIED and takes_part(connection, ended, account))
     )
 
 
-def _view(
+def _watch_view(
     connection: Connection, commitment: Commitment, address: Name, *, account: UUID | None, now: datetime
 ) -> WatchView:
     return WatchView(
@@ -124,7 +131,7 @@ def _view(
     )
 
 
-def _ended_view(ended: Commitment, address: Name, *, is_carer: bool) -> EndedWatch:
+def _ended_watch_view(ended: Commitment, address: Name, *, is_carer: bool) -> EndedWatch:
     assert ended.ended_at is not None, "it has ended"
     return EndedWatch(
         commitment_id=ended.commitment_id,

@@ -88,7 +88,10 @@ class Recipient(NamedTuple):
 
 
 class Audience(NamedTuple):
-    """The numbers of households and persons in some places, and of households that can be `reached`."""
+    """The numbers of households and persons in some places.
+
+    `reached` counts the households that a message can reach.
+    """
 
     households: int
     persons: int
@@ -131,5 +134,8 @@ def recipient_ids(connection: Connection, announcement_id: UUID) -> list[UUID]:
 
 
 def latest(connection: Connection, *, told_to: UUID | None) -> list[Announcement]:
-    """Return the latest announcements, ongoing ones first; only one person's if `told_to` is given."""
+    """Return the latest announcements, ongoing ones first.
+
+    If `told_to` is given, only the announcements sent to that person are returned.
+    """
     return AnnouncementStore.read(connection, _OF_PERSON if told_to else _LATEST, {"person_id": told_to})

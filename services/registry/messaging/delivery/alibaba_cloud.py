@@ -60,7 +60,10 @@ class AlibabaCloud:
         return Outcome(State.WAITING if code.startswith(_AGAIN) else State.FAILED, reason=code)
 
     def send_mailing(self, mailing: UUID, messages: Sequence[TextMessage]) -> Outcome | None:
-        """Send the same text to several phones by one request; None if it is refused for one of them."""
+        """Send the same text to several phones in one request.
+
+        Return None if the provider refuses the request because of one of the phone numbers.
+        """
         outcome = self.send(mailing, replace(messages[0], phone=",".join(each.phone for each in messages)))
         return None if outcome.reason in OF_ONE_PHONE else outcome
 

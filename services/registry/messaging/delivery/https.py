@@ -31,7 +31,7 @@ def request(
     """
     parts = urlsplit(url)
     connection = (
-        http.client.HTTPSConnection(parts.netloc, timeout=_TIMEOUT_S, context=_tls())
+        http.client.HTTPSConnection(parts.netloc, timeout=_TIMEOUT_S, context=_tls_context())
         if parts.scheme == "https"
         else http.client.HTTPConnection(parts.netloc, timeout=_TIMEOUT_S)
     )
@@ -51,7 +51,11 @@ def request(
 
 
 def parse_json(answer: Response | Outcome, *, below: int) -> dict[str, Any] | Outcome:
-    """Return a response's JSON object if its status is less than `below`, else an unknown outcome."""
+    """Return the JSON object in a response whose HTTP status is less than `below`.
+
+    For any other response, return an outcome with the state `UNKNOWN`. An outcome that is passed in is
+    returned unchanged.
+    """
     if isinstance(answer, Outcome):
         return answer
     try:
@@ -64,6 +68,6 @@ def parse_json(answer: Response | Outcome, *, below: int) -> dict[str, Any] | Ou
 
 
 @cache
-def _tls() -> ssl.SSLContext:
+def _tls_context() -> ssl.SSLContext:
     """Create the TLS context once, because loading the CA certificates is slow."""
     return ssl.create_default_context()

@@ -78,7 +78,7 @@ Content = TextMessage | Email | TemplateMessage | StaffMessage | WebhookMessage
 class Delivery(msgspec.Struct, frozen=True, kw_only=True):
     """A message to send, which is dropped once `lifetime` has passed.
 
-    If notify requested it, `notice` holds that request, without phone number or address.
+    If the notify service requested the message, `notice` holds that request, without phone number or address.
     """
 
     delivery_id: UUID
@@ -88,17 +88,17 @@ class Delivery(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def can_wait(self) -> bool:
-        """Whether it is held overnight and queued behind codes, invitations and warnings."""
+        """Whether the message is held overnight and queued behind codes, invitations and warnings."""
         return self.notice is not None and not self.notice.urgent
 
     @property
     def is_urgent(self) -> bool:
-        """Whether it warns of a danger to life."""
+        """Whether the message warns of a danger to life."""
         return self.notice is not None and self.notice.urgent
 
     @property
     def channel(self) -> Channel:
-        """The channel that it is sent by."""
+        """The channel on which the message is sent."""
         return Channel(str(self.content.__struct_config__.tag))
 
 
@@ -148,7 +148,8 @@ def retry_delay(
 ) -> timedelta | None:
     """Return the delay until the next attempt or receipt inquiry, or None if the delivery is finished.
 
-    `attempts` and `inquiries` count those already made; `confirmed` channels can be asked for a receipt.
+    `attempts` and `inquiries` are the numbers made so far. `confirmed` is true if the channel can be asked
+    for a delivery receipt.
     """
     if outcome.state is State.WAITING:
         pause_s = _FIRST_PAUSE_S * 2 ** min(attempts - 1, _DOUBLINGS)

@@ -174,12 +174,15 @@ class ClaimedDelivery(NamedTuple):
 
     @property
     def is_urgent(self) -> bool:
-        """Whether it warns of a danger to life."""
+        """Whether the message warns of a danger to life."""
         return self.notice is not None and self.notice.urgent
 
 
 class Failures(NamedTuple):
-    """A channel's failures in the last half hour; `waiting` and `lost` count from its last success."""
+    """The numbers of a channel's failed deliveries in the last half hour.
+
+    `waiting` and `lost` count only the failures since the channel's last successful delivery.
+    """
 
     waiting: int = 0
     lost: int = 0
@@ -260,7 +263,7 @@ def _claimed_from_row(row: dict[str, Any]) -> ClaimedDelivery:
 
 
 def record(connection: Connection, results: Sequence[Result]) -> None:
-    """Store outcomes, unless another process has taken over since."""
+    """Store the outcomes of deliveries, except for those that another process has claimed since."""
     given = [
         {
             "delivery_id": delivery.delivery_id,
@@ -277,7 +280,10 @@ def record(connection: Connection, results: Sequence[Result]) -> None:
 
 
 def claim_overdue(connection: Connection, *, limit: int) -> list[Notice | None]:
-    """Claim each overdue urgent delivery once; return its notice, or None if it needs no fallback."""
+    """Claim the overdue urgent deliveries, each only once, and return their notices.
+
+    The list has None for a delivery that needs no fallback channel.
+    """
     rows = direct.rows(connection, _TAKE_OVERDUE, {"limit": limit})
     return [msgspec.convert(notice, Notice) if is_overdue else None for is_overdue, notice in rows]
 
@@ -288,7 +294,11 @@ def supersede(connection: Connection, delivery_ids: Collection[UUID]) -> None:
 
 
 def failures(connection: Connection, *, of_one_recipient: Collection[str]) -> dict[Channel, Failures]:
-    """Return the failure counts by channel. Reasons in `of_one_recipient` count only for urgent messages."""
+    """Return the failure counts by channel.
+
+    `of_one_recipient` lists the failure reasons that concern a single recipient. Such failures are counted
+    only for urgent messages.
+    """
     rows = direct.rows(connection, _FAILING, {"of_one_recipient": list(of_one_recipient)})
     return {Channel(name): Failures(*counts) for name, *counts in rows}
 

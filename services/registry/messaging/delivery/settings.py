@@ -87,7 +87,7 @@ class DeliverySettings(NamedTuple):
 
     @property
     def approved(self) -> dict[Channel, frozenset[str]]:
-        """The names of notify's texts with an approved template, by channel that requires one."""
+        """For each channel that requires approved templates, the names of the texts that have one."""
         return {
             Channel.SMS: frozenset() if self.sms is None else frozenset(self.sms.templates) - {Template.CODE},
             Channel.WECHAT: frozenset() if self.wechat is None else frozenset(self.wechat.templates),
@@ -101,16 +101,16 @@ def read(environ: Mapping[str, str]) -> DeliverySettings:
     except InvalidMailSettingsError as error:
         raise WrongDeliverySettingsError(str(error)) from error
     settings = DeliverySettings(
-        sms=_sms(environ),
+        sms=_read_sms_settings(environ),
         email=email,
         site=environ.get(_SITE, "").rstrip("/"),
         wechat=wechat_settings(environ, WrongDeliverySettingsError),
         wecom=wecom_settings(environ, WrongDeliverySettingsError),
-        webhook=_webhook(environ),
-        rates=_rates(environ),
+        webhook=_read_webhook_settings(environ),
+        rates=_read_rate_limits(environ),
     )
     for account in (settings.wechat, settings.wecom):
-        if account is not None and not _is_safe(account.endpoint):
+        if account is not None and not _is_safe_endpoint(account.endpoint):
             raise WrongDeliverySettingsError(
                 "the addresses of WeChat and WeCom must be https, without a path"
             )
@@ -133,7 +133,7 @@ def any_configured() -> bool:
     return bool(delivery_settings().channels)
 
 
-def _sms(environ: Mapping[str, str]) -> SmsSettings | None:
+def _read_sms_settings(environ: Mapping[str, str]) -> SmsSettings | None:
     given = {name: environ.get(f"QIAOTOU_SMS_{name}", "").strip() for name in _SMS}
     if not any(given.values()):
         return None
@@ -144,21 +144,21 @@ def _sms(environ: Mapping[str, str]) -> SmsSettings | None:
         access_key_secret=given["ACCESS_KEY_SECRET"],
         sign_name=given["SIGN_NAME"].strip("【】"),
         templates={Template.CODE.value: given["CODE_TEMPLATE"]}
-        | _pairs(environ, _TEMPLATES, like="case.answered=SMS_1,case.closed=SMS_2"),
+        | _parse_pairs(environ, _TEMPLATES, like="case.answered=SMS_1,case.closed=SMS_2"),
     )
     endpoint = environ.get(_ENDPOINT, "").rstrip("/")
     if not endpoint:
         return settings
-    if not _is_safe(endpoint):
+    if not _is_safe_endpoint(endpoint):
         raise WrongDeliverySettingsError(f"{_ENDPOINT} must be an https address without a path")
     return settings._replace(endpoint=endpoint)
 
 
-def _webhook(environ: Mapping[str, str]) -> WebhookSettings | None:
+def _read_webhook_settings(environ: Mapping[str, str]) -> WebhookSettings | None:
     url, secret = environ.get(_HOOK, "").strip(), environ.get(_HOOK_SECRET, "").strip()
     if not url and not secret:
         return None
-    if not _is_safe(url, with_path=True):
+    if not _is_safe_endpoint(url, with_path=True):
         raise WrongDeliverySettingsError(f"{_HOOK} must be an https address without a login")
     try:
         key = base64.b64decode(secret.removeprefix("whsec_"), validate=True)
@@ -171,15 +171,15 @@ def _webhook(environ: Mapping[str, str]) -> WebhookSettings | None:
     return WebhookSettings(url, key)
 
 
-def _rates(environ: Mapping[str, str]) -> dict[Channel, int]:
+def _read_rate_limits(environ: Mapping[str, str]) -> dict[Channel, int]:
     like = "sms=200,email=10"
-    given = _pairs(environ, _RATES, like=like)
+    given = _parse_pairs(environ, _RATES, like=like)
     if not all(name in RATES and rate.isdecimal() and int(rate) for name, rate in given.items()):
         raise WrongDeliverySettingsError(f"{_RATES} must look like {like}")
     return {**RATES, **{Channel(name): int(rate) for name, rate in given.items()}}
 
 
-def _pairs(environ: Mapping[str, str], variable: str, *, like: str) -> dict[str, str]:
+def _parse_pairs(environ: Mapping[str, str], variable: str, *, like: str) -> dict[str, str]:
     """Parse a variable of `name=value` pairs, separated by commas or spaces."""
     pairs = [each.partition("=") for each in environ.get(variable, "").replace(",", " ").split()]
     if not all(name and value for name, _, value in pairs):
@@ -187,7 +187,7 @@ def _pairs(environ: Mapping[str, str], variable: str, *, like: str) -> dict[str,
     return {name: value for name, _, value in pairs}
 
 
-def _is_safe(endpoint: str, *, with_path: bool = False) -> bool:
+def _is_safe_endpoint(endpoint: str, *, with_path: bool = False) -> bool:
     """Return whether an endpoint uses HTTPS, or plain HTTP on a loopback address."""
     try:
         parts = urlsplit(endpoint)

@@ -24,8 +24,8 @@ Contacts = Mapping[Channel, str]
 class ChannelConfig(NamedTuple):
     """The channels that this cell can use.
 
-    `approved` lists the texts with a template, for channels that need one. `site` is the web client's URL,
-    for links.
+    For each channel that requires approved templates, `approved` lists the texts that have a template. `site`
+    is the web client's URL, for links.
     """
 
     channels: Collection[Channel]
@@ -46,7 +46,7 @@ def compose(notice: Notice, contacts: Contacts, config: ChannelConfig) -> Compos
     for position, channel in enumerate(notice.channels):
         if channel not in contacts or channel not in config.channels:
             continue
-        content = _content(notice, channel, contacts[channel], config)
+        content = _format_for_channel(notice, channel, contacts[channel], config)
         if content is not None:
             return ComposedMessage(
                 replace(notice, channels=notice.channels[position + 1 :]), channel, content
@@ -54,7 +54,9 @@ def compose(notice: Notice, contacts: Contacts, config: ChannelConfig) -> Compos
     return None
 
 
-def _content(notice: Notice, channel: Channel, contact: str, config: ChannelConfig) -> Content | None:
+def _format_for_channel(
+    notice: Notice, channel: Channel, contact: str, config: ChannelConfig
+) -> Content | None:
     if notice.template not in config.approved.get(channel, (notice.template,)):
         return None
     link = f"{config.site}{notice.path}" if config.site else ""

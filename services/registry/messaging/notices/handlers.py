@@ -33,16 +33,16 @@ PERSONS_AT_ONCE = 1000
 
 def send(event: NoticesDue, uow: UnitOfWork) -> None:
     """Send each message by the first channel that reaches its recipient."""
-    _send(event.notices, uow)
+    _queue_deliveries(event.notices, uow)
 
 
 def send_by_fallback(failed: Sequence[Notice], uow: UnitOfWork) -> None:
     """Queue the mandatory ones among these failed notices on their next channel."""
     if again := [each for each in failed if each.mandatory and each.channels]:
-        _send(again, uow)
+        _queue_deliveries(again, uow)
 
 
-def _send(notices: Sequence[Notice], uow: UnitOfWork) -> None:
+def _queue_deliveries(notices: Sequence[Notice], uow: UnitOfWork) -> None:
     contacts = contacts_of(uow.connection, {each.person_id for each in notices})
     can, deliveries = _channel_config(), uow.store(Deliveries)
     for notice in _with_announcement_texts(notices, uow):
@@ -60,7 +60,10 @@ def _send(notices: Sequence[Notice], uow: UnitOfWork) -> None:
 
 
 def delivery_ids(notice: Notice) -> list[UUID]:
-    """Return a notice's delivery ids on all channels; none for announcements, whose ids are shared."""
+    """Return the ids of a notice's deliveries on all channels.
+
+    The list is empty for an announcement, because its recipients can share a delivery.
+    """
     return [] if notice.announcement_id else [_delivery_id(notice, channel, "") for channel in Channel]
 
 
@@ -73,7 +76,10 @@ def _delivery_id(notice: Notice, channel: Channel, contact: str) -> UUID:
 
 
 def _with_announcement_texts(notices: Sequence[Notice], uow: UnitOfWork) -> Iterator[Notice]:
-    """Yield notices with their announcement's text; for an ended one, only the all-clear."""
+    """Yield the notices with the text of their announcement filled in.
+
+    For an announcement that has ended, only the all-clear notices are yielded.
+    """
     ids = {each.announcement_id for each in notices if each.announcement_id is not None}
     found = AnnouncementStore.find(uow.connection, ids) if ids else {}
     for each in notices:
@@ -96,7 +102,7 @@ def publish_reach_changes(database: Database) -> int:
     while True:
         context = Context(principal=the_system(), correlation_id=str(uuid7()))
         with database.writing(context) as uow:
-            persons = record_reach_changes(uow.connection, _channels(), limit=PERSONS_AT_ONCE)
+            persons = record_reach_changes(uow.connection, _usable_channels(), limit=PERSONS_AT_ONCE)
             if persons:
                 batch = str(uuid7())
                 event = ReachChanged(persons=persons)
@@ -108,10 +114,10 @@ def publish_reach_changes(database: Database) -> int:
 
 def _channel_config() -> ChannelConfig:
     settings = delivery_settings()
-    return ChannelConfig(_channels(), settings.approved, settings.site)
+    return ChannelConfig(_usable_channels(), settings.approved, settings.site)
 
 
-def _channels() -> tuple[Channel, ...]:
+def _usable_channels() -> tuple[Channel, ...]:
     """Return the configured channels that can send notify's messages."""
     settings = delivery_settings()
     return tuple(each for each in settings.channels if settings.approved.get(each, True))

@@ -19,13 +19,15 @@ def publish_year(year: Year, uow: UnitOfWork) -> bool:
     Existing due dates do not change: each is stored with the version of the calendar that it was computed
     with.
     """
-    return uow.store(YearStore).define(year.year, year, _event(year), subject=f"calendar:{year.year}")
+    return uow.store(YearStore).define(
+        year.year, year, _calendar_event(year), subject=f"calendar:{year.year}"
+    )
 
 
 def fill_year(year: Year, uow: UnitOfWork) -> bool:
-    """Publish a year if there is none yet, or if it replaces a provisional one.
+    """Publish a year's calendar if none is stored yet, or if it replaces a provisional calendar.
 
-    A published year is never overwritten, since an operator may have loaded it from the official notice.
+    An official calendar is never overwritten, since an operator may have loaded it from the official notice.
     """
     known = uow.store(YearStore).get(year.year)
     if known is not None and not known.value.provisional:
@@ -34,7 +36,10 @@ def fill_year(year: Year, uow: UnitOfWork) -> bool:
 
 
 def load_years(database: Database, years: Iterable[Year]) -> list[Year]:
-    """Publish years, never replacing an official one with a provisional one; return those that changed."""
+    """Publish the calendars of these years, and return the years that changed.
+
+    An official calendar is never replaced by a provisional calendar.
+    """
     given = list(years)
     context = Context(principal=the_system(), correlation_id=str(uuid7()))
     with database.writing(context) as uow:
@@ -43,7 +48,7 @@ def load_years(database: Database, years: Iterable[Year]) -> list[Year]:
         return [each for each in given if (fill_year if each.provisional else publish_year)(each, uow)]
 
 
-def _event(year: Year) -> CalendarPublished:
+def _calendar_event(year: Year) -> CalendarPublished:
     return CalendarPublished(
         year=year.year,
         version=year.version,

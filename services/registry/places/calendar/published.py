@@ -53,7 +53,7 @@ def provisional_year(year: int) -> Year:
     that falls on a weekend (article 6). The package knows the lunar ones up to 2100.
     """
     china = country_holidays("CN", years=year)
-    return _year(
+    return _build_year(
         year,
         off=(day for day in china if day.year == year),
         on=(day for day in china.weekend_workdays if day.year == year),
@@ -75,10 +75,10 @@ def year_of_file(content: bytes) -> Year:
 
     A holiday may include weekends, as in the notice. Raises: UnreadableYearError, UnreadableCellError.
     """
-    lines = _lines(content)
+    lines = _read_lines(content)
     days = {}
     for line in lines:
-        day, works = _day(line), _WORKS.get(compact(line.text("works") or "").lower())
+        day, works = _parse_date(line), _WORKS.get(compact(line.text("works") or "").lower())
         if works is None:
             raise UnreadableCellError(line.number, "works", "not_yes_or_no")
         days[day] = works
@@ -86,7 +86,7 @@ def year_of_file(content: bytes) -> Year:
     if len(years) != 1 or len(days) != len(lines):
         raise UnreadableYearError(str(years), "are not the days of one year, each named once")
     try:
-        return _year(
+        return _build_year(
             years[0],
             off=(day for day, works in days.items() if not works),
             on=(day for day, works in days.items() if works),
@@ -95,7 +95,7 @@ def year_of_file(content: bytes) -> Year:
         raise UnreadableYearError(str(years[0]), str(error)) from error
 
 
-def _lines(content: bytes) -> list[Line]:
+def _read_lines(content: bytes) -> list[Line]:
     try:
         return read(content, _LAYOUT, most_rows=_MOST_DAYS, largest_bytes=_LARGEST_BYTES).lines
     except UnfitFile as error:
@@ -103,7 +103,7 @@ def _lines(content: bytes) -> list[Line]:
         raise UnreadableYearError("the table", f"cannot be read: {reason}") from error
 
 
-def _day(line: Line) -> date:
+def _parse_date(line: Line) -> date:
     text, code = line.text("date"), "not_a_date"
     try:
         day = day_of(text or "")
@@ -115,14 +115,14 @@ def _day(line: Line) -> date:
 
 
 def _year_from_package(year: int) -> Year:
-    return _year(
+    return _build_year(
         year,
         off=(day for day in chinese_calendar.holidays if day.year == year),
         on=(day for day in chinese_calendar.workdays if day.year == year),
     )
 
 
-def _year(year: int, *, off: Iterable[date], on: Iterable[date], provisional: bool = False) -> Year:
+def _build_year(year: int, *, off: Iterable[date], on: Iterable[date], provisional: bool = False) -> Year:
     return Year(
         year=year,
         provisional=provisional,

@@ -18,8 +18,8 @@ class Category(msgspec.Struct, frozen=True, kw_only=True):
     """A category, in force from `valid_from` up to, but not including, `valid_to`.
 
     A first-level category has only a name. A second-level category has a kind, a default department, an
-    urgency and a time limit (`2h`, `3wd`, `30d`). A `small` one may be settled on the spot; `photos` requires
-    photos of the repair.
+    urgency and a time limit (`2h`, `3wd`, `30d`). If `small` is true, its cases may be settled on the spot.
+    If `photos` is true, photos of the repair are required.
     """
 
     code: str

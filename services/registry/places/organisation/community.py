@@ -60,11 +60,11 @@ def groups_of(places: Iterable[Place]) -> Iterator[Group]:
     living: dict[str, list[Place]] = defaultdict(list)
     for place in by_code.values():
         if place.tier is Tier.HOUSEHOLD:
-            living[_ancestor(place, Tier.BUILDING, by_code).code].append(place)
+            living[_ancestor_in_tier(place, Tier.BUILDING, by_code).code].append(place)
     numbers: dict[str, int] = defaultdict(int)
     for code, households in living.items():
         building = by_code[code]
-        community = _ancestor(building, Tier.COMMUNITY, by_code).code
+        community = _ancestor_in_tier(building, Tier.COMMUNITY, by_code).code
         numbers[community] += 1
         yield Group(
             code=f"{community}-rg{numbers[community]:02d}",
@@ -76,7 +76,7 @@ def groups_of(places: Iterable[Place]) -> Iterator[Group]:
         )
 
 
-def _ancestor(place: Place, tier: Tier, by_code: dict[str, Place]) -> Place:
+def _ancestor_in_tier(place: Place, tier: Tier, by_code: dict[str, Place]) -> Place:
     while place.tier is not tier:
         assert place.parent is not None
         place = by_code[place.parent]

@@ -36,7 +36,10 @@ class History:
         return found if found is not None and found.valid_from <= day else None
 
     def responsible(self, code: str, day: date) -> Period | None:
-        """Return the community and grid responsible for a place on a day; for an ended place, its heir's."""
+        """Return the community and grid that were responsible for a place on a day.
+
+        If the place had ended by then, the place that succeeded it is looked up instead.
+        """
         above: dict[Tier, Place] = {}
         place = self.place(code, day)
         while place is not None and Tier.COMMUNITY not in above:

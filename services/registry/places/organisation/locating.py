@@ -37,13 +37,13 @@ def find_grid(database: Database, principal: Principal, query: FindGrid) -> Grid
     with database.reading() as connection:
         if query.building is not None:
             return GridFound(grid=repository.grid_of(connection, query.building))
-        found = _grid_near(connection, query.points)
+        found = _first_nearby_grid(connection, query.points)
         if found is None and principal.has(Role.RESIDENT):
             found = repository.home_grid_of(connection, principal.account)
         return GridFound(grid=found)
 
 
-def _grid_near(connection: Connection, points: Iterable[Point]) -> str | None:
+def _first_nearby_grid(connection: Connection, points: Iterable[Point]) -> str | None:
     found = (nearest_grid(each, repository.places_near(connection, each, FARTHEST_M)) for each in points)
     return next((grid for grid in found if grid is not None), None)
 

@@ -32,8 +32,9 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
     Places are never deleted: they end, and `successor` refers to the place that replaces them. The position
     (WGS-84) is that of a building, or of the middle of a grid.
 
-    A reorganisation sets the rest: `parent_since`, and all `successors` that have taken a part, `successor`
-    first. A `street_office` 街道办事处 stands beside the communities and has no grids.
+    Three fields are set only by a reorganisation. `parent_since` is the day on which the place moved to its
+    parent. `successors` lists all places that took over a part of it, `successor` first. `street_office`
+    marks a street office 街道办事处, which has the tier of a community but no grids.
     """
 
     code: str

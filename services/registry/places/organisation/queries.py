@@ -44,7 +44,7 @@ def places(database: Database, query: ListPlaces) -> tuple[PlaceView, ...]:
         versions = all_versions(connection)
     if query.on is not None:
         found = _as_of_day(found, History(versions, lambda _: None), query, query.on)
-    return _views(found, PlaceView, earlier_names(versions), ReferenceKind.PLACE)
+    return _views_with_earlier_names(found, PlaceView, earlier_names(versions), ReferenceKind.PLACE)
 
 
 def _as_of_day(found: list[Place], history: History, query: ListPlaces, day: date) -> list[Place]:
@@ -83,7 +83,7 @@ def categories(database: Database, _query: ListCategories) -> tuple[CategoryView
     with database.reading() as connection:
         found = repository.all_categories(connection)
         names = earlier_names(all_versions(connection))
-    return _views(found, CategoryView, names, ReferenceKind.CATEGORY)
+    return _views_with_earlier_names(found, CategoryView, names, ReferenceKind.CATEGORY)
 
 
 def departments(database: Database, _query: ListDepartments) -> tuple[DepartmentView, ...]:
@@ -91,7 +91,7 @@ def departments(database: Database, _query: ListDepartments) -> tuple[Department
     with database.reading() as connection:
         found = repository.all_departments(connection)
         names = earlier_names(all_versions(connection))
-    return _views(found, DepartmentView, names, ReferenceKind.DEPARTMENT)
+    return _views_with_earlier_names(found, DepartmentView, names, ReferenceKind.DEPARTMENT)
 
 
 def community(database: Database, query: GetCommunity) -> CommunityView:
@@ -105,7 +105,7 @@ def community(database: Database, query: GetCommunity) -> CommunityView:
     return found
 
 
-def _views(
+def _views_with_earlier_names(
     found: Iterable[Place | Category | Department],
     view: type[V],
     names: Mapping[tuple[ReferenceKind, str], tuple[EarlierName, ...]],

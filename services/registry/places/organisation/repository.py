@@ -74,7 +74,7 @@ class Communities(Journal[Body | Group]):
     """The initial bodies and groups of communities; existing ones are not changed."""
 
     def write_many(self, rows: list[Body | Group]) -> None:
-        """Insert them, after the places that they belong to."""
+        """Insert the bodies and groups, after the places that they belong to."""
         found = [msgspec.structs.asdict(each) for each in rows if isinstance(each, Group)]
         grouped = [
             {"household": household, "group_code": each["code"]}
@@ -130,7 +130,10 @@ def all_categories(connection: Connection) -> list[Category]:
 
 
 def community(connection: Connection, code: str) -> CommunityView:
-    """Return a community's bodies and groups on the cell's day; empty if there is no such community."""
+    """Return a community's bodies and groups as of today on the cell clock.
+
+    The view is empty if there is no such community.
+    """
     given = {"community": code}
     return CommunityView(
         code=code,

@@ -50,14 +50,14 @@ class Version(msgspec.Struct, frozen=True, kw_only=True):
 
     def view(self, before: Definition | None) -> ReferenceChange:
         """Return the API view of this version, as a difference from `before`."""
-        name_zh, name_en = _names(self.definition)
+        name_zh, name_en = _display_names(self.definition)
         return ReferenceChange(
             kind=self.kind,
             code=self.code,
             on=self.since,
             name_zh=name_zh,
             name_en=name_en,
-            fields=tuple(_differences(before, self.definition)),
+            fields=tuple(_changed_fields(before, self.definition)),
             version=self.number,
             by=self.by,
         )
@@ -102,7 +102,7 @@ def changes(versions: Iterable[Version]) -> list[ReferenceChange]:
     """Return every change, the latest first."""
     found = [
         version.view(before)
-        for history in _histories(versions)
+        for history in _versions_by_code(versions)
         for before, version in zip((None, *(each.definition for each in history)), history, strict=False)
         if version.since != ALWAYS
     ]
@@ -112,8 +112,8 @@ def changes(versions: Iterable[Version]) -> list[ReferenceChange]:
 def earlier_names(versions: Iterable[Version]) -> dict[tuple[ReferenceKind, str], tuple[EarlierName, ...]]:
     """Return the former names of renamed items by kind and code, oldest first."""
     found = {}
-    for history in _histories(each for each in versions if each.number is not None):
-        names = [(each.since, *_names(each.definition)) for each in history]
+    for history in _versions_by_code(each for each in versions if each.number is not None):
+        names = [(each.since, *_display_names(each.definition)) for each in history]
         earlier = tuple(
             EarlierName(until=until, name_zh=name_zh, name_en=name_en)
             for (_, name_zh, name_en), (until, *later) in pairwise(names)
@@ -124,24 +124,24 @@ def earlier_names(versions: Iterable[Version]) -> dict[tuple[ReferenceKind, str]
     return found
 
 
-def _histories(versions: Iterable[Version]) -> Iterator[list[Version]]:
+def _versions_by_code(versions: Iterable[Version]) -> Iterator[list[Version]]:
     """Yield the versions of each code in order."""
     for _, history in groupby(sorted(versions, key=lambda each: each.key), key=lambda each: each.key[:2]):
         yield list(history)
 
 
-def _names(value: Definition) -> tuple[str, str]:
+def _display_names(value: Definition) -> tuple[str, str]:
     return (value.hours, value.hours) if isinstance(value, WorkingHours) else (value.name_zh, value.name_en)
 
 
-def _differences(before: Definition | None, after: Definition) -> Iterator[ChangedField]:
+def _changed_fields(before: Definition | None, after: Definition) -> Iterator[ChangedField]:
     for field in after.__struct_fields__:
-        old, new = _text(getattr(before, field, None)), _text(getattr(after, field))
+        old, new = _format_value(getattr(before, field, None)), _format_value(getattr(after, field))
         if old != new and field not in (*_TOLD_ANYWAY, *_OF_REORGANISATIONS):
             yield ChangedField(field=field, before=old, after=new)
 
 
-def _text(value: Any) -> str | None:
+def _format_value(value: Any) -> str | None:
     if isinstance(value, bool):
         return "yes" if value else None
     return None if value in {None, ""} else str(value)

@@ -40,7 +40,7 @@ def load_outlines(
         before = store.get(each.code)
         if before != each:
             store.put(each.code, each)
-            changes.append(_change(known.value, before, each, uow, version=version))
+            changes.append(_outline_change_view(known.value, before, each, uow, version=version))
     return tuple(changes)
 
 
@@ -56,7 +56,7 @@ def seed_demo_outlines(uow: UnitOfWork) -> None:
             store.put(each.code, msgspec.structs.replace(each, fictional=True))
 
 
-def _change(
+def _outline_change_view(
     place: Place, before: Outline | None, after: Outline, uow: UnitOfWork, *, version: int
 ) -> ReferenceChange:
     area = ChangedField(

@@ -25,20 +25,28 @@ _Polygon = list[list[_Position]]
 
 
 class _OnePolygon(msgspec.Struct, tag_field="type", tag="Polygon"):
+    """A GeoJSON Polygon."""
+
     coordinates: _Polygon
 
 
 class _MultiPolygon(msgspec.Struct, tag_field="type", tag="MultiPolygon"):
+    """A GeoJSON MultiPolygon."""
+
     coordinates: list[_Polygon]
 
 
 class _Feature(msgspec.Struct):
+    """A GeoJSON Feature."""
+
     type: Literal["Feature"]
     properties: dict[str, object] | None
     geometry: _OnePolygon | _MultiPolygon
 
 
 class _Collection(msgspec.Struct):
+    """A GeoJSON FeatureCollection."""
+
     type: Literal["FeatureCollection"]
     features: list[_Feature]
 
@@ -52,7 +60,7 @@ class Outline(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def area_ha(self) -> int:
-        """Its area in hectares, without its holes."""
+        """The outline's area in hectares, excluding holes."""
         areas = ((area_m2(rings[0]), sum(map(area_m2, rings[1:]))) for rings in self.polygons)
         return round(sum(outside - inside for outside, inside in areas) / 10_000)
 
@@ -67,16 +75,16 @@ def outlines_of(content: bytes, coordinates: Coordinates) -> list[Outline]:
         raise ReferenceDataError("the file", f"is no GeoJSON with polygons: {error}") from error
     found: dict[str, Outline] = {}
     for number, feature in enumerate(collection.features, start=1):
-        code = _code(feature, number)
+        code = _place_code(feature, number)
         if code in found:
             raise ReferenceDataError(code, "has two outlines")
-        found[code] = Outline(code=code, polygons=_polygons(feature, code, coordinates))
+        found[code] = Outline(code=code, polygons=_simplified_polygons(feature, code, coordinates))
     if not found:
         raise ReferenceDataError("the file", "has no features")
     return list(found.values())
 
 
-def _code(feature: _Feature, number: int) -> str:
+def _place_code(feature: _Feature, number: int) -> str:
     named = (str((feature.properties or {}).get(name) or "").strip() for name in _CODES)
     code = next(filter(None, named), None)
     if code is None:
@@ -84,13 +92,13 @@ def _code(feature: _Feature, number: int) -> str:
     return code
 
 
-def _polygons(feature: _Feature, code: str, coordinates: Coordinates) -> Polygons:
+def _simplified_polygons(feature: _Feature, code: str, coordinates: Coordinates) -> Polygons:
     """Return a feature's polygons, simplified just enough to stay within the limit on positions."""
     geometry = feature.geometry
     given = [geometry.coordinates] if isinstance(geometry, _OnePolygon) else geometry.coordinates
     if _count_positions(given) > _MOST_READ:
         raise ReferenceDataError(code, f"has an outline of more than {_MOST_READ} positions")
-    exact = [[_ring(ring, code, coordinates) for ring in polygon] for polygon in given]
+    exact = [[_parse_ring(ring, code, coordinates) for ring in polygon] for polygon in given]
     within_m = _WITHIN_M
     kept = _simplify(exact, within_m)
     while _count_positions(kept) > _MOST_KEPT:
@@ -110,13 +118,13 @@ def _simplify(polygons: list[list[Ring]], within_m: float) -> Polygons:
     return tuple(tuple(filter(None, each)) for each in rings if each and each[0])
 
 
-def _ring(given: list[_Position], code: str, coordinates: Coordinates) -> Ring:
+def _parse_ring(given: list[_Position], code: str, coordinates: Coordinates) -> Ring:
     if len(given) < _SMALLEST_RING or given[0] != given[-1]:
         raise ReferenceDataError(code, "has a ring that is not closed: its last position must be its first")
-    return tuple(_positions(given, code, coordinates))
+    return tuple(_parse_positions(given, code, coordinates))
 
 
-def _positions(given: list[_Position], code: str, coordinates: Coordinates) -> Iterator[Position]:
+def _parse_positions(given: list[_Position], code: str, coordinates: Coordinates) -> Iterator[Position]:
     for longitude, latitude, *_ in given:
         if not (_WEST <= longitude <= _EAST and _SOUTH <= latitude <= _NORTH):
             at = f"{longitude:g}, {latitude:g}"

@@ -26,7 +26,7 @@ def place(before: Place | None, command: DefinePlace) -> Place:
     if command.point is not None:
         given |= msgspec.structs.asdict(command.point)
     if before is None:
-        _require(given, "tier", "parent", "name_zh", "name_en")
+        _require_fields(given, "tier", "parent", "name_zh", "name_en")
         return Place(code=command.code, fictional=False, valid_from=command.on, **given)
     if command.closed is False:
         given["successor"] = None
@@ -39,7 +39,7 @@ def category(before: Category | None, command: DefineCategory) -> Category:
     if before is not None:
         return msgspec.structs.replace(before, **given, **_valid_to_field(command.closed, command.on))
     first = len(command.code) == _FIRST_LEVEL_DIGITS
-    _require(given, "name_zh", "name_en", *(() if first else _TASK))
+    _require_fields(given, "name_zh", "name_en", *(() if first else _TASK))
     empty = {"kind": None, "department": None, "urgency": None, "limit": None, "small": False}
     parent = None if first else command.code[:_FIRST_LEVEL_DIGITS]
     return Category(code=command.code, parent=parent, valid_from=command.on, **(empty | given))
@@ -51,7 +51,7 @@ def department(before: Department, command: DefineDepartment) -> Department:
 
 
 def as_next_version(new: D, old: D | None, *, on: date) -> D:
-    """Return `new` as the next version of `old`, effective `on` a day.
+    """Return `new` as the next version of `old`, effective from the day `on`.
 
     A place keeps its first day. A category's `valid_from` is reset if its kind, department, urgency or limit
     changes. A department keeps its former names.
@@ -112,11 +112,12 @@ def _provided_fields(command: Any, *fields: str) -> dict[str, Any]:
     return {field: value for field in fields if (value := getattr(command, field)) is not None}
 
 
-def _require(given: dict[str, Any], *fields: str) -> None:
+def _require_fields(given: dict[str, Any], *fields: str) -> None:
     for field in fields:
         if field not in given:
             raise Invalid("a new one needs this", field=field)
 
 
 def _valid_to_field(closed: bool | None, on: date) -> dict[str, date | None]:  # noqa: FBT001 - a field of a command
+    """Return the change to `valid_to` that closes or reopens an item; empty if `closed` is None."""
     return {} if closed is None else {"valid_to": on if closed else None}

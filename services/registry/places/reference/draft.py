@@ -42,16 +42,19 @@ class Draft:
 
     def before(self, kind: ReferenceKind, code: str) -> Any:
         """Return the definition in force on the effective date before these changes; None for a new code."""
-        begun = [each for each in self._history(kind, code) if each.since <= self._on]
-        return begun[-1].definition if begun else self._current(kind, code)
+        begun = [each for each in self._versions_of(kind, code) if each.since <= self._on]
+        return begun[-1].definition if begun else self._current_definition(kind, code)
 
     def change(self, definition: Definition) -> ReferenceChange:
-        """Store a single change like `save`; if nothing differs, the result lists no fields."""
+        """Store a single definition as `save` does, and return the change.
+
+        If the definition is unchanged, the result lists no fields.
+        """
         saved = self.save([definition])
         if saved:
             return saved[0]
         number = self._uow.store(Versions).last_number()
-        unchanged = msgspec.structs.replace(self._version(definition, self._on), number=number)
+        unchanged = msgspec.structs.replace(self._build_version(definition, self._on), number=number)
         return unchanged.view(definition)
 
     def save(self, given: Iterable[Definition]) -> list[ReferenceChange]:
@@ -59,18 +62,18 @@ class Draft:
 
         Raises: Invalid, UnfitReference.
         """
-        return self._store(list(self._new_versions(given)))
+        return self._validate_and_store(list(self._new_versions(given)))
 
     def save_reorganised(self, places: Iterable[Place]) -> None:
         """Store the places changed by a reorganisation, which alone may move grids.
 
         Raises: UnfitReference.
         """
-        self._store([self._version(each, self._on) for each in places])
+        self._validate_and_store([self._build_version(each, self._on) for each in places])
 
-    def _store(self, new: list[Version]) -> list[ReferenceChange]:
-        befores = {each.key: self._before(each) for each in new}
-        first = [each for version in new for each in self._first_version(version)]
+    def _validate_and_store(self, new: list[Version]) -> list[ReferenceChange]:
+        befores = {each.key: self._previous_definition(each) for each in new}
+        first = [each for version in new for each in self._baseline_version(version)]
         later = [each for version in new for each in self._rebase_later_versions(version)]
         stored = {each.key: each for each in (*first, *later, *new)}
         try:
@@ -92,14 +95,14 @@ class Draft:
             if new != old:
                 self._check_names(new)
                 self._check_day(new, old)
-                yield self._version(new, self._on)
+                yield self._build_version(new, self._on)
                 if isinstance(new, Place) and new.valid_to is not None:
-                    yield from self._moved_buildings(new, new.valid_to)
+                    yield from self._versions_of_moved_buildings(new, new.valid_to)
 
-    def _moved_buildings(self, closed: Place, on: date) -> Iterator[Version]:
+    def _versions_of_moved_buildings(self, closed: Place, on: date) -> Iterator[Version]:
         places = in_force_on(on, self._present.places, Place, self._versions.values())
         for building in changing.move_buildings(places.values(), closed):
-            yield self._version(building, on)
+            yield self._build_version(building, on)
 
     def _check_names(self, new: Definition) -> None:
         """Check that both names are printable and of valid length. Raises: UnfitReference."""
@@ -121,35 +124,35 @@ class Draft:
         if end is not None and end != getattr(old, "valid_to", None) and end < self._on:
             raise UnfitReference(f"{new.code} cannot end before {self._on}", item=new.code)
 
-    def _version(self, definition: Definition, since: date) -> Version:
+    def _build_version(self, definition: Definition, since: date) -> Version:
         by = self._uow.principal.subject
         kind = KINDS[type(definition)]
         return Version(kind=kind, code=definition.code, since=since, definition=definition, by=by)
 
-    def _first_version(self, new: Version) -> Iterator[Version]:
+    def _baseline_version(self, new: Version) -> Iterator[Version]:
         """Yield a baseline version before a code's first change, so that earlier days keep the old value."""
-        held = self._current(new.kind, new.code)
-        if held is not None and not self._history(new.kind, new.code):
+        held = self._current_definition(new.kind, new.code)
+        if held is not None and not self._versions_of(new.kind, new.code):
             yield msgspec.structs.replace(new, since=ALWAYS, definition=held, by=SYSTEM, number=0)
 
     def _rebase_later_versions(self, new: Version) -> Iterator[Version]:
         """Yield the versions scheduled for later days, rebased so that they do not undo this change."""
-        old, latest = self._before(new), new.definition
-        for each in self._history(new.kind, new.code):
+        old, latest = self._previous_definition(new), new.definition
+        for each in self._versions_of(new.kind, new.code):
             if each.since > new.since:
                 definition: Any = changing.rebase(each.definition, old, latest, on=each.since)
                 old, latest = each.definition, definition
                 yield msgspec.structs.replace(each, definition=definition)
 
-    def _before(self, new: Version) -> Any:
-        begun = [each for each in self._history(new.kind, new.code) if each.since <= new.since]
-        return begun[-1].definition if begun else self._current(new.kind, new.code)
+    def _previous_definition(self, new: Version) -> Any:
+        begun = [each for each in self._versions_of(new.kind, new.code) if each.since <= new.since]
+        return begun[-1].definition if begun else self._current_definition(new.kind, new.code)
 
-    def _history(self, kind: ReferenceKind, code: str) -> list[Version]:
+    def _versions_of(self, kind: ReferenceKind, code: str) -> list[Version]:
         found = [each for each in self._versions.values() if (each.kind, each.code) == (kind, code)]
         return sorted(found, key=lambda each: each.since)
 
-    def _current(self, kind: ReferenceKind, code: str) -> Any:
+    def _current_definition(self, kind: ReferenceKind, code: str) -> Any:
         held: dict[ReferenceKind, Any] = {
             ReferenceKind.PLACE: self._present.places,
             ReferenceKind.DEPARTMENT: self._present.departments,

@@ -36,7 +36,7 @@ def publish_versions(
 ) -> dict[tuple[str, str, Any], Version]:
     """Apply and publish due versions; return them by key, numbered after `last`."""
     number, published = last, {}
-    for each in sorted(due, key=lambda each: (each.since, _rank(each.definition), each.code)):
+    for each in sorted(due, key=lambda each: (each.since, _publication_order(each.definition), each.code)):
         store, subject = _STORES[each.kind]
         value: Any = each.definition
         uow.store(store).define(each.code, value, value.event(), subject=f"{subject}:{each.code}")
@@ -49,5 +49,5 @@ def publish_versions(
     return published
 
 
-def _rank(definition: Definition) -> int:
+def _publication_order(definition: Definition) -> int:
     return _ORDER.index(definition.tier) if isinstance(definition, Place) else len(_ORDER)

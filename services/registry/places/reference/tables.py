@@ -105,7 +105,7 @@ def definitions_of(
     found: dict[str, Definition] = {}
     for line in table.lines:
         try:
-            definition = _definition(line, columns, on=on, known=known)
+            definition = _parse_definition(line, columns, on=on, known=known)
         except UnreadableCellError:
             raise
         except ValueError as error:
@@ -121,18 +121,18 @@ def text_of(kind: ReferenceKind, definitions: Iterable[Definition]) -> str:
     file = io.StringIO()
     writer = csv.writer(file, lineterminator="\r\n")
     writer.writerow(COLUMNS[kind])
-    writer.writerows([_cell(each, column) for column in COLUMNS[kind]] for each in definitions)
+    writer.writerows([_format_cell(each, column) for column in COLUMNS[kind]] for each in definitions)
     return file.getvalue()
 
 
-def _definition(
+def _parse_definition(
     line: Line, columns: Iterable[str], *, on: date, known: Callable[[ReferenceKind, str], Definition | None]
 ) -> Definition:
     kind, code = _parse_code(line.text("code") or "")
     before = known(kind, code)
     row = dict.fromkeys(COLUMNS[kind], "") | {"valid_from": on.isoformat()}
     if before is not None:
-        row |= {column: _cell(before, column) for column in COLUMNS[kind]}
+        row |= {column: _format_cell(before, column) for column in COLUMNS[kind]}
     given = {column: _read_cell(line, column) for column in columns if column in row}
     if not given.get("valid_from", "x"):
         del given["valid_from"]
@@ -155,17 +155,17 @@ def _parse_code(text: str) -> tuple[ReferenceKind, str]:
 
 def _read_cell(line: Line, column: str) -> str:
     try:
-        return _value(column, line.text(column) or "")
+        return _normalise_cell(column, line.text(column) or "")
     except Unreadable as error:
         raise UnreadableCellError(line.number, column, error.code) from error
 
 
-def _value(column: str, text: str) -> str:
+def _normalise_cell(column: str, text: str) -> str:
     """Normalise a cell to the format of the bundled data files. Raises: ValueError, Unreadable."""
     if column in _DAYS:
-        return _day(text) if text else ""
+        return _normalise_date(text) if text else ""
     if column in _FLAGS:
-        return _flag(text)
+        return _normalise_yes_no(text)
     if column in _WORDS:
         text = _WORDS[column].get(text, text)
     if column in ("parent", "successor"):
@@ -173,7 +173,7 @@ def _value(column: str, text: str) -> str:
     if column in ("zh", "en", "former"):
         return name_of(text)
     if column in _POSITION:
-        return _degrees(text, _POSITION[column]) if text else ""
+        return _normalise_degrees(text, _POSITION[column]) if text else ""
     plain = compact(text)
     plain = plain.upper() if column in _CAPITALS else plain.lower()
     if plain and column in _WORDS and plain not in _WORDS[column].values():
@@ -181,7 +181,7 @@ def _value(column: str, text: str) -> str:
     return plain
 
 
-def _degrees(text: str, most: int) -> str:
+def _normalise_degrees(text: str, most: int) -> str:
     plain = number_of(text)
     try:
         is_right = abs(float(plain)) <= most
@@ -192,20 +192,20 @@ def _degrees(text: str, most: int) -> str:
     return plain
 
 
-def _day(text: str) -> str:
+def _normalise_date(text: str) -> str:
     found = day_of(text)
     if found is None:
         raise Unreadable("not_a_date")
     return found.isoformat()
 
 
-def _flag(text: str) -> str:
+def _normalise_yes_no(text: str) -> str:
     if text.lower() not in _YES + _NO:
         raise Unreadable("not_yes_or_no")
     return "yes" if text.lower() in _YES else ""
 
 
-def _cell(definition: Any, column: str) -> str:
+def _format_cell(definition: Any, column: str) -> str:
     value = getattr(definition, _NAMED_OTHERWISE.get(column, column))
     if value is None or isinstance(value, bool):
         return "yes" if value else ""

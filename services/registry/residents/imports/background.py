@@ -50,14 +50,14 @@ _STEP = 1_000
 def start(command: StartImport, uow: UnitOfWork) -> ImportReceipt:
     """导入: validate a file and queue its import. Raises: Forbidden, UnfitFile, TooManyImports."""
     managed_community(uow.principal)
-    rows = len(_read(command.content, command.kind).lines)
+    rows = len(_read_encrypted_table(command.content, command.kind).lines)
     under_way = jobs.count_unfinished(uow.connection, uow.principal.subject)
     job = imports.new_job(command, uow.principal, rows=rows, under_way=under_way, now=uow.now)
     uow.store(Jobs).put(job.import_id, job)
     return job.receipt()
 
 
-def _read(content: bytes, kind: ImportKind) -> Table:
+def _read_encrypted_table(content: bytes, kind: ImportKind) -> Table:
     """Read an encrypted file. Raises: UnfitFile."""
     try:
         found = person_settings().vault.open_file(content, largest=LARGEST_BYTES + 1)
@@ -87,7 +87,7 @@ def run_next(database: Database) -> bool:
         if jobs.count_attempt(database, job.import_id) > MOST_TRIES:
             ended = imports.fail(job)
         else:
-            ended = _run(job, uow, database)
+            ended = _run_import(job, uow, database)
         uow.store(Jobs).put(job.import_id, ended)
         uow.keep()
         uow.flush()
@@ -95,7 +95,7 @@ def run_next(database: Database) -> bool:
     return True
 
 
-def _run(job: Job, uow: UnitOfWork, database: Database) -> Job:
+def _run_import(job: Job, uow: UnitOfWork, database: Database) -> Job:
     def tell(state: ImportState) -> Callable[[Iterable[T]], Iterator[T]]:
         def told(done: int) -> None:
             # What has been decided is written in parts: a statement for all would take too long.
@@ -106,14 +106,14 @@ def _run(job: Job, uow: UnitOfWork, database: Database) -> Job:
         return lambda each: _with_progress(each, told)
 
     assert job.content is not None, "a finished import is not taken"
-    table = _read(job.content, job.kind)
+    table = _read_encrypted_table(job.content, job.kind)
     lines = lines_of(table, job.kind)
     terms = ImportOptions(job.kind, job.correct, managed_community(job.principal), local_day(uow.now))
     compare = compare_valid_rows if job.skip_faulty else compare_rows
     plan: Plan = compare(uow.connection, table, lines, terms, tell(ImportState.CHECKING))
     if not job.dry_run and (job.skip_faulty or not plan.report.faults):
         write(plan, uow, tell(ImportState.WRITING))
-    result = seal_for(_own_key().public, result_file(table, lines, plan.report, job))
+    result = seal_for(_registry_recipient().public, result_file(table, lines, plan.report, job))
     return imports.finish(job, plan.report, result, now=uow.now)
 
 
@@ -133,13 +133,13 @@ def drop_expired(database: Database) -> None:
 
 def import_key(_database: Database, _principal: Principal, _query: GetImportKey) -> ImportKey:
     """Return the public key with which uploaded files are encrypted."""
-    return ImportKey(public=_own_key().public)
+    return ImportKey(public=_registry_recipient().public)
 
 
 def get_import(database: Database, principal: Principal, query: GetImport) -> ImportView:
     """Return an import's progress and report.
 
-    Raises: NotFound for another account's, and for an expired one.
+    Raises: NotFound if the import has expired or belongs to another account.
     """
     with database.reading() as connection:
         job = jobs.job_of(connection, query.import_id, principal.subject)
@@ -160,7 +160,8 @@ def import_file(database: Database, principal: Principal, query: GetImportFile) 
     return ImportFile(content=seal_for(query.reader, content))
 
 
-def _own_key() -> Recipient:
+def _registry_recipient() -> Recipient:
+    """Return registry's key for receiving encrypted files."""
     return person_settings().vault.recipient()
 
 

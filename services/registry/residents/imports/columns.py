@@ -41,7 +41,7 @@ class Faults:
             self._cells.add((row, column))
 
     def of(self, row: int, *columns: str) -> bool:
-        """Return whether a row has any fault, or one in `columns` if these are given."""
+        """Return whether a row has a fault; if `columns` are given, only faults in those columns count."""
         return any((row, column) in self._cells for column in columns) if columns else row in self._rows
 
     def check(self, line: Line) -> None:
@@ -60,7 +60,7 @@ class Faults:
         return read(text or "")
 
     def read(self, line: Line, column: str, read: Callable[[str], T | None], code: str) -> T | None:
-        """Parse a cell; return None if it is empty or unreadable, recording a fault for the latter."""
+        """Parse a cell; return None if it is empty or unreadable. An unreadable cell is a fault."""
         text = line.text(column)
         try:
             value = None if text is None else read(text)
@@ -72,7 +72,10 @@ class Faults:
         return value
 
     def id_number(self, line: Line, column: str) -> str | None:
-        """Return an identity number. Spreadsheets drop digits of numeric cells, so these are faults."""
+        """Return the identity number in a cell, or None.
+
+        A numeric cell is recorded as a fault, because spreadsheets drop the last digits of long numbers.
+        """
         cell = line.cells.get(column)
         if cell is not None and (cell.numeric or _POWER.fullmatch(compact(cell.text))):
             self.add(line.number, column, "numeric_cell")

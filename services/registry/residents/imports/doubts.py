@@ -12,7 +12,10 @@ from services.registry.tables.values import name_of
 
 
 class AmbiguityResolver:
-    """Resolves ambiguous matches using the whole file; with `correct`, rows may correct the register."""
+    """Resolves ambiguous matches by looking at the whole file.
+
+    If `correct` is true, rows may correct the persons on record.
+    """
 
     def __init__(
         self,
@@ -53,14 +56,18 @@ class AmbiguityResolver:
         )
 
     def are_two(self, each: Newcomer, doubt: DoubtfulPerson) -> bool:
-        """Return whether the namesake in the household, with a different birthday, has a separate row."""
+        """Return whether a row and its namesake on record are two different persons.
+
+        They are if their birthdays differ and the file has a separate row for the namesake in that household.
+        """
         known = doubt.namesake
         return doubt.column == "birthday" and known is not None and self._is_listed(known, each.household)
 
     def lives_there(self, each: Newcomer, known: RegisteredPerson) -> bool:
-        """Return whether a row corrects the household on record: same community and same start date.
+        """Return whether a row corrects the household on record, rather than describing a move.
 
-        A different date means that the person has moved.
+        A correction has the same community and the same start date. A different date means that the person
+        has moved.
         """
         if not self.correct or known.latest is None or known.household is None:
             return False

@@ -66,8 +66,8 @@ def import_rows(message: ImportRows, uow: UnitOfWork) -> ImportReport:
 
 def write(plan: Plan, uow: UnitOfWork, pace: Callable[[Iterable[Any]], Iterable[Any]] = iter) -> None:
     """Apply the changes of an import plan."""
-    _load([each.person.person_id for each in plan.changes], uow)
-    _load([each.person.person_id for each in plan.newcomers], uow)
+    _prefetch_persons([each.person.person_id for each in plan.changes], uow)
+    _prefetch_persons([each.person.person_id for each in plan.newcomers], uow)
     _demote_changed_heads(plan.changes, uow)
     _save_corrections(pace(plan.changes), uow)
     _save_newcomers(pace(plan.newcomers), uow)
@@ -76,7 +76,7 @@ def write(plan: Plan, uow: UnitOfWork, pace: Callable[[Iterable[Any]], Iterable[
     uow.after_commit(lambda: metrics.IMPORTED.labels(plan.report.kind).inc(plan.report.new))
 
 
-def _load(person_ids: list[UUID], uow: UnitOfWork) -> None:
+def _prefetch_persons(person_ids: list[UUID], uow: UnitOfWork) -> None:
     """Load and lock the existing persons in batches, so that other work can run between statements."""
     for start in range(0, len(person_ids), _PERSONS_AT_ONCE):
         uow.store(PersonStore).prefetch(person_ids[start : start + _PERSONS_AT_ONCE])
@@ -125,14 +125,14 @@ def _save_deeds(deeds: list[Deed], uow: UnitOfWork) -> None:
         unit = known.units.get(deed.code)
         since = deed.since or known.began[deed.place]
         if unit is None:
-            uow.store(UnitStore).put(unit_id_of(deed.code), _unit(deed, known))
+            uow.store(UnitStore).put(unit_id_of(deed.code), _build_unit(deed, known))
         new = {owner_id_of(owner, persons): owner for owner in deed.owners}
         before = [] if unit is None else known.ownerships[unit.unit_id]
         for each in before:
             if each.owner_id not in new:
                 uow.store(Ownerships).append(msgspec.structs.replace(each, valid_to=since))
         for owner_id in new.keys() - {each.owner_id for each in before}:
-            uow.store(Ownerships).append(_ownership(deed, new[owner_id], owner_id, since=since))
+            uow.store(Ownerships).append(_build_ownership(deed, new[owner_id], owner_id, since=since))
         owners = {each.person_id for each in before} ^ {
             persons.get(each.id_number or "") for each in deed.owners
         }
@@ -155,7 +155,7 @@ def _ensure_owner(owner: Owner, persons: dict[str, UUID], uow: UnitOfWork) -> No
         persons[owner.id_number] = person.person_id
 
 
-def _unit(deed: Deed, known: ExistingProperty) -> Unit:
+def _build_unit(deed: Deed, known: ExistingProperty) -> Unit:
     return Unit(
         unit_id=unit_id_of(deed.code),
         code=deed.code,
@@ -166,7 +166,7 @@ def _unit(deed: Deed, known: ExistingProperty) -> Unit:
     )
 
 
-def _ownership(deed: Deed, owner: Owner, owner_id: UUID | None, *, since: date) -> Ownership:
+def _build_ownership(deed: Deed, owner: Owner, owner_id: UUID | None, *, since: date) -> Ownership:
     unit_id = unit_id_of(deed.code)
     if owner.id_number is None:
         return Ownership(unit_id=unit_id, organisation_id=owner_id, valid_from=since)

@@ -29,9 +29,10 @@ class TooManyImports(Refusal):
 
 
 class Job(msgspec.Struct, frozen=True, kw_only=True):
-    """An import. `content` is the encrypted file until it has run, `result` the encrypted result file.
+    """A background import.
 
-    `report` has the first faults only.
+    `content` is the encrypted input file, until the import has run. `result` is the encrypted result file.
+    `report` lists only the first faults.
     """
 
     import_id: UUID

@@ -40,7 +40,7 @@ def parse_newcomer(line: Line, faults: Faults, *, demo: bool, today: date) -> Ne
     number = faults.id_number(line, "id_number")
     # Also a number that is refused because it belongs to nobody contains a birthday.
     is_valid = number is not None and numbers.fault_of(number, demo=True, today=today) is None
-    birthday = _birthday(line, faults, number if is_valid else None)
+    birthday = _parse_birthday(line, faults, number if is_valid else None)
     since = faults.read(line, "since", day_of, "not_a_date")
     died_on = faults.read(line, "died_on", day_of, "not_a_date")
     phone = faults.read(line, "phone", phone_of, "not_a_phone")
@@ -66,8 +66,8 @@ def parse_newcomer(line: Line, faults: Faults, *, demo: bool, today: date) -> Ne
     return Newcomer(line.number, person, household, relation or Relation.OTHER, since)
 
 
-def _birthday(line: Line, faults: Faults, number: str | None) -> date | None:
-    """Return the birthday from its column, falling back to the one in a valid identity number."""
+def _parse_birthday(line: Line, faults: Faults, number: str | None) -> date | None:
+    """Return the birthday from its column, or else from the row's identity number if that is valid."""
     if number is None:
         return faults.read(line, "birthday", day_of, "not_a_date")
     try:

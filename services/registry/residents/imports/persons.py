@@ -40,9 +40,10 @@ def check(
     today: date,
     correct: bool = False,
 ) -> Outcome:
-    """Return the persons to add and, with `correct`, to correct; record any faults.
+    """Compare the rows with the register; return the persons to add and the persons to correct.
 
-    A former resident who returns keeps their id.
+    Persons are corrected only if `correct` is true. Faults are recorded in `faults`. A former resident who
+    returns keeps their id.
     """
     fresh: dict[int, RegisteredPerson] = {}
     changes: dict[int, Change] = {}
@@ -63,7 +64,7 @@ def check(
                 changes[each.row] = change
                 done.add(found.person.person_id)
         else:
-            arrival = _arrival(each, found, known.households[each.household], faults, today=today)
+            arrival = _with_new_residence(each, found, known.households[each.household], faults, today=today)
             fresh[each.row] = arrival
             done.add(arrival.person.person_id)
             known.register.add(arrival)
@@ -94,7 +95,10 @@ def _match_fault(
 def _check_heads(
     fresh: Mapping[int, RegisteredPerson], changes: Mapping[int, Change], heads: set[str], faults: Faults
 ) -> None:
-    """Record a fault for each second head of a household; `heads` are the households that have one."""
+    """Record a fault for each row that would give a household a second head.
+
+    `heads` lists the households that already have a head.
+    """
     heads -= {each.before.household for each in changes.values() if each.before.relation is Relation.HEAD}
     after = {row: each.latest for row, each in fresh.items()} | {
         row: each.residence for row, each in changes.items()
@@ -128,12 +132,13 @@ def _find_match(
         return None
 
 
-def _arrival(
+def _with_new_residence(
     each: Newcomer, found: RegisteredPerson | None, household: Household, faults: Faults, *, today: date
 ) -> RegisteredPerson:
     """Return a person with their new residence.
 
-    Without a date, it starts at birth or when the household was created; for a returning resident, today.
+    If the row has no date, the residence starts at the person's birth or when the household was created. For
+    a returning resident it starts today.
     """
     if found is None:
         person = msgspec.structs.replace(each.person, person_id=uuid4())

@@ -71,13 +71,13 @@ def compare_rows(
         fresh = units.check(
             deeds, repository.property_of(connection, deeds), faults, community=terms.community
         )
-        return Plan(_report(table, len(fresh), len(deeds), faults, terms), [], [], fresh)
+        return Plan(_build_report(table, len(fresh), len(deeds), faults, terms), [], [], fresh)
     newcomers = YieldingList(parse_newcomer(line, faults, demo=demo, today=today) for line in pace(lines))
     known = _load_existing(connection, newcomers)
     new, changes = persons.check(
         newcomers, known, faults, community=terms.community, today=today, correct=terms.correct
     )
-    report = _report(table, len(new), len(newcomers), faults, terms, corrected=len(changes))
+    report = _build_report(table, len(new), len(newcomers), faults, terms, corrected=len(changes))
     return Plan(report, new, changes, [])
 
 
@@ -93,7 +93,7 @@ def compare_valid_rows(
         faulty = {each.row for each in part.report.faults}
         found += part.report.faults
         if terms.kind is ImportKind.UNITS:
-            rest = _rest_of_units(lines, faulty)
+            rest = _other_rows_of_faulty_units(lines, faulty)
             found += [RowFault(row=row, column="code", code="rest_of_unit") for row in rest]
             faulty |= rest
         lines = [line for line in lines if line.number not in faulty]
@@ -101,13 +101,16 @@ def compare_valid_rows(
     return part._replace(report=msgspec.structs.replace(part.report, faults=faults))
 
 
-def _rest_of_units(lines: Sequence[Line], faulty: set[int]) -> set[int]:
-    """Return the other rows of units with a faulty one: a unit is imported with all of its owners."""
+def _other_rows_of_faulty_units(lines: Sequence[Line], faulty: set[int]) -> set[int]:
+    """Return the other rows of each unit that has a faulty row.
+
+    A unit is imported with all of its owners or not at all.
+    """
     codes = {code_of(line.text("code") or "") for line in lines if line.number in faulty} - {""}
     return {line.number for line in lines if code_of(line.text("code") or "") in codes} - faulty
 
 
-def _report(
+def _build_report(
     table: Table, new: int, read_: int, faults: Faults, terms: ImportOptions, *, corrected: int = 0
 ) -> ImportReport:
     found = faults.ordered()

@@ -23,14 +23,14 @@ def relation_of(text: str) -> Relation | None:
     if found is None:
         return None
     code, word = found.groups()
-    relation = _words().get(word or f"{int(code or 0):02d}")
+    relation = _relations_by_word().get(word or f"{int(code or 0):02d}")
     if relation == _ASK:
         raise Unreadable("several_relations")
     return None if relation is None else Relation(relation)
 
 
 @lru_cache(maxsize=1)
-def _words() -> dict[str, str]:
+def _relations_by_word() -> dict[str, str]:
     text = resources.files("services.registry").joinpath("data", "relations.csv").read_text(encoding="utf-8")
     known = {each.value: each.value for each in Relation}
     for row in csv.DictReader(text.splitlines()):

@@ -31,6 +31,8 @@ _OWNERSHIPS = sa.text(
 
 
 class _PlaceInfo(NamedTuple):
+    """The community of a place, and the place's first day."""
+
     community: str
     began: date
 
@@ -60,7 +62,7 @@ def property_of(connection: Connection, deeds: Sequence[Deed]) -> ExistingProper
 
 
 def persons_of(connection: Connection, deeds: Sequence[Deed]) -> dict[str, UUID]:
-    """Return the persons with these identity numbers."""
+    """Return the ids of the owners in `deeds` who are on record, by identity number."""
     vault = person_settings().vault
     numbers = {owner.id_number for deed in deeds for owner in deed.owners if owner.id_number is not None}
     indexes = {

@@ -45,31 +45,31 @@ def result_file(table: Table, lines: Iterable[Line], report: ImportReport, job: 
         faults[each.row].append(each)
     stream = io.StringIO()
     write = csv.writer(stream, lineterminator="\r\n").writerow
-    write([_summary(report, len(faults), job, chinese=chinese)])
-    write([_READ_AS[chinese], "", *(_read_as(column, chinese=chinese) for column in table.columns)])
+    write([_summary_text(report, len(faults), job, chinese=chinese)])
+    write([_READ_AS[chinese], "", *(_describe_column(column, chinese=chinese) for column in table.columns)])
     write([_NUMBER[chinese], _WRONG[chinese], *(cell(column.heading) for column in table.columns)])
     for line in lines:
         if line.number in faults:
             wrong = ("；" if chinese else "; ").join(
                 row_fault(each.column, each.code, chinese=chinese) for each in faults[line.number]
             )
-            write([line.number, wrong, *(_content(line, column) for column in table.columns)])
+            write([line.number, wrong, *(_cell_text(line, column) for column in table.columns)])
     return (_MARK + stream.getvalue()).encode()
 
 
-def _summary(report: ImportReport, faulty: int, job: Job, *, chinese: bool) -> str:
+def _summary_text(report: ImportReport, faulty: int, job: Job, *, chinese: bool) -> str:
     said = _REFUSED if faulty and not job.skip_faulty else _DONE
     counts = {name: getattr(report, name) for name in ("rows", "new", "corrected", "known")}
     return (_TRIED[chinese] if job.dry_run else "") + said[chinese].format(faulty=faulty, **counts)
 
 
-def _read_as(column: Column, *, chinese: bool) -> str:
+def _describe_column(column: Column, *, chinese: bool) -> str:
     if column.name is None:
         return _IGNORED[chinese]
     return _QUOTED[chinese].format(COLUMNS[column.name][chinese])
 
 
-def _content(line: Line, column: Column) -> str:
+def _cell_text(line: Line, column: Column) -> str:
     """Return a cell's original text or, if it was empty, the value taken from a merged cell."""
     found = _cell_at(line.row, column.position)
     if not found.text and column.name is not None:

@@ -36,24 +36,24 @@ def sample(kind: ImportKind) -> bytes:
     book, stream = Workbook(), io.BytesIO()
     table = book.worksheets[0]
     table.title = _TITLES[kind]
-    rows = [row for row in _rows() if row["kind"] == kind]
+    rows = [row for row in _load_sample_rows() if row["kind"] == kind]
     headings = [LAYOUTS[kind].called(row["column"]) for row in rows]
-    _fill(table, [headings], [_WIDTH] * len(headings))
+    _fill_sheet(table, [headings], [_WIDTH] * len(headings))
     explained = [
         [heading, row["zh"], row["en"], row["first"], row["second"]]
         for heading, row in zip(headings, rows, strict=True)
     ]
-    _fill(book.create_sheet("填写说明"), [_EXPLAINED, *explained], _WIDTHS)
+    _fill_sheet(book.create_sheet("填写说明"), [_EXPLAINED, *explained], _WIDTHS)
     book.save(stream)
     return stream.getvalue()
 
 
-def _rows() -> list[dict[str, str]]:
+def _load_sample_rows() -> list[dict[str, str]]:
     text = resources.files("services.registry").joinpath("data", "import-samples.csv").read_text("utf-8")
     return list(csv.DictReader(io.StringIO(text)))
 
 
-def _fill(sheet: "Worksheet", rows: Sequence[Sequence[str]], widths: Sequence[int]) -> None:
+def _fill_sheet(sheet: "Worksheet", rows: Sequence[Sequence[str]], widths: Sequence[int]) -> None:
     from openpyxl.styles import Alignment, Font  # noqa: PLC0415
     from openpyxl.utils import get_column_letter  # noqa: PLC0415
 

@@ -38,7 +38,10 @@ class Deed(NamedTuple):
 
 
 class ExistingProperty(NamedTuple):
-    """Existing data: the communities of places, units by code, their owners, persons by identity number."""
+    """The records that a file of units is compared with.
+
+    These are the communities of places, the units by code, their owners, and the persons by identity number.
+    """
 
     communities: Mapping[str, str]
     units: Mapping[str, Unit]
@@ -51,7 +54,7 @@ def parse_deeds(lines: Iterable[Line], faults: Faults, *, demo: bool, today: dat
     """Return the units in a file; faults are recorded."""
     found: dict[str, Deed] = {}
     for line in lines:
-        each = _deed(line, faults, demo=demo, today=today)
+        each = _parse_deed(line, faults, demo=demo, today=today)
         before = found.get(each.code)
         if before is None:
             found[each.code] = each
@@ -67,7 +70,7 @@ def parse_deeds(lines: Iterable[Line], faults: Faults, *, demo: bool, today: dat
     return list(found.values())
 
 
-def _deed(line: Line, faults: Faults, *, demo: bool, today: date) -> Deed:
+def _parse_deed(line: Line, faults: Faults, *, demo: bool, today: date) -> Deed:
     faults.check(line)
     code = faults.required(line, "code", code_of)
     if code and not is_code(code):
@@ -84,13 +87,13 @@ def _deed(line: Line, faults: Faults, *, demo: bool, today: date) -> Deed:
         place=code_of(line.text("place") or code),
         use=use or UnitUse.DWELLING,
         area_hundredths_m2=area or 0,
-        owners=frozenset([_owner(line, faults, demo=demo, today=today)]),
+        owners=frozenset([_parse_owner(line, faults, demo=demo, today=today)]),
         since=since,
     )
 
 
-def _owner(line: Line, faults: Faults, *, demo: bool, today: date) -> Owner:
-    organisation, name = (_name(line, column) for column in ("owner_organisation", "owner_name"))
+def _parse_owner(line: Line, faults: Faults, *, demo: bool, today: date) -> Owner:
+    organisation, name = (_parse_name(line, column) for column in ("owner_organisation", "owner_name"))
     number = faults.id_number(line, "owner_id_number")
     if organisation is not None:
         if name is not None or number is not None:
@@ -107,7 +110,7 @@ def _owner(line: Line, faults: Faults, *, demo: bool, today: date) -> Owner:
     return Owner(number, name or "")
 
 
-def _name(line: Line, column: str) -> str | None:
+def _parse_name(line: Line, column: str) -> str | None:
     text = line.text(column)
     return None if text is None else name_of(text)
 
@@ -129,9 +132,9 @@ def check(found: Sequence[Deed], known: ExistingProperty, faults: Faults, *, com
             if deed.since is not None and deed.since < known.began[deed.place]:
                 faults.add(row, "since", "out_of_range")
             fresh.append(deed)
-        elif not _same_unit(unit, deed):
+        elif not _is_same_unit(unit, deed):
             faults.add(row, "code", "on_record_otherwise")
-        elif not _same_owners(unit, deed, known):
+        elif not _has_same_owners(unit, deed, known):
             began = max(each.valid_from for each in known.ownerships[unit.unit_id])
             if deed.since is None or deed.since <= began:
                 faults.add(row, "since", "not_after_the_owners_before")
@@ -139,12 +142,12 @@ def check(found: Sequence[Deed], known: ExistingProperty, faults: Faults, *, com
     return fresh
 
 
-def _same_unit(unit: Unit, deed: Deed) -> bool:
+def _is_same_unit(unit: Unit, deed: Deed) -> bool:
     said = (deed.place, deed.use, deed.area_hundredths_m2)
     return (unit.place, unit.use, unit.area_hundredths_m2) == said
 
 
-def _same_owners(unit: Unit, deed: Deed, known: ExistingProperty) -> bool:
+def _has_same_owners(unit: Unit, deed: Deed, known: ExistingProperty) -> bool:
     return {each.owner_id for each in known.ownerships[unit.unit_id]} == {
         owner_id_of(owner, known.persons) for owner in deed.owners
     }

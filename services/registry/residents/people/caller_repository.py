@@ -45,7 +45,10 @@ def log_reveal(
 
 
 def callers_with(connection: Connection, *, phone: str | None, name: str) -> tuple[UUID, ...]:
-    """Return the ids of callers with this phone and this name or none. It scans: phones have no index."""
+    """Return the ids of the callers who have this phone number, and either this name or no name.
+
+    The whole table is scanned, because phone numbers have no index.
+    """
     return tuple(
         each.caller_id
         for each in Callers.read(connection, "", {})

@@ -57,7 +57,7 @@ def correct_person(message: CorrectPerson, uow: UnitOfWork) -> PersonReceipt:
             earlier |= replaced_values(residences[0], latest)
         lives_in = latest.household if latest.valid_to is None else None
     save_person(person, uow)
-    _record(message, earlier, reason, uow)
+    _record_correction(message, earlier, reason, uow)
     return PersonReceipt(person_id=person.person_id, household=lives_in)
 
 
@@ -87,7 +87,7 @@ def _check_residence(
         raise HeadKnown
 
 
-def _record(message: CorrectPerson, earlier: Earlier, reason: str, uow: UnitOfWork) -> None:
+def _record_correction(message: CorrectPerson, earlier: Earlier, reason: str, uow: UnitOfWork) -> None:
     if earlier:
         correction = Correction(
             correction_id=message.command_id,

@@ -39,7 +39,7 @@ ORDER BY array_position(ARRAY['building', 'doorway', 'household'], p.tier), p.co
 
 def find_homes(database: Database, principal: Principal, query: FindHomes) -> Homes:
     """Return the homes in the caller's community that match an address. Raises: Forbidden, Invalid."""
-    return _homes(database, managed_community(principal), pattern_of(query.address), limit=MOST_FOUND)
+    return _load_homes(database, managed_community(principal), pattern_of(query.address), limit=MOST_FOUND)
 
 
 def list_homes(database: Database, principal: Principal, query: ListHomes) -> Homes:
@@ -48,7 +48,7 @@ def list_homes(database: Database, principal: Principal, query: ListHomes) -> Ho
         community = community_of_place(connection, query.place)
     if not may_view(principal, community) or community is None:
         raise NotFound
-    return _homes(database, query.place, "", limit=MOST_WITHIN)
+    return _load_homes(database, query.place, "", limit=MOST_WITHIN)
 
 
 def pattern_of(address: str) -> str:
@@ -61,16 +61,17 @@ def pattern_of(address: str) -> str:
         parts.pop()
     if not parts:
         raise Invalid("a word or a number", field="address")
-    return ".*".join(_part(each) for each in parts)
+    return ".*".join(_pattern_of_part(each) for each in parts)
 
 
-def _part(part: str) -> str:
+def _pattern_of_part(part: str) -> str:
+    """Return the regular expression for one word or number of an address."""
     if part.isdecimal():
         return f"(?<![0-9]){part}(?![0-9])"
     return _IS_BUILDING.sub(lambda _: _BUILDING, part)
 
 
-def _homes(database: Database, place: str, like: str, *, limit: int) -> Homes:
+def _load_homes(database: Database, place: str, like: str, *, limit: int) -> Homes:
     given = {"place": place, "like": like, "limit": limit + 1}
     with database.reading() as connection:
         rows = connection.execute(_HOMES, given).mappings().all()

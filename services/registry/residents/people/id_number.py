@@ -22,7 +22,7 @@ def fault_of(text: str, *, demo: bool, today: date) -> str | None:
         return "not_an_id_number"
     if check_digit(text[:17]) != text[17]:
         return "check_digit"
-    birthday = _birthday(text)
+    birthday = _birthday_or_none(text)
     if birthday is None or not date(1880, 1, 1) <= birthday <= today:
         return "no_such_birthday"
     if text.startswith(DEMO_PREFIX) and not demo:
@@ -35,7 +35,7 @@ def birthday_of(number: str) -> date:
     return date.fromisoformat(number[6:14])
 
 
-def _birthday(text: str) -> date | None:
+def _birthday_or_none(text: str) -> date | None:
     try:
         return birthday_of(text)
     except ValueError:

@@ -45,7 +45,7 @@ class Residence(msgspec.Struct, frozen=True, kw_only=True):
 class Resident(msgspec.Struct, frozen=True, kw_only=True):
     """A person and their current residence, if any.
 
-    `left` is the latest date on which one of their residences ended.
+    `left` is the date on which the person last moved out of a household.
     """
 
     person: Person
@@ -62,7 +62,7 @@ class Household(NamedTuple):
     community: str
 
     def exists_on(self, day: date) -> bool:
-        """Return whether it exists on `day`."""
+        """Return whether the household exists on `day`."""
         return self.valid_from <= day and (self.valid_to is None or day < self.valid_to)
 
 
@@ -107,7 +107,7 @@ def _birthday_fault(person: Person, *, today: date) -> str | None:
 
 
 def move(resident: Resident, *, to: str | None, relation: Relation, on: date, today: date) -> list[Residence]:
-    """搬家: return the residence that ends and the one that begins, where each exists.
+    """搬家: return the residences that a move changes: the old one, if any, and the new one, if any.
 
     `to` is None for a person who leaves the district. Raises: MovedBefore.
     """

@@ -9,7 +9,7 @@ from services.registry.residents.people.person import Person
 
 
 class RegisterChange(msgspec.Struct, frozen=True):
-    """A change to a person's record; with a `cause`, it signs them out."""
+    """A change to a person's record. If `cause` is set, the change signs the person out."""
 
     person_id: UUID
     cause: SignOutCause | None = None

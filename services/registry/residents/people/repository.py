@@ -136,7 +136,7 @@ class ResidenceStore(Store[UUID, Residence]):
 
     def save_many(self, changes: list[Change[UUID, Residence]]) -> None:
         """Write residences, after those that have ended."""
-        _write(self.connection, [change.new for change in changes])
+        _upsert_residences(self.connection, [change.new for change in changes])
 
 
 class EndedResidences(Journal[Residence]):
@@ -146,10 +146,10 @@ class EndedResidences(Journal[Residence]):
 
     def write_many(self, rows: list[Residence]) -> None:
         """Store the end dates of the residences."""
-        _write(self.connection, rows)
+        _upsert_residences(self.connection, rows)
 
 
-def _write(connection: Connection, values: Sequence[Residence]) -> None:
+def _upsert_residences(connection: Connection, values: Sequence[Residence]) -> None:
     rows = [msgspec.structs.asdict(value) for value in values]
     bulk.insert(connection, residences, rows, on_conflict=_END)
 
@@ -177,17 +177,17 @@ def register_of(connection: Connection, persons: Iterable[Person], households: C
     }
     given = {"indexes": list(found), "households": [code for code in households if "\0" not in code]}
     rows = connection.execute(_KNOWN_BY, given).mappings()
-    return Register(_registered_person(row) for row in iter_yielding(rows))
+    return Register(_registered_person_from_row(row) for row in iter_yielding(rows))
 
 
-def _registered_person(row: sa.RowMapping) -> RegisteredPerson:
+def _registered_person_from_row(row: sa.RowMapping) -> RegisteredPerson:
     person = person_of(row, person_settings().vault)
     latest = None if row["household"] is None else msgspec.convert(dict(row), Residence)
     return RegisteredPerson(person, latest, frozenset(row["homes"]))
 
 
 def heads(connection: Connection, codes: Collection[str]) -> dict[str, UUID]:
-    """Return the heads of these households."""
+    """Return the person id of each household's head, by household code."""
     return {row[0]: row[1] for row in connection.execute(_HEADS, {"households": list(codes)})}
 
 
@@ -234,7 +234,10 @@ def log_reveal(
     reason: str,
     confidential: bool = False,
 ) -> None:
-    """Log that a person's data was revealed to an account; `confidential` if for such a case."""
+    """Log that a person's data was revealed to an account.
+
+    `confidential` is true if the data was revealed for a confidential case.
+    """
     given = {"person_id": person_id, "revealed_to": revealed_to, "fields": list(fields), "reason": reason}
     connection.execute(_REVEAL, given | {"confidential": confidential or None})
 

@@ -36,7 +36,7 @@ def find_persons(database: Database, principal: Principal, query: FindPersons) -
             if column == "name"
             else _find_by_number(connection, column, text)
         )
-        rows = [reads.person(connection, each) for each in _of_community(connection, found, community)]
+        rows = [reads.person(connection, each) for each in _filter_by_community(connection, found, community)]
     return PersonPage(items=tuple(view_of(row) for row in rows if row is not None), next_cursor=None)
 
 
@@ -58,7 +58,7 @@ def _find_by_name(connection: Connection, community: str, text: str) -> Iterator
             yield person_id
 
 
-def _of_community(connection: Connection, found: Iterable[UUID], community: str) -> list[UUID]:
+def _filter_by_community(connection: Connection, found: Iterable[UUID], community: str) -> list[UUID]:
     """Return the first fifty of these persons who belong to the community."""
     own: list[UUID] = []
     for person_id in found:

@@ -9,7 +9,10 @@ from services.registry.demo import MODES
 
 
 class PersonSettings(NamedTuple):
-    """The keys; `demo` if identity numbers with the unassigned region code are accepted."""
+    """The settings for personal data, including the encryption keys.
+
+    If `demo` is true, invented identity numbers with the unassigned region code are accepted.
+    """
 
     vault: Vault
     demo: bool

@@ -39,12 +39,12 @@ def list_units(database: Database, principal: Principal, query: ListUnits) -> Un
         owners = repository.owners(connection, [row["unit_id"] for row in rows])
     owned: dict[UUID, list[OwnerView]] = defaultdict(list)
     for row in owners:
-        owned[row["unit_id"]].append(_owner(row))
+        owned[row["unit_id"]].append(_owner_view(row))
     items = tuple(UnitView(**row, owners=tuple(owned[row["unit_id"]])) for row in rows[:limit])
     return UnitPage(items=items, next_cursor=items[-1].code if len(rows) > limit else None)
 
 
-def _owner(row: Any) -> OwnerView:
+def _owner_view(row: Any) -> OwnerView:
     organisation = row["organisation"]
     name = organisation or masking.name(
         decrypt_column(row["person"], row["owner_id"], "name", person_settings().vault)

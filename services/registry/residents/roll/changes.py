@@ -10,7 +10,10 @@ _OF_AGE = 18
 
 
 class Elector(NamedTuple):
-    """A person on only one of two rolls; `since` and `until` bound their latest residence."""
+    """A person who is on only one of two compared rolls.
+
+    `since` and `until` are the start and the end of the person's latest residence.
+    """
 
     person_id: UUID
     name: str
@@ -24,7 +27,7 @@ class Elector(NamedTuple):
 def reason_of(elector: Elector, before: date, *, made_on: date, owners: bool) -> RollReason:
     """Return why a person is on only one of two rolls.
 
-    The earlier one was made on `made_on` as of the day `before`.
+    The earlier roll was compiled on the day `made_on`, and lists the electors as of the day `before`.
     """
     if elector.died_on is not None:
         return RollReason.DIED

@@ -26,11 +26,14 @@ from services.registry.residents.roll.roll import (
 
 
 def roll_requested(event: RollRequested, uow: UnitOfWork) -> None:
-    """名册: publish the roll as it is on record now. Later moves do not change it."""
+    """名册: compile the requested roll from the current register, and publish it.
+
+    People who move afterwards do not change the roll.
+    """
     rolls = uow.store(RollStore)
     if rolls.get(event.roll_id) is not None:
         return
-    lines = _lines(event, uow)
+    lines = _compile_lines(event, uow)
     entries = [line.entry for line in lines]
     roll = summarise(event, entries, now=uow.now)
     rolls.put(roll.roll_id, roll)
@@ -44,7 +47,7 @@ def roll_requested(event: RollRequested, uow: UnitOfWork) -> None:
     uow.after_commit(metrics.ROLLS.labels(event.kind.value).inc)
 
 
-def _lines(event: RollRequested, uow: UnitOfWork) -> list[Line]:
+def _compile_lines(event: RollRequested, uow: UnitOfWork) -> list[Line]:
     # The ids are random: ids derived from a person or a time would reveal who is behind an entry.
     if event.kind is RollKind.OWNERS:
         return owners(repository.shares(uow.connection, event.place, as_of=event.as_of), uuid4)

@@ -66,7 +66,7 @@ def roll_entries(database: Database, principal: Principal, query: ListRollEntrie
             limit=query.limit + 1,
         )
         names = repository.names(connection, found)
-    items = tuple(_view(each, names) for each in found[: query.limit])
+    items = tuple(_entry_view(each, names) for each in found[: query.limit])
     last = found[query.limit - 1] if len(found) > query.limit else None
     return RollEntryPage(
         items=items, next_cursor=None if last is None else f"{last.places[0]}~{last.entitlement_id}"
@@ -78,7 +78,10 @@ def _may_view_all(principal: Principal, community: str | None) -> bool:
 
 
 def _may_view(principal: Principal, community: str | None) -> bool:
-    """Return whether the caller may see a community's rolls, which its heir inherits. Raises: Forbidden."""
+    """Return whether the caller may see a community's rolls.
+
+    The staff of a community that has taken over from it may see the rolls too. Raises: Forbidden.
+    """
     return may_view(principal, community) or community in principal.communities
 
 
@@ -93,7 +96,7 @@ def _parse_cursor(cursor: str) -> tuple[str, UUID]:
     return after
 
 
-def _view(entry: repository.StoredRollEntry, names: dict[UUID, str]) -> RollEntryView:
+def _entry_view(entry: repository.StoredRollEntry, names: dict[UUID, str]) -> RollEntryView:
     return RollEntryView(
         entitlement_id=entry.entitlement_id,
         places=entry.places,

@@ -32,7 +32,7 @@ class Roll(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Line(NamedTuple):
-    """An entry, the places that it stands for, and the organisations among its owners."""
+    """A roll entry, with the places that it represents and the organisations among its owners."""
 
     entry: RollEntry
     places: tuple[str, ...]
